@@ -31,7 +31,9 @@ def findings(known: LearnedBounds, peer: str, speaks_for_all: bool) -> dict[str,
     if speaks_for_all and known.common is not None:
         error_m = known.correction.error_m(float(np.mean(known.common.distances_m)))
         if abs(error_m) > known.correction.wider_m:
-            said["common"] = f"all ranges to the agent read {_off(error_m)}, as if by its own radio; they are corrected"
+            said["common"] = (
+                f"all ranges to the agent read {_off(error_m)}, as if by its own radio; this is allowed for"
+            )
     return said
 
 

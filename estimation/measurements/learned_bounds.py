@@ -25,6 +25,7 @@ ranges alike.
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from statistics import median
@@ -203,8 +204,14 @@ class LearnedBounds:
         low, high = self._span(self._own_span(radio), in_sight)
         if (low, high) == (-self.bound_m, self.bound_m) and self.correction == _NONE:
             return range_m, bound_m
-        middle = 0.5 * (low + high) + self.correction.error_m(range_m)
-        wider = 0.5 * (high - low) - self.bound_m + self.correction.wider_m
+        error_m, wider_m = self.correction.error_m(range_m), self.correction.wider_m
+        if self.errors and abs(error_m) > wider_m:
+            # A filter on the target's mirror image is sure of an error that is not there. A team has promised to hold
+            # the target if radios keep their bounds, so it goes on to allow for none.
+            wider_m = 0.5 * (abs(error_m) + wider_m)
+            error_m = math.copysign(wider_m, error_m)
+        middle = 0.5 * (low + high) + error_m
+        wider = 0.5 * (high - low) - self.bound_m + wider_m
         return range_m - middle, (bound_m[0] + wider, bound_m[1] + wider)
 
     def checked(self, radio: str, checks: Iterable[Check], slack_m: float = 0.0) -> LearnedBounds:
@@ -311,6 +318,8 @@ class LearnedBounds:
         self, placed: AnchoredRange, range_m: float, middle: Middle | None, late_m: float
     ) -> CommonError | None:
         common, anchor = self.common, (placed.x, placed.y)
+        if common is not None and self.errors and self.contradictions % (1 << ENOUGH) and not common.surprises:
+            middle = None  # ranges agree with the filter and contradict the set: it is the set that is false
         if common is None or (middle is not None and common.is_lost(middle)):
             return None if middle is None else self._begin(placed.time_s, middle)
         if self.errors and middle is not None and common.knows_less(middle):

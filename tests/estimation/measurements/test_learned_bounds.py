@@ -232,3 +232,22 @@ def test_the_common_error_is_sought_anew_once_a_radio_is_corrected() -> None:
     corrected = known.checked("robot2", checks_of(rng, 16, 0.3, 0.5))
     assert (corrected.common, corrected.correction) == (None, Correction())
     assert known.changes(corrected)
+
+
+@given(st.floats(-3.0, 3.0), st.floats(-0.1, 0.1), st.floats(0.0, 1.0))
+def test_whatever_a_team_takes_for_a_common_error_it_allows_for_honest_ranges_too(offset_m, scale, wider_m) -> None:
+    correction = Correction(offset_m, scale, wider_m)
+    known = replace(LearnedBounds(0.2).checked("robot1", [Check(5.0, 5.0, False)]), correction=correction)
+    read_m, (below, above) = known.read("robot1", 10.0, (0.3, 0.25))
+    corrected_m = 10.0 - correction.error_m(10.0)
+    assert read_m - below == pytest.approx(min(10.0, corrected_m - wider_m) - 0.3)
+    assert read_m + above == pytest.approx(max(10.0, corrected_m + wider_m) + 0.25)
+
+
+def test_a_set_that_ranges_contradict_does_not_take_the_filter_with_it() -> None:
+    """Ranges from all round read 0.6 m long. So the set is false, and says that the filter is in the wrong place."""
+    known = LearnedBounds(0.3, 0.5).checked("robot1", [Check(5.0, 5.0, False)])
+    for number in range(60):
+        placed = AnchoredRange(number / 16.0, 6.0 * np.cos(2.0 * number), 6.0 * np.sin(2.0 * number), 6.6)
+        known = known.ranged("robot1", placed, number % 3 == 0, False, Middle(1.2, 0.0, 0.001, 0.0, 0.001), True)
+    assert known.correction.error_m(6.6) == pytest.approx(0.6, abs=0.1)
