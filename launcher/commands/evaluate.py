@@ -28,7 +28,11 @@ def evaluate(
         str, typer.Option(help="Team sizes: numbers, or k, k+1 ..., where k is as many as the map can need.")
     ] = "k,k+1",
     behaviours: Annotated[
-        str, typer.Option(help="tour, wander, evade; tour+announces if it says its way; tour@1.5: faster than robots.")
+        str,
+        typer.Option(
+            help="tour, wander, evade; tour+announces if it says its way; tour+hidden if it has to be found; "
+            "tour@1.5: faster than robots."
+        ),
     ] = "tour",
     seeds: Annotated[int, typer.Option(help="Missions of each cell, 1 to 10000.")] = 20,
     first_seed: Annotated[int, typer.Option(help="Seed of the first of them.")] = 0,
@@ -106,6 +110,7 @@ def _report(outcomes: list[Outcome], environments: dict[str, Environment], outpu
     """Print the means, and write report and tables."""
     if not outcomes:
         raise ScenarioFault("nothing to run: name at least one policy, team size and behaviour")
+    from launcher.evaluation.hidden_agent import describe_searches
     from launcher.evaluation.page import ReportPage
     from launcher.evaluation.tables import write_tables
 
@@ -115,6 +120,8 @@ def _report(outcomes: list[Outcome], environments: dict[str, Environment], outpu
         ReportPage(outcomes, environments, shlex.join(["sightline", *sys.argv[1:]])).write(), encoding="utf-8"
     )
     out.print(_summarise(outcomes))
+    for text in describe_searches(outcomes):
+        tell(text)
     tell(f"Report  {page}")
     tell(f"Tables  {output / 'cells.csv'}, {output / 'missions.csv'}")
     if failed := sum(bool(outcome.failures) for outcome in outcomes):

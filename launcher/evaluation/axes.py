@@ -22,26 +22,29 @@ class Walk:
     announces: bool
     ratio: float
     """Its speed, divided by that of the robots."""
+    hidden: bool = False
+    """Whether it starts far away and out of sight."""
 
     def __str__(self) -> str:
         words = {"tour": "visits far rooms", "wander": "explores", "evade": "hides from the team"}[self.behaviour]
         pace = "" if self.ratio == 1.0 else f", {self.ratio:g} times as fast as the robots"
+        words = f"starts out of sight, {words}" if self.hidden else words
         return f"{words}, {'announces the way' if self.announces else 'tells nothing'}{pace}"
 
 
 def read_walk(text: str) -> Walk:
-    """Read ``tour``, ``wander`` or ``evade``, with ``+announces`` and ``@1.5`` for its speed if wanted.
+    """Read ``tour``, ``wander`` or ``evade``, with ``+announces`` or ``+hidden``, and ``@1.5`` for its speed.
 
     Raises:
         ScenarioFault: it is something else.
     """
-    found = re.fullmatch(r"(tour|wander|evade)(\+announces)?(?:@([0-9]*\.?[0-9]+))?", text)
+    found = re.fullmatch(r"(tour|wander|evade)(\+announces|\+hidden)?(?:@([0-9]*\.?[0-9]+))?", text)
     if found is None or not 0.1 <= float(found[3] or 1.0) <= 10.0:
         raise ScenarioFault(
-            f"--behaviours '{text}' is none; write tour, wander or evade, then +announces if the agent says its way, "
-            "and @1.5 if it walks 1.5 times as fast as the robots (0.1 to 10)"
+            f"--behaviours '{text}' is none; write tour, wander or evade, then +announces if the agent says its way "
+            "or +hidden if it starts out of sight, and @1.5 if it walks 1.5 times as fast as the robots (0.1 to 10)"
         )
-    return Walk(text, cast(Roaming, found[1]), found[2] is not None, float(found[3] or 1.0))
+    return Walk(text, cast(Roaming, found[1]), found[2] == "+announces", float(found[3] or 1.0), found[2] == "+hidden")
 
 
 @dataclass(frozen=True)

@@ -14,6 +14,7 @@ import numpy as np
 from msgspec import structs
 
 from agents.mission import FORESIGHT
+from launcher.evaluation.hidden_agent import hide_agent
 from launcher.evaluation.hindsight import Hindsight
 from launcher.evaluation.outcomes import Outcome, Shift
 from launcher.evaluation.thesis_section import is_of_thesis
@@ -55,12 +56,14 @@ class Cell:
             policy = _read_module(mission.policy.policy.partition(":")[0])
             mission = structs.replace(mission, policy=structs.replace(mission.policy, folder=""))
         walls = [ring.tobytes() for ring in (self.preparation.environment.outer, *self.preparation.environment.holes)]
-        return digest(msgspec.json.encode(mission), seed, self.duration_s, policy, *walls, _digest_source())
+        asked = seed, self.duration_s, self.walk.hidden, policy
+        return digest(msgspec.json.encode(mission), *asked, *walls, _digest_source())
 
     def run(self, seed: int) -> Outcome:
         """Live through a mission."""
         ready = self.preparation
-        trace = simulate(ready.mission, ready.environment, duration_s=self.duration_s, seed=seed, casting=ready.casting)
+        mission, away_s = hide_agent(ready, seed) if self.walk.hidden else (ready.mission, None)
+        trace = simulate(mission, ready.environment, duration_s=self.duration_s, seed=seed, casting=ready.casting)
         metrics = measure(trace, ready.environment)
         shares = metrics.since_first_deployment or metrics.whole_run
         breaks = metrics.chain_breaks or ()
@@ -75,6 +78,7 @@ class Cell:
             overlaps=sum(overlap.episodes for overlap in metrics.overlaps), breaks=breaks,
             moment=None if longest is None else moment_at(trace, longest.at_s), failures=metrics.failures,
             shifts=_shifts(trace) if is_of_thesis(self.floor.name, self.walk.text) else (),
+            found_s=metrics.found_s, away_s=away_s,
         )  # fmt: skip
 
 

@@ -54,6 +54,10 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     failures: tuple[str, ...]
     shifts: tuple[Shift, ...] = ()
     """Some of them, of missions like those of the thesis (:mod:`launcher.evaluation.thesis_section`)."""
+    found_s: float | None = None
+    """When somebody of the team saw the agent first; None: never."""
+    away_s: float | None = None
+    """How long the farthest robot needs to where an agent starts that is hidden; None for others."""
 
     @property
     def cell(self) -> tuple[str, str, str, str]:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Final
 
 from launcher.evaluation.axes import read_walk
 from launcher.evaluation.charts import MissionRow, draw_curves, draw_missions
+from launcher.evaluation.hidden_agent import describe_searches
 from launcher.evaluation.summary import Mean, compare, distinct, known_way, mean_of
 from launcher.evaluation.thesis_section import compare_with_thesis
 from launcher.pages.moment_picture import draw_moment
@@ -81,6 +82,7 @@ class ReportPage:
     def _section(self, walk: str) -> Iterator[str]:
         yield f"<section><h2>The agent {escape(str(read_walk(walk)))}</h2>"
         yield from self._table(walk)
+        yield from (f"<p>{escape(text)}</p>" for text in describe_searches(self._of(behaviour=walk)))
         rows = list(self._rows(walk))
         yield f"<figure><div class='wide'>{draw_missions(rows)}</div><figcaption>A dot for each mission; the line is "
         yield "the mean with its 95&nbsp;% interval. ◇ what a team that knew the whole way could have kept at "

@@ -18,8 +18,8 @@ MISSION: Final = (
 
 def write_tables(outcomes: Sequence[Outcome], folder: Path) -> None:
     """Write ``missions.csv`` and ``cells.csv``, a row for each mission or cell. Shares are from 0 to 1."""
-    rows = [[*(getattr(one, name) for name in MISSION), len(one.breaks)] for one in outcomes]
-    write_table(folder / "missions.csv", (*MISSION, "breaks"), rows)
+    rows = [[*(getattr(one, name) for name in MISSION), len(one.breaks), one.found_s] for one in outcomes]
+    write_table(folder / "missions.csv", (*MISSION, "breaks", "found_s"), rows)
     cells: dict[tuple[str, ...], list[Outcome]] = {}
     for one in outcomes:
         cells.setdefault(one.cell, []).append(one)

@@ -54,6 +54,7 @@ def tell_figures(metrics: Metrics, log: str = "in the recording and in logs/") -
             "first deployment",
             "none" if metrics.first_deployment_s is None else f"at {metrics.first_deployment_s:.2f} s of mission time",
         ),
+        *_describe_search(metrics),
         *_describe_breaks(metrics.chain_made_s, metrics.chain_breaks),
         *([] if metrics.two_ways is None else [("outlives any relay", f"{metrics.two_ways:.1%} of the time")]),
         (
@@ -116,6 +117,12 @@ def tell_succession(takeover: Takeover) -> str:
     if takeover.took_s is None:
         return f"nobody was obeyed by all others from then on{back}"
     return f"all others obeyed {takeover.after} after {takeover.took_s:.2f} s{back}"
+
+
+def _describe_search(metrics: Metrics) -> list[tuple[str, str]]:
+    """When the agent was found, if it was out of sight when the team set out."""
+    found_s, first_s = metrics.found_s, metrics.first_deployment_s
+    return [] if found_s is None or first_s is None or found_s <= first_s else [("agent found", f"at {found_s:.1f} s")]
 
 
 def _describe_breaks(made_s: float | None, breaks: tuple[ChainBreak, ...] | None) -> list[tuple[str, str]]:

@@ -88,6 +88,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     first_deployment_s: float | None
     whole_run: Shares
     since_first_deployment: Shares | None
+    found_s: float | None = None
+    """When somebody of the team saw the agent first. None: never, or unknown."""
     chain_made_s: float | None = None
     """When the chain joined agent and base station first. None: never, or unknown."""
     chain_breaks: tuple[ChainBreak, ...] | None = ()
@@ -193,6 +195,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         first_deployment_s=first_s,
         whole_run=_shares(trace, judged, lengths_s),
         since_first_deployment=None if first_s is None else _shares(trace, judged, _after(first_s, edges_s)),
+        found_s=float(edges_s[judged[:, 0].argmax()]) if trace.agent_known and judged[:, 0].any() else None,
         chain_made_s=float(edges_s[judged[:, 1].argmax()]) if trace.agent_known and judged[:, 1].any() else None,
         chain_breaks=tuple(
             structs.replace(one, believed=belief_at(trace, one.at_s))

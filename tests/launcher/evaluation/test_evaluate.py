@@ -8,10 +8,12 @@ from typing import Any
 
 import numpy as np
 import pytest
+from msgspec import structs
 from typer.testing import CliRunner, Result
 
 from launcher.cli import app
 from launcher.evaluation.floors import read_floor
+from launcher.evaluation.hidden_agent import describe_searches
 from launcher.evaluation.missions import Cell
 from launcher.evaluation.outcomes import Outcome, OutcomeFile
 
@@ -70,3 +72,16 @@ def test_on_a_bare_map_the_base_station_is_far_from_everything_and_sees_the_agen
     assert found.ground.environment.line_of_sight(base, agent)
     assert 1.0 < np.hypot(*np.subtract(base, agent)) < 5.0
     assert found.needed == 1
+
+
+def test_a_hidden_agent_is_looked_for_and_the_time_is_told(tmp_path: Path) -> None:
+    corner = {"outer": [[0, 0], [10, 0], [10, 10], [7, 10], [7, 4], [0, 4]]}
+    (tmp_path / "corner.json").write_text(json.dumps(corner))
+    done = evaluate(tmp_path, str(tmp_path / "corner.json"), "--behaviours", "tour+hidden", "--seeds", "1")
+    assert done.exit_code == 0, done.output
+    (outcome,) = OutcomeFile(tmp_path / "missions.jsonl").read().values()
+    assert 0.5 < outcome.found_s < outcome.away_s
+    said = f"found after {outcome.found_s:.0f} s on average"
+    assert said in done.output and said in (tmp_path / "report.html").read_text()
+    (never,) = describe_searches([structs.replace(outcome, found_s=None)])
+    assert "10 s at worst" in never and "never in 1 of 1" in never

@@ -1,0 +1,48 @@
+"""Missions in which the agent has to be found first: where it starts, and how long teams take."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from statistics import fmean, median
+from typing import TYPE_CHECKING
+
+from msgspec import structs
+
+from agents.bodies.tour import Tour
+from planning.placements.compiled_map import CompiledMap
+
+if TYPE_CHECKING:
+    from agents.mission import Mission
+    from launcher.evaluation.outcomes import Outcome
+    from launcher.scenario_file.preparation import Preparation
+
+
+def hide_agent(ready: Preparation, seed: int) -> tuple[Mission, float]:
+    """The mission with the agent far from the base station, and out of its sight if any such place is.
+
+    Returns:
+        That, and the seconds that the farthest robot needs to there.
+    """
+    mission, agent = ready.mission, ready.mission.tracked_agent
+    walks = CompiledMap(ready.environment, radius_m=mission.agent_radius_m, containing=agent.start).geodesics
+    start = Tour(walks, seed).choose(mission.base_station.start) or agent.start
+    roster = tuple(structs.replace(entry, start=start) if entry == agent else entry for entry in mission.roster)
+    drives = ready.casting.planner().graph.geodesics
+    away_m = max(drives.length(drives.nearest(robot.start), drives.nearest(start)) for robot in mission.robots)
+    return structs.replace(mission, roster=roster), away_m / mission.robot_speed_m_s
+
+
+def describe_searches(outcomes: Sequence[Outcome]) -> Iterator[str]:
+    """Expected and worst time to find a hidden agent: a sentence for each behaviour, policy and team."""
+    cells: dict[tuple[str, ...], list[tuple[float, float, bool]]] = {}
+    for one in outcomes:
+        if one.away_s:
+            took_s = one.duration_s if one.found_s is None else one.found_s
+            cells.setdefault(one.cell[1:], []).append((took_s, took_s / one.away_s, one.found_s is None))
+    for cell, searches in cells.items():
+        times_s, ratios, missed = zip(*searches, strict=True)
+        never = f"; never in {sum(missed)} of {len(missed)}, which count with their duration" if any(missed) else ""
+        yield (
+            f"{', '.join(cell)}: found after {fmean(times_s):.0f} s on average and {max(times_s):.0f} s at worst, in "
+            f"the median {median(ratios):.1f} times as long as the way to its start takes{never}."
+        )
