@@ -52,7 +52,9 @@ from planning.placements.compiled_map import CompiledMap
 from protocol.messages import Instructed, Offer, Point, Term
 
 if TYPE_CHECKING:
+    from agents.anticipation.pursuit import Pursuit
     from agents.planner.deployment_planner import DeploymentPlanner
+    from agents.planner.reachable_ways import ReachableWays
     from agents.planner.team_planner import PlanByPolicy, TeamPlanner
 
 PeerBody: TypeAlias = DiscDriver | DifferentialDriver | GuardedDriver
@@ -256,7 +258,20 @@ class Casting:
         return TeamPlanner(
             sight, deployments, motions, speed_m_s, reachable_ways, search_party,
             leaves_chain=mission.leave_chain_to_find, policy=self._policy(deployments), inexact=mission.margin_m > 0.0,
+            pursuit=self._pursuit(deployments, space, reachable_ways),
         )  # fmt: skip
+
+    def _pursuit(
+        self, deployments: DeploymentPlanner, space: CompiledMap, ways: ReachableWays | None
+    ) -> Pursuit | None:
+        """What plans move by move; None if the mission asks for something that only whole deployments do."""
+        from agents.anticipation.pursuit import Pursuit, can_pursue
+        from agents.planner.reachable_ways import spread
+
+        if not can_pursue(self._mission):
+            return None
+        goals = spread(space.geodesics) if ways is None else ways.table
+        return Pursuit(self._mission, self.environment, deployments, goals)
 
     def _policy(self, deployments: DeploymentPlanner) -> PlanByPolicy | None:
         """What plans deployments by the mission's policy; None if that is the deployment planner's own."""

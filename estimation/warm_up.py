@@ -21,7 +21,8 @@ def follow_exactly() -> None:
     from estimation.exact_sets.predicted_shares import predict_shares
 
     tight = _tight_set()
-    _ = tight.farthest_point(TARGET), tight.centroid
+    _ = tight.farthest_point(TARGET), tight.centroid, tight.area_m2, tight.covariance
+    tight.contains(TARGET[None])
     tight.include(deepcopy(tight))
     predict_shares(np.zeros((2, 2)), np.zeros((2, 3, 2)), 0.1, worst=False)
 
@@ -32,8 +33,6 @@ def measure_exactly() -> None:
     from estimation.control.look_ahead import look_ahead
 
     tight = _tight_set()
-    tight.contains(TARGET[None])
-    _ = tight.area_m2, tight.covariance
     look_ahead(tight, (1.0, 1.0), Limits(step_m=0.5, bound_m=0.1), steps=2)
 
 
@@ -75,7 +74,7 @@ def _tight_set() -> TightSet:
 
 PARTS: Final = {
     # What a team runs whose agent does not say where it is.
-    "mission": WarmUpPart((follow_exactly,), kernels=33),
+    "mission": WarmUpPart((follow_exactly,), kernels=34),
     # What only studies run.
     "others": WarmUpPart((follow_by_ellipsoids, measure_exactly), kernels=45),
 }

@@ -52,13 +52,31 @@ def find_ways() -> None:
 
 def join_chains() -> None:
     """Measure and cut a way; find the cheapest chain, and when it holds."""
-    from planning.paths.polyline import chain_holds, distance, head, length, walk
+    from planning.paths.polyline import chain_holds, distance, distances, head, length, walk
     from planning.trees.chain import cheapest_chain
 
     weights = _weights()
     cheapest_chain(weights, np.ones((2, len(weights))), weights[0], weights[-1], 1.0)
     chain_holds(_rooms(), POINTS[None], POINTS[None, :1])
     distance(head(POINTS, length(POINTS[:2])), walk(POINTS, [1.0]))
+    distances(POINTS, POINTS)
+
+
+def weigh_moves() -> None:
+    """Find what happens during some moves, and the efforts of chains after them."""
+    from planning.environment.places_in_view import visible_places
+    from planning.paths.geodesic import GeodesicMap
+    from planning.readiness.effort import ChainEfforts
+    from planning.readiness.moves import count_breaks, drive, drive_apart, measure_crowding
+
+    rooms, ones = _rooms(), np.ones((len(POINTS), len(POINTS)))
+    visible, costs = visible_places(POINTS, POINTS, rooms.triangles), ones.astype(np.float32)
+    efforts = ChainEfforts(visible, visible, costs)
+    efforts.choose(efforts.least())
+    tracks = drive(POINTS[0], POINTS, ones, rooms.triangles, GeodesicMap(rooms).paths)
+    count_breaks(tracks, tracks, tracks, ones[0], rooms.triangles, rooms.triangles)
+    measure_crowding(tracks, tracks, ones[0], 1.0, rooms.triangles)
+    drive_apart(tracks, rooms.triangles)
 
 
 def time_sight() -> None:
@@ -184,7 +202,8 @@ def _weights() -> np.ndarray[tuple[int, int], np.dtype[np.float64]]:
 PARTS: Final = {
     # for a team whose relays stand at points
     "mission": WarmUpPart(
-        (look, schedule_motions, find_ways, certify_motions, plan_detours, time_sight, join_chains), kernels=164
+        (look, schedule_motions, find_ways, certify_motions, plan_detours, time_sight, join_chains, weigh_moves),
+        kernels=172,
     ),
     # for relays in cells, and for trees
     "cells": WarmUpPart((decompose_rooms, find_trees), kernels=68),

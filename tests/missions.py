@@ -8,6 +8,9 @@ from typing import Any
 from agents.mission import Mission, OnDemand, RosterEntry
 from protocol.messages import Point
 
+WHOLE_DEPLOYMENTS = {"search": "exact"}
+"""For tests that count on who drives where: relays take the cheapest chain, and spares go along with the agent."""
+
 
 def make_mission(base: Point, agent: Point, robots: Sequence[Point], **settings: Any) -> Mission:
     """A mission of discs of 0.2 m: ``base``, ``agent``, ``robot1`` and so on, where they start, metres.

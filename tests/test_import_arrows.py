@@ -30,6 +30,7 @@ MAY_USE = {
     "planning/placements": "planning planning/environment planning/cells planning/paths planning/trees",
     "planning/radio": "planning planning/environment planning/placements",
     "planning/lookouts": "planning planning/environment planning/paths planning/placements",
+    "planning/readiness": "planning planning/environment planning/paths planning/placements",
     "planning/scheduling": "planning planning/environment planning/cells planning/placements",
     "planning/certificate": "planning",  # an independent judge: it shares nothing with those whom it judges
     "planning/motion": "planning planning/environment planning/certificate planning/paths planning/placements"
@@ -59,6 +60,8 @@ MAY_USE = {
     "agents/bodies": "agents agents/driving agents/team planning/environment planning/paths protocol/messages",
     "agents/planner": "agents agents/driving agents/sensing estimation/exact_sets planning/* protocol protocol/messages"
     " protocol/tree",
+    "agents/anticipation": "agents agents/drivers agents/planner agents/sensing agents/tree planning/*"
+    " protocol/messages",
     "agents/policies": "agents agents/planner planning/* protocol/messages",
     "agents/tree": "agents agents/driving agents/sensing agents/team agents/planner planning/environment"
     " planning/certificate planning/paths protocol protocol/*",
@@ -86,7 +89,7 @@ MAY_USE = {
     "launcher/offline": "launcher launcher/scenario_file planning/* protocol/messages",
     "launcher/studies": "maps launcher launcher/* agents agents/* planning/* estimation estimation/* protocol"
     " protocol/messages",
-    "launcher/evaluation": "maps launcher launcher/* agents agents/planner agents/policies planning/*"
+    "launcher/evaluation": "maps launcher launcher/* agents agents/bodies agents/planner agents/policies planning/*"
     " protocol/messages",
     "launcher/commands": "maps launcher launcher/* agents agents/recording planning/* protocol/credentials"
     " protocol/messages",
@@ -98,7 +101,7 @@ EXCEPT = {
     "estimation/warm_up.py": "runs kernels of every room",
 }
 
-FOR_TYPES_ONLY = {"planning/certificate": "planning/environment"}
+FOR_TYPES_ONLY = {"planning/certificate": "planning/environment", "agents/planner": "agents/anticipation"}
 """Named for the type checker alone, and not loaded."""
 
 GATES = {
@@ -113,7 +116,7 @@ GATES = {
 PURE = ["planning/", "estimation/", "protocol/election/", "protocol/tree/", "protocol/messages/", "protocol/core.py"]
 PURE += ["agents/bodies/", "agents/driving/", "agents/sensing/", "agents/team/", "agents/planner/", "agents/tree/"]
 PURE += ["agents/leading/", "agents/policies/", "agents/mind.py", "agents/role.py"]
-PURE += ["protocol/relaying/"]
+PURE += ["protocol/relaying/", "agents/anticipation/"]
 PURE += ["protocol/credentials/guard.py", "protocol/credentials/signer.py", "protocol/credentials/holders.py"]
 IMPURE = {"time", "datetime", "socket", "threading", "asyncio", "subprocess", "random", "zenoh"}
 SEEDED = "random.Random"

@@ -13,6 +13,7 @@ import pytest
 
 import launcher.kernels
 from maps.compilation.kernel_cache import kernel_folder
+from tests.places import ROOT
 
 COUNT = """
 import gc
@@ -201,3 +202,24 @@ def test_progress_is_said_now_and_then(monkeypatch: pytest.MonkeyPatch) -> None:
     assert said[0] == "Compiling 100 numerical kernels, once for this version ..."
     assert said[1] == "Compiling kernels: 12 of 100, about 60 s left"
     assert said[-1] == "Compiling kernels: 92 of 100, about 5 s left"
+
+
+MISSION_AFTER_ITS_PARTS = """
+from msgspec import structs
+from estimation.warm_up import TARGET, _tight_set
+from launcher import kernels
+from launcher.simulation import simulate
+from maps.compilation.kernel_cache import observers
+from tests.agents.anticipation.test_pursuit import BENDS, MISSION
+
+kernels.load(kernels.parts_for("points", announces=False))
+observers.append(print)
+simulate(structs.replace(MISSION, announces=False), BENDS, duration_s=7.0)
+_tight_set().contains(TARGET)  # asked only when the filter of the common error is vague
+"""
+
+
+def test_a_mission_needs_no_kernel_besides_those_of_its_parts() -> None:
+    """All peers would compile it at the same moment, and the leader would lose its lease."""
+    command = [sys.executable, "-c", MISSION_AFTER_ITS_PARTS]
+    assert subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout == ""

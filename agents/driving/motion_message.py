@@ -6,10 +6,12 @@ holds no stops either, as stops result from waiting.
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from functools import lru_cache
 from itertools import pairwise
 
 import numpy as np
+from msgspec import structs
 
 from planning.motion_plan import InvalidSchedule, Schedule, TimedPath
 from planning.scheduling.continuation import assemble
@@ -118,6 +120,15 @@ def _check(ways: tuple[MemberWay, ...]) -> None:
             )
         if last > 0 and way.speed_m_s < SLOWEST_M_S:
             raise InvalidMotion(f"{way.member} is to move at {way.speed_m_s:g} m/s: give at least {SLOWEST_M_S:g} m/s")
+
+
+def put_off(motion: OrderedMotion, stages: Mapping[str, int]) -> OrderedMotion:
+    """The motion in which some scheduled members stand for so many stages first. It has to be certified anew."""
+    most, ways = max(stages.values(), default=0), []
+    for way in motion.ways:
+        own = stages.get(way.member, 0)
+        ways.append(structs.replace(way, stages=(0,) * own + way.stages + way.stages[-1:] * (most - own)))
+    return structs.replace(motion, ways=tuple(ways))
 
 
 def end_stage(motion: OrderedMotion) -> int:

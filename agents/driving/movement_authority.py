@@ -19,7 +19,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import islice, pairwise
 from typing import Final
 
@@ -37,9 +37,9 @@ HORIZON_S: Final = 0.3
 """Release covers stages that begin up to this long after the stage of the slowest robot. Robots that need time to stand
 need that much more, since who does not know early how far it may go slows down."""
 
-LEEWAY_S: Final = 1.0
-"""How much earlier a stage is released if a robot needs it. Measured on office, with two-wheeled bodies: with 2 s the
-chain holds less long than with none, as new plans come late."""
+LEEWAY_S: Final = 1.5
+"""How much earlier a stage is released if a robot needs it: about what a two-wheeled body loses when it turns round.
+With more, new plans come late."""
 
 PATIENCE_S: Final = 4.0
 """From this lateness of the slowest robot on, the others are released as far as they can leave it behind. A new plan
@@ -66,6 +66,8 @@ class Onset:
     """Of every scheduled member."""
     kept: OrderedMotion | None = None
     """Stages before the onset that are released and not yet finished by all."""
+    backlog_s: Mapping[str, float] = field(default_factory=dict)
+    """How long each robot drives in those of them that it has not finished, at full speed."""
 
     def continued(self, motion: OrderedMotion) -> OrderedMotion:
         """The kept stages, followed by a motion that begins at ``places``, with the numbers of the onset.
@@ -206,7 +208,11 @@ class MovementAuthority:
         end, first = self.released + 1 - self.motion.first_stage, self.finished
         places = {way.member: way.waypoints[way.stages[end]] for way in self.motion.ways if way.scheduled}
         kept = _cut(self.motion, first, self.released) if first <= self.released else None
-        return Onset(self.motion.plan, self.motion.revision + 1, first, places, kept)
+        backlog_s = {
+            robot: sum(self._takes_s[robot][max(finished - self.motion.first_stage, 0) : end])
+            for robot, finished in self._finished.items()
+        }
+        return Onset(self.motion.plan, self.motion.revision + 1, first, places, kept, backlog_s)
 
     def revise(self, motion: OrderedMotion, robots: Collection[str] = ()) -> None:
         """Replace the stages behind the released ones.

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections import deque
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Final
 
+from agents.sensing.latest_ranges import LatestRanges
 from agents.sensing.target_set import TargetSet
 from agents.team.latest_reports import LatestReports
 from agents.tree.surroundings import AgentEstimate
@@ -28,6 +29,7 @@ class AgentPlace:
     """Names of those that may have no radio."""
     supposed: bool = False
     """Whether it announces its way, and is not heard at present."""
+    heard: LatestRanges = field(default_factory=LatestRanges)
 
     @property
     def place(self) -> Point | None:
@@ -67,7 +69,8 @@ class AgentKnowledge:
         target = self._estimate.target(now_s)
         if target is None:
             return AgentPlace(deaf=self._estimate.deaf)
-        return AgentPlace((), target, self._drift_m_s(target), self._estimate.seen_by(now_s), self._estimate.deaf)
+        seen_by, heard = self._estimate.seen_by(now_s), self._estimate.latest(now_s)
+        return AgentPlace((), target, self._drift_m_s(target), seen_by, self._estimate.deaf, heard=heard)
 
     def _drift_m_s(self, target: TargetSet) -> Point:
         self._middles.append((target.time_s, target.center))

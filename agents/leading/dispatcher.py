@@ -37,6 +37,10 @@ LATE_S: Final = 0.2
 """Time after which more may be due although nobody has got on: a robot that is late holds up the others less and less.
 """
 
+LEAST_HORIZON_S: Final = 0.41
+"""A little more than a stage. With less, robots stand after each until the leader has heard of it and answered, and an
+agent that is as fast gets away."""
+
 PATIENCE_S: Final = 2.0
 """After this time without accepting a revision, a robot that speaks has forgotten the plan. After this time without
 answering an order to hold, it does not hear the leader."""
@@ -54,7 +58,7 @@ class Dispatcher:
     """
 
     def __init__(self, base: str, position: Point, lost: LostRobots, epoch: int, braking_s: float = 0.0) -> None:
-        self._horizon_s = HORIZON_S + braking_s
+        self._horizon_s = max(HORIZON_S + braking_s, LEAST_HORIZON_S)
         self._base, self._position, self._epoch = base, position, epoch
         self._lost = lost
         self._authority: MovementAuthority | None = None
@@ -131,6 +135,11 @@ class Dispatcher:
     def heading(self) -> Mapping[str, Point]:
         """Goals of the motion under way; empty if there is none, or if it ends before them."""
         return self._heading
+
+    @property
+    def places(self) -> dict[str, Point]:
+        """Where the base station is, and the robots that are heard."""
+        return {self._base: self._position, **{robot: state.position for robot, state in self._states.items()}}
 
     @property
     def lost(self) -> dict[str, Floats]:
@@ -256,9 +265,9 @@ class Dispatcher:
         return Onset(self._plan, 0, 0, {self._base: self._position, **ready})
 
     def take(self, planned: PlannedMotion, now_s: float) -> bool:
-        """Take a motion over unless its plan has ended or nobody would move; whether it was taken."""
+        """Take a motion over unless its plan has ended or nobody would move or join; whether it was taken."""
         motion, known = planned.motion, self._authority
-        if motion.plan != self._plan or (known is not None and known.over and not _moves(motion)):
+        if motion.plan != self._plan or (known is not None and known.over and not (_moves(motion) or self._offered)):
             return False
         if known is None:
             self._authority = MovementAuthority(self._epoch, motion, list(planned.option.goals))

@@ -35,6 +35,7 @@ from agents.planner.search_map import SearchMap
 from agents.records import Advance, Decision, LogLine, Ordered, Planned
 from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, JobDone, Publish, Record
+from agents.sensing.course import Course
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
@@ -118,6 +119,7 @@ class LeaderTerm:
         self._order = structs.replace(last, authority=self._authority, motion=None)
         """The last order given, or the next one."""
         self._searched: SearchMap | None = None
+        self._course: Course | None = None
         self._notes: dict[Any, Any] = {}
         """Of the mission's policy."""
         self._plan: Plan | None = last if last.decision else None
@@ -255,6 +257,7 @@ class LeaderTerm:
             deaf=expected.deaf, onset=onset, lead_s=self._dispatcher.lead_s, previous=previous,
             heading=self._dispatcher.heading, lost=self._dispatcher.lost, in_way=in_way, sent=self._desk.sent,
             meets=meets, routers=self._nodes.routers, asked_s=now_s, searched=self._searched, notes=self._notes,
+            heard=expected.heard, places=self._dispatcher.places, course=self._course,
         )  # fmt: skip
 
     def _is_complete(self, now_s: float) -> bool:
@@ -267,7 +270,7 @@ class LeaderTerm:
         self._complain("error", "planning failed, the last deployment stands: ", done.failure)
         if not done.failure:
             answer: Answer = done.result
-            self._searched = answer.searched
+            self._searched, self._course = answer.searched, answer.course
             self._effects.append(Record(Planned(planning_s=done.duration_s, in_sight_s=answer.in_sight_s)))
             self._complain("error", "no motion to the deployment: ", answer.failure)
             self._complain("warning", "the plan is not for all: ", describe_left_out(answer.left_out))

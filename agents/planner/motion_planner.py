@@ -31,12 +31,12 @@ import numpy as np
 from msgspec import structs
 
 from agents.driving.motion_level import joined_members
-from agents.driving.motion_message import to_motion
+from agents.driving.motion_message import put_off, to_motion
 from agents.driving.movement_authority import Onset
 from agents.mission import Mission
 from agents.planner import constants
 from agents.planner.clear_onset import clear_onset
-from agents.planner.rollout import Prospect
+from agents.planner.rollout import Haste, Prospect
 from agents.planner.whereabouts import Whereabouts
 from planning.arrays import Floats
 from planning.environment.connectivity import component_labels
@@ -118,21 +118,23 @@ class MotionPlanner:
         self,
         onset: Onset,
         options: Sequence[Option],
-        agent: Whereabouts,
+        agent: Whereabouts | None,
         lost: Mapping[str, Floats],
         routers: Mapping[str, Point] | None = None,
         *,
         apart: bool = False,
+        hasty: bool = False,
     ) -> PlannedMotion:
         """A motion to the goals of one of the options.
 
         Args:
             onset: where and when it begins.
             options: goals to choose from; the first is preferred.
-            agent: whereabouts of the agent at the onset.
+            agent: whereabouts of the agent at the onset; None will do in haste, unless it announces its way.
             lost: lost robot → places where it may be, (m, 2) float, metres.
             routers: relays that are no robots; None: those on the map.
             apart: whether the robots need not see each other, where radio passes walls.
+            hasty: whether the goals are near, and all that counts is to be there soon. Takes one option.
 
         Returns:
             The best motion found; at worst everybody stays at the onset.
@@ -146,10 +148,14 @@ class MotionPlanner:
         routers = self._mission.routers if routers is None else routers
         parted_s = chosen.parted_s if self._may_lose_each_other(onset, routers) else 0.0
         apart = apart and parted_s == 0.0
-        prospect = Prospect(
-            self._environment, agent, self._mission.agent_speed_m_s,
-            np.reshape([*routers.values()], (-1, 2)), routers_see=self._mission.announces,
-        )  # fmt: skip
+        prospect: Haste | Prospect
+        if hasty or agent is None:
+            prospect = Haste([onset.places[self.base], *options[0].goals.values()], self._mission.robot_speed_m_s)
+        else:
+            prospect = Prospect(
+                self._environment, agent, self._mission.agent_speed_m_s,
+                np.reshape([*routers.values()], (-1, 2)), routers_see=self._mission.announces,
+            )  # fmt: skip
         ways = [self._geodesics_of(onset, option) for option in options]
         driven_m = np.maximum(prospect.times_s - self._lag_s, 0.0) * self._mission.robot_speed_m_s
         hoped_s = max(
@@ -160,12 +166,13 @@ class MotionPlanner:
         options = [options[index] for index in np.argsort(conflicts, kind="stable")]
         members = len(onset.places)  # lost robots and the agent come last in a schedule
         candidates: list[Candidate] = []
-        strictest = 3 if apart else 0 if agent.announced else 1
+        strictest = 3 if apart else 0 if agent is not None and agent.announced else 1
         # The laxest demand comes second: it says how much dropping demands can win at all.
         for laxity in (3,) if apart else dict.fromkeys((strictest, 3, 1, 2)):
             for option in options:
                 joined = self._demand(onset, option, laxity)
-                found = self._find(onset, option, joined, agent, lost, routers)
+                effort = chosen.hasty_effort if hasty else chosen.effort if joined else chosen.last_effort
+                found = self._find(onset, option, joined, agent, lost, routers, effort)
                 holds_s = prospect.worth(_places(found.schedule, prospect.times_s, self._lag_s)[:, :members])
                 worth_s = holds_s - chosen.laxity_s * (laxity - strictest) - chosen.stranded_s * (not found.arrives)
                 worth_s -= parted_s * (laxity > 1)
@@ -183,18 +190,19 @@ class MotionPlanner:
         onset: Onset,
         option: Option,
         joined: frozenset[str],
-        agent: Whereabouts,
+        agent: Whereabouts | None,
         lost: Mapping[str, Floats],
         routers: Mapping[str, Point],
+        effort: int,
     ) -> TeamMotion:
         """The motion to an option's goals in which these members stay in one network."""
         mission, apart_m = self._mission, self._mission.clear_radius_m + self._constants.clearance_m
         standing = _standing_alone(lost, 2.0 * mission.clear_radius_m)
         starts = {self.base: onset.places[self.base], **{name: onset.places[name] for name in option.goals}, **standing}
         goals = {name: _goal(option, name, place) for name, place in starts.items()}
-        ahead = head(agent.ways[0], self._constants.foresight_s * mission.agent_speed_m_s)
         unscheduled = {name: np.array([place]) for name, place in routers.items()}
-        unscheduled |= {self.agent: ahead} if self.agent in joined else {}
+        if agent is not None and self.agent in joined:
+            unscheduled[self.agent] = head(agent.ways[0], self._constants.foresight_s * mission.agent_speed_m_s)
         return plan_motion(
             self._environment,
             list(starts.values()),
@@ -208,7 +216,7 @@ class MotionPlanner:
             geodesics=self.geodesics,
             placements=self._placements,
             may_part=False,
-            effort=self._constants.effort if joined else self._constants.last_effort,
+            effort=effort,
             lag_s=self._lag_s,
         )
 
@@ -230,7 +238,7 @@ class MotionPlanner:
             name: np.array([place])
             if (goal := _goal(option, name, place)) == place
             else self.geodesics.path(place, goal)
-            for name, place in onset.places.items()
+            for name, place in ((name, onset.places[name]) for name in (self.base, *option.goals))
         }
 
     def _count_conflicts(self, ways: Mapping[str, Floats]) -> int:
@@ -257,8 +265,13 @@ class MotionPlanner:
         continued = onset.continued(new)
         joined = frozenset(found.connection)
         kept = frozenset[str]() if onset.kept is None else joined_members(onset.kept)
-        for demand in dict.fromkeys((joined, joined - {self.agent}, joined & kept, frozenset[str]())):
-            motion = _ask(continued, demand)
+        demands = dict.fromkeys((joined, joined - {self.agent}, joined & kept, frozenset[str]()))
+        motions = [_ask(continued, demand) for demand in demands]
+        # A robot that is late skips stages, and so catches up. Else all would be as slow as the slowest, for good.
+        late = {name: math.ceil(own_s / stage_s - self._constants.backlog) for name, own_s in onset.backlog_s.items()}
+        if late := {name: skips for name, skips in late.items() if skips > 0 and name in option.goals}:
+            motions.insert(0, _ask(onset.continued(put_off(new, late)), joined))
+        for motion in motions:
             fault = self._judge(motion)
             if not fault:
                 return PlannedMotion(motion, option, found.arrives, reason)

@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING, Any
 from agents.driving.movement_authority import Onset
 from agents.planner.auction_lot import Bids
 from agents.planner.search_map import SearchMap
+from agents.sensing.course import Course
+from agents.sensing.latest_ranges import LatestRanges
 from agents.sensing.target_set import TargetSet
 from planning.arrays import Floats
 from protocol.messages import Plan, Point
@@ -57,6 +59,12 @@ class Question:
     """Mission time of the question."""
     searched: SearchMap | None = None
     """What the answer before knew from silence."""
+    heard: LatestRanges = field(default_factory=LatestRanges)
+    """The ranges of the last moments."""
+    places: Mapping[str, Point] = field(default_factory=dict)
+    """Where base station and robots are now."""
+    course: Course | None = None
+    """What the answer before guessed of the agent's course."""
     notes: dict[Any, Any] = field(default_factory=dict)
     """Of the mission's policy, which may write there; the same as long as one leader leads."""
     bids: Bids | None = None
@@ -85,6 +93,8 @@ class Answer:
     """Robots left out since they touch somebody or a wall and have no room to come clear, and where they are."""
     searched: SearchMap | None = None
     """What the team knows from silence; None while the agent is ranged, or announces its way."""
+    course: Course | None = None
+    """A guess at the course of an agent that announces nothing."""
     in_sight_s: float = 0.0
     """How long after the onset the last relay, standing still, keeps seeing the agent wherever that goes; at most a
     minute."""

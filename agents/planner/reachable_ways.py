@@ -43,10 +43,10 @@ class ReachableWays:
     def __init__(self, geodesics: GeodesicMap, speed_m_s: float, sight: Environment, home: Point) -> None:
         self._constants, self._piece_m = constants.PLANNER.reach, constants.PLANNER.chain.piece_m
         self._geodesics, self._speed_m_s, self._home = geodesics, speed_m_s, home
-        self._nodes = _spread(geodesics)
-        self._table = GeodesicTable(geodesics, self._nodes)
-        self._between = self._table.between
-        self._search = SearchMaps(sight, self._table, speed_m_s)
+        self.table = spread(geodesics)
+        self._nodes = self.table.places
+        self._between = self.table.between
+        self._search = SearchMaps(sight, self.table, speed_m_s)
 
     def look(self, target: TargetSet | None, known: SearchMap | None, eyes: Floats, now_s: float) -> SearchMap | None:
         """What the team knows from silence after another look.
@@ -115,7 +115,7 @@ class ReachableWays:
         reach_m = self._speed_m_s * self._constants.reach_s
         # Nobody asks how far it is to places beyond.
         far_m = gone_m + max(reach_m, *self._constants.growths_m) + ROUNDING_M
-        rows = np.array([self._table.lengths(sample, far_m) for sample in samples])
+        rows = np.array([self.table.lengths(sample, far_m) for sample in samples])
         nearest, lengths = rows.argmin(axis=0), rows.min(axis=0)
         ends = self._far_apart(np.flatnonzero((lengths > self._piece_m) & (lengths <= reach_m + gone_m)), lengths)
         going = [self._geodesics.path(samples[nearest[end]], self._nodes[end]) for end in ends]
@@ -207,8 +207,8 @@ def thin(points: Floats, number: int, pitch_m: float = 0.0) -> Floats:
     return points[chosen]
 
 
-def _spread(geodesics: GeodesicMap) -> Floats:
-    """Places (n, 2) that stand for the whole map: its convex corners, which are hard to see into, and a square grid."""
+def spread(geodesics: GeodesicMap) -> GeodesicTable:
+    """Ways to places that stand for the whole map: its convex corners, which are hard to see into, and a grid."""
     free = geodesics.environment
     spacing_m = math.sqrt(free.area / constants.PLANNER.reach.nodes)
     low, high = np.array(free.bounds[:2]), np.array(free.bounds[2:])
@@ -216,4 +216,4 @@ def _spread(geodesics: GeodesicMap) -> Floats:
     first = low + 0.5 * (high - low - (numbers - 1) * spacing_m)
     grid = np.stack(np.meshgrid(*(np.arange(number) for number in numbers), indexing="ij"), axis=-1).reshape(-1, 2)
     points = first + grid * spacing_m
-    return np.concatenate([free.vertices[~free.is_reflex], points[free.contains(points)]])
+    return GeodesicTable(geodesics, np.concatenate([free.vertices[~free.is_reflex], points[free.contains(points)]]))

@@ -78,6 +78,23 @@ class Prospect:
         return self.expect(self.value(holds) - broken_s * ~holds[:, -1])
 
 
+class Haste:
+    """Takes the place of a :class:`Prospect` for goals that are near: the sooner all get on, the better.
+
+    Args:
+        goals: of the k members, metres.
+        speed_m_s: of the robots.
+    """
+
+    def __init__(self, goals: Sequence[Point], speed_m_s: float) -> None:
+        self._goals, self._speed_m_s = np.array(goals), speed_m_s
+        self.times_s = np.array(constants.PLANNER.motion.hasty_s)
+
+    def worth(self, team: Floats) -> float:
+        """Less the seconds that members at these places, (t, k, 2) metres, still have to drive: the mean over time."""
+        return -float(np.hypot(*(team - self._goals).T).sum()) / len(team) / self._speed_m_s
+
+
 class Rollout:
     """Compares the relays that could be sent from one moment on.
 

@@ -1,6 +1,7 @@
 """The leader's planning job: where everybody should stand, and how everybody gets there.
 
-The job runs beside the control loop. First :mod:`agents.planner.deployment_planner` says who stands where, then
+The job runs beside the control loop. First :mod:`agents.anticipation.pursuit` says where each robot goes next.
+Where that makes no chain, :mod:`agents.planner.deployment_planner` finds a whole deployment, or robots search. Then
 :mod:`agents.planner.motion_planner` finds a motion to there.
 """
 
@@ -32,6 +33,7 @@ from planning.paths.reach_in_sight import time_in_sight
 from protocol.messages import ChainReason, Offer, Placement, Plan, Point
 
 if TYPE_CHECKING:
+    from agents.anticipation.pursuit import Pursuit
     from agents.planner.deployment_planner import DeploymentPlanner
     from agents.planner.motion_planner import MotionPlanner
     from agents.planner.search_party import SearchParty
@@ -60,6 +62,7 @@ class TeamPlanner:
         search_party: spreads robots that look for the agent; None: only the chain does.
         leaves_chain: whether relays look, too, if that takes long.
         policy: plans who stands where instead of ``deployments``.
+        pursuit: is asked before all these, while the team has the agent or has only just lost it.
         inexact: whether ``environment`` is smaller than the map as drawn, as bodies are not exactly where they should
             be. Then the agent may be outside.
     """
@@ -75,8 +78,10 @@ class TeamPlanner:
         *,
         leaves_chain: bool = True,
         policy: PlanByPolicy | None = None,
+        pursuit: Pursuit | None = None,
         inexact: bool = False,
     ) -> None:
+        self._pursuit = pursuit
         self._environment, self._deployments, self._motions = environment, deployments, motions
         self._agent_speed_m_s, self._reachable_ways = agent_speed_m_s, reachable_ways
         self._search_party, self._leaves_chain, self._policy = search_party, leaves_chain, policy
@@ -90,23 +95,26 @@ class TeamPlanner:
         """
         question, left_out, hemmed_in = self._set_right(question)
         searched = self._look(question)
-        answer = self._answer(replace(question, searched=searched))
-        return replace(answer, left_out=left_out, hemmed_in=hemmed_in, searched=searched)
+        course = None if self._pursuit is None else self._pursuit.follow(question)
+        answer = self._answer(replace(question, searched=searched, course=course))
+        return replace(answer, left_out=left_out, hemmed_in=hemmed_in, searched=searched, course=course)
 
     def _answer(self, question: Question) -> Answer:
         onset = question.onset
-        agent = self._expect(question)
         sent = {name: where for name, place in question.sent.items() if (where := self._nearest(place)) is not None}
         robots = {name: place for name, place in onset.places.items() if name not in {self._motions.base, *sent}}
         sent = {name: place for name, place in sent.items() if name in onset.places}
         around = question.lost if question.in_way is None else {**question.lost, AGENT: question.in_way}
         obstacles = [*sent.values(), *(place for lost in around.values() for place in _points(lost))]
-        plan = self._search(question, agent, robots, obstacles)
-        searches = plan is not None
-        if plan is None and self._policy is not None:
-            plan = self._policy(agent, robots, question.previous, obstacles, question.notes)
-        elif plan is None:
-            plan = self._deploy(question, agent, robots, obstacles)
+        plan, searches = self._pursue(question, robots, obstacles), False
+        hasty = plan is not None
+        if plan is not None:
+            agent = self._expect(question) if question.way else None
+        else:
+            agent = self._expect(question)
+            plan = self._search(question, agent, robots, obstacles)
+            searches = plan is not None
+            plan = plan or self._deploy(question, agent, robots, obstacles)
         if question.meets and plan.why is not None:  # nobody sees the agent from there yet
             edges = tuple(edge for edge in plan.edges if self._motions.agent not in edge)
             plan = structs.replace(plan, edges=edges, why=structs.replace(plan.why, meets=True))
@@ -117,7 +125,7 @@ class TeamPlanner:
             return Answer(_send(plan, sent), None, in_sight_s=in_sight_s)
         going = {name for name, place in _goals(plan).items() if place != robots[name]}
         exchanged = (self._exchange(plan, robots, among, question.previous) for among in (going, robots))
-        plans = [plan, *exchanged] if plan.edges or not searches else [plan]
+        plans = [plan, *exchanged] if not hasty and (plan.edges or not searches) else [plan]
         chosen = [_send(choice, sent) for choice in dict.fromkeys(plans)]
         options = {_option(choice, question.previous, robots): choice for choice in chosen}
         relied_on = {router.name for router in plan.routers}
@@ -126,7 +134,7 @@ class TeamPlanner:
         # Nobody has to drive round the agent: it may stand where there is no other way, and go on.
         for lost in (around, question.lost) if question.in_way is not None else (question.lost,):
             try:
-                planned = self._motions.plan(onset, list(options), agent, lost, routers, apart=searches)
+                planned = self._motions.plan(onset, list(options), agent, lost, routers, apart=searches, hasty=hasty)
                 return Answer(options[planned.option], planned, in_sight_s=in_sight_s)
             except ValueError as problem:
                 failure = str(problem)
@@ -223,6 +231,13 @@ class TeamPlanner:
             )
         return agent.moved(partial(pulled_inside, self._environment)) if self._inexact else agent
 
+    def _pursue(self, question: Question, robots: Mapping[str, Point], obstacles: Sequence[Point]) -> Plan | None:
+        """A plan for the next seconds; None if the team needs a whole deployment, or has to search."""
+        missed_s = 0.0 if question.searched is None else question.asked_s - question.searched.begun_s
+        if self._pursuit is None or not robots or question.meets or question.dead_links:
+            return None
+        return self._pursuit.plan(question, robots, obstacles) if missed_s < constants.PLANNER.search.leave_s else None
+
     def _search(
         self, question: Question, agent: Whereabouts, robots: Mapping[str, Point], obstacles: Sequence[Point]
     ) -> Plan | None:
@@ -264,6 +279,8 @@ class TeamPlanner:
         self, question: Question, agent: Whereabouts, robots: Mapping[str, Point], obstacles: Sequence[Point]
     ) -> Plan:
         """A plan without dead links and silent routers, or with them where no other chain reaches the agent."""
+        if self._policy is not None:
+            return self._policy(agent, robots, question.previous, obstacles, question.notes)
         planner, previous = self._among(question), question.previous
         if question.dead_links or question.silent_routers:  # bidders do not know them
             without = planner.among(question.working_routers, question.dead_links)

@@ -21,6 +21,7 @@ from agents.mission import Mission
 from agents.records import Estimate, LogLine
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Heard, Publish, Record, Woken
+from agents.sensing.latest_ranges import LatestRanges, read_latest
 from agents.sensing.radio_findings import findings
 from agents.sensing.range_message import (
     MOST_RANGES,
@@ -184,6 +185,10 @@ class SharedEstimate:
         """Where the agent may be, as far as this peer knows; None before the first range."""
         sketch = self._ranges.state_at(now_s).sketch
         return None if sketch is None else replace(sketch, time_s=now_s, newest_s=self.newest_s)
+
+    def latest(self, now_s: float) -> LatestRanges:
+        """The ranges of the last moments."""
+        return read_latest(self._ranges.log, self._ranges.state_at(now_s).radios, now_s)
 
     def where(self, now_s: float) -> tuple[WalkedRegion, float] | None:
         """Everywhere that the agent may be now, for all that this peer knows, and the time; None before any range."""

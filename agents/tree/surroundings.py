@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import Protocol
 
 from agents.mission import Mission
+from agents.sensing.latest_ranges import LatestRanges
 from agents.sensing.target_set import TargetSet
 from agents.team.latest_reports import LatestReports
 from agents.team.routers import known_routers
@@ -29,6 +30,9 @@ class AgentEstimate(Protocol):
 
     def target(self, now_s: float) -> TargetSet | None:
         """The feasible set of the agent; None before the first range."""
+
+    def latest(self, now_s: float) -> LatestRanges:
+        """The ranges of the last moments."""
 
     def seen_by(self, now_s: float) -> frozenset[str]:
         """The peers that range the agent at present."""

@@ -28,7 +28,7 @@ def length(way: ArrayLike) -> float:
 
 def walk(way: ArrayLike, lengths_m: ArrayLike) -> Floats:
     """Places on a polyline (m, 2) after the given lengths (t,), or at its end if it is shorter: (t, 2) float."""
-    places: Floats = _walk(_read(way), np.array(lengths_m, dtype=np.float64, order="C"))
+    places: Floats = walk_points(_read(way), np.array(lengths_m, dtype=np.float64, order="C"))
     return places
 
 
@@ -77,7 +77,8 @@ def _passed(points: Floats) -> Floats:
 
 
 @kernel
-def _walk(points: Floats, lengths: Floats) -> Floats:
+def walk_points(points: Floats, lengths: Floats) -> Floats:
+    """As :func:`walk`, for kernels."""
     passed, last = _passed(points), len(points) - 1
     places = np.empty((len(lengths), 2))
     for i in range(len(lengths)):
@@ -95,7 +96,7 @@ def _walk(points: Floats, lengths: Floats) -> Floats:
 @kernel
 def _cut(points: Floats, length: float) -> tuple[Floats, Floats]:
     """What comes before and after a length; both contain the place where it ends."""
-    passed, place = _passed(points), _walk(points, np.array([length]))
+    passed, place = _passed(points), walk_points(points, np.array([length]))
     return np.concatenate((points[passed < length], place)), np.concatenate((place, points[passed > length]))
 
 

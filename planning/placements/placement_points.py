@@ -84,10 +84,10 @@ def choose_points(environment: Environment, free: Environment, spacing_m: float)
             f"a spacing of {spacing_m:g} m makes about {expected:.0f} placements, more than the {MOST} that planning "
             f"can handle: make it at least {math.ceil(1e3 * least_m) / 1e3:g} m"
         )
-    points = _with_grid(corners, free, spacing_m)
+    points = with_grid(corners, free, spacing_m)
     visible = environment.visibility_matrix(points)
     if not connected(visible) and len(free.reflex_vertices) <= MOST:
-        points = _with_grid(free.reflex_vertices, free, spacing_m)
+        points = with_grid(free.reflex_vertices, free, spacing_m)
         visible = environment.visibility_matrix(points)
     return points, visible
 
@@ -129,7 +129,7 @@ def _thin(points: Floats, least_m: float) -> Floats:
     return points[stays]
 
 
-def _with_grid(corners: Floats, free: Environment, spacing_m: float) -> Floats:
+def with_grid(corners: Floats, free: Environment, spacing_m: float) -> Floats:
     """Corners, and the grid points away from them; a single point in the middle if there are none."""
     grid = _hexagons(free, spacing_m)
     if len(corners) and len(grid):

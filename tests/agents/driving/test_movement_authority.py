@@ -94,7 +94,7 @@ def test_robots_go_on_while_another_is_held_up_but_not_far() -> None:
     accept(authority)
     assert authority.release(0.5)
     assert authority.released == 1
-    for finished, released in ((1, 1), (2, 2), (3, 3), (4, 3)):  # c stays in stage 0; stage 3 begins 1.5 s after it
+    for finished, released in ((1, 1), (2, 2), (3, 3), (4, 4), (5, 4)):  # c stays in stage 0; stage 4 begins 2 s later
         authority.hear("a", report("a", finished))
         authority.release(0.5)
         assert authority.released == released
@@ -110,7 +110,7 @@ def test_who_is_late_for_long_holds_up_the_others_no_longer() -> None:
             authority.hear(robot, report(robot, authority.released + 1))
         authority.release(0.5, float(gone_s))
         released.append(authority.released)
-    assert released == [2, *[3] * 11, 4, 5, 6, 7, 8, 8]
+    assert released == [2, 3, *[4] * 11, 5, 6, 7, 8, 8]
 
 
 def test_late_doubled_and_foreign_reports_change_nothing() -> None:

@@ -289,3 +289,14 @@ def test_goals_keep_apart_from_each_other_and_from_the_lost(team_planner: TeamPl
         for other in places[index + 1 :]:
             assert np.hypot(one[0] - other[0], one[1] - other[1]) > 0.4
     assert answer.plan.why is not None and answer.plan.why.exchanged == ()
+
+
+@pytest.mark.parametrize(("late", "skips"), [("robot1", True), ("robot2", False)])
+def test_a_late_robot_skips_stages_unless_another_would_run_into_it(late: str, skips: bool) -> None:
+    planner, _ = make_planner(HALL, robots=2)
+    onset = replace(stand(BASE, robot1=(2.0, 1.0), robot2=(3.5, 1.0)), backlog_s={late: 2.2})
+    goals = {"robot1": (5.0, 1.0), "robot2": (6.5, 1.0)}
+    motion = planner.plan(onset, [Option(goals, [])], None, {}, hasty=True).motion
+    check_certified(motion, HALL, None)
+    assert places_at_last(motion) == {"base": BASE, **goals}
+    assert {way.member for way in motion.ways if way.stages[4] == 0} == ({"base", late} if skips else {"base"})

@@ -154,7 +154,7 @@ def test_who_stands_in_the_way_of_a_team_that_is_to_meet_elsewhere_is_told() -> 
     meet = OperatorOrder(correlation="a", what="meet", place=(6.4, 3.6))
     key = Address("team", "visitor", "order", operator=True).key
     bus.publish(key, encode(Envelope(sender="visitor", incarnation=0, sequence=0, sent_at_s=0.0, body=meet)))
-    team.time.run_until(16.0)
+    team.time.run_until(19.0)  # the robots close up first
     (alarm,) = told[-1].alarms
     assert alarm.cause == "agent_in_way"
     assert alarm.text.endswith("does not get past agent near (2.9, 0.4) m")

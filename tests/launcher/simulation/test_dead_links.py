@@ -70,7 +70,7 @@ def window(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_the_chain_moves_to_the_other_way_if_a_link_of_the_shorter_one_carries_nothing() -> None:
-    team = Team(RING, (21.5, 5.5), [(17.0, 1.0), (1.8, 8.4), (18.2, 8.4)], 10.0)
+    team = Team(RING, (21.5, 5.5), [(20.0, 1.0), (1.8, 8.4), (18.2, 8.4)], 10.0)
     first, last = team.decisions[0], team.decisions[-1]
     assert first.deployment.edges == (("base", "robot1"), ("robot1", "agent"))
     assert min(team.shares(first)) == 0.0

@@ -15,6 +15,7 @@ from launcher.review.report import measure
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.simulation import simulate
 from launcher.trace.mission_trace import MissionTrace
+from tests.missions import WHOLE_DEPLOYMENTS
 from tests.places import ROOT
 
 FOLDER = str(ROOT / "examples")
@@ -26,7 +27,7 @@ def example() -> Preparation:
 
 
 def run(duration_s: float, **changes: object) -> MissionTrace:
-    mission, environment = structs.replace(example().mission, **changes), example().environment
+    mission, environment = structs.replace(example().mission, **WHOLE_DEPLOYMENTS, **changes), example().environment
     casting = Casting(mission, environment, example().casting.planner())
     return simulate(mission, environment, duration_s=duration_s, casting=casting)
 

@@ -13,7 +13,7 @@ from launcher.simulation.simulation import simulate
 from launcher.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
-from tests.missions import make_mission
+from tests.missions import WHOLE_DEPLOYMENTS, make_mission
 
 CORNER = Environment([(0, 0), (12, 0), (12, 4), (4, 4), (4, 12), (0, 12)], name="corner")
 STARTS = [(2.0, 9.0), (3.0, 9.0)]
@@ -24,6 +24,7 @@ def run(redundancy: int, lost: str = "", routers: tuple[tuple[float, float], ...
     mission = make_mission(
         (1.0, 11.0), (3.0, 7.0), STARTS, redundancy=redundancy, robot_speed_m_s=1.5,
         behaviour=Scripted(goals=((8.0, 1.5),), start_after_s=1.0), radio=RadioModel(routers=routers),
+        **(WHOLE_DEPLOYMENTS if redundancy == 1 else {}),
     )  # fmt: skip
     faults = Timetable(faults=(Kill(at_s=9.5, who=lost),)) if lost else None
     trace = simulate(mission, CORNER, duration_s=11.5, faults=faults)

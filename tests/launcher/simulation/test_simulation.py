@@ -20,7 +20,7 @@ from launcher.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from protocol.messages import Point
 from tests.hash_seeds import printed_with_other_hashes
-from tests.missions import make_mission
+from tests.missions import WHOLE_DEPLOYMENTS, make_mission
 
 CORNER = Environment([(0, 0), (12, 0), (12, 3), (3, 3), (3, 12), (0, 12)], name="corner")
 """Two corridors that meet at a right angle: from the end of one to the end of the other takes one relay."""
@@ -130,6 +130,8 @@ def test_bodies_keep_to_free_space_and_to_their_speed(name: str, seed: int) -> N
     base, *others = map(tuple, places[free.contains(places)].tolist())
     near = [place for place in others if environment.line_of_sight(base, place)][:5]
     mission = team(Wandering(start_after_s=1.0), base, near[0], near[1:], seed)
+    if seed % 2 == 0:
+        mission = structs.replace(mission, **WHOLE_DEPLOYMENTS)
     trace = simulate(mission, environment, duration_s=20.0)
     room = environment.inflated(0.2 - 2e-3, containing=base)
     assert not [line for _, _, line in trace.logs if line.level == "error"]

@@ -8,6 +8,7 @@ import pytest
 from agents.records import LogLine, Ordered
 from launcher.scenario_file.fault_timetable import Fault, Slow, Stuck
 from tests.launcher.simulation.test_team_motion import Stage
+from tests.missions import WHOLE_DEPLOYMENTS
 
 STUCK_S = 5.0
 PLANNED_WITHIN_S = 3.0
@@ -25,7 +26,7 @@ def _plans(stage: Stage) -> list[tuple[float, set[str]]]:
 
 @pytest.mark.parametrize("fault", [Stuck(at_s=STUCK_S, who="robot2"), Slow(at_s=STUCK_S, who="robot2", pace=0.1)])
 def test_a_robot_that_does_not_get_on_is_named_and_the_others_go_on_without_it(fault: Fault) -> None:
-    stage = Stage(4, fault)
+    stage = Stage(4, fault, **WHOLE_DEPLOYMENTS)
     stage.run(20.0)
     assert stage.nearest_m > 0.4 - 1e-6
     named = [text for text in stage.warnings() if text.startswith("robot2 is stuck or very slow")]
@@ -36,7 +37,7 @@ def test_a_robot_that_does_not_get_on_is_named_and_the_others_go_on_without_it(f
 
 
 def test_it_is_taken_in_again_when_it_can_move() -> None:
-    stage = Stage(4, Stuck(at_s=STUCK_S, for_s=4.0, who="robot2"))
+    stage = Stage(4, Stuck(at_s=STUCK_S, for_s=4.0, who="robot2"), **WHOLE_DEPLOYMENTS)
     stage.run(20.0)
     assert ["robot2" in members for _, members in _plans(stage)] == [True, False, True]
     assert stage.nearest_m > 0.4 - 1e-6
@@ -54,7 +55,7 @@ def test_robots_that_wait_for_others_are_none_of_these() -> None:
 
 
 def test_it_is_taken_in_at_once_when_somebody_has_moved_it() -> None:
-    stage = Stage(4, Stuck(at_s=STUCK_S, who="robot2"))
+    stage = Stage(4, Stuck(at_s=STUCK_S, who="robot2"), **WHOLE_DEPLOYMENTS)
     stage.run(STUCK_S + 3.5)
     _, members = _plans(stage)[-1]
     assert "robot2" not in members

@@ -41,8 +41,8 @@ def mission(seed: int) -> Mission:
 class Stage:
     """A simulation that is looked at in between."""
 
-    def __init__(self, seed: int, *faults: Fault, loss: float = 0.0, announces: bool = True) -> None:
-        self.mission = structs.replace(mission(seed), announces=announces)
+    def __init__(self, seed: int, *faults: Fault, loss: float = 0.0, **settings: object) -> None:
+        self.mission = structs.replace(mission(seed), **settings)
         self.records: list[tuple[float, str, AnyRecord]] = []
         self.casting = Casting(self.mission, office())
         self.team = SimulatedTeam(

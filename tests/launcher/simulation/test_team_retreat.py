@@ -16,6 +16,7 @@ from planning.environment.connectivity import connected
 from protocol.messages import State
 from tests.faults.rules.invariants import Invariants
 from tests.launcher.simulation.test_team_motion import Stage, office
+from tests.missions import WHOLE_DEPLOYMENTS
 
 FEWER = (Kill(at_s=4.0, who="robot3"), Kill(at_s=4.0, who="robot4"))
 GROUP = ("robot1", "robot2")
@@ -25,9 +26,9 @@ BACK_S = LEADERLESS_S + 0.65 + 10.0
 """When its last orders have run out, and ``retreat_after_s`` has passed."""
 
 
-def begin(*faults: Fault, dead: tuple[Kill, ...] = FEWER, seed: int = 3) -> Stage:
+def begin(*faults: Fault, dead: tuple[Kill, ...] = FEWER, seed: int = 3, **settings: object) -> Stage:
     """With all invariants looked for: also that nobody goes back out of turn, or moves otherwise without a leader."""
-    stage = Stage(seed, *dead, *faults)
+    stage = Stage(seed, *dead, *faults, **settings)
     Invariants(stage.mission, stage.team, Timetable(faults=(*dead, *faults)))
     return stage
 
@@ -125,6 +126,6 @@ def test_a_robot_that_is_cut_off_alone_holds_then_goes_back() -> None:
 def test_robots_refuse_a_way_through_one_that_the_leader_cannot_know_to_be_there() -> None:
     """The base station begins anew, and has not heard where the dead robots came to before they died."""
     again_s = BACK_S + 1.5
-    stage = begin(Kill(at_s=LEADERLESS_S, for_s=again_s - LEADERLESS_S, who="base"), seed=5)
+    stage = begin(Kill(at_s=LEADERLESS_S, for_s=again_s - LEADERLESS_S, who="base"), seed=5, **WHOLE_DEPLOYMENTS)
     stage.run(again_s + 8.0)
     assert any("is not at its start, but in the way at" in text for name in GROUP for text in said(stage, name))

@@ -18,7 +18,7 @@ from launcher.scenario_file.fault_timetable import Kill, Stuck, Timetable
 from launcher.simulation import SimulatedTeam
 from planning.environment import Environment
 from protocol.messages import Point
-from tests.missions import make_mission
+from tests.missions import WHOLE_DEPLOYMENTS, make_mission
 
 APART_M = 0.4
 TOUCHING_M = 0.39
@@ -66,7 +66,7 @@ def _wandering(name: str, starts: list[Point], faults: Timetable | None = None, 
 @pytest.mark.parametrize("name", ["office", "maze"])
 def test_two_that_touch_part_and_drive_on(name: str) -> None:
     x, y = BASE[name]
-    watched = _wandering(name, [(x, y - 0.7), (x + TOUCHING_M, y - 0.7), (x + 1.2, y - 0.7)])
+    watched = _wandering(name, [(x, y - 0.7), (x + TOUCHING_M, y - 0.7), (x + 1.2, y - 0.7)], **WHOLE_DEPLOYMENTS)
     watched.run(12.0)
     nearest_m = np.array(watched.nearest_m)
     assert nearest_m.min() > TOUCHING_M - 1e-6

@@ -16,6 +16,7 @@ from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import find_leader_terms
 from launcher.trace.recorded_rules import RecordedRules
 from tests.launcher.simulation.test_simulation import CORNER, around_the_corner
+from tests.missions import WHOLE_DEPLOYMENTS
 
 Entry = tuple[float, str, AnyRecord]
 Records = list[Entry]
@@ -43,7 +44,8 @@ def honest() -> Records:
     """Two trees of the base station, which is killed then, and one of its successor."""
     memory = Memory()
     faults = Timetable(faults=(Kill(at_s=6.0, who=LEADER, for_s=2.0),))
-    simulate(around_the_corner(), CORNER, recorder=memory, duration_s=ENDS_S, faults=faults)
+    mission = structs.replace(around_the_corner(), **WHOLE_DEPLOYMENTS)
+    simulate(mission, CORNER, recorder=memory, duration_s=ENDS_S, faults=faults)
     return memory.records
 
 

@@ -1,0 +1,103 @@
+"""What the pursuit weighs, and how far it looks.
+
+Prices have no unit; only their ratios count. *Tried* means that other values held the chain no longer, or only for much
+more driving, in tours and wanderings with seeds below 100. *Chosen* means set by judgement.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class PursuitConstants:
+    """Of the forecast, of moves, of what comes after them, and of the chain that is named."""
+
+    ways: int = 24
+    """Goals of the agent that stand for all. Chosen."""
+    errands: float = 0.25
+    """Share of its walks that are short. Tried."""
+    errand_m: float = 5.0
+    """A goal of these counts 1/e if it is so much farther … Chosen."""
+    trip_m: float = 80.0
+    """… and one of the others. Chosen."""
+    insistence: float = 5.0
+    """At full speed a goal straight on is e to this power times as likely as one at right angles. Chosen."""
+    turns: float = 0.1
+    """Chance that the agent's course tells nothing of its goal. Chosen."""
+    stays: float = 0.08
+    """Chance that it stays where it is. Chosen."""
+    caution: float = 0.8
+    """Chances of goals are raised to this power, so that unlikely ones count more. Tried."""
+
+    move_m: float = 3.0
+    """Length of a move … Tried."""
+    move_s: tuple[float, float] = (2.0, 6.0)
+    """… unless it would take less or more time than this. Chosen."""
+    moments: int = 5
+    """Moments of a move at which lines of sight are checked. Chosen."""
+    broken: float = 2.0
+    """Price of a second in which the chain is broken. Tried."""
+    parted: float = 2.0
+    """Price of a second in which a robot is not joined to the base station. Chosen: as much."""
+    parted_at_first: float = 0.15
+    """The same before that robot has had its turn to follow. Chosen."""
+    metre: float = 0.03
+    """Price of a metre of driving. Faster robots can wait and see, so it grows with the square of … Tried."""
+    at_leisure: float = 2.0
+    """… the ratio of speeds, up to this one. Tried."""
+    change: float = 0.08
+    """Price of another goal than before. Tried."""
+    turn: float = 0.1
+    """Price of a turn by one radian. Tried."""
+    slowed: float = 0.3
+    """Price of a second that a body with wheels loses in a turn: others may have to wait for it. Chosen."""
+    crowded: float = 1.0
+    """Price of a second at the very place of another robot. It falls to 0 … Chosen."""
+    room_m: float = 0.3
+    """… where the two have so much more room than they need. Chosen."""
+    in_way: float = 0.8
+    """The same at the place of the agent … Tried."""
+    clear_m: float = 0.7
+    """… and the room beside it. Chosen."""
+    barred: float = 20.0
+    """Price of a second at the place of a lost robot, or of an agent that stands: neither makes way. Chosen."""
+    beside_m: float = 0.4
+    """A goal with less room beside such an agent costs as much. Computed: there the robot may give up its way."""
+    standing: float = 0.4
+    """A silent agent stands if this share of the particles does. Chosen: some of them always try setting off."""
+    vague: float = 0.6
+    """Price of ranges that all come along one line. Tried."""
+
+    later_s: tuple[float, ...] = (0.0, 1.5, 3.0, 5.0, 8.0, 12.0, 18.0, 27.0, 40.0, 60.0, 90.0)
+    """Moments after the moves for which the team should be ready. Tried: with 24 s at most, spares come too late."""
+    pace: float = 0.85
+    """Share of the time until then that robots can use, as they learn only on the way where the agent goes … Tried."""
+    grace_s: float = 1.0
+    """… and what they have besides. Chosen."""
+    set_off_m: float = 1.5
+    """To set off at all counts like so much driving. Tried."""
+    late: float = 3.0
+    """Price of a second by which the team is too late, at the worst moment of a walk. Tried."""
+    unready: float = 1.2
+    """Price of each second of a walk for which it is too late … Tried."""
+    fading_s: float = 15.0
+    """… which counts 1/e if it comes so much later. Chosen."""
+    reserve: float = 2.5
+    """Price of a second by which a spare is too late to join the standing chain … Tried."""
+    early: float = 0.8
+    """… if it has this share of the time. Chosen."""
+    trail: float = 0.7
+    """How much of its time is that by the agent's own way, if it is behind: on others it may find no link. Tried."""
+    made_up_s: float = 25.0
+    """Lateness counts 1/e if robots that are faster than the agent gain so much on it until then. Tried."""
+    more_robots: int = 3
+    """So many robots more than the map can need take part. The others only make way, and stay joined. Chosen."""
+
+    unseen: float = 4.0
+    """Links that it is worth for the end of the named chain to see the agent, whatever that does. Chosen."""
+    new_link: float = 0.6
+    """What a link costs more that has to be negotiated, in links. Chosen."""
+
+
+PURSUIT = PursuitConstants()

@@ -1,0 +1,169 @@
+"""The next move of each robot: where it drives within a few seconds.
+
+A move has a price. While it lasts, lines of sight tell for each walk of the forecast whether the chain holds. After it,
+it counts how late the team would be for what the agent may do (:mod:`agents.anticipation.outlook`). That puts robots at
+doors and forks before the agent is there, calls up spares in time, and leaves those where they are that gain nothing.
+
+The robots choose one after the other, from the end of the chain to its beginning, each with the moves of all others as
+they stand. That finds no optimum, but the next plan goes on from this one.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+import numpy as np
+
+from agents.anticipation.constants import PURSUIT
+from agents.anticipation.forecast import Walks
+from agents.anticipation.outlook import NEVER_S, Outlook
+from agents.anticipation.possible_moves import FORBIDDEN, Lineup, MoveChoice, PossibleMoves
+from planning.arrays import Bools, Floats
+from planning.environment import Environment
+from planning.environment.places_in_view import visible_places
+from planning.placements.placement_graph import PlacementGraph
+from planning.readiness.effort import ChainEfforts
+from planning.readiness.moves import count_breaks, drive_apart, measure_crowding
+from protocol.messages import Point
+
+TELLING: Final = 0.1
+"""Ranges are half as vague as those along one line if they tell so much across it: two, 26° apart."""
+
+
+class MovePlanner:
+    """Chooses moves for one team on one map. Every answer is a function of its arguments alone.
+
+    Args:
+        graph: placements on points, in the map that lines of sight between members are planned in.
+        environment: the map as drawn, in which they see the agent.
+        base: position of the base station, metres, map frame.
+        speed_m_s: of the robots.
+        agent_speed_m_s: greatest speed of the agent.
+        apart_m: least distance between the places of two robots.
+        braking_s: longest time that a robot needs to stand.
+        most_relays: as many as the map can need.
+        ranges: whether ranges have to tell where the agent is.
+    """
+
+    def __init__(
+        self,
+        graph: PlacementGraph,
+        environment: Environment,
+        base: Point,
+        *,
+        speed_m_s: float,
+        agent_speed_m_s: float,
+        apart_m: float,
+        braking_s: float,
+        most_relays: int,
+        ranges: bool,
+    ) -> None:
+        self._geodesics, self._sight, self._drawn, self._base = graph.geodesics, graph.environment, environment, base
+        self._possible = PossibleMoves(graph, base, speed_m_s, apart_m, braking_s)
+        self._apart_m, self._speed_ratio, self._ranges = apart_m, speed_m_s / agent_speed_m_s, ranges
+        self._speed_m_s = speed_m_s
+        self._metre = PURSUIT.metre * float(np.clip(self._speed_ratio, 1.0, PURSUIT.at_leisure)) ** 2
+        self._most_robots = most_relays + PURSUIT.more_robots
+        soon_s = self._possible.times_s
+        self._step_s, self._base_track = float(soon_s[0]), np.tile(np.array(base, dtype=np.float64), (len(soon_s), 1))
+        self.times_s = np.concatenate([soon_s, soon_s[-1] + np.array(PURSUIT.later_s)])
+        """The moments that a forecast is needed for, seconds after the moves begin."""
+
+    def choose(self, team: Lineup, forecast: Walks) -> Floats:
+        """The goal of each robot, (k, 2) float, metres.
+
+        Complexity: O(k e M) for e lines of sight among placements and goals, and M places of the forecast.
+        """
+        soon, later = forecast.during(slice(PURSUIT.moments)), forecast.during(slice(PURSUIT.moments, None))
+        moves, places, visible = self._possible.of(team)
+        outlook, orders = (
+            Outlook(later, self._drawn, places, self._speed_m_s, self._speed_ratio),
+            self._orders(team, soon),
+        )
+        for own in moves:
+            own.price += self._metre * own.lengths_m + self._price_in_way(own, team.obstacles, soon)
+        spares = [moves[row] for row in orders[0] if row not in team.relays]
+        chain = 1 + np.array([-1, *team.relays])
+        prices = outlook.price_reserves(visible, chain, [(own.costs_s2, own.chosen) for own in spares])
+        for own, price in zip(spares, prices, strict=True):
+            own.price += price
+
+        costs_s2 = np.array([own.costs_s2[own.chosen] for own in moves])
+        tried = [(order, ChainEfforts(visible, outlook.sees, costs_s2[list(order)])) for order in orders]
+        order, efforts = min(tried, key=lambda one: float(outlook.price(one[1].least())))
+        turns = [*(moves[row] for row in reversed(order)), *(own for row, own in enumerate(moves) if row not in order)]
+        for number, own in enumerate(turns):
+            if number < len(order):
+                own.price += outlook.price(efforts.compare(own.costs_s2))
+            self._respond(own, moves, soon, PURSUIT.parted_at_first)
+            if number + 1 < len(order):
+                efforts.choose(own.costs_s2[own.chosen])
+        self._keep_joined(turns, places, soon)
+        return np.array([own.goals[own.chosen] for own in moves])
+
+    def _orders(self, team: Lineup, soon: Walks) -> list[tuple[int, ...]]:
+        """Some orders in which the robots that take part could make chains; the relays keep theirs in all."""
+        ends = (self._geodesics.nearest(end) for end in (self._base, soon.middle))
+        from_base_m, to_agent_m = (np.array([self._geodesics.length(end, at) for at in team.places]) for end in ends)
+        spare = np.array([row not in team.relays for row in range(len(team.places))])
+        rows = np.lexsort((to_agent_m, spare))[: max(self._most_robots, len(team.relays) + 1)]
+        orders = []
+        for ranks in (from_base_m, -to_agent_m, from_base_m - to_agent_m, np.where(spare, -to_agent_m, -np.inf)):
+            order = rows[np.argsort(ranks[rows], kind="stable")]
+            order[~spare[order]] = team.relays
+            orders.append(tuple(order.tolist()))
+        return list(dict.fromkeys(orders))
+
+    def _keep_joined(self, moves: Sequence[MoveChoice], places: Floats, soon: Walks) -> None:
+        """Who would be left out of sight follows; where that takes longer, the others wait for it.
+
+        If they waited from the start, it would never have a reason to come.
+        """
+        apart = self._find_parted(moves)
+        if not apart.any():
+            return
+        eyes = self._tracks(moves)[np.append(True, ~apart), -1]
+        seen = visible_places(eyes, places, self._sight.triangles).any(axis=0)
+        for row in np.flatnonzero(apart).tolist():
+            own = moves[row]
+            own.price += PURSUIT.parted * np.sqrt(own.costs_s2[:, seen].min(axis=1, initial=NEVER_S**2))
+            self._respond(own, moves, soon, PURSUIT.parted)
+        for own in moves:
+            if self._find_parted(moves).any():
+                self._respond(own, moves, soon, PURSUIT.parted)
+
+    def _find_parted(self, moves: Sequence[MoveChoice]) -> Bools:
+        return drive_apart(self._tracks(moves), self._sight.triangles)[1:]
+
+    def _tracks(self, moves: Sequence[MoveChoice]) -> Floats:
+        """Those of the base station and of the chosen moves, (k + 1, t, 2)."""
+        return np.array([self._base_track, *(own.tracks[own.chosen] for own in moves)])
+
+    def _respond(self, own: MoveChoice, moves: Sequence[MoveChoice], soon: Walks, parting: float) -> None:
+        """Let a robot choose the move that costs least while the others make theirs."""
+        others = [one for one in moves if one is not own]
+        tracks, sight, drawn = self._tracks(others), self._sight.triangles, self._drawn.triangles
+        broken, parted = count_breaks(own.tracks, tracks, soon.places, soon.chances, sight, drawn)
+        crowding = measure_crowding(own.tracks, tracks[1:], np.ones(len(others)), self._apart_m + PURSUIT.room_m, drawn)
+        price = self._step_s * ((PURSUIT.broken * broken + parting * parted).sum(axis=1) + PURSUIT.crowded * crowding)
+        if self._ranges:
+            price += PURSUIT.vague * self._vagueness(own.goals, tracks[:, -1], soon.middle)
+        taken = self._possible.are_taken(own.goals, np.reshape([one.goals[one.chosen] for one in others], (-1, 2)))
+        own.chosen = int(np.argmin(own.price + price + FORBIDDEN * taken))
+
+    def _price_in_way(self, own: MoveChoice, obstacles: Floats, soon: Walks) -> Floats:
+        """The price (c,) of coming near to the agent, and to obstacles."""
+        drawn, standing = self._drawn.triangles, np.repeat(obstacles[:, None], PURSUIT.moments, axis=1)
+        agent = measure_crowding(own.tracks, soon.places, soon.chances, self._apart_m + PURSUIT.clear_m, drawn)
+        others = measure_crowding(own.tracks, standing, np.ones(len(standing)), self._apart_m, drawn)
+        return self._step_s * (PURSUIT.in_way * agent + PURSUIT.barred * others)
+
+    def _vagueness(self, goals: Floats, others: Floats, agent: Floats) -> Floats:
+        """How little ranges tell, (c,), from each goal (c, 2) and other places (k, 2): 1 if all come along one line."""
+        anchors, c = np.concatenate([goals, others]), len(goals)
+        seen = np.asarray(self._drawn.line_of_sight(agent, anchors))
+        axes = seen * np.exp(2j * np.arctan2(*(anchors - agent).T))
+        # The lesser eigenvalue of the sum of u uᵀ over the directions u.
+        across = 0.5 * (seen[:c] + seen[c:].sum() - np.abs(axes[:c] + axes[c:].sum()))
+        return np.asarray(TELLING / (TELLING + across))

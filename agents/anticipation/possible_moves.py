@@ -1,0 +1,128 @@
+"""The moves that a robot can make, and what they cost whatever the others do."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final
+
+import numpy as np
+
+from agents.anticipation.constants import PURSUIT
+from agents.drivers.steering import ASIDE_RAD
+from planning.arrays import Bools, Float32s, Floats, Ints
+from planning.placements.placement_graph import PlacementGraph
+from planning.readiness.lattice import Lattice
+from planning.readiness.moves import drive
+from protocol.messages import Point
+
+ROWS: Final = 3.75
+"""Rows of the lattice within a move. So a robot has some fifty moves, at any speed."""
+
+BEYOND: Final = 0.7
+"""Goals lie up to so many rows farther than a robot gets. Else it would zigzag to whichever is just in reach."""
+
+SAME_M: Final = 1e-6
+
+FORBIDDEN: Final = 1e6
+"""The price of a goal where somebody else stands."""
+
+
+@dataclass(frozen=True, eq=False)
+class Lineup:
+    """The k robots when their moves begin. Metres, map frame."""
+
+    places: Floats
+    """(k, 2) float, in free space."""
+    goals: Floats
+    """(k, 2) float: where they were sent last."""
+    headings: Floats
+    """(k, 2) float: the directions in which they drive, of length 1; 0 for who stands."""
+    relays: Sequence[int]
+    """Those of the standing chain, from the base station outward."""
+    obstacles: Floats
+    """(m, 2) float: places where nobody else can stand."""
+    agent: Floats
+    """(1, 2) float: that of them where the agent stands; (0, 2) if it walks."""
+
+
+@dataclass(eq=False)
+class MoveChoice:
+    """The c moves of a robot. With the first it stays."""
+
+    goals: Floats
+    """(c, 2) float, metres."""
+    lengths_m: Floats
+    """(c,) float: of the ways there."""
+    tracks: Floats
+    """(c, t, 2) float, metres: where it is at each moment."""
+    price: Floats
+    """(c,) float: as far as it is known."""
+    costs_s2: Float32s
+    """(c, n): what it pays afterwards for a place in a chain: the square of the time that it takes to get there."""
+    chosen: int
+    """At first the one that leads on to where it was sent last."""
+
+
+class PossibleMoves:
+    """Lists moves on one map.
+
+    Args:
+        graph: placements on points.
+        base: position of the base station, metres, map frame.
+        speed_m_s: of the robots.
+        apart_m: least distance between the places of two robots.
+        braking_s: longest time that a robot needs to stand.
+    """
+
+    def __init__(self, graph: PlacementGraph, base: Point, speed_m_s: float, apart_m: float, braking_s: float) -> None:
+        self._graph, self._base = graph, base
+        self._speed_m_s, self._apart_m, self._braking_s = speed_m_s, apart_m, braking_s
+        move_s = float(np.clip(PURSUIT.move_m / speed_m_s, *PURSUIT.move_s))
+        self.times_s = np.linspace(0.0, move_s, PURSUIT.moments + 1)[1:]
+        """(t,) float: the moments of a move."""
+        self._lattice = Lattice(graph, move_s * speed_m_s / ROWS)
+        self._reach_m = max(move_s * speed_m_s + BEYOND * self._lattice.spacing_m, 2.0 * self._lattice.spacing_m)
+
+    def of(self, team: Lineup) -> tuple[list[MoveChoice], Floats, Bools]:
+        """The moves of each robot; the n places of chains, (n, 2) metres; and which see each other, (n, n).
+
+        The places are those of base station and robots, the placements, and the goals of all moves.
+        """
+        away_m = np.array([self._lattice.lengths(place) for place in team.places])
+        stops = np.union1d(np.arange(len(self._graph)), np.flatnonzero((away_m <= self._reach_m).any(axis=0)))
+        stops = stops[~self.are_taken(self._lattice.places[stops], team.obstacles)]
+        moves = [self._list(team, row, stops, own_m[stops]) for row, own_m in enumerate(away_m)]
+        return moves, *self._lattice.sight(np.vstack([self._base, team.places]), stops)
+
+    def are_taken(self, goals: Floats, others: Floats) -> Bools:
+        """Which goals (c, 2) are too near to any of some places (m, 2), metres: (c,) bool."""
+        return np.asarray((np.square(goals[:, None] - others).sum(axis=2) < (self._apart_m - SAME_M) ** 2).any(axis=1))
+
+    def _list(self, team: Lineup, row: int, stops: Ints, away_m: Floats) -> MoveChoice:
+        """The moves of a robot that is so far from some places of the lattice."""
+        here, near, geodesics = team.places[row], away_m <= self._reach_m, self._graph.geodesics
+        goals, lengths_m = np.vstack([here, self._lattice.places[stops[near]]]), np.append(0.0, away_m[near])
+        along = (goals - here) @ team.headings[row] / np.maximum(np.hypot(*(goals - here).T), SAME_M)
+        turns_rad = np.arccos(np.clip(along, -1.0, 1.0)) * (lengths_m > SAME_M)
+        # A body with wheels slows down for a slight turn, and stands for a sharp one.
+        lost_s = 0.5 * self._braking_s * (np.minimum(turns_rad / ASIDE_RAD, 1.0) ** 2 + turns_rad)
+        driven_m = (self.times_s - lost_s[:, None]) * self._speed_m_s
+        tracks = drive(here, goals, driven_m, geodesics.environment.triangles, geodesics.paths)
+        off_m = np.hypot(*(goals - team.goals[row]).T)
+        price = PURSUIT.turn * turns_rad + PURSUIT.slowed * lost_s
+        price += PURSUIT.change * (off_m > SAME_M)
+        beside = np.linalg.norm(goals[:, None] - team.agent, axis=2) < self._apart_m + PURSUIT.beside_m
+        price += PURSUIT.barred * beside.any(axis=1)
+        price[:1] += FORBIDDEN * self.are_taken(goals[:1], team.obstacles)
+
+        first = 1 + len(team.places)
+        drives_m = np.full((len(goals), first + len(stops)), np.inf, dtype=np.float32)
+        drives_m[:, 1 + row], drives_m[0, first:] = lengths_m, away_m
+        drives_m[1:, first:] = self._lattice.between(stops[near], stops)
+        drives_m[:, first:][:, (stops >= len(self._graph)) & ~near] = np.inf  # far away, placements are fine enough
+        drives_m += PURSUIT.set_off_m * np.minimum(drives_m, 1.0)
+        drives_m += np.maximum(lengths_m - driven_m[:, -1], 0.0).astype(np.float32)[:, None]
+        return MoveChoice(
+            goals, lengths_m, tracks, price, np.square(drives_m / np.float32(self._speed_m_s)), int(off_m.argmin())
+        )

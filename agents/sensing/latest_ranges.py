@@ -1,0 +1,43 @@
+"""The team's last ranges, as they are read with what is known of the radios."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Final, NamedTuple
+
+from estimation.measurements.learned_bounds import LearnedBounds
+from estimation.measurements.range_log import TimedRange
+from protocol.messages import Point
+
+LATEST_S: Final = 1.0
+"""For so long somebody walks about straight."""
+
+
+class ReadRange(NamedTuple):
+    """A range after correction. Mission time, metres, map frame."""
+
+    peer: str
+    time_s: float
+    anchor: Point
+    range_m: float
+    bound_m: float
+
+
+class LatestRanges(NamedTuple):
+    """Those of the last moments, the oldest first."""
+
+    ranges: tuple[ReadRange, ...] = ()
+    prove_sight: bool = True
+    """Whether walls stop them, for all that is known."""
+
+
+def read_latest(log: Iterable[TimedRange], radios: LearnedBounds, now_s: float) -> LatestRanges:
+    """The ranges of a log that are no older than :data:`LATEST_S`."""
+    ranges = []
+    for one in log:
+        if one.time_s >= now_s - LATEST_S:
+            peer = one.peer.rpartition(".")[0]
+            stated_m = one.bound_m if isinstance(one.bound_m, tuple) else (one.bound_m, one.bound_m)
+            range_m, bounds_m = radios.read(peer, one.range_m, stated_m)
+            ranges.append(ReadRange(peer, one.time_s, one.anchor, range_m, min(bounds_m)))
+    return LatestRanges(tuple(ranges), not radios.through_walls)

@@ -1,0 +1,58 @@
+"""Places so close together that a robot can go in nearly any direction, with all lines of sight and ways among them."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+
+from planning.arrays import Bools, Float32s, Floats, Ints
+from planning.environment.places_in_view import visible_places
+from planning.paths.geodesic_table import GeodesicTable
+from planning.placements.placement_graph import PlacementGraph
+from planning.placements.placement_points import HEXAGON, with_grid
+
+MOST: Final = 1500
+"""Places of the grid, about. On larger floors they are farther apart."""
+
+
+class Lattice:
+    """The placements of a graph, then a fine hexagonal grid between them: n places.
+
+    Args:
+        graph: placements on points.
+        spacing_m: least distance between the places of the grid.
+
+    Complexity: O(n² s) for the s triangles that a line of sight passes; 13 n² bytes.
+    """
+
+    def __init__(self, graph: PlacementGraph, spacing_m: float) -> None:
+        self._graph = graph
+        self.spacing_m = max(spacing_m, math.sqrt(graph.free.area / (HEXAGON * MOST)))
+        self.places: Floats = with_grid(graph.positions, graph.free, self.spacing_m)
+        """(n, 2) float, metres, map frame."""
+        self._table = GeodesicTable(graph.geodesics, self.places)
+        self._between_m = self._table.between.astype(np.float32)
+        self._visible = graph.environment.visibility_matrix(self.places)
+
+    def lengths(self, place: Floats) -> Floats:
+        """How far a robot at a place (2,) has to drive to each of the lattice: (n,) float, metres.
+
+        Raises:
+            NotInFreeSpace: no robot can stand there.
+        """
+        return self._table.lengths(place)
+
+    def between(self, starts: Ints, ends: Ints) -> Float32s:
+        """The same between some places of the lattice, (a,) and (b,): (a, b), metres."""
+        return self._between_m[starts][:, ends]
+
+    def sight(self, others: Floats, chosen: Ints) -> tuple[Floats, Bools]:
+        """Any places (k, 2), metres, then some of the lattice (b,); and which see each other, (k + b, k + b)."""
+        places, k = np.concatenate([others, self.places[chosen]]), len(others)
+        visible = np.empty((len(places), len(places)), dtype=np.bool_)
+        visible[k:, k:] = self._visible[chosen][:, chosen]
+        visible[:k] = visible_places(others, places, self._graph.environment.triangles)
+        visible[:, :k] = visible[:k].T
+        return places, visible

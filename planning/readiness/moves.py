@@ -1,0 +1,129 @@
+"""What happens while one robot makes any of some moves, and all others make theirs.
+
+Symbols: c moves, t moments, k other members with the base station first, p ways of the agent. Metres, map frame.
+"""
+
+from __future__ import annotations
+
+import math
+
+import numpy as np
+
+from planning.arrays import Bools, Floats, Ints
+from planning.environment.line_of_sight import points_see
+from planning.environment.triangulation import Triangulation
+from planning.kernel import kernel
+from planning.paths.corner_paths import CornerPaths
+from planning.paths.geodesic import find_path
+from planning.paths.polyline import walk_points
+
+
+@kernel
+def drive(start: Floats, goals: Floats, driven: Floats, triangles: Triangulation, paths: CornerPaths) -> Floats:
+    """Places (c, t, 2) on the shortest paths from a start (2,) to some goals (c, 2) after these lengths (c, t).
+
+    Without a path the robot stays. Complexity: c shortest paths.
+    """
+    tracks = np.empty((len(goals), driven.shape[1], 2))
+    for c in range(len(goals)):
+        path = find_path(start[0], start[1], goals[c, 0], goals[c, 1], triangles, paths)
+        places = walk_points(path if len(path) else start.reshape(1, 2), driven[c])
+        for t in range(len(places)):
+            tracks[c, t, 0], tracks[c, t, 1] = places[t, 0], places[t, 1]
+    return tracks
+
+
+@kernel
+def count_breaks(
+    tracks: Floats, others: Floats, agents: Floats, chances: Floats, triangles: Triangulation, drawn: Triangulation
+) -> tuple[Floats, Floats]:
+    """How often lines of sight fail to join the agent to the base station, and how often robots.
+
+    Args:
+        tracks: (c, t, 2) float: the robot's.
+        others: (k, t, 2) float.
+        agents: (p, t, 2) float.
+        chances: (p,) float: of each way.
+        triangles: of the map in which members see each other.
+        drawn: of that in which they see the agent.
+
+    Returns:
+        (c, t) float each: the chance that the chain is broken, and the number of robots that are not joined.
+
+    Complexity: O(t (k + c) (k + p)) lines of sight at worst; as a rule the others hold the agent on most ways.
+    """
+    k = len(others)
+    broken, parted = np.zeros((len(tracks), tracks.shape[1])), np.zeros((len(tracks), tracks.shape[1]))
+    for t in range(tracks.shape[1]):
+        group = _find_groups(others, t, triangles)
+        watches = np.zeros((len(agents), k), np.bool_)
+        for p in range(len(agents)):
+            for i in range(k - 1, -1, -1):
+                if not watches[p, 0] and points_see(
+                    agents[p, t, 0], agents[p, t, 1], others[i, t, 0], others[i, t, 1], drawn
+                ):
+                    watches[p, group[i]] = True
+        for c in range(len(tracks)):
+            x, y, meets = tracks[c, t, 0], tracks[c, t, 1], np.zeros(k, np.bool_)
+            for i in range(k):
+                if not meets[group[i]]:
+                    meets[group[i]] = points_see(x, y, others[i, t, 0], others[i, t, 1], triangles)
+            parted[c, t] = not meets[0]
+            for i in range(k):
+                parted[c, t] += group[i] != 0 and not (meets[0] and meets[group[i]])
+            for p in range(len(agents)):
+                holds = watches[p, 0]
+                if meets[0] and not holds:
+                    for i in range(k):
+                        holds = holds or (meets[i] and watches[p, i])
+                    holds = holds or points_see(x, y, agents[p, t, 0], agents[p, t, 1], drawn)
+                if not holds:
+                    broken[c, t] += chances[p]
+    return broken, parted
+
+
+@kernel
+def drive_apart(members: Floats, triangles: Triangulation) -> Bools:
+    """Which members (k,) on these tracks (k, t, 2) are not joined to the first at some moment. O(t k²) lines."""
+    apart = np.zeros(len(members), np.bool_)
+    for t in range(members.shape[1]):
+        group = _find_groups(members, t, triangles)
+        for i in range(len(members)):
+            apart[i] |= group[i] != 0
+    return apart
+
+
+@kernel
+def _find_groups(members: Floats, t: int, triangles: Triangulation) -> Ints:
+    """For each member (k,), the first one that lines of sight join it to at a moment."""
+    group = np.arange(len(members))
+    for i in range(len(members)):
+        for j in range(i):
+            low, high = min(group[i], group[j]), max(group[i], group[j])
+            if low < high and points_see(
+                members[i, t, 0], members[i, t, 1], members[j, t, 0], members[j, t, 1], triangles
+            ):
+                for other in range(i + 1):
+                    if group[other] == high:
+                        group[other] = low
+    return group
+
+
+@kernel
+def measure_crowding(tracks: Floats, others: Floats, weights: Floats, near: float, triangles: Triangulation) -> Floats:
+    """How much a robot on each track (c, t, 2) is in the way of others (k, t, 2), who count by their weights (k,).
+
+    Returns:
+        (c,) float: the sum of 1 − distance / ``near`` over all moments and all who are in sight and nearer than that.
+
+    Complexity: O(c t k).
+    """
+    crowding = np.zeros(len(tracks))
+    for c in range(len(tracks)):
+        for t in range(tracks.shape[1]):
+            x, y = tracks[c, t, 0], tracks[c, t, 1]
+            for i in range(len(others)):
+                square = (others[i, t, 0] - x) ** 2 + (others[i, t, 1] - y) ** 2
+                if square < near * near and points_see(x, y, others[i, t, 0], others[i, t, 1], triangles):
+                    crowding[c] += weights[i] * (1.0 - math.sqrt(square) / near)
+    return crowding

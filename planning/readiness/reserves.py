@@ -1,0 +1,46 @@
+"""Which spare has to be at hand for which place on each walk, if the standing chain is to grow along it.
+
+Efforts (:mod:`planning.readiness.effort`) are for one place at a time. So they may count on one robot for all corners
+of a walk, although it has to stay at the first. Here each relay that a walk needs more is another spare.
+"""
+
+from __future__ import annotations
+
+import numpy as np
+
+from planning.arrays import Bools, Float32s, Ints
+
+
+def count_missing(visible: Bools, sees: Bools, chain: Ints, most: int) -> Ints:
+    """How many relays a chain lacks for each target, up to ``most``: (M,) int.
+
+    Args:
+        visible: (n, n) bool: which places see each other.
+        sees: (n, M) bool: which of them see which targets.
+        chain: the places of base station and relays.
+        most: at least 0.
+
+    Complexity: O(most · n (n + M)).
+    """
+    missing, reached = np.zeros(sees.shape[1], dtype=np.int64), chain
+    for _ in range(most):
+        missing += ~sees[reached].any(axis=0)
+        reached = np.flatnonzero(visible[reached].any(axis=0))
+    return missing
+
+
+def call_up(missing: Ints, drives_s: Float32s) -> Ints:
+    """For each spare and walk the moment at which it joins the chain, (k, p) int; -1: never. The nearest goes first.
+
+    Args:
+        missing: (p, t) int: how many relays the chain lacks on each walk at each moment.
+        drives_s: (k, p, t), finite: how long each spare takes until it sees the agent there.
+    """
+    walks = np.arange(len(missing))
+    moments = np.full(drives_s.shape[:2], -1)
+    for called in range(len(drives_s)):
+        lacks = missing > called
+        first = lacks.argmax(axis=1)
+        nearest = np.where(moments < 0, drives_s[:, walks, first], np.inf).argmin(axis=0)
+        moments[nearest, walks] = np.where(lacks.any(axis=1), first, -1)
+    return moments

@@ -1,0 +1,96 @@
+"""Teams that plan move by move: single plans against what every plan must be, and missions by true lines of sight."""
+
+import math
+from functools import cache
+from itertools import combinations
+
+import numpy as np
+import pytest
+from msgspec import structs
+
+from agents.anticipation.pursuit import can_pursue
+from agents.composition import Casting
+from agents.driving.movement_authority import Onset
+from agents.mission import Scripted
+from agents.planner.planning_job import Question
+from launcher.review.report import measure
+from launcher.scenario_file.fault_timetable import Kill, Stuck, Timetable
+from launcher.simulation import simulate
+from planning.environment import Environment
+from planning.radio.radio_model import RadioModel
+from tests.missions import make_mission
+
+BENDS = Environment([(0, 0), (10, 0), (10, 7), (18, 7), (18, 10), (7, 10), (7, 3), (0, 3)], name="bends")
+"""A corridor that turns left, then right."""
+
+BASE, GOAL = (0.5, 1.5), (16.0, 7.5)
+MISSION = make_mission(
+    BASE, (3.0, 2.3), [(2.5, 0.7), (1.7, 0.7), (0.9, 0.7)], behaviour=Scripted(goals=(GOAL,), start_after_s=2.0)
+)
+
+
+@cache
+def planner():
+    return Casting(MISSION, BENDS).team_planner()
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_a_plan_is_a_chain_and_leaves_room_for_everybody(seed):
+    grid = np.mgrid[0.5:18, 0.5:10].reshape(2, -1).T
+    drawn = np.random.default_rng(seed).permutation(grid[BENDS.contains(grid)])[:5]
+    agent, lost, *robots = map(tuple, drawn.tolist())
+    onset = Onset(0, 0, 0, {"base": BASE, **{f"robot{n}": place for n, place in enumerate(robots, 1)}})
+    question = Question(way=(agent,), onset=onset, lead_s=0.0, previous=None, heading={}, lost={"x": np.array([lost])})
+    plan = planner().plan(question).plan
+    assert plan == planner().plan(question).plan
+    goals = {one.robot: one.position for one in plan.placements}
+    places = {"base": BASE, "agent": agent, **goals}
+    assert plan.serves and len(goals) == 3
+    assert all(BENDS.line_of_sight(places[one], places[other]) for one, other in plan.edges)
+    assert min(math.dist(*pair) for pair in combinations([lost, *goals.values()], 2)) > 0.4
+    assert plan.lower_bound_m <= plan.total_cost_m
+    assert plan.relays_needed <= len(plan.relays)
+
+
+def test_a_silent_agent_as_fast_as_the_robots_is_held_round_two_corners_where_radio_ends_at_walls():
+    mission = structs.replace(MISSION, announces=False, radio=RadioModel(model="sight"))
+    figures = measure(simulate(mission, BENDS, duration_s=19.0), BENDS)
+    assert not figures.failures
+    assert figures.agent_distance_m > 15.0
+    assert figures.since_first_deployment.team_connected == pytest.approx(1.0)
+
+
+def test_a_robot_waits_at_the_corner_before_the_agent_sets_out_and_then_all_stand():
+    mission = make_mission(BASE, (6.0, 2.5), [(2.5, 0.7)])
+    robot = simulate(mission, BENDS, duration_s=12.0).trails[2]
+    assert BENDS.line_of_sight(robot.positions[-1], np.array([BASE, (8.5, 8.0)])).all()
+    assert np.ptp(robot.positions[robot.times_s > 9.0], axis=0).max() == 0.0
+
+
+def test_nobody_drives_where_the_base_station_sees_everything():
+    hall = Environment([(0, 0), (18, 0), (18, 10), (0, 10)])
+    assert measure(simulate(MISSION, hall, duration_s=6.0), hall).total_distance_m == 0.0
+
+
+@pytest.mark.parametrize("fault", [Kill, Stuck])
+def test_the_others_take_over_from_the_robot_in_front(fault):
+    trace = simulate(MISSION, BENDS, duration_s=22.0, faults=Timetable(faults=(fault(at_s=2.0, who="robot1"),)))
+    figures = measure(trace, BENDS)
+    assert not figures.failures
+    assert figures.plans > 1
+    assert all(one.at_s + one.lasted_s < 21.0 for one in figures.chain_breaks)
+
+
+@pytest.mark.parametrize(
+    "asked", [{"search": "exact"}, {"placements": "cells"}, {"redundancy": 2}, {"topology": "auction"}, {"nodes": 1}]
+)
+def test_what_a_scenario_asks_of_whole_deployments_is_heeded(asked):
+    assert can_pursue(MISSION)
+    assert not can_pursue(structs.replace(MISSION, **asked))
+
+
+def test_nobody_tries_to_pass_an_agent_that_stands_where_there_is_no_room():
+    alley = Environment([(0, 0), (6.8, 0), (6.8, 4), (6, 4), (6, 0.8), (0, 0.8)])
+    mission = make_mission((0.5, 0.4), (3.5, 0.4), [(1.3, 0.4), (2.0, 0.4)])
+    figures = measure(simulate(mission, alley, duration_s=8.0), alley)
+    assert (figures.plans, figures.warnings) == (1, 0)

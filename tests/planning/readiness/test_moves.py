@@ -1,0 +1,63 @@
+"""What happens during moves, against shapely's lines and networkx' components."""
+
+from itertools import combinations
+
+import networkx
+import numpy as np
+import pytest
+import shapely
+
+from planning.environment import Environment
+from planning.paths.geodesic import GeodesicMap
+from planning.placements.placement_graph import PlacementGraph
+from planning.readiness.lattice import MOST, Lattice
+from planning.readiness.moves import count_breaks, drive, drive_apart, measure_crowding
+
+RING = Environment([(0, 0), (12, 0), (12, 12), (0, 12)], [[(2, 2), (10, 2), (10, 10), (2, 10)]])
+
+
+def sees(one, other):
+    return RING.polygon.covers(shapely.LineString([one, other]))
+
+
+def joined(team):
+    network = networkx.empty_graph(len(team))
+    network.add_edges_from(pair for pair in combinations(range(len(team)), 2) if sees(*team[list(pair)]))
+    return networkx.node_connected_component(network, 0)
+
+
+@pytest.mark.parametrize("seed", range(8))
+def test_breaks_and_crowding_are_those_of_each_whole_team(seed):
+    chance = np.random.default_rng(seed)
+    places = chance.uniform(0.0, 12.0, (200, 2))
+    tracks, others, agents = places[RING.contains(places)][:36].reshape(3, 4, 3, 2)
+    chances, triangles = chance.dirichlet(np.ones(4)), RING.triangles
+    broken, parted = count_breaks(tracks, others, agents, chances, triangles, triangles)
+    crowding = np.zeros(4)
+    for move, moment in np.ndindex(4, 3):
+        team = np.vstack([others[:, moment], tracks[move, moment]])
+        members = team[list(joined(team))]
+        hidden = [not any(sees(member, agent) for member in members) for agent in agents[:, moment]]
+        assert (broken[move, moment], parted[move, moment]) == pytest.approx((chances @ hidden, 5 - len(members)))
+        near = [sees(team[-1], one) * max(0.0, 1.0 - np.linalg.norm(one - team[-1]) / 9.0) for one in team[:-1]]
+        crowding[move] += chances @ near
+    assert measure_crowding(tracks, others, chances, 9.0, triangles) == pytest.approx(crowding)
+    always = set.intersection(*(joined(others[:, moment]) for moment in range(3)))
+    assert set(np.flatnonzero(~drive_apart(others, triangles))) == always
+
+
+def test_a_robot_drives_round_corners_and_not_into_walls():
+    goals, driven_m = np.array([(10.0, 5.0), (5.0, 5.0)]), np.array([[-1.0, 1.0, 3.0, 99.0]] * 2)
+    tracks = drive(np.array([8.0, 2.0]), goals, driven_m, RING.triangles, GeodesicMap(RING).paths)
+    assert tracks.tolist() == [[[8, 2], [9, 2], [10, 3], [10, 5]], [[8, 2]] * 4]
+
+
+def test_a_lattice_has_the_placements_and_is_bounded_however_fine():
+    graph = PlacementGraph.from_points(RING, 0.2)
+    lattice = Lattice(graph, 0.001)
+    assert np.array_equal(lattice.places[: len(graph)], graph.positions)
+    assert MOST / 2 < len(lattice.places) < 1.2 * MOST + len(graph)
+    some = np.arange(5, len(lattice.places), 150)
+    places, visible = lattice.sight(np.array([(1.0, 1.5)]), some)
+    assert all(visible[i, j] == visible[j, i] == sees(*places[[i, j]]) for i, j in combinations(range(len(places)), 2))
+    assert lattice.between(some[:1], some)[0] == pytest.approx(graph.geodesics.lengths(places[1], places[1:]))
