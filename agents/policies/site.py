@@ -89,7 +89,7 @@ class Site:
         return None if not found else {relay.robot: relay.position for relay in found[0].relays}
 
     def foresight(self, situation: Situation) -> Posts:
-        """What Sightline's own policy would do, for those that change only a part of it."""
+        """The whole deployment that Sightline itself would choose, for policies that change only a part of it."""
         plan = self._planner.plan(situation.whereabouts, situation.robots, situation.previous, situation.obstacles)
         spares = {place.robot: place.position for place in plan.placements if place.spare}
         return Posts({relay.robot: relay.position for relay in plan.relays}, spares)
