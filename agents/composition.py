@@ -268,7 +268,7 @@ class Casting:
         from agents.anticipation.pursuit import Pursuit, can_pursue
         from agents.planner.reachable_ways import spread
 
-        if not can_pursue(self._mission):
+        if not can_pursue(self._mission, deployments.graph):
             return None
         goals = spread(space.geodesics) if ways is None else ways.table
         return Pursuit(self._mission, self.environment, deployments, goals)

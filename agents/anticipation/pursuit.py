@@ -23,17 +23,26 @@ from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.polyline import length, walk
+from planning.placements.placement_graph import PlacementGraph
 from protocol.messages import ChainReason, OrderedMotion, Placement, Plan, Point
 
 if TYPE_CHECKING:
     from agents.planner.deployment_planner import DeploymentPlanner
 
+MOST_M2: Final = 20_000.0
+"""On larger floors the places of the lattice are farther apart than a move is long."""
+
+MOST_PLACEMENTS: Final = 1000
+"""Time and memory grow with the square of their number."""
+
 PITCH_M: Final = 0.3
 """Distance between the places that stand for a way on which a lost robot may be."""
 
 
-def can_pursue(mission: Mission) -> bool:
-    """Whether a mission asks for nothing that only the searches for whole deployments can do."""
+def can_pursue(mission: Mission, graph: PlacementGraph) -> bool:
+    """Whether a mission on these placements asks for nothing that only the searches for whole deployments can do."""
+    if graph.free.area > MOST_M2 or len(graph) > MOST_PLACEMENTS:
+        return False
     asked = mission.policy, mission.placements, mission.search, mission.topology, mission.weights, mission.redundancy
     return asked == (None, "points", "chain", "optimum", "normalised", 1) and not (mission.nodes or mission.routers)
 

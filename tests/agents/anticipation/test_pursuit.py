@@ -17,6 +17,7 @@ from launcher.review.report import measure
 from launcher.scenario_file.fault_timetable import Kill, Stuck, Timetable
 from launcher.simulation import simulate
 from planning.environment import Environment
+from planning.placements.placement_graph import PlacementGraph
 from planning.radio.radio_model import RadioModel
 from tests.missions import make_mission
 
@@ -85,8 +86,14 @@ def test_the_others_take_over_from_the_robot_in_front(fault):
     "asked", [{"search": "exact"}, {"placements": "cells"}, {"redundancy": 2}, {"topology": "auction"}, {"nodes": 1}]
 )
 def test_what_a_scenario_asks_of_whole_deployments_is_heeded(asked):
-    assert can_pursue(MISSION)
-    assert not can_pursue(structs.replace(MISSION, **asked))
+    graph = PlacementGraph.from_points(BENDS, 0.2, 3.0)
+    assert can_pursue(MISSION, graph)
+    assert not can_pursue(structs.replace(MISSION, **asked), graph)
+
+
+def test_floors_too_large_for_the_lattice_get_whole_deployments():
+    assert not can_pursue(MISSION, PlacementGraph.from_points(Environment(50.0 * BENDS.outer), 0.2))
+    assert not can_pursue(MISSION, PlacementGraph.from_points(BENDS, 0.2, 0.25))
 
 
 def test_nobody_tries_to_pass_an_agent_that_stands_where_there_is_no_room():
