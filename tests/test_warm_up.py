@@ -220,6 +220,6 @@ _tight_set().contains(TARGET)  # asked only when the filter of the common error 
 
 
 def test_a_mission_needs_no_kernel_besides_those_of_its_parts() -> None:
-    """All peers would compile it at the same moment, and the leader would lose its lease."""
+    """All peers would compile it at the same moment, and be silent meanwhile."""
     command = [sys.executable, "-c", MISSION_AFTER_ITS_PARTS]
     assert subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout == ""
