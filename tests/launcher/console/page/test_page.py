@@ -69,7 +69,7 @@ def test_an_operator_sees_the_mission_and_the_team_obeys(page: Page, tmp_path: P
         expect(source).to_have_text("Simulation, paused")
         still = picture_at_rest(page)
         page.keyboard.press(" ")
-        page.locator("#team").click(position={"x": 350, "y": 180})
+        page.locator("#team").click(position={"x": 130, "y": 120})  # in a corner that no robot passes
         page.get_by_role("menuitem", name="Send the person").click()
         expect(notes).to_contain_text("Confirmed: The person goes to")
         while picture(page) == still:
