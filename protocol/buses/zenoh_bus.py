@@ -44,12 +44,6 @@ CLOSE_WITHIN_S: Final = 1.0
 """Longest wait in :meth:`ZenohBus.close`. zenoh itself waits up to 10 s for a stuck listener, but the token is
 withdrawn first, so the process may end."""
 
-READ_EVERY_S: Final = 0.01
-"""Period at which the rings are polled."""
-
-PASS_ON_EVERY_S: Final = 0.002
-"""The same for peers that pass messages on: every hop waits for that."""
-
 MOST_WAITING: Final = 1024
 """Most messages of one expression that wait to be read."""
 
@@ -64,6 +58,18 @@ MOST_REFUSALS: Final = 256
 
 Take: TypeAlias = Callable[[], Any]
 """Returns the next arrival from one source, or None."""
+
+
+def reading_period_s(linked: int, *, passes_on: bool) -> float:
+    """Time between two polls of a bus that is linked to so many peers, seconds.
+
+    Each poll that finds something wakes the reader, and that costs more than the message. So the more peers speak, the
+    more is read at once. Where messages are passed on, every hop waits for a poll: in a chain, with two neighbours,
+    they are frequent. Among many there are few hops, and senders gather for longer anyway.
+    """
+    if passes_on:
+        return min(max(0.0005 * linked**2, 0.002), 0.0125)
+    return min(max(0.001 * linked, 0.01), 0.02)
 
 
 class ZenohBus:
@@ -99,6 +105,8 @@ class ZenohBus:
         self._routes: dict[str, Any] = {}
         """Keys that have been declared, so that zenoh need not search all subscriptions anew with each message."""
         self._passes_on = kinds is not None and keys.HOP in kinds
+        self._linked: set[str] = set()
+        """Peers whose tokens are there."""
         self._said: dict[str, tuple[float, bytes, bytes | None]] = {}
         """Standing key → time, payload and seal of its last publication; None: it is this peer's own."""
         self._leaving = threading.Event()
@@ -224,7 +232,7 @@ class ZenohBus:
         while self._open:
             for take, handle in self._sources:
                 self._take_all(take, handle)
-            time.sleep(PASS_ON_EVERY_S if self._passes_on else READ_EVERY_S)
+            time.sleep(reading_period_s(len(self._linked), passes_on=self._passes_on))
 
     def _take_all(self, take: Take, handle: Callable[[Any], None]) -> None:
         for _ in range(MOST_WAITING):  # bounded, so that a flood of one kind cannot starve the others
@@ -274,9 +282,11 @@ class ZenohBus:
         if not self._open or address is None or address.speaker == self.name:
             return
         if sample.kind == zenoh.SampleKind.PUT:
+            self._linked.add(address.speaker)
             self._deliver(PeerAppeared(address.speaker))
             self._ask(address.speaker)
         else:
+            self._linked.discard(address.speaker)
             self._deliver(PeerVanished(address.speaker))
 
     def _ask(self, peer: str) -> None:
