@@ -61,6 +61,9 @@ HIDDEN_M: Final = 0.5
 """While nobody knows whether radios are heard through walls, the agent may be so much farther from the region in sight
 than ranges can be off. Once the whole set is hidden from who ranges the agent, everybody knows."""
 
+MOST_PAIRS: Final = 20_000
+"""To measure between more corners takes longer than to work out the region in sight."""
+
 LONG_WALK_M: Final = 60.0
 """After a longer walk the tight set gives the region: walls hardly matter any more."""
 
@@ -172,8 +175,8 @@ class AgentSight:
         if strides:
             return self.ground.walked(self._strides(seen, strides - 1), STRIDE_M)
         region = self.clip(seen.held)
-        if seen.anchor is None:
-            return region
+        if seen.anchor is None or np.all(self.environment.line_of_sight(seen.anchor, shapely.get_coordinates(region))):
+            return region  # at most the narrow shadow of a pillar could be left out
         in_sight = shapely.intersection(region, widened(self.region(seen.anchor), seen.slack_m))
         return region if in_sight.is_empty else in_sight
 
@@ -218,10 +221,16 @@ class AgentSight:
     ) -> tuple[NDArray[np.bool_], bool]:
         """Which pieces are within ``slack_m`` of the region that the anchor sees; and if none is within ``moved_m``."""
         begins = np.cumsum([0, *map(len, pieces[:-1])])
-        in_sight = np.asarray(self.environment.line_of_sight(anchor, np.concatenate(pieces)))
+        corners = np.concatenate(pieces)
+        in_sight = np.asarray(self.environment.line_of_sight(anchor, corners))
         near = np.asarray(np.logical_or.reduceat(in_sight, begins))
         if near.all():  # a corner in sight is quick to find, and most pieces have one
             return near, False
+        if 0 < in_sight.sum() * len(corners) <= MOST_PAIRS:  # the others are mostly beside one, in a wall
+            places = corners[:, 0] + 1j * corners[:, 1]
+            beside = np.abs(places[:, None] - places[in_sight]).min(axis=1) <= slack_m
+            if (near := np.logical_or.reduceat(beside, begins)).all():
+                return near, False
         hidden = np.flatnonzero(~near)
         region, around = self.region(anchor), outlines([pieces[i] for i in hidden])
         unseen = not near.any() and not shapely.dwithin(region, around, moved_m).any()
