@@ -273,7 +273,7 @@ def _mission(
         ranging=_ranging(scenario),
         radio=radio_model(scenario.radio),
         epoch_unix_s=0.0,
-        pose_error_m=scenario.robots.pose_error_m,
+        pose_error_m=scenario.robots.pose_bound_m,
         pose_noise_m=scenario.robots.pose_noise_m,
         pose_jump_m=scenario.robots.pose_jump_m,
         tracking_error_m=scenario.tracking_error_m,

@@ -36,8 +36,9 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     starts: tuple[Point, ...] = ()
     speed_m_s: Speed = 1.0
     radius_m: Metres = 0.2
-    pose_error_m: Error = 0.0
-    """Upper bound of the distance between where a robot is and where it takes itself to be; the base station's, too."""
+    pose_error_m: Error | None = None
+    """Upper bound of the distance between where a robot is and where it takes itself to be; the base station's, too.
+    If not given, what the simulated poses need."""
     pose_noise_m: Error = 0.0
     """Standard deviation of simulated poses on each axis, cut off so that they keep to ``pose_error_m``."""
     pose_jump_m: Error = 0.0
@@ -64,6 +65,11 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     def number(self) -> int:
         """How many robots the team has."""
         return self.count if self.count is not None else len(self.starts)
+
+    @property
+    def pose_bound_m(self) -> float:
+        """``pose_error_m``, or else a jump and three standard deviations of the noise: 99 % of it lie within."""
+        return self.pose_jump_m + 3.0 * self.pose_noise_m if self.pose_error_m is None else self.pose_error_m
 
 
 def drivers_of(robots: Robots, own: Mapping[str, OwnTable]) -> dict[str, tuple[str, dict[str, Any]]]:
@@ -103,9 +109,9 @@ def misfitting(robots: Robots, own: Mapping[str, OwnTable], tracking_error_m: fl
         )
     if len(robots.starts) > MOST_ROBOTS:
         return f"robots.starts has {len(robots.starts)} places; a team has at most {MOST_ROBOTS} robots"
-    if robots.pose_error_m > 0.0 and robots.tracking_error_m == 0.0:
+    if robots.pose_bound_m > 0.0 and robots.tracking_error_m == 0.0:
         return (
-            f"robots.pose_error_m is {robots.pose_error_m:g} and robots.tracking_error_m is 0, and no robot could tell "
+            f"robots.pose_error_m is {robots.pose_bound_m:g} and robots.tracking_error_m is 0, and no robot could tell "
             "that it has arrived; make tracking_error_m larger, or leave it out"
         )
     drivers = drivers_of(robots, own)
@@ -114,10 +120,10 @@ def misfitting(robots: Robots, own: Mapping[str, OwnTable], tracking_error_m: fl
             f"robots.tracking_error_m is {tracking_error_m:g}, and a differential body is up to {OFF_M:g} m "
             "off its way; make tracking_error_m larger, or leave it out"
         )
-    if robots.pose_noise_m + robots.pose_jump_m > robots.pose_error_m:
+    if robots.pose_noise_m + robots.pose_jump_m > robots.pose_bound_m:
         return (
             f"robots.pose_noise_m ({robots.pose_noise_m:g}) and robots.pose_jump_m ({robots.pose_jump_m:g}) are more "
-            f"than robots.pose_error_m ({robots.pose_error_m:g}), which bounds them; make that larger"
+            f"than robots.pose_error_m ({robots.pose_bound_m:g}), which bounds them; make that larger"
         )
     return _misdriven(robots, own, drivers)
 

@@ -117,7 +117,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
         robots = self.robots
         if robots.tracking_error_m is not None:
             return robots.tracking_error_m
-        return OFF_M + robots.slip if self.body == "differential" else robots.pose_error_m / 3.0
+        return OFF_M + robots.slip if self.body == "differential" else robots.pose_bound_m / 3.0
 
     @property
     def body(self) -> Literal["disc", "differential"]:
@@ -127,7 +127,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
     @property
     def clear_radius_m(self) -> float:
         """Radius that is kept clear about a robot's place."""
-        return self.robots.radius_m + self.robots.pose_error_m + self.tracking_error_m
+        return self.robots.radius_m + self.robots.pose_bound_m + self.tracking_error_m
 
     @property
     def radios(self) -> tuple[str, ...]:

@@ -331,6 +331,11 @@ def test_inexact_robots_start_farther_apart_and_plan_for_their_margin(write: Wri
     assert prepared(write(GOOD)).mission.margin_m == 0.0
 
 
+def test_the_bound_of_poses_is_what_their_noise_needs_unless_it_is_given(write: Write) -> None:
+    text = GOOD.replace("count = 3", "count = 3\npose_noise_m = 0.02\npose_jump_m = 0.03")
+    assert prepared(write(text)).mission.pose_error_m == pytest.approx(0.09)
+
+
 @pytest.mark.parametrize(
     ("robots", "base", "text"),
     [
