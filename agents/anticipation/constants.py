@@ -59,7 +59,7 @@ class PursuitConstants:
     in_way: float = 0.8
     """The same at the place of the agent … Tried."""
     clear_m: float = 0.7
-    """… and the room beside it. Chosen."""
+    """… and the room beside it. Both grow for faster robots: one that has to brake holds up the others. Tried."""
     barred: float = 20.0
     """Price of a second at the place of a lost robot, or of an agent that stands: neither makes way. Chosen."""
     beside_m: float = 0.4

@@ -63,7 +63,9 @@ class MovePlanner:
         self._possible = PossibleMoves(graph, base, speed_m_s, apart_m, braking_s)
         self._apart_m, self._speed_ratio, self._ranges = apart_m, speed_m_s / agent_speed_m_s, ranges
         self._speed_m_s = speed_m_s
-        self._metre = PURSUIT.metre * float(np.clip(self._speed_ratio, 1.0, PURSUIT.at_leisure)) ** 2
+        faster = float(np.clip(self._speed_ratio, 1.0, PURSUIT.at_leisure))
+        self._metre, self._in_way = PURSUIT.metre * faster**2, PURSUIT.in_way * faster**2
+        self._clear_m = apart_m + PURSUIT.clear_m * faster**0.5
         self._most_robots = most_relays + PURSUIT.more_robots
         soon_s = self._possible.times_s
         self._step_s, self._base_track = float(soon_s[0]), np.tile(np.array(base, dtype=np.float64), (len(soon_s), 1))
@@ -155,9 +157,9 @@ class MovePlanner:
     def _price_in_way(self, own: MoveChoice, obstacles: Floats, soon: Walks) -> Floats:
         """The price (c,) of coming near to the agent, and to obstacles."""
         drawn, standing = self._drawn.triangles, np.repeat(obstacles[:, None], PURSUIT.moments, axis=1)
-        agent = measure_crowding(own.tracks, soon.places, soon.chances, self._apart_m + PURSUIT.clear_m, drawn)
+        agent = measure_crowding(own.tracks, soon.places, soon.chances, self._clear_m, drawn)
         others = measure_crowding(own.tracks, standing, np.ones(len(standing)), self._apart_m, drawn)
-        return self._step_s * (PURSUIT.in_way * agent + PURSUIT.barred * others)
+        return self._step_s * (self._in_way * agent + PURSUIT.barred * others)
 
     def _vagueness(self, goals: Floats, others: Floats, agent: Floats) -> Floats:
         """How little ranges tell, (c,), from each goal (c, 2) and other places (k, 2): 1 if all come along one line."""
