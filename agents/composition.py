@@ -154,7 +154,8 @@ class Casting:
     def _compose(self, entry: RosterEntry, allegiance: Allegiance, incarnation: int, now_s: float) -> Mind:
         """The mind of a voter. Parts handle events in this order: whom it obeys, what it knows, body, tree, leading."""
         mission = self._mission
-        orders, reports = StandingOrders(allegiance), LatestReports(allegiance, mission.tracked_agent.name)
+        start = mission.tracked_agent.start if mission.announces and mission.radio.model != "ideal" else None
+        orders, reports = StandingOrders(allegiance), LatestReports(allegiance, mission.tracked_agent.name, start)
         knowing: list[Part] = [allegiance, orders, reports]
         estimate = None
         place = AnnouncedPlace(mission.tracked_agent.name)

@@ -58,7 +58,7 @@ class AgentKnowledge:
         return None if intent is None else (intent.goal,)
 
     def look(self, now_s: float) -> AgentPlace | None:
-        """The agent's place now; None before an announcing agent has been heard.
+        """The agent's place now; None if it announces its way, and nothing is known of that.
 
         The team goes on making the chain to one that is not heard any more. So a part of the team that hears neither
         agent nor base station does not stand there for good, either.

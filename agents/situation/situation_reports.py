@@ -236,9 +236,15 @@ class SituationReports:
         raised, ended = self._alarms.note(concerns, now_s)
         if not speaks:
             return []
-        lines = [f"alarm: {concern.text}; {concern.remedy}" for concern in raised]
-        lines += [f"over: {concern.text}" for concern in ended]
-        return [Record(LogLine(level="info", text=line)) for line in lines]
+        # Without a warning, the summary of a team that has never heard the agent would look well.
+        lines = [
+            LogLine(
+                level="warning" if one.cause == "agent_unheard" else "info", text=f"alarm: {one.text}; {one.remedy}"
+            )
+            for one in raised
+        ]
+        lines += [LogLine(level="info", text=f"over: {concern.text}") for concern in ended]
+        return [Record(line) for line in lines]
 
 
 def _short(place: Point) -> Point:

@@ -34,14 +34,15 @@ class LatestReports:
     Args:
         allegiance: tells who is present.
         agent: name of the agent, the only peer whose ``intent`` counts.
+        start: where it is supposed to be until it is heard, if radio may not reach it there.
     """
 
     hears = frozenset({"state", "intent"})
     next_s = float("inf")
 
-    def __init__(self, allegiance: Allegiance, agent: str) -> None:
+    def __init__(self, allegiance: Allegiance, agent: str, start: Point | None = None) -> None:
         self._allegiance, self._is_there = allegiance, allegiance.is_there
-        self._agent = agent
+        self._agent, self._start = agent, start
         self._known: dict[str, Known] = {}
         self._announced_s = 0.0
         """When the agent's last intent came."""
@@ -116,13 +117,13 @@ class LatestReports:
         return body if isinstance(body, Intent) else None
 
     def agent_way(self, now_s: float) -> tuple[Point, ...]:
-        """The way that an announcing agent has ahead of it, from where it is; empty if it was never heard.
+        """The way that an announcing agent has ahead of it, from where it is; empty if nothing is known.
 
         One that is not heard any more is supposed to have gone on as it said.
         """
         known = self._known.get(self._agent)
         if known is None or not isinstance(known.body, Intent):
-            return ()
+            return () if self._start is None else (self._start,)
         intent = known.body
         way = intent.path or (intent.position,)
         if self._is_there(self._agent, known.incarnation):

@@ -89,7 +89,7 @@ def come_and_go(folder: Path, seconds: float, chance: Random) -> str:
             up ^= {chance.choice(peers.pairs)}
             peers.link(up)
             time.sleep(chance.expovariate(2.0))
-            if early_mb is None and time.monotonic() > ends_s - 0.9 * seconds:
+            if early_mb is None and time.monotonic() > ends_s - 0.5 * seconds:
                 early_mb = memory_mb(peers)
         until_s, after_mb = time.monotonic(), memory_mb(peers)
     words = peers.heard()
@@ -100,7 +100,7 @@ def come_and_go(folder: Path, seconds: float, chance: Random) -> str:
     grew = ", ".join(f"{b - a:+.1f}" for a, b in zip(early_mb or before_mb, after_mb, strict=True))
     return (
         f"{len(peers.changes)} changes in {seconds:.0f} s: {len(words)} words heard, {twice} of them twice; longest "
-        f"silence between peers that settled links joined {max(silences_s):.2f} s; memory since the first tenth "
+        f"silence between peers that settled links joined {max(silences_s):.2f} s; memory in the second half "
         f"{grew} MB"
     )
 

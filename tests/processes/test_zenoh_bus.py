@@ -61,6 +61,13 @@ class Ear:
         self.wait_until(lambda: event in self.heard[since:], f"{event} again")
 
 
+def test_polls_are_frequent_in_a_chain_and_rarer_in_a_crowd() -> None:
+    for passes_on, chain_s in ((True, 0.002), (False, 0.01)):
+        periods_s = [zenoh_bus.reading_period_s(linked, passes_on=passes_on) for linked in range(100)]
+        assert periods_s == sorted(periods_s)
+        assert 0.0 < periods_s[0] <= periods_s[2] == chain_s < periods_s[19] <= periods_s[-1] <= 0.02
+
+
 @pytest.fixture
 def stack() -> Iterator[ExitStack]:
     with ExitStack() as stack:
