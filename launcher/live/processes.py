@@ -13,11 +13,14 @@ import asyncio
 import os
 import sys
 import time
+from functools import partial
 from pathlib import Path
 from typing import NoReturn
 
 from agents import runtime
 from agents.composition import Casting
+
+_LOOK_S = 0.05
 
 _ENVIRONMENT = {"OPENBLAS_NUM_THREADS": "1", "OMP_NUM_THREADS": "1"}
 """One thread per process: a team has a process per peer already."""
@@ -69,7 +72,8 @@ def leave_launcher(log: Path) -> None:
 
 def spawn(command: list[str], log: Path) -> int:
     """Start a program in a session of its own. It writes only to the log. Return its process id."""
-    return os.posix_spawn(
+    start = partial(
+        os.posix_spawn,
         command[0],
         command,
         {**os.environ, **_ENVIRONMENT},
@@ -78,15 +82,23 @@ def spawn(command: list[str], log: Path) -> int:
             (os.POSIX_SPAWN_OPEN, 1, str(log), os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o644),
             (os.POSIX_SPAWN_DUP2, 1, 2),
         ],
-        setsid=True,
     )
+    try:
+        return start(setsid=True)
+    except NotImplementedError:  # as in conda's Python; a group of its own keeps the terminal's signals away, too
+        return start(setpgroup=0)
 
 
 async def wait_for_end(pid: int) -> int:
     """Wait for a child process, and return its exit status; negative: a signal's number."""
     loop = asyncio.get_running_loop()
     ended = asyncio.Event()
-    descriptor = os.pidfd_open(pid)
+    try:
+        descriptor = os.pidfd_open(pid)
+    except (AttributeError, OSError):  # conda's Python is built without it, and Linux has it since 5.3
+        while (found := os.waitpid(pid, os.WNOHANG))[0] == 0:  # noqa: ASYNC110 - nothing tells of the end
+            await asyncio.sleep(_LOOK_S)
+        return os.waitstatus_to_exitcode(found[1])
     loop.add_reader(descriptor, ended.set)
     try:
         await ended.wait()

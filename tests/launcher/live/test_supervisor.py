@@ -275,6 +275,14 @@ def casting(mission: Mission) -> Casting:
     return Casting(mission, ROOM)
 
 
+@pytest.mark.parametrize(("last", "status"), [("exit 3", 3), ("kill -9 $$", -9)])
+def test_ends_are_noticed_by_a_python_that_was_built_without_pidfd(
+    last: str, status: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.delattr(os, "pidfd_open", raising=False)
+    assert asyncio.run(wait_for_end(spawn(["/bin/sh", "-c", f"sleep 0.1; {last}"], tmp_path / "log"))) == status
+
+
 def test_the_fork_server_forks_children_of_whoever_asks(
     casting: Casting, tmp_path: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:
