@@ -83,6 +83,8 @@ def read_cells(grid: GridFile) -> GridCells:
             chosen, said = _find_unexplored(shades, counts, greys, is_free, is_unexplored, rule)
         is_unexplored |= chosen
         is_free &= ~chosen
+        if rule.unexplored is None:
+            grid.assumptions.extend(_doubt(np.bincount(greys, counts * is_free, 256) / shades.levels.size, rule))
     # The system takes longer to hand out memory for so many cells than they take to compare. So that is done in place,
     # and zeros are not touched, as they need none.
     is_unexplored &= counts > 0
@@ -140,6 +142,19 @@ def _find_unexplored(
         if _surrounds(_look_up(is_free & (np.abs(bright - grey) <= _GREYS_ALIKE), shades.levels)):
             return is_free & (bright <= (grey + floor) / 2), objection
     return none, ""
+
+
+def _doubt(shares: Floats, rule: ShadeRule) -> list[str]:
+    """A line about a second grey that much of the floor has; ``shares`` (256,) of the image are free, by grey."""
+    common = np.flatnonzero(shares > 1e-3)
+    if len(common) == 0:
+        return []
+    others = shares * (np.abs(np.arange(256) - common[0 if rule.negate else -1]) > _GREYS_APART)
+    grey = int(others.argmax())
+    if others[grey] < _LEAST_SHARE:
+        return []
+    remedy = f"if it is unexplored, write 'unexplored: {grey}' into the .yaml"
+    return [f"taken for floor: grey {grey}, {others[grey]:.0%} of the image; {remedy}"]
 
 
 def _surrounds(cells: Bools) -> bool:
