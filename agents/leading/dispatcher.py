@@ -80,6 +80,8 @@ class Dispatcher:
         self._states: dict[str, State] = {}
         self._reported_s: dict[str, float] = {}
         """When each robot reported last."""
+        self._willing_s: dict[str, float] = {}
+        """When each robot last drove or refused nothing. One that cannot get back to its way does neither."""
         self._stragglers = Stragglers(braking_s)
         self.aside: dict[str, Point] = {}
         """Robots that are heard, but take no part in the plan, and where they stand. Read only."""
@@ -291,12 +293,15 @@ class Dispatcher:
             self._due = True
             if authority.finished > finished:
                 self._began_s = now_s
+        if not state.refusing or state.velocity != (0.0, 0.0):
+            self._willing_s[robot] = now_s
         ours = (self._epoch, self._plan)
         if _plan(before) == ours and (_plan(state) != ours or _turned(state)):
             self._begin_afresh(f"{robot} does not follow plan {self._plan} any more")
             self.forgotten = True
         elif self._ordered is None or robot not in authority.undecided:
-            return
+            if now_s - self._willing_s.setdefault(robot, now_s) > PATIENCE_S:  # no revision may come for long
+                self._begin_afresh(state.refusing)
         elif state.refusing and has_heard(state, self._ordered):
             revision = authority.motion.revision
             self._begin_afresh(f"{robot} refuses revision {revision} of plan {self._plan}: {state.refusing}")
@@ -324,6 +329,7 @@ class Dispatcher:
             self._lost.find(robot)
         self._returning.clear()
         self._joining.clear()
+        self._willing_s.clear()
         self._offered = {}
         self._ordered, self._heading = None, {}
         self._plan += self._asked  # what is being planned is out of date

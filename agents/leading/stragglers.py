@@ -20,6 +20,12 @@ WINDOW_S: Final = 2.0
 LEAST: Final = 0.2
 """Least share of the commanded distance that it must get on by in that time."""
 
+STEADILY: Final = 0.3
+"""The same in the long run: so slow a robot holds up the team more than it helps. Sound ones on wheels keep a half."""
+
+BRAKINGS: Final = 8.0
+"""The long run is longer by so many times of braking, in which stopping and going even out."""
+
 TURNS_S: Final = 0.5
 """So long for each radian may a body need to turn to a new direction before it drives. That is forgiven once until the
 robot gets on: the direction to a place nearby changes with every error of the pose."""
@@ -52,6 +58,7 @@ class Stragglers:
 
     def __init__(self, braking_s: float = 0.0) -> None:
         self._window_s, self._least = WINDOW_S + braking_s, LEAST / (1.0 + 2.0 * braking_s)
+        self._long_s = WINDOW_S + BRAKINGS * braking_s
         self._driven: dict[str, deque[tuple[float, float]]] = {}
         """Of each robot's last driving: seconds between two reports, and how many of them it would have needed."""
         self._turns: dict[str, tuple[float, float]] = {}
@@ -82,18 +89,16 @@ class Stragglers:
         dx, dy = state.position[0] - before.position[0], state.position[1] - before.position[1]
         driven = self._driven.setdefault(robot, deque(maxlen=REMEMBERED))
         driven.append((passed_s, (dx * (u / speed_m_s) + dy * (v / speed_m_s)) / speed_m_s))
-        window_s = sum(took_s for took_s, _ in driven)
-        while window_s - driven[0][0] >= self._window_s:
-            window_s -= driven.popleft()[0]
-        needed_s = sum(needed_s for _, needed_s in driven)
-        if window_s < self._window_s:
-            return ""
-        if needed_s >= self._least * window_s:
-            self._rests.pop(robot, None)
+        for judged_s, least in ((self._window_s, self._least), (self._long_s, STEADILY)):
+            window_s, needed_s = _add_latest(driven, judged_s)
+            if window_s < judged_s:
+                return ""
+            if needed_s < least * window_s:
+                metres = f"{max(needed_s, 0.0) * speed_m_s:.2f} m instead of {window_s * speed_m_s:.2f} m"
+                return f"{robot} is stuck or very slow: it got on by {metres} in {window_s:.1f} s"
             self._turns[robot] = self._turns[robot][0], 0.0
-            return ""
-        metres = f"{max(needed_s, 0.0) * speed_m_s:.2f} m instead of {window_s * speed_m_s:.2f} m"
-        return f"{robot} is stuck or very slow: it got on by {metres} in {window_s:.1f} s"
+        self._rests.pop(robot, None)
+        return ""
 
     def _may_turn(self, robot: str, heading: float, passed_s: float) -> bool:
         """Whether a robot may have been turning in the time that has passed."""
@@ -124,3 +129,13 @@ class Stragglers:
         self._driven.pop(robot, None)
         self._turns.pop(robot, None)
         self._rests.pop(robot, None)
+
+
+def _add_latest(driven: deque[tuple[float, float]], least_s: float) -> tuple[float, float]:
+    """The sums of both times over the fewest latest pieces that took so long, or over all."""
+    window_s = needed_s = 0.0
+    for took_s, due_s in reversed(driven):
+        window_s, needed_s = window_s + took_s, needed_s + due_s
+        if window_s >= least_s:
+            break
+    return window_s, needed_s

@@ -14,7 +14,7 @@ from agents.driving.movement_authority import Onset
 from agents.mission import Scripted
 from agents.planner.planning_job import Question
 from launcher.review.report import measure
-from launcher.scenario_file.fault_timetable import Kill, Stuck, Timetable
+from launcher.scenario_file.fault_timetable import Kill, Slow, Stuck, Timetable
 from launcher.simulation import simulate
 from planning.environment import Environment
 from planning.placements.placement_graph import PlacementGraph
@@ -80,6 +80,15 @@ def test_the_others_take_over_from_the_robot_in_front(fault):
     assert not figures.failures
     assert figures.plans > 1
     assert all(one.at_s + one.lasted_s < 21.0 for one in figures.chain_breaks)
+
+
+def test_a_robot_at_a_quarter_of_its_speed_is_named_left_out_and_taken_in_again():
+    slow = Timetable(faults=(Slow(at_s=2.0, for_s=5.0, who="robot1", pace=0.25),))
+    trace = simulate(MISSION, BENDS, duration_s=12.0, faults=slow)
+    drives = [(at_s, any(w.member == "robot1" and w.scheduled for w in one.motion.ways)) for at_s, one in trace.motions]
+    assert 2.0 < min(at_s for at_s, does in drives if not does) < 5.0
+    assert drives[-1][1]
+    assert any("robot1 is stuck or very slow" in text for text in measure(trace, BENDS).first_warnings)
 
 
 @pytest.mark.parametrize(

@@ -18,10 +18,10 @@ def report(position: Point, velocity: Point) -> State:
     return State(position=position, velocity=velocity, mode="moving")
 
 
-def named_after_s(pace: float, for_s: float = 20.0, noise_m: float = 0.0) -> float:
+def named_after_s(pace: float, for_s: float = 20.0, noise_m: float = 0.0, braking_s: float = 0.0) -> float:
     """How long a robot that drives at a share of its speed, on a way that bends every metre, is not named."""
     chance = np.random.default_rng(1)
-    stragglers, driven_m, before = Stragglers(), 0.0, None
+    stragglers, driven_m, before = Stragglers(braking_s), 0.0, None
     for step in range(round(for_s / STEP_S)):
         leg = int(driven_m)
         along = (1.0, 0.0) if leg % 2 == 0 else (0.0, 1.0)
@@ -39,10 +39,15 @@ def named_after_s(pace: float, for_s: float = 20.0, noise_m: float = 0.0) -> flo
 
 @pytest.mark.parametrize("noise_m", [0.0, 0.02])
 def test_who_drives_several_times_slower_is_named_soon_and_nobody_else(noise_m: float) -> None:
-    for pace in (0.0, 0.05, 0.15):
+    for pace in (0.0, 0.05, 0.15, 0.25):
         assert WINDOW_S <= named_after_s(pace, noise_m=noise_m) < 2.0 * WINDOW_S
     for pace in (0.4, 0.7, 1.0):
         assert named_after_s(pace, noise_m=noise_m) == math.inf
+
+
+def test_a_slow_body_with_wheels_has_longer_than_one_that_is_stuck() -> None:
+    assert named_after_s(0.0, braking_s=0.5) < 3.0 < named_after_s(0.25, braking_s=0.5) < 8.0
+    assert named_after_s(0.5, braking_s=0.5) == math.inf
 
 
 def test_a_body_may_turn_before_it_drives() -> None:

@@ -63,6 +63,12 @@ def _wandering(name: str, starts: list[Point], faults: Timetable | None = None, 
     return Watched(Environment.load(maps.path(name)), mission, faults)
 
 
+def _resting(starts: list[Point]) -> Watched:
+    """Inexact robots beside an agent that stands."""
+    room = Environment([(0, 0), (10, 0), (10, 10), (7, 10), (7, 3), (0, 3)])
+    return Watched(room, make_mission((1.0, 1.5), (4.0, 1.5), starts, pose_error_m=0.1, tracking_error_m=0.05))
+
+
 @pytest.mark.parametrize("name", ["office", "maze"])
 def test_two_that_touch_part_and_drive_on(name: str) -> None:
     x, y = BASE[name]
@@ -100,10 +106,19 @@ def test_one_that_is_carried_to_another_parts_from_it() -> None:
 
 def test_one_that_is_too_near_to_a_wall_for_its_margin_leaves_it() -> None:
     """It may be off its way by 0.15 m, so its way has to be 0.35 m from walls; it starts at 0.25 m."""
-    starts = [(0.25, 10.0), (1.5, 9.0), (3.0, 10.0)]
-    watched = _wandering("office", starts, pose_error_m=0.1, tracking_error_m=0.05)
-    watched.run(12.0)
-    assert min(watched.driven_m.values()) > 1.0
+    watched = _resting([(2.0, 0.25), (3.0, 2.5)])
+    watched.run(3.0)
+    assert watched.team.peers["robot1"].place[1] > 0.35 - 0.05
+
+
+def test_one_that_cannot_get_back_to_its_way_parts_although_nobody_else_has_to_move() -> None:
+    watched = _resting([(2.0, 1.0), (3.0, 2.5)])
+    watched.run(6.0)
+    x, y = watched.team.peers["robot1"].place
+    watched.team.peers["robot2"]._body._position = x + TOUCHING_M, y
+    watched.run(11.0)
+    assert "off its way: everybody holds" in watched.warnings()
+    assert watched.nearest_m[-1] > APART_M
 
 
 def test_two_without_room_are_named_and_the_others_go_on() -> None:
