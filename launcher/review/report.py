@@ -278,8 +278,12 @@ def _failed_jobs(trace: MissionTrace) -> Iterator[str]:
 
 
 def _first_lines(trace: MissionTrace, level: str) -> tuple[str, ...]:
-    lines = (f"{at_s:.2f} s, {peer}: {line.text}" for at_s, peer, line in trace.logs if line.level == level)
-    return tuple(islice(lines, MOST_ERRORS))
+    """Each text once: what all peers say alike would crowd out the rest."""
+    lines: dict[str, str] = {}
+    for at_s, peer, line in trace.logs:
+        if line.level == level:
+            lines.setdefault(line.text, f"{at_s:.2f} s, {peer}: {line.text}")
+    return tuple(islice(lines.values(), MOST_ERRORS))
 
 
 def sample(trace: MissionTrace, times_s: Floats) -> tuple[Bools, Floats]:

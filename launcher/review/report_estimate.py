@@ -42,13 +42,15 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
     """Ranges that arrived after their place had been given up, over all peers."""
     refused: int
     """Impossible measurements that peers reported, over all peers that heard them."""
+    outside_until_s: float | None = None
+    """Time of the last set that did not contain the agent; None if all did."""
 
 
 def measure_estimates(trace: MissionTrace) -> EstimateFigures | None:
     """Compute the figures; None if nobody recorded an estimate while the agent was present."""
     agent = next(trail for trail in trace.trails if trail.role == "tracked_agent")
     judged = [
-        (estimate, truth)
+        (time_s, estimate, truth)
         for time_s, _, estimate in trace.estimates
         if (truth := _place(agent, time_s, trace.control_hz)) is not None or not trace.agent_known
     ]
@@ -56,10 +58,10 @@ def measure_estimates(trace: MissionTrace) -> EstimateFigures | None:
         return None
     # The agent may have turned between two samples, and outlines of sets are simplified.
     tolerance_m = SIMPLER_M + 0.5 * agent.speed_m_s / trace.control_hz
-    errors_m = [math.dist(estimate.center, truth) for estimate, truth in judged if truth is not None]
-    held = [_holds(estimate.rings, truth, tolerance_m) for estimate, truth in judged if truth is not None]
+    errors_m = [math.dist(estimate.center, truth) for _, estimate, truth in judged if truth is not None]
+    outside_s = [at_s for at_s, one, truth in judged if truth is not None and not _holds(one.rings, truth, tolerance_m)]
     error_m, worst_error_m = np.percentile(errors_m, (50, 95)).tolist() if errors_m else (None, None)
-    area_m2, worst_area_m2 = np.percentile([estimate.area_m2 for estimate, _ in judged], (50, 95)).tolist()
+    area_m2, worst_area_m2 = np.percentile([estimate.area_m2 for _, estimate, _ in judged], (50, 95)).tolist()
     last = {peer: (time_s, estimate) for time_s, peer, estimate in trace.estimates}
     ends_s = max(time_s for time_s, _ in last.values())
     made = _made(trace.estimates)
@@ -70,8 +72,9 @@ def measure_estimates(trace: MissionTrace) -> EstimateFigures | None:
         error_p95_m=worst_error_m,
         area_median_m2=area_m2,
         area_p95_m2=worst_area_m2,
-        age_p95_s=float(np.percentile([estimate.age_s for estimate, _ in judged], 95)),
-        contained=float(np.mean(held)) if held else None,
+        age_p95_s=float(np.percentile([estimate.age_s for _, estimate, _ in judged], 95)),
+        contained=(len(errors_m) - len(outside_s)) / len(errors_m) if errors_m else None,
+        outside_until_s=max(outside_s, default=None),
         equal=_equal(trace.estimates),
         ranges=made,
         unshared=float(np.mean(lacking)) / max(made, 1),
@@ -129,4 +132,5 @@ def failures_of(figures: EstimateFigures | None) -> tuple[str, ...]:
     """What must not happen to an estimate and did, a sentence each."""
     if figures is None or figures.contained in (None, 1.0):
         return ()
-    return (f"the agent was outside of {100.0 * (1.0 - figures.contained):.2f} % of the sets that are to contain it",)
+    text = f"the agent was outside of {100.0 * (1.0 - figures.contained):.2f} % of the sets that are to contain it"
+    return (text if figures.outside_until_s is None else f"{text}, last at {figures.outside_until_s:.1f} s",)

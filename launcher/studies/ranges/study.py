@@ -93,7 +93,7 @@ def study_target(
     _draw_target(data, found, folder / "target.png")
     lines = [
         f"{data.name}: ε = {found.bound_m:.2f} m, v = {found.speed_m_s:.3g} m/s, {found.ranges} ranges at "
-        f"{len(found.times)} times, {len(found.rejected)} rejected",
+        f"{len(found.times)} times, {len(found.rejected)} contradict the ellipsoid",
         f"  ellipsoid  RMSE {found.rmse_m:.3f} m, median error {np.median(found.errors_m):.3f} m, largest "
         f"{found.errors_m.max():.3f} m; outside {1 - found.inside.mean():.2%} of the times, median area "
         f"{np.median(found.areas):.2f} m²",
