@@ -54,6 +54,10 @@ def cases() -> Iterator[Case]:
         floors.insert(1, ("another office floor", Environment.load(FLOOR), (0.20, 1.2, 2.5)))
     for name, environment, targets_us in floors:
         yield from _cases_of(f"{name}, {len(environment.vertices)} vertices", environment, targets_us)
+    for rows in (28, 70):  # a tenth of what it took to compare all pairs of the 3,140 walls, and no more for each
+        hall = hall_of_pillars(rows)
+        count = len(hall.vertices)
+        yield f"Environment() of {count} vertices", 12e-6 * count, partial(Environment, hall.outer, hall.holes)
 
 
 def join_offices(office: Environment) -> Environment:

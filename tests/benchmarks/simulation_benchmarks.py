@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import time
 from collections.abc import Iterator
 from functools import partial
@@ -36,11 +37,12 @@ speed_m_s = 1.4
 
 
 def cases() -> Iterator[Case]:
-    """The demo's team and floor with ideal radio and both kinds of agents, and a large floor.
+    """The demo's team and floor with exact discs, ideal radio and both kinds of agents, and a large floor.
 
     The targets are times of real time.
     """
     office = find_scenario("office").read_text(encoding="utf-8").replace('model = "sight"', 'model = "ideal"')
+    office = re.sub(r"(?m)^(body|pose_noise_m) = .*$", "", office)
     missions = {
         "office, silent agent": (office, 15.0),
         "office, announcing agent": (office.replace("announces = false", "announces = true"), 30.0),
