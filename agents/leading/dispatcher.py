@@ -232,14 +232,14 @@ class Dispatcher:
         self._due = self._due or permitted
         self._permitted = permitted
 
-    def release(self, now_s: float) -> None:
-        """Release all stages that are due."""
+    def release(self, now_s: float, more_s: float = 0.0) -> None:
+        """Release all stages that are due, or will be within ``more_s``."""
         authority = self._authority
         if not self._permitted or authority is None or not (self._due or now_s >= self._looked_s + LATE_S):
             return
         if authority.finished > authority.released:
             self._began_s = now_s
-        if authority.release(self._horizon_s, now_s - self._began_s):
+        if authority.release(self._horizon_s + more_s, now_s - self._began_s):
             self.news = True
         self._due, self._looked_s = False, now_s
 

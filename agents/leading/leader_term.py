@@ -48,6 +48,13 @@ from protocol.messages import Authority, Instruction, OrderedMotion, Plan, Point
 GRACE_S: Final = 1.5
 """How long the first plan waits for robots that have not been heard, counted from when this peer started."""
 
+QUICK_S: Final = 0.1
+"""Nothing is released while the leader plans, nor until all have accepted the result. If plans take longer than this,
+it releases so much more beforehand, and plans less often: else robots would stand for most of the time."""
+
+SLOWEST_S: Final = 0.6
+"""It allows for no more than this: one long search says little of the next plan."""
+
 REPEAT_S: Final = 0.4
 """Time between two repetitions of an order. Peers that come late, or lose some, hear it within a second."""
 
@@ -134,6 +141,8 @@ class LeaderTerm:
         self._advance: Advance | None = None
         """Progress as last recorded."""
         self._planning, self._urgent = False, True
+        self._slow_s, self._rests_until_s = 0.0, now_s
+        """By how much the last plan took too long, and until when only urgent ones follow."""
         self._given_up = False
         """Whether a robot has given up its way since the last motion: the agent may be in it."""
         self._setbacks = Setbacks()
@@ -195,7 +204,7 @@ class LeaderTerm:
         self._dispatcher.forgotten = self._dispatcher.joined = False
         # The motion that is being planned begins at the end of what is released now.
         if not self._planning and self._is_known():
-            self._dispatcher.release(now_s)
+            self._dispatcher.release(now_s, self._slow_s)
         if self._dispatcher.news:
             self._order_at_s = min(self._order_at_s, max(now_s, self._ordered_s + PACE_S))
 
@@ -222,7 +231,7 @@ class LeaderTerm:
     def draft(self, now_s: float, *, busy: bool) -> Question | None:
         """The question to prepare an auction with, as :meth:`ask` would give it. The team drives on meanwhile."""
         self._urgent = self._setbacks.due(now_s) or self._urgent
-        due = self._replanning.due(now_s) or self._urgent
+        due = (self._replanning.due(now_s) and now_s >= self._rests_until_s) or self._urgent
         return self._question(now_s) if due and not busy else None
 
     def ask_now(self, now_s: float) -> Question | None:
@@ -267,6 +276,8 @@ class LeaderTerm:
     def take(self, done: JobDone, now_s: float) -> None:
         """Act on the answer of a planning job: decide, or propose another tree, and order the motion."""
         self._planning = False
+        self._slow_s = min(max(done.duration_s - QUICK_S, 0.0), SLOWEST_S)
+        self._rests_until_s = now_s + 2.0 * self._slow_s
         self._complain("error", "planning failed, the last deployment stands: ", done.failure)
         if not done.failure:
             answer: Answer = done.result

@@ -61,6 +61,13 @@ def test_a_silent_agent_as_fast_as_the_robots_is_held_round_two_corners_where_ra
     assert figures.since_first_deployment.team_connected == pytest.approx(1.0)
 
 
+def test_robots_drive_on_although_plans_take_most_of_the_time():
+    mission = structs.replace(MISSION, planning_delay_s=0.35)
+    figures = measure(simulate(mission, BENDS, duration_s=19.0), BENDS)
+    assert not figures.failures
+    assert figures.since_first_deployment.chain_connected > 0.95
+
+
 def test_a_robot_waits_at_the_corner_before_the_agent_sets_out_and_then_all_stand():
     mission = make_mission(BASE, (6.0, 2.5), [(2.5, 0.7)])
     robot = simulate(mission, BENDS, duration_s=12.0).trails[2]
