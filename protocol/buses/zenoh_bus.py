@@ -44,6 +44,9 @@ CLOSE_WITHIN_S: Final = 1.0
 """Longest wait in :meth:`ZenohBus.close`. zenoh itself waits up to 10 s for a stuck listener, but the token is
 withdrawn first, so the process may end."""
 
+ECHO_EVERY_S: Final = 0.05
+"""Longest time that an echo waits."""
+
 MOST_WAITING: Final = 1024
 """Most messages of one expression that wait to be read."""
 
@@ -105,6 +108,7 @@ class ZenohBus:
         self._routes: dict[str, Any] = {}
         """Keys that have been declared, so that zenoh need not search all subscriptions anew with each message."""
         self._passes_on = kinds is not None and keys.HOP in kinds
+        self._echoes: deque[tuple[str, bytes, bytes]] = deque(maxlen=MOST_WAITING)
         self._linked: set[str] = set()
         """Peers whose tokens are there."""
         self._said: dict[str, tuple[float, bytes, bytes | None]] = {}
@@ -153,9 +157,12 @@ class ZenohBus:
         session = open_session(listen, connect, identity, answers_ms=answers_ms)
         bus = cls(session, team, name, deliver, None if kinds is None else frozenset(kinds), identity, operator)
         bus._declare(peer=not operator)
-        reader = threading.Thread(target=bus._read, name="zenoh bus reads", daemon=True)
-        reader.start()
-        threading.Thread(target=bus._leave, args=(reader,), name="zenoh bus leaves", daemon=True).start()
+        workers = [threading.Thread(target=bus._read, name="zenoh bus reads", daemon=True)]
+        if bus._passes_on:
+            workers.append(threading.Thread(target=bus._echo_all, name="zenoh bus echoes", daemon=True))
+        for worker in workers:
+            worker.start()
+        threading.Thread(target=bus._leave, args=(workers,), name="zenoh bus leaves", daemon=True).start()
         threading.Thread(target=bus._close_with_main_thread, name="zenoh bus ends").start()
         return bus
 
@@ -164,8 +171,18 @@ class ZenohBus:
         self._put(key, payload, None)
 
     def echo(self, key: str, payload: bytes, seal: bytes) -> None:
-        """Publish what somebody else has said, with its seal, for programs that watch."""
-        self._put(key, payload, seal)
+        """Publish what somebody else has said, with its seal, for programs that watch. Returns at once."""
+        self._echoes.append((key, payload, seal))
+
+    def _echo_all(self) -> None:
+        """Publish echoes in batches until the bus is closed.
+
+        Each publication gives up Python's lock. While a leader plans, its own thread would wait for that after each
+        message that it hears, and read its votes too late.
+        """
+        while not self._leaving.wait(ECHO_EVERY_S):
+            for _ in range(len(self._echoes)):
+                self._put(*self._echoes.popleft())
 
     def _put(self, key: str, payload: bytes, seal: bytes | None) -> None:
         kind, _ = keys.route(key)
@@ -215,13 +232,14 @@ class ZenohBus:
         threading.main_thread().join()
         self.close()
 
-    def _leave(self, reader: threading.Thread) -> None:
+    def _leave(self, workers: Sequence[threading.Thread]) -> None:
         """Leave after :meth:`close`.
 
         This may hang; so it has its own thread, for which :meth:`close` waits only briefly.
         """
         self._leaving.wait()
-        reader.join()
+        for worker in workers:
+            worker.join()
         for declared in reversed(self._declared):  # the token first
             declared.undeclare()
         self._session.close()
