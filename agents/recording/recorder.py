@@ -225,7 +225,9 @@ class RerunRecorder:
                 self._log(f"log/{peer}", rr.TextLog(said, level=level))
             case LogLine():
                 self._log(f"log/{peer}", rr.TextLog(f"{peer}: {record.text}", level=_LEVELS[record.level]))
-        self._file.flush(now=isinstance(record, Decision | LogLine | Mishap | TopologyChange | TreeAnswer))
+        if isinstance(record, Decision | LogLine | Mishap | TopologyChange | TreeAnswer):
+            self._file.write(f"{JOURNAL}/{peer}", journal_columns)  # not the drawings: a host in trouble logs much
+        self._file.flush(now=False)
 
     def draw_hops(self, time_s: float, hops: Hops) -> None:
         """Draw which way words travel at this mission time."""

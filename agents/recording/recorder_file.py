@@ -55,15 +55,18 @@ class RecordingFile:
         self._stream.send_recording_name(team)
         self.open = True
         """Whether the file is still open for writing."""
+        self._now_ns = 0
         self._rows: dict[tuple[str, Columns], list[tuple[int, Any]]] = {}
         self._flushed_at = time.monotonic()
 
     def set_time(self, now_ns: int) -> None:
         """Set the mission time of the following entries."""
-        self._stream.set_time(TIMELINE, duration=np.timedelta64(now_ns, "ns"))
+        self._now_ns = now_ns
 
     def log(self, entity: str, *values: Any, static: bool = False) -> None:
         """Write values at once."""
+        if not static:
+            self._stream.set_time(TIMELINE, duration=np.timedelta64(self._now_ns, "ns"))
         self._stream.log(entity, *values, static=static)
 
     def open_with(self, blueprint: rrb.Blueprint) -> None:
@@ -78,12 +81,16 @@ class RecordingFile:
         """Write the gathered rows, if it is time or ``now`` is set."""
         if not now and time.monotonic() - self._flushed_at < FLUSH_PERIOD_S:
             return
-        for (entity, columns), rows in self._rows.items():
-            times = np.array([now_ns for now_ns, _ in rows], dtype="timedelta64[ns]")
-            values = [value for _, value in rows]
-            self._stream.send_columns(entity, [rr.TimeColumn(TIMELINE, duration=times)], columns(values))
-        self._rows.clear()
+        for entity, columns in list(self._rows):
+            self.write(entity, columns)
         self._flushed_at = time.monotonic()
+
+    def write(self, entity: str, columns: Columns) -> None:
+        """Write the rows of one kind that have been gathered; there must be some."""
+        rows = self._rows.pop((entity, columns))
+        times = np.array([now_ns for now_ns, _ in rows], dtype="timedelta64[ns]")
+        values = [value for _, value in rows]
+        self._stream.send_columns(entity, [rr.TimeColumn(TIMELINE, duration=times)], columns(values))
 
     def close(self) -> None:
         """Finish the file. May be called twice."""
