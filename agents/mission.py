@@ -104,6 +104,8 @@ class RangingModel(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     """Greatest difference between the clocks of any two peers."""
     through_walls: bool = False
     """Whether the radio answers through walls, so that an answer proves no sight. The team also finds this out."""
+    needs_sight: bool = False
+    """Whether walls are known to stop it. Else the team allows for ranges through them until it has found that out."""
     outliers: float = 0.05
     """Share of ranges that may be wrong by any amount before the team doubts ``bound_m``."""
     bias_m: dict[str, float] = {}

@@ -30,7 +30,7 @@ from agents.sensing.walls_between import Reading, cut, hidden_ground, is_open_to
 from estimation.exact_sets.learning_set import freed, middle_of, middle_to_begin
 from estimation.exact_sets.tight_set import TightSet
 from estimation.measurements.common_error import CommonError
-from estimation.measurements.learned_bounds import AnchoredRange, LearnedBounds
+from estimation.measurements.learned_bounds import ENOUGH, AnchoredRange, LearnedBounds
 from estimation.measurements.range_log import TimedRange
 from planning.arrays import Floats
 from planning.environment import Environment
@@ -43,6 +43,9 @@ places."""
 
 POSES_ALIKE: Final = 3.0
 """Poses are rounded to this part of their error when it is asked what is seen from there."""
+
+LEAST_PITCH_M: Final = 0.05
+"""But to no less: a peer that stands would have dozens of regions."""
 
 KEPT_STEPS: Final = 1024
 """Cached steps from one set to the next. A peer replays its last ranges again when it folds them, some seconds later,
@@ -95,14 +98,15 @@ class AgentSight:
         self.environment = environment
         self._certain = certain or environment
         self.pose_error_m = pose_error_m
-        self._pitch_m = pose_error_m / POSES_ALIKE
+        self._pitch_m = max(pose_error_m / POSES_ALIKE, LEAST_PITCH_M) if pose_error_m else 0.0
         self.room = room
         self.ground = WalkableGround(room)
         self.nothing = TightSet()
         """The set before the first range."""
         self.stated = LearnedBounds(
-            ranging.bound_m, speed_m_s, ranging.outliers, pose_error_m, told_of_walls=ranging.through_walls
-        )
+            ranging.bound_m, speed_m_s, ranging.outliers, pose_error_m, told_of_walls=ranging.through_walls,
+            silences=ENOUGH if ranging.needs_sight else 0,
+        )  # fmt: skip
         """What is known of the radios before the first range."""
         self.taken = lru_cache(maxsize=KEPT_STEPS)(self._taken)
         """What is known, moves that the set has yet to grow by, a range and its bound → what is known then."""

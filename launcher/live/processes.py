@@ -96,7 +96,7 @@ async def wait_for_end(pid: int) -> int:
     try:
         descriptor = os.pidfd_open(pid)
     except (AttributeError, OSError):  # conda's Python is built without it, and Linux has it since 5.3
-        while (found := os.waitpid(pid, os.WNOHANG))[0] == 0:  # noqa: ASYNC110 - nothing tells of the end
+        while (found := os.waitpid(pid, os.WNOHANG))[0] == 0:
             await asyncio.sleep(_LOOK_S)
         return os.waitstatus_to_exitcode(found[1])
     loop.add_reader(descriptor, ended.set)

@@ -301,6 +301,7 @@ def _ranging(scenario: Scenario) -> RangingModel:
         noise_m=next(noise_m for noise_m in noises if noise_m is not None),
         clock_bound_s=told.clock_bound_s,
         through_walls=told.through_walls,
+        needs_sight=told.needs_sight,
         outliers=told.outliers,
         bias_m=by_peer(told.bias_m, 0.0),
         scale=by_peer(told.scale, 1.0),

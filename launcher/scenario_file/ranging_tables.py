@@ -45,6 +45,8 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Upper bound of the difference between two peers' clocks."""
     through_walls: bool = False
     """Whether the radio answers through walls, so that an answer proves no sight."""
+    needs_sight: bool = False
+    """Whether walls are known to stop it. Else the team allows for ranges through them until it has found that out."""
     outliers: Annotated[float, Meta(ge=0, le=0.4)] = 0.05
     """Share of ranges that may be wrong by any amount."""
     bias_m: Readings = 0.0
@@ -69,6 +71,8 @@ def misread(ranging: Ranging, radios: Sequence[str]) -> str:
         )
     if ranging.noise_m is not None and simulated.noise_m is not None:
         return "ranging.noise_m and ranging.simulated.noise_m say the same; remove one"
+    if ranging.needs_sight and ranging.through_walls:
+        return "ranging.needs_sight and ranging.through_walls contradict each other; remove one"
     if simulated.wall_m and not simulated.through_walls:
         return "ranging.simulated.wall_m is given, and no range passes a wall; add through_walls = true there"
     for place, table in (("ranging", ranging), ("ranging.simulated", simulated)):

@@ -13,6 +13,7 @@ import pytest
 from agents.mission import Mission, Scripted, Wandering
 from agents.planner import constants
 from agents.planner.constants import PLANNER
+from agents.sensing.sighted_set import AgentSight
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario, packaged, read_scenario
 from planning.placements.placement_graph import PlacementGraph
@@ -400,3 +401,13 @@ def test_an_even_number_of_voters_is_told_what_a_majority_is(write: Write) -> No
         said: list[str] = []
         prepare(write(GOOD.replace("count = 3", f"count = {count}")), said.append)
         assert any(text.startswith("3 of 4 voters make a leader: if the team splits") for text in said) is told
+
+
+def test_a_team_can_be_told_that_walls_stop_its_ranges(write: Write) -> None:
+    told = f"{GOOD}\n[ranging]\nneeds_sight = true\n"
+    for text in (GOOD, told):
+        ready = prepared(write(text))
+        sight = AgentSight(ready.environment, ready.environment, ranging=ready.mission.ranging)
+        assert sight.stated.stopped_by_walls == (text == told)
+    with pytest.raises(ScenarioFault, match="contradict each other"):
+        prepared(write(f"{told}through_walls = true\n"))
