@@ -45,6 +45,21 @@ PATIENCE_S: Final = 2.0
 """After this time without accepting a revision, a robot that speaks has forgotten the plan. After this time without
 answering an order to hold, it does not hear the leader."""
 
+QUICK_S: Final = 0.1
+"""Plans that take no longer need no allowance."""
+
+SLOWEST_S: Final = 0.6
+"""The greatest allowance: one long search says little of the next plan."""
+
+
+def allow_for_s(planning_s: float) -> float:
+    """How much more to release, seconds, after a plan that took so long.
+
+    Nothing is released while the leader plans, nor until all have accepted the result. So a slow leader releases more
+    beforehand, and plans less often: else robots would stand for most of the time.
+    """
+    return min(max(planning_s - QUICK_S, 0.0), SLOWEST_S)
+
 
 class Dispatcher:
     """See the module.

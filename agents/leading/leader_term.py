@@ -21,7 +21,7 @@ from msgspec import structs
 
 from agents.leading.agent_in_way import find_obstacle, is_in_way
 from agents.leading.agent_knowledge import AgentKnowledge
-from agents.leading.dispatcher import Dispatcher
+from agents.leading.dispatcher import Dispatcher, allow_for_s
 from agents.leading.earlier_plans import EarlierPlans
 from agents.leading.lost_robots import LostRobots
 from agents.leading.node_drops import NodeDrops
@@ -47,13 +47,6 @@ from protocol.messages import Authority, Instruction, OrderedMotion, Plan, Point
 
 GRACE_S: Final = 1.5
 """How long the first plan waits for robots that have not been heard, counted from when this peer started."""
-
-QUICK_S: Final = 0.1
-"""Nothing is released while the leader plans, nor until all have accepted the result. If plans take longer than this,
-it releases so much more beforehand, and plans less often: else robots would stand for most of the time."""
-
-SLOWEST_S: Final = 0.6
-"""It allows for no more than this: one long search says little of the next plan."""
 
 REPEAT_S: Final = 0.4
 """Time between two repetitions of an order. Peers that come late, or lose some, hear it within a second."""
@@ -276,7 +269,7 @@ class LeaderTerm:
     def take(self, done: JobDone, now_s: float) -> None:
         """Act on the answer of a planning job: decide, or propose another tree, and order the motion."""
         self._planning = False
-        self._slow_s = min(max(done.duration_s - QUICK_S, 0.0), SLOWEST_S)
+        self._slow_s = allow_for_s(done.duration_s)
         self._rests_until_s = now_s + 2.0 * self._slow_s
         self._complain("error", "planning failed, the last deployment stands: ", done.failure)
         if not done.failure:

@@ -227,7 +227,7 @@ class RerunRecorder:
                 self._log(f"log/{peer}", rr.TextLog(f"{peer}: {record.text}", level=_LEVELS[record.level]))
         if isinstance(record, Decision | LogLine | Mishap | TopologyChange | TreeAnswer):
             self._file.write(f"{JOURNAL}/{peer}", journal_columns)  # not the drawings: a host in trouble logs much
-        self._file.flush(now=False)
+        self._file.flush(now=isinstance(record, LogLine) and record.level == "error")
 
     def draw_hops(self, time_s: float, hops: Hops) -> None:
         """Draw which way words travel at this mission time."""

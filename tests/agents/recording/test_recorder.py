@@ -173,10 +173,12 @@ def test_the_view_mirrors_y_up_into_y_down(file: Path) -> None:
 
 
 def test_decisions_and_log_lines_are_not_held_back(tmp_path: Path) -> None:
-    """What is buffered by us is sent with them: a crash right after a warning must not lose how it came to it."""
+    """A crash must not lose how it came to it: the journal is sent with a warning, and all else with an error."""
     recorder = RerunRecorder(tmp_path / "open.rrd", team="demo", recording_id="run", peer="base")
     for time_s, record in synthetic.tracks("base", 0.0, 0.3):
         recorder.record(time_s, "base", record)
+    recorder.record(0.3, "base", LogLine(level="warning", text="something creaks"))
+    assert all(entity.startswith("world/") for entity, _ in recorder._file._rows)
     recorder.record(0.3, "base", LogLine(level="error", text="something broke"))
     assert not recorder._file._rows
     recorder.close()

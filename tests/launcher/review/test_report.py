@@ -258,7 +258,7 @@ def test_decisions_planning_and_logs_are_counted() -> None:
     assert planning.p95_s == pytest.approx(np.percentile(np.arange(0.01, 1.005, 0.01), 95))
     assert (metrics.warnings, metrics.errors) == (2, 1)
     assert metrics.first_errors == ("5.00 s, base: text",)
-    assert metrics.first_warnings == 2 * metrics.first_errors
+    assert metrics.first_warnings == metrics.first_errors, "equal ones are counted, and shown once"
 
 
 @pytest.mark.parametrize(
