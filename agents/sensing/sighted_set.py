@@ -26,7 +26,7 @@ from agents.sensing.sighting import AgentMoved, Seen, SightedState, Sighting
 from agents.sensing.target_set import TargetSet, describe
 from agents.sensing.walkable_ground import WalkableGround, outlines, widened
 from agents.sensing.walked_region import WalkedRegion
-from agents.sensing.walls_between import Reading, cut, hidden_ground, is_open_to, sees, sees_all
+from agents.sensing.walls_between import Reading, cut, hidden_ground, is_open_to, sees, sees_all, surely_near_sight
 from estimation.exact_sets.learning_set import freed, middle_of, middle_to_begin
 from estimation.exact_sets.tight_set import TightSet
 from estimation.measurements.common_error import CommonError
@@ -42,10 +42,8 @@ KEPT_REGIONS: Final = 512
 places."""
 
 POSES_ALIKE: Final = 3.0
-"""Poses are rounded to this part of their error when it is asked what is seen from there."""
-
 LEAST_PITCH_M: Final = 0.05
-"""But to no less: a peer that stands would have dozens of regions."""
+"""Poses are rounded to that part of their error, but no finer than this, when it is asked what is seen from there."""
 
 KEPT_STEPS: Final = 1024
 """Cached steps from one set to the next. A peer replays its last ranges again when it folds them, some seconds later,
@@ -63,9 +61,6 @@ STRIDE_M: Final = 0.5
 HIDDEN_M: Final = 0.5
 """While nobody knows whether radios are heard through walls, the agent may be so much farther from the region in sight
 than ranges can be off. Once the whole set is hidden from who ranges the agent, everybody knows."""
-
-MOST_PAIRS: Final = 20_000
-"""To measure between more corners takes longer than to work out the region in sight."""
 
 LONG_WALK_M: Final = 60.0
 """After a longer walk the tight set gives the region: walls hardly matter any more."""
@@ -224,17 +219,8 @@ class AgentSight:
         self, anchor: Point, pieces: tuple[Floats, ...], slack_m: float, moved_m: float
     ) -> tuple[NDArray[np.bool_], bool]:
         """Which pieces are within ``slack_m`` of the region that the anchor sees; and if none is within ``moved_m``."""
-        begins = np.cumsum([0, *map(len, pieces[:-1])])
-        corners = np.concatenate(pieces)
-        in_sight = np.asarray(self.environment.line_of_sight(anchor, corners))
-        near = np.asarray(np.logical_or.reduceat(in_sight, begins))
-        if near.all():  # a corner in sight is quick to find, and most pieces have one
+        if (near := surely_near_sight(self.environment, anchor, pieces, slack_m)).all():
             return near, False
-        if 0 < in_sight.sum() * len(corners) <= MOST_PAIRS:  # the others are mostly beside one, in a wall
-            places = corners[:, 0] + 1j * corners[:, 1]
-            beside = np.abs(places[:, None] - places[in_sight]).min(axis=1) <= slack_m
-            if (near := np.logical_or.reduceat(beside, begins)).all():
-                return near, False
         hidden = np.flatnonzero(~near)
         region, around = self.region(anchor), outlines([pieces[i] for i in hidden])
         unseen = not near.any() and not shapely.dwithin(region, around, moved_m).any()
