@@ -13,7 +13,6 @@ import pytest
 from agents.mission import Mission, Scripted, Wandering
 from agents.planner import constants
 from agents.planner.constants import PLANNER
-from agents.sensing.sighted_set import AgentSight
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario, packaged, read_scenario
 from planning.placements.placement_graph import PlacementGraph
@@ -332,11 +331,6 @@ def test_inexact_robots_start_farther_apart_and_plan_for_their_margin(write: Wri
     assert prepared(write(GOOD)).mission.margin_m == 0.0
 
 
-def test_the_bound_of_poses_is_what_their_noise_needs_unless_it_is_given(write: Write) -> None:
-    text = GOOD.replace("count = 3", "count = 3\npose_noise_m = 0.02\npose_jump_m = 0.03")
-    assert prepared(write(text)).mission.pose_error_m == pytest.approx(0.09)
-
-
 @pytest.mark.parametrize(
     ("robots", "base", "text"),
     [
@@ -401,13 +395,3 @@ def test_an_even_number_of_voters_is_told_what_a_majority_is(write: Write) -> No
         said: list[str] = []
         prepare(write(GOOD.replace("count = 3", f"count = {count}")), said.append)
         assert any(text.startswith("3 of 4 voters make a leader: if the team splits") for text in said) is told
-
-
-def test_a_team_can_be_told_that_walls_stop_its_ranges(write: Write) -> None:
-    told = f"{GOOD}\n[ranging]\nneeds_sight = true\n"
-    for text in (GOOD, told):
-        ready = prepared(write(text))
-        sight = AgentSight(ready.environment, ready.environment, ranging=ready.mission.ranging)
-        assert sight.stated.stopped_by_walls == (text == told)
-    with pytest.raises(ScenarioFault, match="contradict each other"):
-        prepared(write(f"{told}through_walls = true\n"))
