@@ -47,6 +47,7 @@ class RangeData:
         ranges: (n,) float, metres, as measured; in the plane, if heights are known.
         places: (n, 2) float, metres: the moving node at those times, interpolated on its path.
         has_heights: whether antennas were at other heights than the beacons', and ranges were freed of it.
+        guessed: units that no file says, but for metres and seconds, such as "ranges in mm".
     """
 
     name: str
@@ -57,6 +58,7 @@ class RangeData:
     ranges: Floats
     places: Floats
     has_heights: bool = False
+    guessed: tuple[str, ...] = ()
 
     @property
     def distances(self) -> Floats:
@@ -74,7 +76,7 @@ def read_range_data(folder: Path) -> RangeData:
     """
     table = require(read_table(folder / "path.csv"), "t", "x", "y")
     path = np.column_stack([table.times(), table.numbers("x"), table.numbers("y")])
-    heights = _heights(table)
+    heights, guessed = _heights(table), _guessed_time(table, path[:, 0], "the path")
     if len(path) < 2 or (np.diff(path[:, 0]) <= 0).any():
         raise BadData(f"{folder / 'path.csv'}: the times must rise, with at least two of them; sort the file by t")
     table = require(read_table(folder / "beacons.csv"), "beacon", "x", "y")
@@ -86,19 +88,29 @@ def read_range_data(folder: Path) -> RangeData:
     places *= unit
     called = table.texts("beacon")
     beacons = dict(zip(called, places, strict=True))
-    times, names, ranges, has_unit = _read_ranges(folder, beacons, (float(path[0, 0]), float(path[-1, 0])))
+    times, names, ranges, has_unit, of_logs = _read_ranges(folder, beacons, (float(path[0, 0]), float(path[-1, 0])))
+    guessed += [*of_logs, "places in mm"] if is_fast else of_logs
     order = np.argsort(times, kind="stable")
     order = order[(times[order] >= path[0, 0] - ROUNDING_S) & (times[order] <= path[-1, 0] + ROUNDING_S)]
     if not len(order):
         raise BadData(f"{folder / 'ranges.csv'}: no range lies within the times of path.csv; give both the same clock")
     nodes = np.stack([np.interp(times[order], path[:, 0], path[:, axis]) for axis in (1, 2)], axis=1)
     data = RangeData(folder.resolve().name, path, beacons, times[order], names[order], ranges[order], nodes)
+    data = replace(data, guessed=tuple(dict.fromkeys(guessed)))
     data = data if has_unit else _in_metres(data)
     if heights is None or beacon_heights is None:
         return data
     of_beacons = dict(zip(called, beacon_heights.tolist(), strict=True))
     above = np.interp(data.times, path[:, 0], heights) - [of_beacons[name] for name in data.names]
     return _in_plane(data, unit * above)
+
+
+def _guessed_time(table: Table, times_s: Floats, of: str) -> list[str]:
+    """The unit in which a table's times were read, unless it says so or these are seconds."""
+    if not times_s.any():
+        return []
+    thousands = round(math.log(np.abs(table.numbers("t")).max() / np.abs(times_s).max(), 1000.0))
+    return [f"times of {of} in {('ms', 'µs', 'ns')[thousands - 1]}"] if thousands else []
 
 
 def _heights(table: Table) -> Floats | None:
@@ -130,15 +142,18 @@ def _in_metres(data: RangeData) -> RangeData:
     """The same data with ranges in metres: of metres, centimetres and millimetres, what fits the distances best."""
     ratio = float(np.median(data.ranges)) / max(float(np.median(data.distances)), 1e-9)
     power = int(np.clip(round(math.log10(max(ratio, 1e-9))), 0, 3))
-    return replace(data, ranges=data.ranges * {0: 1.0, 1: 1.0, 2: 1e-2, 3: 1e-3}[power])
+    if power < 2:
+        return data
+    unit, metres = ("cm", 1e-2) if power == 2 else ("mm", 1e-3)
+    return replace(data, ranges=data.ranges * metres, guessed=(*data.guessed, f"ranges in {unit}"))
 
 
 def _read_ranges(
     folder: Path, beacons: dict[str, Floats], path_s: tuple[float, float]
-) -> tuple[Floats, NDArray[np.str_], Floats, bool]:
-    """Times, beacons and ranges of all logs in a folder, and whether the logs say the unit of ranges."""
+) -> tuple[Floats, NDArray[np.str_], Floats, bool, list[str]]:
+    """Times, beacons and ranges of all logs in a folder, whether they say the unit of ranges, and guessed units."""
     logs = _logs(folder, beacons)
-    times, names, ranges = [], [], []
+    times, names, ranges, guessed = [], [], [], []
     for written, beacon in logs:
         table = written.answered()
         if not beacon:
@@ -148,11 +163,12 @@ def _read_ranges(
         if not table.rows:
             raise BadData(f"{table.file}: there is no range in it; give at least one line below the header")
         times.append(table.times(path_s))
+        guessed += _guessed_time(table, times[-1], "ranges")
         names += [beacon] * len(table.rows) if beacon else table.texts("beacon")
         ranges.append(table.numbers("range"))
     return (
         np.concatenate(times), np.array(names), np.concatenate(ranges),
-        all(table.has_unit("range") for table, _ in logs),
+        all(table.has_unit("range") for table, _ in logs), guessed,
     )  # fmt: skip
 
 

@@ -67,7 +67,7 @@ def study_beacons(folder: Path, data: RangeData, bound_m: float | None, tell: Ca
             f"--bound {1.5 * usual:.2g} or so the sets are smaller, and those few count as corrupt"
         )
     lines += _name_rejected(folder, data, sorted({index for one in found for index in one.rejected}))
-    return _finish(folder, lines)
+    return _finish(folder, data, lines)
 
 
 def study_target(
@@ -122,7 +122,7 @@ def study_target(
         for name, one in found.readings.items()
     ]
     lines += _name_rejected(folder, data, sorted({*found.outliers, *found.rejected}))
-    return _finish(folder, lines)
+    return _finish(folder, data, lines)
 
 
 def _counted(data: RangeData) -> str:
@@ -150,7 +150,9 @@ def _worry(verdict: Verdict) -> str:
     )
 
 
-def _finish(folder: Path, lines: list[str]) -> str:
+def _finish(folder: Path, data: RangeData, lines: list[str]) -> str:
+    if data.guessed:
+        lines = [*lines, f"  units guessed: {', '.join(data.guessed)}. A column's name can say its unit, as range_mm"]
     text = "\n".join(lines) + "\n"
     (folder / "summary.txt").write_text(text, encoding="utf-8")
     return text

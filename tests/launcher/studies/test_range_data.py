@@ -84,6 +84,8 @@ def test_logs_of_kits_are_read_as_they_are_written(made, kit):
     read = read_range_data(made)
     assert read.times == pytest.approx(sorted(float(t) for t, _, _ in rows), abs=1e-3)
     assert (read.names == plain.names).all()
+    guessed = {"a tag's file": (), "few ranges": (), "all in millimetres": ("places in mm", "ranges in mm")}
+    assert read.guessed == guessed.get(kit, ("times of ranges in ms", "ranges in mm"))
     for name in ("times", "ranges", "places", "distances"):
         assert getattr(read, name) == pytest.approx(getattr(plain, name), abs=1e-3), name
 
