@@ -1,7 +1,8 @@
 """Who sees whom, what is in sight, and how far is it: microseconds a query, beside a scan of all walls.
 
 Targets are what TriVis (C++) takes for the same points on the machine of docs/measurements.md, and, for single calls
-from Python, a few times as much.
+from Python, a few times as much; these hold for maps of up to 650 vertices. A path is compared with what TriVis and the
+scan take for its length alone.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ from planning.environment.triangulation import Triangulation
 from planning.environment.visible_region import find_ring, visible_region
 from planning.kernel import kernel
 from planning.paths.corner_paths import CornerPaths
-from planning.paths.geodesic import GeodesicMap, find_bends
+from planning.paths.geodesic import GeodesicMap, find_bends, find_path
 from tests.benchmarks.timing import Case, Work
 from tests.places import SHARED
 from tests.planning.environment import sight_by_walls
@@ -103,6 +104,8 @@ def _cases_of(name: str, environment: Environment, targets_us: tuple[float, floa
         references = ["by walls", _each(len(few), lambda: [by_walls.length(*map(np.array, pair)) for pair in few])]
     lengths = _each(len(p), partial(_add_lengths, p, q, triangles, geodesics.paths))
     yield f"length, {name}", length_s, lengths, *references
+    paths = _each(len(p), partial(_count_waypoints, p, q, triangles, geodesics.paths))
+    yield f"path, {name}", length_s, paths, *references
     for what, target_s, call in (
         ("sight", 2.5e-6, environment.line_of_sight),
         ("length", 7e-6, geodesics.length),
@@ -143,4 +146,12 @@ def _add_lengths(p: Floats, q: Floats, triangles: Triangulation, paths: CornerPa
     total = 0.0
     for i in range(len(p)):
         total += find_bends(p[i, 0], p[i, 1], q[i, 0], q[i, 1], triangles, paths)[0]
+    return total
+
+
+@kernel
+def _count_waypoints(p: Floats, q: Floats, triangles: Triangulation, paths: CornerPaths) -> int:
+    total = 0
+    for i in range(len(p)):
+        total += len(find_path(p[i, 0], p[i, 1], q[i, 0], q[i, 1], triangles, paths))
     return total
