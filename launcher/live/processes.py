@@ -21,6 +21,7 @@ from agents import runtime
 from agents.composition import Casting
 
 _LOOK_S = 0.05
+"""Time between two looks whether a process has ended, where the system does not tell."""
 
 _ENVIRONMENT = {"OPENBLAS_NUM_THREADS": "1", "OMP_NUM_THREADS": "1"}
 """One thread per process: a team has a process per peer already."""
