@@ -16,7 +16,11 @@ class PursuitConstants:
     ways: int = 24
     """Goals of the agent that stand for all. Chosen."""
     errands: float = 0.25
-    """Share of its walks that are short. Tried."""
+    """Share of its walks that are short … Tried."""
+    strolls: float = 0.85
+    """… and the same for an agent that strolls. Tried on wheels, on office with seeds 206 to 219."""
+    headways: tuple[float, float] = (0.7, 0.88)
+    """It does if it gets on at the first share of its speed at best, and not at all from the second on. Measured."""
     errand_m: float = 5.0
     """A goal of these counts 1/e if it is so much farther … Chosen."""
     trip_m: float = 80.0
@@ -27,6 +31,8 @@ class PursuitConstants:
     """Chance that the agent's course tells nothing of its goal. Chosen."""
     stays: float = 0.08
     """Chance that it stays where it is. Chosen."""
+    hides: float = 0.5
+    """The same while nobody sees it. Chosen: most walks lead back into sight, and robots would wait for that."""
     caution: float = 0.8
     """Chances of goals are raised to this power, so that unlikely ones count more. Tried."""
 
@@ -36,9 +42,9 @@ class PursuitConstants:
     """… unless it would take less or more time than this. Chosen."""
     moments: int = 5
     """Moments of a move at which lines of sight are checked. Chosen."""
-    broken: float = 2.0
+    broken: float = 4.0
     """Price of a second in which the chain is broken. Tried."""
-    parted: float = 2.0
+    parted: float = 4.0
     """Price of a second in which a robot is not joined to the base station. Chosen: as much."""
     parted_at_first: float = 0.15
     """The same before that robot has had its turn to follow. Chosen."""

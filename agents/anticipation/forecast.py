@@ -14,6 +14,7 @@ from typing import Final
 import numpy as np
 
 from agents.anticipation.constants import PURSUIT
+from agents.anticipation.habit import share_of_errands
 from agents.sensing.course import Course
 from planning.arrays import Floats, Ints
 from planning.paths.geodesic_table import GeodesicTable
@@ -63,12 +64,14 @@ class Forecaster:
     def __init__(self, goals: GeodesicTable, speed_m_s: float) -> None:
         self._goals, self._geodesics, self._speed_m_s = goals, goals.geodesics, speed_m_s
 
-    def of_course(self, course: Course, times_s: Floats) -> Walks:
-        """The forecast for an agent that announces nothing, at these times (t,) after the guess. O(p n)."""
+    def of_course(self, course: Course, times_s: Floats, *, seen: bool = True) -> Walks:
+        """The forecast for a silent agent, which somebody sees or not, at these times (t,) after the guess. O(p n)."""
         places, velocities, shares = _gather(course)
         starts = [self._geodesics.nearest(place) for place in places]
         away_m = np.array([self._goals.lengths(start) for start in starts])
-        likely = np.array([self._weigh(*one) for one in zip(starts, velocities, away_m, strict=True)]) * shares[:, None]
+        errands = share_of_errands(course, self._geodesics, self._speed_m_s)
+        likely = np.array([self._weigh(*one, errands) for one in zip(starts, velocities, away_m, strict=True)])
+        likely *= shares[:, None]
         goals, chances = self._choose(likely.sum(axis=0), shares @ away_m)
         # Evenly spread numbers instead of random ones: the forecast changes little from one plan to the next.
         draws = (np.arange(len(goals)) * 0.618 + 0.5) % 1.0
@@ -81,14 +84,15 @@ class Forecaster:
             walks[own] = self._walk(start, goals[own], times_s - rests_s)
             ends_s[own] = rests_s + away_m[number, goals[own]] / self._speed_m_s
             walks[len(goals) + number] = start
-        chances = np.concatenate([(1.0 - PURSUIT.stays) * chances, PURSUIT.stays * shares])
+        stays = PURSUIT.stays if seen else PURSUIT.hides
+        chances = np.concatenate([(1.0 - stays) * chances, stays * shares])
         return Walks(walks, chances, np.maximum(times_s - ends_s[:, None], 0.0))
 
     def of_way(self, way: Floats, times_s: Floats) -> Walks:
         """The forecast for an agent at the beginning of its announced way (m, 2), metres, at these times (t,)."""
         arrives_s, end = length(way) / self._speed_m_s, self._geodesics.nearest(way[-1])
         away_m = self._goals.lengths(end)
-        goals, chances = self._choose(self._weigh(end, np.zeros(2), away_m), away_m)
+        goals, chances = self._choose(self._weigh(end, np.zeros(2), away_m, PURSUIT.errands), away_m)
         walks = self._walk(end, goals, times_s - arrives_s - REST_S)
         ends_s = arrives_s + REST_S + away_m[goals] / self._speed_m_s
         announced = walk(way, times_s * self._speed_m_s)
@@ -96,11 +100,11 @@ class Forecaster:
         chances, ends_s = np.append((1.0 - PURSUIT.stays) * chances, PURSUIT.stays), np.append(ends_s, arrives_s)
         return Walks(np.concatenate([walks, [announced]]), chances, np.maximum(times_s - ends_s[:, None], 0.0))
 
-    def _weigh(self, start: Floats, velocity: Floats, away_m: Floats) -> Floats:
-        """The chance of each goal, (n,), sum 1."""
+    def _weigh(self, start: Floats, velocity: Floats, away_m: Floats, errands: float) -> Floats:
+        """The chance of each goal, (n,), sum 1, if this share of all walks is short."""
         speed_m_s = float(np.hypot(*velocity))
         near, far = (np.exp((away_m.min() - away_m) / trip_m) for trip_m in (PURSUIT.errand_m, PURSUIT.trip_m))
-        chances: Floats = PURSUIT.errands * near / near.sum() + (1.0 - PURSUIT.errands) * far / far.sum()
+        chances: Floats = errands * near / near.sum() + (1.0 - errands) * far / far.sum()
         if speed_m_s == 0.0:
             return chances
         behind = self._geodesics.nearest(start - PROBE_M * velocity / speed_m_s)

@@ -11,6 +11,7 @@ import numpy as np
 
 from agents.anticipation.constants import PURSUIT
 from agents.anticipation.forecast import Forecaster, Walks
+from agents.anticipation.habit import leave_footprint
 from agents.anticipation.next_moves import MovePlanner
 from agents.anticipation.possible_moves import Lineup
 from agents.mission import Mission
@@ -77,7 +78,8 @@ class Pursuit:
             return None
         unheard = question.seen_by | question.deaf
         silent = np.reshape([place for name, place in question.places.items() if name not in unheard], (-1, 2))
-        return self._filter.follow(question.course, question.target, question.heard, silent)
+        course = self._filter.follow(question.course, question.target, question.heard, silent)
+        return leave_footprint(question.course, course)
 
     def plan(self, question: Question, robots: Mapping[str, Point], obstacles: Sequence[Point]) -> Plan | None:
         """Where these robots go next; None if that makes no chain to where the agent may be.
@@ -90,8 +92,8 @@ class Pursuit:
         lead_s = max(question.onset.backlog_s.values(), default=0.0)
         times_s, target = lead_s + self._moves.times_s, question.target
         if target is not None and question.course is not None:
-            forecast, may_be = self._forecaster.of_course(question.course, times_s), target.samples
-            why = ChainReason(agent=target.center, estimate_m2=target.area_m2)
+            forecast = self._forecaster.of_course(question.course, times_s, seen=bool(question.seen_by))
+            may_be, why = target.samples, ChainReason(agent=target.center, estimate_m2=target.area_m2)
         elif question.way:
             forecast, may_be = self._forecaster.of_way(np.array(question.way), times_s), places_on(question.way)
             why = ChainReason(agent=question.way[0])

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import math
 from dataclasses import dataclass
-from typing import Final
+from typing import Final, NamedTuple
 
 import numpy as np
 
@@ -19,6 +19,7 @@ from agents.sensing.latest_ranges import LatestRanges
 from agents.sensing.target_set import TargetSet
 from planning.arrays import Floats
 from planning.environment import Environment
+from protocol.messages import Point
 
 PARTICLES: Final = 400
 
@@ -54,6 +55,15 @@ LEAST_SCATTER_M: Final = 0.15
 """Ranges count as no better than this: so few particles cannot follow them."""
 
 
+class Footprint(NamedTuple):
+    """Where the agent probably was."""
+
+    time_s: float
+    """Mission time, and later by all long rests since."""
+    place: Point
+    """Metres, map frame."""
+
+
 @dataclass(frozen=True, eq=False)
 class Course:
     """Particles that are equally likely."""
@@ -63,6 +73,8 @@ class Course:
     """(n, 2) float, metres, map frame."""
     velocities: Floats
     """(n, 2) float, m/s."""
+    track: tuple[Footprint, ...] = ()
+    """The way that it came, by time (:mod:`agents.anticipation.habit`)."""
 
 
 class CourseFilter:

@@ -6,7 +6,9 @@ from dataclasses import replace
 import numpy as np
 import pytest
 
+from agents.anticipation.constants import PURSUIT
 from agents.anticipation.forecast import Forecaster
+from agents.anticipation.habit import leave_footprint, share_of_errands
 from agents.planner.reachable_ways import spread
 from agents.sensing.course import Course, CourseFilter
 from agents.sensing.latest_ranges import LatestRanges, ReadRange
@@ -72,3 +74,38 @@ def test_an_announced_way_is_walked_first_and_then_any():
     forecast = forecaster.of_way(np.array([(10.0, 1.0), (20.0, 1.0)]), np.array([2.0, 5.0, 10.0]))
     assert np.all(forecast.places[:, :2] == [(14.0, 1.0), (20.0, 1.0)])
     assert forecast.places[:, 2, 0].min() < 15.0 < 25.0 < forecast.places[:, 2, 0].max()
+
+
+def tracked(way, walked_m):
+    """The course of somebody who has come so far on a way after each half second, and stands now."""
+    course = None
+    for number, place in enumerate(walk(np.array(way), walked_m)):
+        course = leave_footprint(course, Course(0.5 * number, np.full((9, 2), place), np.zeros((9, 2))))
+    return course
+
+
+ACROSS = [(1.0, 1.0), (27.2, 2.8), (28.0, 19.0)]
+TO_AND_FRO = [(20.0, 1.5), (26.0, 1.5)] * 20
+
+
+@pytest.mark.parametrize("seconds", [5, 30, 50, 60, 100])
+def test_who_walks_to_far_goals_does_not_stroll_when_it_turns_or_rests(seconds):
+    way, walked_m = ACROSS + ACROSS[::-1] + ACROSS, np.arange(0.0, seconds, 0.5)
+    for rested in (0, 600):
+        course = tracked(way, np.pad(walked_m, (0, rested), "edge"))
+        assert share_of_errands(course, GeodesicMap(CORNER), 1.0) == PURSUIT.errands
+
+
+def test_who_strolls_is_expected_nearby_until_it_sets_out():
+    course, forecaster = tracked(TO_AND_FRO, np.arange(0.0, 200.0, 0.5)), Forecaster(spread(GeodesicMap(CORNER)), 1.0)
+    known, unknown = (forecaster.of_course(one, np.array([12.0])) for one in (course, replace(course, track=())))
+    assert known.chances @ (known.rested_s[:, 0] == 0.0) < 0.7 * unknown.chances @ (unknown.rested_s[:, 0] == 0.0)
+    assert len(course.track) < 25
+    course = tracked([*TO_AND_FRO, (1.0, 1.5)], np.arange(0.0, 39 * 6.0 + 22.0, 0.5))
+    assert share_of_errands(course, GeodesicMap(CORNER), 1.0) == PURSUIT.errands
+
+
+def test_nobody_counts_on_a_hidden_agent_to_come_back_into_sight():
+    course = Course(0.0, np.full((9, 2), (28.5, 18.0)), np.zeros((9, 2)))
+    forecast = Forecaster(spread(GeodesicMap(CORNER)), 1.0).of_course(course, np.array([60.0]), seen=False)
+    assert forecast.chances @ CORNER.line_of_sight(ANCHORS[0], forecast.places[:, 0]) < 0.3

@@ -1,0 +1,57 @@
+"""What the agent's own track tells of its next goals: whether it looks around, or is on its way to somewhere.
+
+Who goes to far rooms gets, within some seconds, about as far as it can walk. Who searches a few rooms stops and turns,
+and will hardly cross the building next. For the first, robots go far ahead; near the second they watch the doors.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import replace
+from typing import Final
+
+import numpy as np
+
+from agents.anticipation.constants import PURSUIT
+from agents.sensing.course import Course, Footprint
+from planning.paths.geodesic import GeodesicMap
+
+EVERY_S: Final = 2.0
+"""Least time between two footprints."""
+
+STRETCH: Final = 10
+"""Headway is judged over so many steps from one footprint to the next. Twice as many are kept, so that an agent does
+not seem to stroll when it turns round at a far goal."""
+
+RESTS_M: Final = 1.0
+"""An agent that stays so near to its last two footprints rests. How long it does tells nothing of its next goal."""
+
+
+def leave_footprint(before: Course | None, course: Course) -> Course:
+    """A guess with the track of the one before, and one more footprint if that is due. O(n) for n particles."""
+    track = () if before is None else before.track
+    if track and course.time_s < track[-1].time_s + EVERY_S:
+        return replace(course, track=track)
+    x, y = course.places[np.square(course.places - course.places.mean(axis=0)).sum(axis=1).argmin()].tolist()
+    if len(track) > 1 and all(math.dist((x, y), one.place) < RESTS_M for one in track[-2:]):
+        rested_s = course.time_s - track[-1].time_s
+        return replace(course, track=tuple(Footprint(one.time_s + rested_s, one.place) for one in track))
+    return replace(course, track=(*track[-2 * STRETCH :], Footprint(course.time_s, (x, y))))
+
+
+def share_of_errands(course: Course, geodesics: GeodesicMap, speed_m_s: float) -> float:
+    """The share of the agent's next walks that are short, from 0 to 1.
+
+    Args:
+        course: with its track.
+        geodesics: the agent's shortest paths.
+        speed_m_s: its greatest speed.
+
+    Complexity: :data:`STRETCH` shortest paths.
+    """
+    headways_m_s = (
+        geodesics.length(geodesics.nearest(start.place), geodesics.nearest(end.place)) / (end.time_s - start.time_s)
+        for start, end in zip(course.track, course.track[STRETCH:], strict=False)
+    )
+    headway = max(headways_m_s, default=speed_m_s) / speed_m_s
+    return float(np.interp(headway, PURSUIT.headways, (PURSUIT.strolls, PURSUIT.errands)))
