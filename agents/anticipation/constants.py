@@ -20,7 +20,7 @@ class PursuitConstants:
     strolls: float = 0.85
     """… and the same for an agent that strolls. Tried on wheels, on office with seeds 206 to 219."""
     headways: tuple[float, float] = (0.7, 0.88)
-    """It does if it gets on at the first share of its speed at best, and not at all from the second on. Measured."""
+    """It does if it gets on at the first share of its pace at best, and not at all from the second on. Measured."""
     errand_m: float = 5.0
     """A goal of these counts 1/e if it is so much farther … Chosen."""
     trip_m: float = 80.0

@@ -1,7 +1,7 @@
 """What the agent's own track tells of its next goals: whether it looks around, or is on its way to somewhere.
 
-Who goes to far rooms gets, within some seconds, about as far as it can walk. Who searches a few rooms stops and turns,
-and will hardly cross the building next. For the first, robots go far ahead; near the second they watch the doors.
+Who goes to far rooms gets, within some seconds, about as far as its pace allows. Who searches a few rooms stops and
+turns, and will hardly cross the building next. Robots go far ahead of the first, and watch the doors near the second.
 """
 
 from __future__ import annotations
@@ -47,11 +47,19 @@ def share_of_errands(course: Course, geodesics: GeodesicMap, speed_m_s: float) -
         geodesics: the agent's shortest paths.
         speed_m_s: its greatest speed.
 
-    Complexity: :data:`STRETCH` shortest paths.
+    Complexity: fewer than 3 :data:`STRETCH` shortest paths.
     """
-    headways_m_s = (
-        geodesics.length(geodesics.nearest(start.place), geodesics.nearest(end.place)) / (end.time_s - start.time_s)
-        for start, end in zip(course.track, course.track[STRETCH:], strict=False)
+    if len(course.track) <= STRETCH:
+        return PURSUIT.errands
+    places, times_s = [geodesics.nearest(one.place) for one in course.track], [one.time_s for one in course.track]
+    briefly, at_length = (
+        sorted(
+            geodesics.length(places[end - steps], places[end]) / (times_s[end] - times_s[end - steps])
+            for end in range(steps, len(places))
+        )
+        for steps in (2, STRETCH)
     )
-    headway = max(headways_m_s, default=speed_m_s) / speed_m_s
-    return float(np.interp(headway, PURSUIT.headways, (PURSUIT.strolls, PURSUIT.errands)))
+    # Its own pace: the greatest speed is only a bound. A guess that has jumped makes the two fastest.
+    pace_m_s = min(briefly[-3], speed_m_s)
+    headways_m_s = pace_m_s * np.array(PURSUIT.headways)
+    return float(np.interp(at_length[-1], headways_m_s, (PURSUIT.strolls, PURSUIT.errands)))

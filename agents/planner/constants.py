@@ -100,6 +100,9 @@ class SearchConstants:
     leave_s: float = 8.0
     """The robots leave the chain to look for an agent that nobody has ranged for so long. Chosen: round a corner it is
     mostly found again within half of that."""
+    pursued_s: float = 30.0
+    """The same if they have a guess at its course. Chosen: they follow that with the chain behind them, and one that
+    has been let go can take 20 s to make again."""
     filling_s: float = 20.0
     """After so long out of sight, a place is 63 % as likely to hide the agent as one that nobody has looked at.
     Chosen."""

@@ -122,7 +122,7 @@ class SearchParty:
     ) -> dict[str, Point]:
         """The goals, and a place for each of the others: where it is, or the nearest that is clear of all goals."""
         settled = dict(goals)
-        for name in robots.keys() - goals.keys():
+        for name in sorted(robots.keys() - goals.keys()):
             here, taken = robots[name], [*obstacles, *settled.values()]
             if any(math.dist(here, other) <= self._apart_m for other in taken):
                 free = np.logical_and.reduce([self._clear_of(other) for other in taken])

@@ -233,10 +233,9 @@ class TeamPlanner:
 
     def _pursue(self, question: Question, robots: Mapping[str, Point], obstacles: Sequence[Point]) -> Plan | None:
         """A plan for the next seconds; None if the team needs a whole deployment, or has to search."""
-        missed_s = 0.0 if question.searched is None else question.asked_s - question.searched.begun_s
         if self._pursuit is None or not robots or question.meets or question.dead_links:
             return None
-        return self._pursuit.plan(question, robots, obstacles) if missed_s < constants.PLANNER.search.leave_s else None
+        return None if _is_long_lost(question) else self._pursuit.plan(question, robots, obstacles)
 
     def _search(
         self, question: Question, agent: Whereabouts, robots: Mapping[str, Point], obstacles: Sequence[Point]
@@ -250,7 +249,7 @@ class TeamPlanner:
         if party is None or ways is None or known is None or question.meets:
             return None
         before = {} if chain is None else _goals(chain)
-        if self._leaves_chain and question.asked_s >= known.begun_s + constants.PLANNER.search.leave_s:
+        if self._leaves_chain and _is_long_lost(question):
             chain = None
         elif self._policy is not None or chain is None or not chain.serves:
             return None
@@ -313,6 +312,13 @@ class TeamPlanner:
         why = structs.replace(plan.why or ChainReason(), exchanged=exchanged)
         second = tuple(renamed.get(name, name) for name in plan.second)
         return structs.replace(plan, placements=placements, edges=edges, second=second, why=why)
+
+
+def _is_long_lost(question: Question) -> bool:
+    """Whether the agent has been missed for so long that the chain will hardly find it."""
+    chosen, known = constants.PLANNER.search, question.searched
+    patience_s = chosen.leave_s if question.course is None else chosen.pursued_s
+    return known is not None and question.asked_s >= known.begun_s + patience_s
 
 
 def _send(plan: Plan, sent: Mapping[str, Point]) -> Plan:

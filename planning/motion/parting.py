@@ -69,7 +69,8 @@ def prove_parting(task: TeamTask) -> tuple[str, tuple[str, str] | None]:
     ways = list(task.unscheduled.values())
     firsts = [way[0] for way in ways]
     spots = [firsts, *([*firsts[:i], place, *firsts[i + 1 :]] for i, way in enumerate(ways) for place in way[1:])]
-    for places, when in ((task.starts, "are not connected at the start"), (task.goals, "will not be at the goals")):
+    ends = (task.starts, "are not connected at the start"), (task.goals, "will not be connected at the goals")
+    for places, when in ends:
         for others in spots:
             everybody = np.array([*places, *others])
             labels = component_labels(task.environment.visibility_matrix(everybody))

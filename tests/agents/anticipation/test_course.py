@@ -89,11 +89,12 @@ TO_AND_FRO = [(20.0, 1.5), (26.0, 1.5)] * 20
 
 
 @pytest.mark.parametrize("seconds", [5, 30, 50, 60, 100])
-def test_who_walks_to_far_goals_does_not_stroll_when_it_turns_or_rests(seconds):
+@pytest.mark.parametrize("bound_m_s", [1.0, 2.0])
+def test_who_walks_to_far_goals_does_not_stroll_when_it_turns_or_rests(seconds, bound_m_s):
     way, walked_m = ACROSS + ACROSS[::-1] + ACROSS, np.arange(0.0, seconds, 0.5)
     for rested in (0, 600):
         course = tracked(way, np.pad(walked_m, (0, rested), "edge"))
-        assert share_of_errands(course, GeodesicMap(CORNER), 1.0) == PURSUIT.errands
+        assert share_of_errands(course, GeodesicMap(CORNER), bound_m_s) == PURSUIT.errands
 
 
 def test_who_strolls_is_expected_nearby_until_it_sets_out():

@@ -345,7 +345,7 @@ def test_who_may_not_part_and_cannot_but_part_is_told_so(
     assert not motion.arrives
     assert motion.proven
     assert motion.between == ("a", "b")
-    assert "not connected at the start" in motion.reason or "will not be at the goals" in motion.reason
+    assert "not connected at the start" in motion.reason or "not be connected at the goals" in motion.reason
     assert motion.connection == claimed
     assert certify(motion.schedule, two_rooms(), links=[], ends=motion.connection or None).valid
 
