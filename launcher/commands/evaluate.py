@@ -13,8 +13,8 @@ from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, check_option, err, out, plainly, tell
 
 if TYPE_CHECKING:
+    from launcher.evaluation.floors import Floor
     from launcher.evaluation.outcomes import Outcome
-    from planning.environment import Environment
 
 MOST_SEEDS = 10000
 
@@ -55,13 +55,13 @@ def evaluate(
         if str(Path.cwd()) not in sys.path:
             sys.path.append(str(Path.cwd()))  # policies may lie in the present folder
         numbers = range(first_seed, first_seed + seeds)
-        outcomes, environments = _run(maps, policies, robots, behaviours, numbers, duration_s, output)
-        _report(outcomes, environments, output)
+        outcomes, floors = _run(maps, policies, robots, behaviours, numbers, duration_s, output)
+        _report(outcomes, floors, output)
 
 
 def _run(
     maps: list[str], policies: str, robots: str, behaviours: str, seeds: range, duration_s: float, output: Path
-) -> tuple[list[Outcome], dict[str, Environment]]:
+) -> tuple[list[Outcome], list[Floor]]:
     """All missions, those that had been run before included, and their maps."""
     from launcher.evaluation.axes import read_size, read_walk
 
@@ -92,7 +92,7 @@ def _run(
             for outcome in missions:
                 outcomes.append(outcome)
                 progress.update(task, advance=1)
-    return outcomes, {floor.name: floor.ground.environment for floor in floors}
+    return outcomes, floors
 
 
 def _parts(text: str) -> list[str]:
@@ -106,7 +106,7 @@ def _check_names(names: list[str]) -> None:
         raise ScenarioFault(f"two maps are called {min(twice)}; rename a file, for the report goes by names")
 
 
-def _report(outcomes: list[Outcome], environments: dict[str, Environment], output: Path) -> None:
+def _report(outcomes: list[Outcome], floors: list[Floor], output: Path) -> None:
     """Print the means, and write report and tables."""
     if not outcomes:
         raise ScenarioFault("nothing to run: name at least one policy, team size and behaviour")
@@ -116,9 +116,9 @@ def _report(outcomes: list[Outcome], environments: dict[str, Environment], outpu
 
     write_tables(outcomes, output)
     page = output / "report.html"
-    page.write_text(
-        ReportPage(outcomes, environments, shlex.join(["sightline", *sys.argv[1:]])).write(), encoding="utf-8"
-    )
+    environments = {floor.name: floor.ground.environment for floor in floors}
+    command, teams = shlex.join(["sightline", *sys.argv[1:]]), [floor.describe_team() for floor in floors]
+    page.write_text(ReportPage(outcomes, environments, command, teams).write(), encoding="utf-8")
     out.print(_summarise(outcomes))
     for text in describe_searches(outcomes):
         tell(text)

@@ -46,7 +46,7 @@ class Batch:
             for walk, size, policy in product(walks, sizes, policies)
         ]
         missions = [(cell, seed, cell.state(seed)) for cell in cells for seed in seeds]
-        self.known = [known[state] for _, _, state in missions if state in known]
+        self.known = [cell.adopt(known[state]) for cell, _, state in missions if state in known]
         self.missing: list[tuple[Cell, int]] = [(cell, seed) for cell, seed, state in missions if state not in known]
 
     def run(self, file: OutcomeFile) -> Iterator[Outcome]:

@@ -53,6 +53,14 @@ class Floor:
     needed: int
     """As many relays as the map can need."""
 
+    def describe_team(self) -> str:
+        """Its bodies and its radio, in a line."""
+        robots = self.scenario.robots
+        return (
+            f"{self.name}: robots at up to {robots.speed_m_s:g} m/s, body {robots.body}, radius {robots.radius_m:g} m; "
+            f"radio model {self.scenario.radio.model}"
+        )
+
 
 def read_floor(named: str) -> Floor:
     """Read a scenario, or a map without one.

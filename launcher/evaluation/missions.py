@@ -13,7 +13,9 @@ import msgspec
 import numpy as np
 from msgspec import structs
 
-from agents.mission import FORESIGHT
+from agents.mission import FORESIGHT, PolicyChoice
+from agents.plug_ins import UnfitPlugIn
+from agents.policies.loading import check_policy
 from launcher.evaluation.hidden_agent import hide_agent
 from launcher.evaluation.hindsight import Hindsight
 from launcher.evaluation.outcomes import Outcome, Shift
@@ -22,6 +24,7 @@ from launcher.review.broken_moment import moment_at, rounded
 from launcher.review.report import measure, sample
 from launcher.scenario_file.drivers import check_virtual
 from launcher.scenario_file.preparation import Preparation, prepare
+from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation import simulate
 from maps.compilation.digest import digest
 
@@ -33,8 +36,8 @@ if TYPE_CHECKING:
 MOST_SHIFTS: Final = 4
 """Changes of links that are kept of a mission."""
 
-PACKAGES: Final = ("agents", "estimation", "planning", "protocol", "launcher/simulation", "launcher/review")
-"""Their source decides on how a mission goes."""
+PACKAGES: Final = ("agents", "estimation", "launcher", "maps", "planning", "protocol")
+"""Their source decides on how a mission goes, and how it is judged."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -58,6 +61,10 @@ class Cell:
         walls = [ring.tobytes() for ring in (self.preparation.environment.outer, *self.preparation.environment.holes)]
         asked = seed, self.duration_s, self.walk.hidden, policy
         return digest(msgspec.json.encode(mission), *asked, *walls, _digest_source())
+
+    def adopt(self, outcome: Outcome) -> Outcome:
+        """A known outcome under this cell's names: the same team can be called ``k`` or ``5``."""
+        return structs.replace(outcome, map=self.floor.name, behaviour=self.walk.text, team=self.size.text)
 
     def run(self, seed: int) -> Outcome:
         """Live through a mission."""
@@ -100,6 +107,10 @@ def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration
     )
     planning = structs.replace(floor.scenario.planning, policy=policy)
     if policy != FORESIGHT:
+        try:
+            check_policy(PolicyChoice(policy=policy, folder=str(floor.file.parent.absolute())))
+        except UnfitPlugIn as problem:
+            raise ScenarioFault(f"--policies '{policy}' {problem}") from problem
         planning = structs.replace(planning, search="chain", topology="optimum")
     team = structs.replace(robots, count=size.robots(floor.needed), starts=())
     scenario = structs.replace(

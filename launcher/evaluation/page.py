@@ -25,6 +25,12 @@ if TYPE_CHECKING:
 MOST_SHOWN: Final = 6
 """The worst missions that are pictured."""
 
+POLICIES: Final = {
+    "foresight": "Sightline's own policy, whose robots go ahead to where the agent may need them",
+    "convoy": "robots follow the agent, and stay behind where the chain needs them",
+    "thesis": "a deployment for each goal of the agent, as in E. Stump's thesis (2009)",
+}
+
 WIDEST: Final = 0.3
 """Of half an interval that is shown beside its mean: of few missions it says nothing."""
 
@@ -36,9 +42,17 @@ class ReportPage:
         outcomes: of all missions, at least one.
         environments: by the names of their maps.
         command: what was typed.
+        teams: a sentence about bodies and radio on each map.
     """
 
-    def __init__(self, outcomes: Sequence[Outcome], environments: Mapping[str, Environment], command: str) -> None:
+    def __init__(
+        self,
+        outcomes: Sequence[Outcome],
+        environments: Mapping[str, Environment],
+        command: str,
+        teams: Sequence[str] = (),
+    ) -> None:
+        self._described = teams
         self._all, self._environments, self._command = outcomes, environments, command
         self._maps, self._walks = distinct(outcomes, "map"), distinct(outcomes, "behaviour")
         self._policies, self._teams = distinct(outcomes, "policy"), distinct(outcomes, "team")
@@ -54,6 +68,7 @@ class ReportPage:
             f"<style>{STYLE}</style></head><body><main><h1>How long teams keep the chain</h1><p>{what}. "
             "Figures are shares of the time since the first deployment in which lines of sight join base station and "
             f"agent.</p><pre>{escape(self._command)}</pre>",
+            *self._legend(),
             *self._failures(),
         ]
         for walk in self._walks:
@@ -68,6 +83,13 @@ class ReportPage:
 
     def _of(self, **fields: str) -> list[Outcome]:
         return [one for one in self._all if all(getattr(one, name) == value for name, value in fields.items())]
+
+    def _legend(self) -> Iterator[str]:
+        """What a reader needs who has not typed the command."""
+        lines = [f"{policy}: {POLICIES[policy]}" for policy in self._policies if policy in POLICIES]
+        if not all(team.isdigit() for team in self._teams):
+            lines.append("k: as many robots as a chain from the base station to the worst place of the map needs")
+        yield f"<ul class='note'>{''.join(f'<li>{escape(line)}</li>' for line in (*lines, *self._described))}</ul>"
 
     def _failures(self) -> Iterator[str]:
         failed = [outcome for outcome in self._all if outcome.failures]
@@ -163,16 +185,19 @@ class ReportPage:
 
     def _reasons(self) -> Iterator[str]:
         """How much time was lost by which link, and by whose motion."""
-        yield "<section><h2>Why the chain broke</h2><div class='wide'><table><thead><tr><th></th><th>breaks</th>"
-        yield "<th>a mission lost</th><th>at the link to the agent</th><th>the agent went out of sight</th>"
-        yield "<th>a robot did</th><th>one robot was too far away by</th></tr></thead><tbody>"
+        yield "<section><h2>Why the chain broke</h2><div class='wide'><table><thead><tr><th></th>"
+        yield "<th>driven for a metre of the agent's way</th><th>breaks</th><th>time lost in a mission</th>"
+        yield "<th>at the link to the agent</th><th>the agent went out of sight</th><th>a robot went out of sight</th>"
+        yield "<th>one robot was too far away by</th></tr></thead><tbody>"
         for policy, team in product(self._policies, self._teams):
             found = self._of(policy=policy, team=team)
             breaks = [one for outcome in found for one in outcome.breaks]
             lost_s = sum(one.lasted_s for one in breaks)
             if not found:
                 continue
-            yield f"<tr><th>{escape(_short(policy))}, {escape(team)}</th><td>{len(breaks)}</td>"
+            yield f"<tr><th>{escape(_short(policy))}, {escape(team)}</th>"
+            driven_m, walked_m = sum(one.driven_m for one in found), sum(one.walked_m for one in found)
+            yield f"<td>{f'{driven_m / walked_m:.1f} m' if walked_m else '–'}</td><td>{len(breaks)}</td>"
             yield f"<td>{lost_s / len(found):.1f} s</td>"
             if breaks:
                 last = sum(one.lasted_s for one in breaks if "agent" in one.link)

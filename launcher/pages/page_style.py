@@ -33,7 +33,7 @@ table { border-collapse: collapse; font-size: 14px; font-variant-numeric: tabula
 th, td { padding: 6px 10px; text-align: right; border-bottom: 1px solid var(--line); white-space: nowrap }
 thead th { color: var(--soft); font-weight: 600; vertical-align: bottom; white-space: normal; min-width: 76px }
 th:first-child { text-align: left }
-thead tr + tr th { text-align: right }
+thead tr + tr th:first-child { text-align: right }
 thead th[colspan] { text-align: center }
 tbody th { font-weight: 500 }
 .first { border-left: 1px solid var(--line) }

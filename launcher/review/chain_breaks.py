@@ -3,7 +3,8 @@
 What the team believed is looked up by :mod:`launcher.review.beliefs`.
 
 What was missing is the shortest way that a single robot would have had to be farther on, to see both the agent and
-somebody who was still joined to the base station. It is measured as the crow flies, so the true way may be longer.
+somebody who was still joined to the base station, at the worst moment of the break: at the first, next to nothing is
+missing. It is measured as the crow flies, so the true way may be longer.
 """
 
 from __future__ import annotations
@@ -27,6 +28,9 @@ if TYPE_CHECKING:
 BEFORE_S: Final = 3.0
 """It is told how long the robot that came too late had stood in so many seconds before."""
 
+MOMENTS: Final = 6
+"""So many moments of a break are judged."""
+
 LEAST_S: Final = 0.15
 """Shorter breaks are left out: sight that grazes a corner comes and goes."""
 
@@ -43,9 +47,9 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     late: str = ""
     """The robot that was nearest to a place from where it would have kept the chain; empty if one would not do."""
     short_m: float | None = None
-    """How far it was from there, at least."""
+    """How far it was from there at the worst moment, at least."""
     stood_s: float | None = None
-    """How long it had stood in the last 3 s."""
+    """How long it had stood in the 3 s before the break."""
     believed: TeamBelief | None = None
     """What the team went by; None if it knew nothing."""
 
@@ -70,7 +74,7 @@ def find_breaks(
         lengths_s: (t,) float: seconds that each row stands for.
         environment: the map as drawn.
 
-    Complexity: O(t n²), and two polygons of what is seen for each break and peer.
+    Complexity: O(t n²), and a polygon of what is seen for each peer and some moments of each break.
     """
     roles = [trail.role for trail in trails]
     base, agent = roles.index("base_station"), roles.index("tracked_agent")
@@ -86,7 +90,9 @@ def find_breaks(
         way = ways_from(base, sights[last])[agent]
         a, b = next((a, b) for a, b in pairwise(way) if not sights[now, a, b])
         moved = _who_moved(places[last], places[now], a, b, environment) if there[now, [a, b]].all() else ()
-        late = _find_late(trails, there[now], places[now], sights[now], base, agent, environment)
+        rows = np.unique(np.linspace(now, after - 1, MOMENTS).round().astype(int))
+        found = (_find_late(trails, there[row], places[row], sights[row], base, agent, environment) for row in rows)
+        late = max(filter(None, found), key=lambda one: one[1], default=None)
         stood_s = None
         if late is not None:
             stood_s = _stood_s(places[:now, late[0]], times_s[:now], lengths_s[:now])
@@ -172,7 +178,7 @@ def describe_break(one: ChainBreak) -> str:
     else:
         text = f"{one.moved[0]} went out of sight of {a if one.moved[0] == b else b}"
     if one.short_m is None:
-        missing = "one robot more would not have joined them"
+        missing = "no single robot of the team could have joined them"
     else:
         missing = f"{one.late} was {one.short_m:.1f} m short of where it would have kept the chain"
         if one.stood_s is not None and one.stood_s >= 0.5:

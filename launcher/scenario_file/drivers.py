@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+import inspect
+import traceback
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 from msgspec import json
@@ -71,3 +75,23 @@ def check_virtual(file: Path, mission: Mission) -> None:
                 f"{file}: the driver of {robot}, '{choice.driver}', follows no given clock, and `sightline simulate` "
                 "needs that; give it begin() and advance() (docs/drivers.md), or use `sightline run`"
             )
+
+
+@contextmanager
+def blaming_policy(mission: Mission) -> Iterator[None]:
+    """Tell in a sentence what goes wrong while a mission's policy is built, and makes its first plan.
+
+    Raises:
+        ScenarioFault: instead of anything else, if the mission has a policy.
+    """
+    try:
+        yield
+    except Exception as problem:
+        if mission.policy is None:
+            raise
+        source = inspect.getfile(check_policy(mission.policy))
+        lines = [frame.lineno for frame in traceback.extract_tb(problem.__traceback__) if frame.filename == source]
+        raise ScenarioFault(
+            f"{source}{f', line {lines[-1]}' if lines else ''}: the policy {mission.policy.policy} makes no first plan "
+            f"({type(problem).__name__}: {problem}); mend it, or name another one"
+        ) from problem

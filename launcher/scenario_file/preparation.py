@@ -33,7 +33,7 @@ from agents.planner.deployment_planner import MOST_TO_PLAN_ON, DeploymentPlanner
 from agents.planner.planning_job import Question
 from agents.sensing.rehearsal import rehearse
 from launcher.kernels import parts_for, warm_up
-from launcher.scenario_file.drivers import checked_drivers, checked_policy
+from launcher.scenario_file.drivers import blaming_policy, checked_drivers, checked_policy
 from launcher.scenario_file.fault_timetable import FaultyTimetable, Timetable, checked
 from launcher.scenario_file.ground import Ground, named, read_with_map
 from launcher.scenario_file.radio_table import radio_model
@@ -130,7 +130,9 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         raise ScenarioFault(f"{file}: map: {problem}") from problem
     except UnfitSpacing as problem:
         raise ScenarioFault(f"{file}: planning.spacing_m: {problem}") from problem
-    if failure := rehearse_planning(mission, casting):
+    with blaming_policy(mission):
+        failure = rehearse_planning(mission, casting)
+    if failure:
         raise ScenarioFault(f"{file}: robots.starts: the robots cannot set out from there: {failure}")
     if len(mission.voters.voters) % 2 == 0:
         announce(f"{mission.voters.describe_majority()}.")

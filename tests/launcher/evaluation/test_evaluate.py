@@ -48,7 +48,7 @@ def test_a_run_goes_on_where_it_was(tmp_path: Path, monkeypatch: pytest.MonkeyPa
     ("arguments", "said"),
     [
         (["no_such"], "no map no_such: give a map file or one of"),
-        (["room1", "--policies", "convoi"], "planning.policy 'convoi' names no class; write package.module:Class or"),
+        (["room1", "--policies", "convoi"], "--policies 'convoi' names no class; write package.module:Class or"),
         (["room1", "--policies", ","], "nothing to run: name at least one policy"),
         (["room1", "--seeds", "0"], "--seeds 0 is out of range"),
         (["room1", "--behaviours", "run"], "--behaviours 'run' is none"),
@@ -85,3 +85,22 @@ def test_a_hidden_agent_is_looked_for_and_the_time_is_told(tmp_path: Path) -> No
     assert said in done.output and said in (tmp_path / "report.html").read_text()
     (never,) = describe_searches([structs.replace(outcome, found_s=None)])
     assert "10 s at worst" in never and "never in 1 of 1" in never
+
+
+def test_a_known_mission_counts_once_under_each_name_of_its_team(tmp_path: Path) -> None:
+    needed = read_floor("room1").needed
+    for robots in ("k", f"k,{needed}"):
+        assert evaluate(tmp_path, "room1", "--seeds", "1", "--robots", robots).exit_code == 0
+    cells = [line.split(",") for line in (tmp_path / "cells.csv").read_text().splitlines()[1:]]
+    assert [(cell[3], cell[5]) for cell in cells] == [("k", "1"), (str(needed), "1")]
+    assert "room1: robots at up to" in (tmp_path / "report.html").read_text()
+
+
+@pytest.mark.parametrize(("built", "planned", "line"), [("pass", "1 / 0", 3), ("1 / 0", "pass", 2)])
+def test_a_policy_that_fails_at_once_is_named_with_its_line(tmp_path, monkeypatch, built, planned, line) -> None:
+    source = f"class Broken:\n    def __init__(self, site): {built}\n    def plan(self, situation): {planned}\n"
+    (tmp_path / f"broken{line}.py").write_text(source)
+    monkeypatch.syspath_prepend(tmp_path)
+    done = evaluate(tmp_path, "room1", "--seeds", "1", "--policies", f"broken{line}:Broken")
+    assert done.exit_code == 2
+    assert f"broken{line}.py, line {line}" in done.output and "ZeroDivisionError" in done.output

@@ -58,7 +58,7 @@ def test_the_page_says_what_the_summary_says_and_takes_all_else_for_text() -> No
     assert {*page.links} == {"break1"}
     assert 'class="base gone"' in source
     assert "break1" in page.ids
-    assert "Base or agent was gone; one robot more would not have joined them." in " ".join(page.texts)
+    assert "Base or agent was gone; no single robot of the team could have joined them." in " ".join(page.texts)
 
 
 def test_the_strip_is_as_long_as_the_chain_held() -> None:

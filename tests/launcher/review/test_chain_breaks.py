@@ -24,7 +24,7 @@ def test_a_relay_that_drives_on_leaves_the_agent_behind() -> None:
     assert one.at_s == pytest.approx(7.0, abs=0.11)
     assert one.lasted_s == pytest.approx(3.0, abs=0.11)
     assert (one.link, one.moved, one.late) == (("robot1", "agent"), ("robot1",), "robot1")
-    assert one.short_m == pytest.approx(0.05, abs=0.051)
+    assert one.short_m == pytest.approx(0.8)  # it ends 1 m above a line that rises by 3 in 4
     assert one.stood_s == 0.0
     assert "chain broken" in shown(metrics)
     assert describe_break(one) == (
@@ -42,9 +42,9 @@ def test_an_agent_that_walks_round_a_corner_is_missed_by_who_stands() -> None:
     (one,) = judge(records).chain_breaks
     assert (one.link, one.moved) == (("base", "agent"), ("agent",))
     assert one.at_s == pytest.approx(6.0, abs=0.11)  # the corner halves the way from (3, 9) to (7, 1)
-    # At y = 9.5 the agent is seen up to x = 2.75, by a line that rises twice as fast as it goes on.
+    # In the end the agent is seen from where x + y is at most 10.
     assert one.late == "robot2"
-    assert one.short_m == pytest.approx(0.75 * 2.0 / math.sqrt(5.0), abs=0.05)
+    assert one.short_m == pytest.approx(3.0 / math.sqrt(2.0))
     assert one.stood_s == pytest.approx(3.0, abs=0.11)
 
 
@@ -59,7 +59,7 @@ def test_a_relay_that_is_gone_is_named() -> None:
 def test_where_one_robot_is_not_enough_that_is_said() -> None:
     one = ChainBreak(at_s=1.0, lasted_s=2.0, link=("a", "b"), moved=("a", "b"))
     assert describe_break(one) == (
-        "1.0 s, for 2.0 s: a and b lost sight of each other; one robot more would not have joined them"
+        "1.0 s, for 2.0 s: a and b lost sight of each other; no single robot of the team could have joined them"
     )
 
 
