@@ -21,6 +21,7 @@ PAST_EACH_OTHER = [(7.0, 4.0), (11.0, 4.0)], [(11.0, 4.0), (7.0, 4.0)]
 
 def look() -> None:
     """Compute lines of sight, and all that is in sight, in two rooms with a pillar."""
+    from planning.environment.certain_sight import pulled_inside
     from planning.environment.connectivity import connected
     from planning.environment.visible_region import visible_region
 
@@ -28,7 +29,7 @@ def look() -> None:
     connected(rooms.visibility_matrix(POINTS))
     rooms.line_of_sight(POINTS[0], POINTS[1])
     rooms.line_of_sight(POINTS[0], POINTS)
-    rooms.contains(POINTS)
+    rooms.contains(pulled_inside(rooms, POINTS))
     visible_region(rooms, (1.0, 1.0))
 
 

@@ -25,6 +25,12 @@ SEGMENTS: Final = 4
 OUTWARDS: Final = 1.0 / math.cos(math.pi / (4 * SEGMENTS))
 """A polygon of so many segments, inscribed in a circle of this radius, contains the unit circle."""
 
+FEW: Final = 2
+"""For no more shapes it does not pay to crop the ground."""
+
+BESIDE_M: Final = 0.1
+"""It is cropped so far from them."""
+
 
 class WalkableGround:
     """The free space of the centre of a walker.
@@ -41,8 +47,8 @@ class WalkableGround:
     def clip(self, pieces: Sequence[Floats]) -> shapely.Geometry:
         """The part of convex pieces, (n, 2) float each, in free space; if none, the free point nearest to the first."""
         around = outlines(pieces)
-        ground = np.full(len(around), self.polygon, dtype=object)
-        ground[self._room.surrounds(around)] = self._box
+        ground, at_walls = np.full(len(around), self._box, dtype=object), ~self._room.surrounds(around)
+        ground[at_walls] = cropped(self.polygon, around[at_walls])
         region = shapely.union_all(shapely.intersection(around, ground))
         if region.is_empty:
             return shapely.Point(shapely.get_coordinates(shapely.shortest_line(self.polygon, around[0]))[0])
@@ -67,6 +73,15 @@ class WalkableGround:
         near = shapely.intersection(widened(region, distance_m), self.polygon)
         parts = shapely.get_parts(near)
         return shapely.union_all(parts[shapely.dwithin(parts, region, ROUNDING_M)])
+
+
+def cropped(ground: shapely.Geometry, shapes: NDArray[np.object_]) -> shapely.Geometry:
+    """At least as much of some ground as these shapes (n,) meet: each intersection takes time with all of its walls."""
+    if len(shapes) <= FEW:
+        return ground
+    box = shapely.box(*(shapely.total_bounds(shapes) + BESIDE_M * np.array([-1.0, -1.0, 1.0, 1.0])))
+    parts = shapely.get_parts(shapely.intersection(ground, box))
+    return shapely.MultiPolygon([*parts[shapely.area(parts) > 0.0]])
 
 
 def widened(region: shapely.Geometry, distance_m: float) -> shapely.Geometry:

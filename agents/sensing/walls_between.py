@@ -17,7 +17,7 @@ import numpy as np
 import shapely
 from numpy.typing import NDArray
 
-from agents.sensing.walkable_ground import ROUNDING_M, outlines
+from agents.sensing.walkable_ground import ROUNDING_M, cropped, outlines
 from estimation.exact_sets.convex_cut import MOST_VERTICES
 from estimation.exact_sets.convex_pieces import MOST_PIECES
 from estimation.exact_sets.tight_set import TightSet
@@ -170,7 +170,10 @@ def _narrowed(held: TightSet, which: NDArray[np.bool_], ground: shapely.Geometry
         return None
     state = held.snapshot()
     origin, pieces = np.array(state.origin), []
-    parts, owners = shapely.get_parts(shapely.intersection(around[meeting], ground), return_index=True)
+    on_ground = around[meeting]
+    partly = ~shapely.contains_properly(ground, on_ground)
+    on_ground[partly] = shapely.intersection(on_ground[partly], cropped(ground, on_ground[partly]))
+    parts, owners = shapely.get_parts(on_ground, return_index=True)
     hulls = shapely.orient_polygons(shapely.convex_hull(parts))
     for hull, owner in zip(hulls, indices[meeting[owners]].tolist(), strict=True):
         piece, corners = state.pieces[owner], shapely.get_coordinates(hull)[:-1] - origin

@@ -8,15 +8,17 @@ with walls grown by the margin.
 
 from __future__ import annotations
 
+import math
 from typing import Final
 
 import numpy as np
-import shapely
 from numpy.typing import ArrayLike
 
 from planning.arrays import Floats
 from planning.environment.environment import Environment
 from planning.environment.inflation import inflate
+from planning.environment.triangulation import Triangulation, find_share, point_is_free
+from planning.kernel import kernel
 
 PIECES_PER_QUARTER: Final = 2
 """Straight pieces about a corner. Fewer than for shortest paths: sight takes time with every wall."""
@@ -40,12 +42,36 @@ def pulled_inside(environment: Environment, points: ArrayLike) -> Floats:
     """Points (n, 2), metres, with each that is not in free space replaced by the nearest one that is.
 
     Whoever is nearer to a wall than the margin has a place in :func:`certain_sight` within the margin, as a rule. What
-    sees that place sees him, too.
+    sees that place sees him, too. O(n) for points near free space.
     """
-    places = np.array(points, dtype=np.float64).reshape(-1, 2)
-    outside = np.flatnonzero(~environment.contains(places))
-    if len(outside):
-        lines = shapely.shortest_line(shapely.points(places[outside]), environment.polygon)
-        ends = shapely.get_coordinates(lines).reshape(-1, 2, 2)
-        places[outside] = ends[:, 1]
+    places = np.array(points, dtype=np.float64, order="C").reshape(-1, 2)
+    _pull_inside(places, environment.triangles)
     return places
+
+
+@kernel
+def _pull_inside(places: Floats, triangles: Triangulation) -> None:
+    """Do that in place. The square of cells that is searched grows until nothing beyond it can be nearer."""
+    corners, links, cells, grid, _ = triangles
+    columns, rows = int(grid[3]), int(grid[4])
+    for i in range(len(places)):
+        x, y = places[i, 0], places[i, 1]
+        if not math.isfinite(x + y) or point_is_free(x, y, triangles):
+            continue
+        column = int(min(max((x - grid[0]) * grid[2], 0.0), columns - 1.0))
+        row = int(min(max((y - grid[1]) * grid[2], 0.0), rows - 1.0))
+        least, reach = np.inf, 0
+        while least > (reach / grid[2]) ** 2 and reach < max(columns, rows):
+            reach = 2 * reach + 1
+            first, last = max(column - reach, 0), min(column + reach + 1, columns)
+            for line in range(max(row - reach, 0), min(row + reach + 1, rows)):
+                for k in range(cells[line * columns + first], cells[line * columns + last]):
+                    for wall in range(3 * cells[k], 3 * cells[k] + 3):
+                        if links[wall, 0] >= 0:
+                            continue
+                        a, b = corners[wall], corners[wall + 1 if wall % 3 < 2 else wall - 2]
+                        share = find_share(x, y, a, b)
+                        u, v = a[0] + share * (b[0] - a[0]), a[1] + share * (b[1] - a[1])
+                        square = (u - x) ** 2 + (v - y) ** 2
+                        if square < least:
+                            least, places[i, 0], places[i, 1] = square, u, v

@@ -70,3 +70,14 @@ def test_whatever_is_seen_from_near_a_place_is_in_its_region() -> None:
             seen = np.asarray(OFFICE.line_of_sight(other, targets))
             assert inside[seen].all()
     assert left_out > 12 * 1000, "most of the office is out of sight from any place"
+
+
+@pytest.mark.parametrize("name", ["office", "l457", "room1"])
+def test_points_deep_in_walls_or_off_the_map_are_pulled_to_the_nearest_place(name: str) -> None:
+    environment = Environment.load(maps.path(name))
+    bounds = np.array(environment.bounds)
+    points = np.vstack([np.random.default_rng(4).uniform(bounds[:2] - 20.0, bounds[2:] + 20.0, (2000, 2)), (1e6, -1e6)])
+    pulled = pulled_inside(environment, points)
+    assert environment.contains(pulled).all()
+    expected = shapely.distance(environment.polygon, shapely.points(points))
+    assert np.hypot(*(pulled - points).T) == pytest.approx(expected, abs=1e-8)
