@@ -65,7 +65,7 @@ def digest_to_wire(digest: Digest) -> RangeDigest:
 
 
 def base_to_wire(base: LogBase[SightedSet]) -> RangeBase:
-    """The message of a base; exact."""
+    """The message of a base; exact, unless its last range was doubted and left out: then the walk since is slack."""
     time_s, source, number = base.key
     owner, start = _parts(source)
     held, seen = base.state.tight.snapshot(), base.state.seen
@@ -81,7 +81,7 @@ def base_to_wire(base: LogBase[SightedSet]) -> RangeBase:
         rings=tuple(Ring(center=(x, y), inner_m=inner, outer_m=outer) for x, y, inner, outer in held.annuli),
         rejections=held.rejections,
         anchor=None if seen is None else seen.anchor,
-        slack_m=0.0 if seen is None else seen.slack_m,
+        slack_m=0.0 if seen is None else seen.slack_m + base.state.value.walked_m,
         known=radios_to_wire(base.state.radios),
     )
 

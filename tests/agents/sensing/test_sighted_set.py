@@ -11,9 +11,12 @@ import shapely
 
 import maps
 from agents.recording.recorder_estimate import hatch
+from agents.sensing.range_message import base_to_wire
 from agents.sensing.sighted_set import AgentSight, SightedSet
+from agents.sensing.sighting import Sighting
 from agents.sensing.target_set import MOST_CORNERS, describe
-from agents.sensing.walkable_ground import WalkableGround, widened
+from agents.sensing.walkable_ground import WalkableGround, cropped, widened
+from estimation.measurements.log_summaries import LogBase
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
@@ -152,3 +155,22 @@ def test_hatches_cover_the_inside_and_nothing_else(number: int) -> None:
     inside = shapely.buffer(region, 0.02)
     assert all(shapely.covers(inside, shapely.LineString(line)) for line in lines)
     assert not hatch([])
+
+
+def test_shapes_meet_as_much_of_cropped_ground_as_of_the_whole() -> None:
+    rng = np.random.default_rng(0)
+    for middle in (*free_points(rng, 20), (-50.0, -50.0)):
+        shapes = shapely.buffer(shapely.points(middle + rng.normal(size=(5, 2))), 0.7)
+        areas = [
+            shapely.area(shapely.intersection(shapes, one)) for one in (cropped(ROOM.polygon, shapes), ROOM.polygon)
+        ]
+        assert areas[0] == pytest.approx(areas[1], abs=1e-9)
+
+
+def test_a_base_whose_last_range_was_left_out_holds_where_the_agent_has_walked_since() -> None:
+    held = SightedSet(SIGHT)
+    held.measure((3.0, 11.0), 6.0, 0.2)
+    held.predict(1.0)
+    said = base_to_wire(LogBase((1.0, "base.0", 1), held, {}, 0))
+    adopted = SightedSet(SIGHT, held.tight, Sighting(held.tight, said.anchor, said.slack_m))
+    assert shapely.buffer(adopted.region, 0.05).covers(held.region)  # each rounds outwards by some per cent
