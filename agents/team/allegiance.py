@@ -150,6 +150,17 @@ class Allegiance:
             self._election_s = AT_ONCE_S  # the election has to notice that another leader is obeyed now
         return refusal
 
+    def note_obeyed(self, until_s: float, now_s: float) -> Iterable[Effect]:
+        """The record of whom it obeys, if an order has changed that: on a busy host the next wake-up comes late.
+
+        Args:
+            until_s: :attr:`obeyed_until_s` before the order was taken.
+            now_s: the present time.
+        """
+        self._note_terms(self.election.lease_until_s, until_s, now_s)
+        effects, self._effects = self._effects, []
+        return effects
+
     def given_after_s(self, warrant: Warrant) -> float:
         """A time before which the order with this warrant was not given; -inf if none is known."""
         return self.election.obedience.given_after_s(warrant)

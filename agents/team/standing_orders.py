@@ -69,9 +69,10 @@ class StandingOrders:
             return ()
         envelope, orders = event.envelope, event.envelope.body
         before, overtaken = self.latest, self._term == _term(orders, envelope.sender, envelope.incarnation)
+        until_s = self._allegiance.obeyed_until_s
         refusal = self._judge(orders, envelope.sender, envelope.incarnation, now_s)
         if not refusal and not (overtaken and before is not None and _what(before) == _what(orders)):
-            return (Record(_describe(orders, envelope.sent_at_s)),)
+            return (*self._allegiance.note_obeyed(until_s, now_s), Record(_describe(orders, envelope.sent_at_s)))
         if not refusal or overtaken or (envelope.sender, refusal) == self._refused:
             return ()
         self._refused = envelope.sender, refusal

@@ -65,6 +65,9 @@ class Sworn(Allegiance):
         self._until_s = now_s + ORDER_LASTS_S
         return ""
 
+    def note_obeyed(self, *_: float, **__: float) -> tuple[()]:
+        return ()
+
 
 def sworn(name: str) -> tuple[Sworn, StandingOrders]:
     """An allegiance, and the orders taken by it."""

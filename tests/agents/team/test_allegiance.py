@@ -132,6 +132,14 @@ def test_the_record_says_when_obedience_ended_however_late_this_peer_looks() -> 
     assert ended == pytest.approx(until_s)
 
 
+def test_who_obeys_by_an_order_records_it_before_it_is_woken_again() -> None:
+    world = World()
+    world.hear("base", VoteRequest(epoch=1, correlation="0.1"))
+    assert world.changes[-1].obeys is None
+    world.order(1, world.warrant())
+    assert world.changes[-1].obeys == BASE
+
+
 def test_orders_are_in_force_as_long_as_their_leader_is_obeyed() -> None:
     world = World()
     world.follow()
