@@ -229,7 +229,8 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
         gauge = LatenessGauge(record)
         shell.start()
         while not ending.wished.is_set():
-            due_s = shell.wake_at_s if relaying is None else min(shell.wake_at_s, relaying.next_s)
+            asked_s = shell.wake_at_s  # each message moves a time that has passed to the present
+            due_s = asked_s if relaying is None else min(asked_s, relaying.next_s)
             for event in inbox.wait(due_s - now()):
                 if ending.wished.is_set():
                     break
@@ -242,7 +243,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
             if relaying is not None and now() >= relaying.next_s:
                 relaying.wake()  # before the mind thinks: others wait for what is passed on
             if (woke_s := now()) >= shell.wake_at_s:
-                gauge.woke(shell.wake_at_s, woke_s)
+                gauge.woke(min(asked_s, shell.wake_at_s), woke_s)
                 if bodies is not None:
                     driver.pace = bodies.pace(name)
                 shell.wake()

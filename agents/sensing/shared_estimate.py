@@ -54,9 +54,12 @@ SETTLING_S: Final = 0.1
 """Ranges of this age are taken into the set at the next moment. Those before them have mostly come by then. To wait
 until somebody asks for the set would cost as much, but all at once, while others wait for this peer's word."""
 
-AT_ONCE: Final = 8
-"""Ranges taken into the set at one moment, unless somebody asks for it. They take some 20 ms. A peer that begins anew
-is told a hundred, and has to speak meanwhile."""
+AT_ONCE: Final = 2
+"""Ranges taken into the set at one moment, unless somebody asks for it. Among many walls, and on a busy host, each can
+take a tenth of a second, and votes have to be answered meanwhile."""
+
+BREATH_S: Final = 0.02
+"""If more are left, it goes on so much later."""
 
 KEPT_S: Final = 3.0
 """Ranges stay in the log at least so long, even if everybody has them, for comparisons between peers."""
@@ -110,6 +113,7 @@ class SharedEstimate:
         self._joining, self._asks_s = True, math.inf
         """Whether it has yet to hear a digest of another peer; when to send a digest out of turn."""
         self._recording = Rhythm(RECORD_S, begun_s)
+        self._goes_on_s = math.inf
         self._own: deque[TimedRange] = deque(maxlen=REPEATED)
         self.newest_s = -math.inf
         """Time of the newest range that it knows."""
@@ -126,6 +130,8 @@ class SharedEstimate:
         next_s, debts_s, recording_s = self._digest.next_s, self._debts.next_s, self._recording.next_s
         if self._asks_s < next_s:  # after every message: comparing takes a quarter of the time of `min`
             next_s = self._asks_s
+        if self._goes_on_s < next_s:
+            next_s = self._goes_on_s
         if debts_s < next_s:
             next_s = debts_s
         return recording_s if recording_s < next_s else next_s
@@ -139,6 +145,7 @@ class SharedEstimate:
                     yield from self._sum_up(now_s)
                 yield from self._answer(now_s)
                 is_settled = self._ranges.follow(now_s - SETTLING_S, AT_ONCE)
+                self._goes_on_s = math.inf if is_settled else now_s + BREATH_S
                 if is_settled and self._recording.due(now_s) and (target := self.target(now_s)) is not None:
                     yield Record(self._describe(target, now_s))
                     yield from self._report_radios(now_s)

@@ -26,6 +26,14 @@ SHARES: Final = ("share of time", "whole run", "since first deployment")
 CHANGES: Final = ("time", "decision", "reason", "cost", "at least")
 """Heads of the columns of :func:`tell_changes`."""
 
+OVERLOADED_S = 0.2
+"""Peers that wake so late miss a whole round of votes."""
+
+OVERLOADED = (
+    "too slow for this team, so leaders may not last: end other programs, use more hosts, or in [ranging] lower "
+    "rate_hz, and say needs_sight = true if walls stop ranges"
+)
+
 
 def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
     """How long who was connected by true line of sight."""
@@ -154,7 +162,8 @@ def _describe_lateness(figures: LatenessFigures | None) -> list[tuple[str, str]]
             "control loops",
             f"woke at most {1e3 * figures.p99_s:.1f} ms late 99 % of the time; the latest was {figures.latest} by "
             f"{1e3 * figures.max_s:.0f} ms, near {figures.latest_at_s:.0f} s",
-        )
+        ),
+        *([("host", OVERLOADED)] if figures.p99_s > OVERLOADED_S else []),
     ]
 
 

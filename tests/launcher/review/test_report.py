@@ -305,3 +305,5 @@ def test_who_woke_latest_is_told_with_what_is_usual() -> None:
         judge(records)
     )
     assert "control loops" not in shown(judge([])), "in virtual time nobody is late"
+    assert "too slow" not in shown(judge(records))
+    assert "too slow for this team" in shown(judge([*records, (8.0, "base", Lateness(late_s=(0.7,) * 5))]))
