@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from functools import lru_cache
 from typing import Final
 
 import numpy as np
@@ -15,6 +16,9 @@ from planning.placements.placement_points import HEXAGON, with_grid
 
 MOST: Final = 1500
 """Places of the grid, about. On larger floors they are farther apart."""
+
+KEPT: Final = 64
+"""Places whose distances are remembered: most robots stand from one plan to the next."""
 
 
 class Lattice:
@@ -33,6 +37,7 @@ class Lattice:
         self.places: Floats = with_grid(graph.positions, graph.free, self.spacing_m)
         """(n, 2) float, metres, map frame."""
         self._table = GeodesicTable(graph.geodesics, self.places)
+        self._lengths = lru_cache(maxsize=KEPT)(self._table.lengths)
         self._between_m = self._table.between.astype(np.float32)
         self._visible = graph.environment.visibility_matrix(self.places)
 
@@ -42,7 +47,7 @@ class Lattice:
         Raises:
             NotInFreeSpace: no robot can stand there.
         """
-        return self._table.lengths(place)
+        return self._lengths(tuple(place.tolist())).copy()
 
     def between(self, starts: Ints, ends: Ints) -> Float32s:
         """The same between some places of the lattice, (a,) and (b,): (a, b), metres."""
