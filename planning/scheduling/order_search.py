@@ -230,7 +230,8 @@ def _search(
             if grouped and not find_cluster(ahead, here, ranked[0]) >> i & 1:
                 continue
             state[:] = here
-            stand(bits, starts, sizes, state, joined, links, elements, adjacent)
+            if not stand(bits, starts, sizes, state, joined, links, elements, adjacent):
+                continue  # pieces without conflicts have led into a dead end
             if not add_mover(bits, starts, sizes, i, joined, links, elements, state, adjacent, trial):
                 continue
         slot = _find_slot(state, known, slots)

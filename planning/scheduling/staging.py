@@ -32,6 +32,9 @@ def choose_cuts(states: Ints, tables: PairTables, demand: Demand) -> Ints:
     Returns:
         (n + 1,) int: rows of ``states``, never falling, n ≥ 1.
 
+    Raises:
+        ValueError: a step is not allowed.
+
     Complexity: O(k² (n² + m)) for n elements each.
     """
     faults = _count_faults(tables.bits, tables.starts, tables.sizes)
@@ -113,6 +116,8 @@ def _choose(states: Ints, faults: Ints, starts: Ints, sizes: Ints, joined: int, 
             states[cut], states[here + 1], faults, starts, sizes, joined, links, adjacent
         ):  # fmt: skip
             here += 1
+        if here == cut:
+            raise ValueError("a step of the order is not allowed")
         if count == 1:
             before = here
         cuts[count] = max(cut, min(before, n if here == n else (cut + here + 1) // 2))

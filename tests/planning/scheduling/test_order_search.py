@@ -123,3 +123,10 @@ def test_conflicts_are_what_a_piece_meets_last(seed: int) -> None:
 )
 def test_joined_means_one_component_over_any_others(adjacent: list[int], joined: int, expected: bool) -> None:
     assert is_joined(np.array(adjacent, dtype=np.int64), joined) == expected
+
+
+def test_no_cuts_are_chosen_for_a_step_that_is_not_allowed() -> None:
+    tables, last = random_tables(3, 8, 0, np.random.default_rng(1))
+    tables.bits[:] = 0
+    with pytest.raises(ValueError, match="not allowed"):
+        choose_cuts(np.array([0 * last, last]), tables, Demand(0, np.zeros(3, dtype=np.int64)))

@@ -297,3 +297,14 @@ def test_there_are_two_searches() -> None:
         schedule([[(0, 0)]], 0.2, search="best")  # type: ignore[arg-type]
     grid = schedule([[(0, 0), (5, 0)], [(2, -2), (2, 3)]], 0.2, search="grid")
     assert grid.stages is None
+
+
+def test_nobody_goes_on_from_a_dead_end_that_pieces_without_conflicts_lead_into() -> None:
+    """With long pieces, the fifth member loses sight of the sixth before it sees the fourth for good."""
+    paths = [
+        [(1.5, 11.0)], [(10.6, 7.189)], [(24.6, 7.882)], [(25.668, 4.836), (25.873, 6.045)],
+        [(27.366, 14.354), (27.8, 12.039)], [(2.365, 13.871), (4.129, 14.354), (5.097, 12.677)],
+    ]  # fmt: skip
+    office = Environment.load(maps.path("office"))
+    found = schedule(list(map(np.array, paths)), [0.0, *[RADIUS] * 5], office, joined=range(6), speed_m_s=1.0)
+    assert certify(found, office, links=[], ends=found.members).valid
