@@ -55,9 +55,9 @@ class Floor:
 
     def describe_team(self) -> str:
         """Its bodies and its radio, in a line."""
-        robots = self.scenario.robots
+        robots, body = self.scenario.robots, self.scenario.body
         return (
-            f"{self.name}: robots at up to {robots.speed_m_s:g} m/s, body {robots.body}, radius {robots.radius_m:g} m; "
+            f"{self.name}: robots at up to {robots.speed_m_s:g} m/s, body {body}, radius {robots.radius_m:g} m; "
             f"radio model {self.scenario.radio.model}"
         )
 

@@ -153,8 +153,9 @@ class ReportPage:
     def _rows(self, walk: str) -> Iterator[MissionRow]:
         for (place, policy), (size, team) in product(enumerate(self._policies), enumerate(self._teams)):
             if found := self._of(behaviour=walk, policy=policy, team=team):
+                hue = HUES[(place + size // 2 * len(self._policies)) % len(HUES)]  # a colour has two kinds of lines
                 yield MissionRow(
-                    f"{_short(policy)}, {team}", HUES[place % len(HUES)], size > 0, [one.chain for one in found],
+                    f"{_short(policy)}, {team}", hue, size % 2 == 1, [one.chain for one in found],
                     [f"{_name(one)}: {100.0 * one.chain:.1f} %" for one in found],
                     mean_of(one.chain for one in found), known_way(self._of(behaviour=walk, team=team)).value,
                 )  # fmt: skip
