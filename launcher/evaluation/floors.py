@@ -94,7 +94,8 @@ def _choose_places(environment: Environment) -> tuple[Point, Point]:
     order = np.argsort(-graph.distances.mean(axis=1), kind="stable")
     base = next((int(row) for row in order if _has_room(environment, graph, int(row))), int(order[0]))
     away_m = np.hypot(*(graph.positions - graph.positions[base]).T)
-    agent = int(np.where(graph.visible[base], np.abs(away_m - AWAY_M), np.inf).argmin())
+    fits = graph.free.contains(graph.positions.round(3))  # some lie at the very edge, and are rounded over it
+    agent = int(np.where(graph.visible[base] & fits, np.abs(away_m - AWAY_M), np.inf).argmin())
     return _point(graph, base), _point(graph, agent)
 
 

@@ -16,6 +16,7 @@ from launcher.evaluation.floors import read_floor
 from launcher.evaluation.hidden_agent import describe_searches
 from launcher.evaluation.missions import Cell
 from launcher.evaluation.outcomes import Outcome, OutcomeFile
+from tests.places import SHARED
 
 
 def evaluate(folder: Path, *arguments: str) -> Result:
@@ -104,3 +105,11 @@ def test_a_policy_that_fails_at_once_is_named_with_its_line(tmp_path, monkeypatc
     done = evaluate(tmp_path, "room1", "--seeds", "1", "--policies", f"broken{line}:Broken")
     assert done.exit_code == 2
     assert f"broken{line}.py, line {line}" in done.output and "ZeroDivisionError" in done.output
+
+
+def test_the_agent_fits_where_it_starts_although_places_are_rounded() -> None:
+    depot = SHARED / "maps" / "grids" / "nav2_depot.yaml"
+    if not depot.exists():
+        pytest.skip("the depot of Nav2 is no part of the project; SIGHTLINE_DATA names its folder")
+    floor = read_floor(str(depot))
+    assert floor.ground.environment.inflated(0.2).contains([floor.scenario.agent.start]).all()
