@@ -25,7 +25,7 @@ from agents.mission import RangingModel
 from agents.sensing.sighting import AgentMoved, Seen, SightedState, Sighting
 from agents.sensing.target_set import TargetSet, describe
 from agents.sensing.walkable_ground import WalkableGround, outlines, widened
-from agents.sensing.walked_region import WalkedRegion
+from agents.sensing.walked_region import WalkedRegion, can_walk
 from agents.sensing.walls_between import Reading, cut, hidden_ground, is_open_to, sees, sees_all, surely_near_sight
 from estimation.exact_sets.learning_set import freed, middle_of, middle_to_begin
 from estimation.exact_sets.tight_set import TightSet
@@ -105,15 +105,15 @@ class AgentSight:
         """What is known of the radios before the first range."""
         self.taken = lru_cache(maxsize=KEPT_STEPS)(self._taken)
         """What is known, moves that the set has yet to grow by, a range and its bound → what is known then."""
-        self.hidden = lru_cache(maxsize=KEPT_REGIONS)(partial(hidden_ground, room, self._certain, margin_m))
-        """Place → where the agent may be hidden from it."""
+        self.hidden = lru_cache(maxsize=KEPT_REGIONS)(partial(hidden_ground, self.ground, self._certain, margin_m))
+        """Place and tile → where the agent may be hidden from it."""
         self._regions = lru_cache(maxsize=KEPT_REGIONS)(self._region)
         """Place → everything that is seen from there, or from anywhere within the pose error."""
         self.step = lru_cache(maxsize=KEPT_STEPS)(self._step)
         """Set and step → the next set."""
         self.clip = lru_cache(maxsize=KEPT_WALKS)(lambda held: self.ground.clip(held.polygons))
         """Tight set → its part in free space."""
-        self._hull = lru_cache(maxsize=KEPT_WALKS)(lambda held: self.ground.hull(held.polygons))
+        self._pieces = lru_cache(maxsize=KEPT_WALKS)(lambda held: self.ground.unclipped(held.polygons))
         self._strides = lru_cache(maxsize=KEPT_WALKS)(self._follow)
         self.walk = lru_cache(maxsize=KEPT_WALKS)(self._walk)
         """Sighting and length → where the agent can be after a walk of at most this length from there."""
@@ -167,7 +167,8 @@ class AgentSight:
         strides = int(distance_m / STRIDE_M)
         return WalkedRegion(
             partial(self.walk, seen, distance_m), partial(self._strides, seen, strides),
-            distance_m - strides * STRIDE_M, self._hull(seen.held), distance_m,
+            distance_m - strides * STRIDE_M, self._pieces(seen.held), distance_m,
+            can_walk=partial(can_walk, self.environment, self.room, seen.anchor),
         )  # fmt: skip
 
     def _follow(self, seen: Sighting, strides: int) -> shapely.Geometry:

@@ -19,14 +19,15 @@ import shapely
 from agents.mission import Mission
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
+from agents.sensing.walkable_ground import tile_around
 from protocol.messages import Point
 
 FAILED_S: Final = 30.0
 """For how long a radio that fell silent in sight is taken to have failed."""
 
-HIDDEN_SHARE: Final = 0.01
-"""An agent that walks round a corner is where its region is hidden first, however little that may be. In simulated
-missions it was 6 % at least, and nothing where the radio failed."""
+HIDDEN_M2: Final = 0.01
+"""So much hidden ground explains the silence, m². An agent that walks round a corner is where its region is hidden
+first, however much else of that is in sight."""
 
 
 class SilentRadio:
@@ -77,11 +78,11 @@ class SilentRadio:
             return True
         witnesses = self._estimate.seen_by(newest_s)
         places = (position if name == self._name else self._place_of(name) for name in witnesses)
-        return self._hidden_share(state.region, [place for place in places if place is not None]) < HIDDEN_SHARE
+        return self._hidden_m2(state.region, [place for place in places if place is not None]) < HIDDEN_M2
 
-    def _hidden_share(self, region: shapely.Geometry, places: Iterable[Point]) -> float:
-        """Which share of a region is perhaps hidden from all of some places."""
+    def _hidden_m2(self, region: shapely.Geometry, places: Iterable[Point]) -> float:
+        """How much of a region is perhaps hidden from all of some places."""
         hidden = region
         for place in places:
-            hidden = shapely.intersection(hidden, self._sight.hidden(place))
-        return float(shapely.area(hidden) / max(shapely.area(region), math.ulp(1.0)))
+            hidden = shapely.intersection(hidden, self._sight.hidden(place, tile_around(region)))
+        return float(shapely.area(hidden))

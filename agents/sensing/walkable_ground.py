@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
-from typing import Final
+from functools import lru_cache
+from typing import Final, TypeAlias
 
 import numpy as np
 import shapely
@@ -25,11 +26,13 @@ SEGMENTS: Final = 4
 OUTWARDS: Final = 1.0 / math.cos(math.pi / (4 * SEGMENTS))
 """A polygon of so many segments, inscribed in a circle of this radius, contains the unit circle."""
 
-FEW: Final = 2
-"""For no more shapes it does not pay to crop the ground."""
+TILE_M: Final = 3.0
+"""The ground is cropped along a grid of this pitch, so that one piece serves for many questions."""
 
-BESIDE_M: Final = 0.1
-"""It is cropped so far from them."""
+KEPT_TILES: Final = 64
+
+Tile: TypeAlias = tuple[float, float, float, float]
+"""West, south, east and north, metres."""
 
 
 class WalkableGround:
@@ -41,27 +44,28 @@ class WalkableGround:
 
     def __init__(self, room: Environment) -> None:
         self._room, self.polygon = room, room.polygon
-        self._box = shapely.box(*shapely.bounds(shapely.buffer(self.polygon, 1.0)))
-        """Stands for the whole polygon, whose many corners cost time, where pieces touch none of its sides."""
+        self.within = lru_cache(maxsize=KEPT_TILES)(self._crop)
+        """Tile → the ground in it. Each intersection takes time with all walls of a polygon."""
+
+    def _crop(self, tile: Tile) -> shapely.Geometry:
+        parts = shapely.get_parts(shapely.intersection(self.polygon, shapely.box(*tile)))
+        return shapely.MultiPolygon([*parts[shapely.area(parts) > 0.0]])
 
     def clip(self, pieces: Sequence[Floats]) -> shapely.Geometry:
         """The part of convex pieces, (n, 2) float each, in free space; if none, the free point nearest to the first."""
         around = outlines(pieces)
-        ground, at_walls = np.full(len(around), self._box, dtype=object), ~self._room.surrounds(around)
-        ground[at_walls] = cropped(self.polygon, around[at_walls])
-        region = shapely.union_all(shapely.intersection(around, ground))
+        region = shapely.union_all(around)
+        if not self._room.surrounds(region):
+            region = shapely.intersection(region, self.within(tile_around(region)))
         if region.is_empty:
             return shapely.Point(shapely.get_coordinates(shapely.shortest_line(self.polygon, around[0]))[0])
         return region
 
-    def hull(self, pieces: Sequence[Floats]) -> shapely.Geometry | None:
-        """A convex region around what :meth:`clip` leaves of the pieces, but for rounding; None if that is not sure."""
-        corners = np.concatenate(pieces)
-        with self._room.prepared_polygon() as polygon:
-            left = shapely.contains_xy(polygon, corners).any()
-        if not left:
+    def unclipped(self, pieces: Sequence[Floats]) -> shapely.Geometry | None:
+        """The pieces, which hold what :meth:`clip` leaves of them, but for rounding; None if that is not sure."""
+        if not self._room.contains(np.concatenate(pieces)).any():
             return None  # perhaps nothing is left, and the nearest place counts
-        return shapely.LineString(corners).convex_hull
+        return shapely.GeometryCollection([*_hulls(pieces)])
 
     def walked(self, region: shapely.Geometry, distance_m: float) -> shapely.Geometry:
         """Everything within walking distance of a region through free space, and a little more.
@@ -70,18 +74,24 @@ class WalkableGround:
         within that distance, reduced to the parts connected with the region. The shorter the distance, the less the
         result leaks through walls.
         """
-        near = shapely.intersection(widened(region, distance_m), self.polygon)
+        near = widened(region, distance_m)
+        if self._room.surrounds(near):
+            return near
+        near = shapely.intersection(near, self.within(tile_around(near)))
+        if isinstance(near, shapely.Polygon):
+            return near
         parts = shapely.get_parts(near)
         return shapely.union_all(parts[shapely.dwithin(parts, region, ROUNDING_M)])
 
 
-def cropped(ground: shapely.Geometry, shapes: NDArray[np.object_]) -> shapely.Geometry:
-    """At least as much of some ground as these shapes (n,) meet: each intersection takes time with all of its walls."""
-    if len(shapes) <= FEW:
-        return ground
-    box = shapely.box(*(shapely.total_bounds(shapes) + BESIDE_M * np.array([-1.0, -1.0, 1.0, 1.0])))
-    parts = shapely.get_parts(shapely.intersection(ground, box))
-    return shapely.MultiPolygon([*parts[shapely.area(parts) > 0.0]])
+def tile_around(shapes: shapely.Geometry | NDArray[np.object_]) -> Tile:
+    """The least rectangle of the grid that holds some shapes, which are not empty."""
+    bounds = shapely.bounds(shapes).reshape(-1, 2) / TILE_M
+    (west, south), (east, north) = (
+        np.ceil(bounds.min(axis=0) - 1.0).tolist(),
+        np.floor(bounds.max(axis=0) + 1.0).tolist(),
+    )
+    return TILE_M * west, TILE_M * south, TILE_M * east, TILE_M * north
 
 
 def widened(region: shapely.Geometry, distance_m: float) -> shapely.Geometry:
@@ -91,7 +101,9 @@ def widened(region: shapely.Geometry, distance_m: float) -> shapely.Geometry:
 
 def outlines(pieces: Sequence[Floats]) -> NDArray[np.object_]:
     """(n,) polygons around convex pieces; valid however their corners are rounded."""
-    lines = shapely.linestrings(
-        np.concatenate(pieces), indices=np.repeat(np.arange(len(pieces)), list(map(len, pieces)))
-    )
-    return np.asarray(shapely.buffer(shapely.convex_hull(lines), ROUNDING_M, quad_segs=1))
+    return np.asarray(shapely.buffer(_hulls(pieces), ROUNDING_M, quad_segs=1))
+
+
+def _hulls(pieces: Sequence[Floats]) -> NDArray[np.object_]:
+    owners = np.repeat(np.arange(len(pieces)), list(map(len, pieces)))
+    return np.asarray(shapely.convex_hull(shapely.linestrings(np.concatenate(pieces), indices=owners)))

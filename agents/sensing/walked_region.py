@@ -13,10 +13,16 @@ from typing import Final
 import shapely
 
 from agents.sensing.walkable_ground import OUTWARDS, ROUNDING_M
+from planning.environment import Environment
 from protocol.messages import Point
 
 SURE_M: Final = 1e-6
 """Two answers that differ by less may be due to rounding: then the exact region decides."""
+
+
+def can_walk(walls: Environment, room: Environment, anchor: Point | None, start: Point, end: Point) -> bool:
+    """Whether the way between two places, metres, is free in a room, and begins in sight of the anchor, if any."""
+    return room.line_of_sight(start, end) and (anchor is None or walls.line_of_sight(anchor, start))
 
 
 class WalkedRegion:
@@ -29,6 +35,7 @@ class WalkedRegion:
         hull: contains all places where the walk may have begun; None: not known.
         hull_walked_m: greatest length of the walk from there.
         circle: centre and radius of a circle around the region; None: that of the hull, if there is one.
+        can_walk: whether a walk may have begun at a place of the hull, and led straight to another; None: not known.
     """
 
     def __init__(
@@ -39,11 +46,12 @@ class WalkedRegion:
         hull: shapely.Geometry | None = None,
         hull_walked_m: float = 0.0,
         circle: tuple[Point, float] | None = None,
+        can_walk: Callable[[Point, Point], bool] | None = None,
     ) -> None:
         self._find, self._begin, self._hull = find, begin, hull
         self._reach_m, self._hull_reach_m = OUTWARDS * walked_m + SURE_M, OUTWARDS * hull_walked_m + 2.0 * ROUNDING_M
         self._shape: shapely.Geometry | None = None
-        self._circle = circle
+        self._circle, self._can_walk, self._hull_walked_m = circle, can_walk, hull_walked_m
 
     @property
     def shape(self) -> shapely.Geometry:
@@ -75,8 +83,13 @@ class WalkedRegion:
     def is_within(self, distance_m: float, other: shapely.Geometry) -> bool:
         """Whether any of its places is within a distance of another shape."""
         if self._shape is None:
-            if self._hull is not None and not shapely.dwithin(self._hull, other, distance_m + self._hull_reach_m):
-                return False
+            if self._hull is not None and not shapely.is_empty(other):
+                start, end = _shortest_line(self._hull, other)
+                if math.dist(start, end) > distance_m + self._hull_reach_m:
+                    return False
+                place = self._walk_towards(start, end)
+                if place is not None and math.dist(place, end) <= max(distance_m - SURE_M, 0.0):
+                    return True
             if self._begin is not None:
                 gap_m = shapely.distance(self._begin(), other)
                 if gap_m <= max(distance_m - SURE_M, 0.0):
@@ -86,7 +99,22 @@ class WalkedRegion:
         return bool(shapely.dwithin(self.shape, other, distance_m))
 
     def shortest_line(self, other: shapely.Geometry) -> tuple[Point, Point]:
-        """Ends of the shortest line to another shape from where the walk began; from anywhere if that is not known."""
-        begin = self.shape if self._begin is None else self._begin()
-        (x, y), (u, v) = shapely.get_coordinates(shapely.shortest_line(begin, other)).tolist()
-        return (x, y), (u, v)
+        """Ends of a short line from one of its places to another shape; as a rule the shortest one."""
+        if self._hull is not None:
+            start, end = _shortest_line(self._hull, other)
+            if (place := self._walk_towards(start, end)) is not None:
+                return place, end
+        return _shortest_line(self.shape if self._begin is None else self._begin(), other)
+
+    def _walk_towards(self, start: Point, end: Point) -> Point | None:
+        """How near a straight walk from a place of the hull gets to another place; None if there may be none."""
+        length_m = math.dist(start, end)
+        if length_m > self._hull_walked_m:
+            share = self._hull_walked_m / length_m
+            end = start[0] + share * (end[0] - start[0]), start[1] + share * (end[1] - start[1])
+        return end if self._can_walk is not None and self._can_walk(start, end) else None
+
+
+def _shortest_line(one: shapely.Geometry, other: shapely.Geometry) -> tuple[Point, Point]:
+    (x, y), (u, v) = shapely.get_coordinates(shapely.shortest_line(one, other)).tolist()
+    return (x, y), (u, v)

@@ -11,13 +11,14 @@ from __future__ import annotations
 from collections.abc import Callable
 from copy import deepcopy
 from dataclasses import replace
+from functools import partial
 from typing import Final, NamedTuple
 
 import numpy as np
 import shapely
 from numpy.typing import NDArray
 
-from agents.sensing.walkable_ground import ROUNDING_M, cropped, outlines
+from agents.sensing.walkable_ground import ROUNDING_M, Tile, WalkableGround, outlines, tile_around
 from estimation.exact_sets.convex_cut import MOST_VERTICES
 from estimation.exact_sets.convex_pieces import MOST_PIECES
 from estimation.exact_sets.tight_set import TightSet
@@ -85,7 +86,9 @@ def surely_near_sight(
     return np.asarray(np.logical_or.reduceat(np.abs(places[:, None] - places[in_sight]).min(axis=1) <= slack_m, begins))
 
 
-def hidden_ground(room: Environment, certain: Environment, margin_m: float, anchor: Point) -> shapely.Geometry:
+def hidden_ground(
+    room: WalkableGround, certain: Environment, margin_m: float, anchor: Point, tile: Tile
+) -> shapely.Geometry:
     """Where the agent can be and a place perhaps does not see it, wherever within its pose error that place is.
 
     Args:
@@ -93,10 +96,11 @@ def hidden_ground(room: Environment, certain: Environment, margin_m: float, anch
         certain: as for :func:`sees_all`.
         margin_m: how much smaller it is than the map.
         anchor: the place, metres.
+        tile: nothing outside of it is asked for.
     """
     (x, y) = pulled_inside(certain, [anchor])[0].tolist()
     seen = shapely.buffer(visible_region(certain, (x, y)), margin_m + ROUNDING_M, quad_segs=4)
-    ground = shapely.difference(room.polygon, seen)
+    ground = shapely.difference(room.within(tile), seen)
     shapely.prepare(ground)
     return ground
 
@@ -107,7 +111,7 @@ def cut(
     anchor: Point,
     in_sight: Reading,
     hidden: Reading | None,
-    ground: Callable[[Point], shapely.Geometry],
+    ground: Callable[[Point, Tile], shapely.Geometry],
 ) -> TightSet:
     """The set after a range.
 
@@ -117,7 +121,7 @@ def cut(
         anchor: where the range was measured, metres.
         in_sight: how to read it if no wall was between.
         hidden: how to read it otherwise; allows for all that ``in_sight`` does. None: no wall was between.
-        ground: place → :func:`hidden_ground`.
+        ground: place and tile → :func:`hidden_ground`.
     """
     after = deepcopy(before)
     if hidden is None:
@@ -144,7 +148,7 @@ def _hidden_part(
     anchor: Point,
     least_m: float,
     most_m: float,
-    ground: Callable[[Point], shapely.Geometry],
+    ground: Callable[[Point, Tile], shapely.Geometry],
 ) -> TightSet | None:
     """What is hidden from the anchor of a set between two distances; None if all is in sight."""
     half_m = 0.5 * (most_m - least_m)
@@ -158,13 +162,14 @@ def _hidden_part(
     hidden = ~np.logical_and.reduceat(sees(certain, anchor, np.concatenate(pieces)), begins)
     if not hidden.any():
         return None
-    return _narrowed(part, hidden, ground(anchor))
+    return _narrowed(part, hidden, partial(ground, anchor))
 
 
-def _narrowed(held: TightSet, which: NDArray[np.bool_], ground: shapely.Geometry) -> TightSet | None:
+def _narrowed(held: TightSet, which: NDArray[np.bool_], within: Callable[[Tile], shapely.Geometry]) -> TightSet | None:
     """Hulls of what lies on some ground of these pieces of a set; None if nothing does."""
     indices, polygons = np.flatnonzero(which), held.polygons
     around = outlines([polygons[index] for index in indices.tolist()])
+    ground = within(tile_around(around))
     meeting = np.flatnonzero(shapely.intersects(ground, around))
     if len(meeting) == 0:
         return None
@@ -172,7 +177,7 @@ def _narrowed(held: TightSet, which: NDArray[np.bool_], ground: shapely.Geometry
     origin, pieces = np.array(state.origin), []
     on_ground = around[meeting]
     partly = ~shapely.contains_properly(ground, on_ground)
-    on_ground[partly] = shapely.intersection(on_ground[partly], cropped(ground, on_ground[partly]))
+    on_ground[partly] = shapely.intersection(on_ground[partly], ground)
     parts, owners = shapely.get_parts(on_ground, return_index=True)
     hulls = shapely.orient_polygons(shapely.convex_hull(parts))
     for hull, owner in zip(hulls, indices[meeting[owners]].tolist(), strict=True):

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import math
 
+import numpy as np
 import pytest
 from msgspec import structs
 
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
 from agents.sensing.silent_radio import FAILED_S, SilentRadio
+from planning.environment.visible_region import visible_region
 from protocol.messages import Point
 from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, CORNER, make_mission
 
@@ -57,3 +59,15 @@ def test_round_a_corner_it_may_be_hidden_unless_radios_pass_walls(through_walls:
 def test_who_has_driven_round_a_corner_itself_expects_no_answer() -> None:
     _, radio = ranged_at((6.0, 2.0), seen_from=(2.0, 9.0))
     assert not radio.has_failed(BASE, 3.6)
+
+
+def test_a_little_hidden_ground_explains_the_silence_however_large_the_set() -> None:
+    """A single range leaves a long arc. Its end lies round the corner."""
+    for range_m in np.arange(5.0, 7.5, 0.05):
+        estimate, radio = ranged_at((BASE[0] - range_m, BASE[1]))
+        region = estimate.ranges.state_at(3.6).region
+        hidden_m2 = region.difference(visible_region(CORNER, BASE)).area
+        if 0.02 < hidden_m2 < 0.01 * region.area:
+            assert not radio.has_failed(BASE, 3.6)
+            return
+    pytest.fail("no set has so little hidden ground")

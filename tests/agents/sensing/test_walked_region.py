@@ -13,9 +13,9 @@ ROOMS = Environment([(0.0, 0.0), (10.0, 0.0), (10.0, 6.0), (5.2, 6.0), (5.2, 2.0
 
 def test_a_region_that_is_not_worked_out_gives_the_same_answers() -> None:
     rng, exact = np.random.default_rng(5), 0
-    for _ in range(12):
+    for _ in range(40):
         held = SightedSet(AgentSight(ROOMS, ROOMS.inflated(0.2)))
-        agent, anchors = rng.uniform((0.5, 0.5), (4.5, 1.5)), rng.uniform((0.5, 0.5), (4.5, 5.5), (3, 2))
+        agent, anchors = rng.uniform((3.5, 0.5), (4.7, 2.5)), rng.uniform((0.5, 0.5), (4.5, 5.5), (3, 2))
         for anchor in anchors:
             held.measure(anchor, float(np.hypot(*(agent - anchor))), 0.1)
         held.predict(rng.uniform(0.0, 1.4))
@@ -30,4 +30,4 @@ def test_a_region_that_is_not_worked_out_gives_the_same_answers() -> None:
             assert where.is_within(0.0, disc) == shapely.intersects(region, disc)
             exact += where._shape is not None
         assert where.circle is None or shapely.Point(where.circle[0]).buffer(where.circle[1] + 0.01).contains(region)
-    assert 0 < exact < 240, "most questions are answered without the region, and some need it"
+    assert 0 < exact < 160, "most questions are answered without the region, and some need it"

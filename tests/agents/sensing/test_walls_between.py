@@ -9,6 +9,7 @@ import numpy as np
 import pytest
 import shapely
 
+from agents.sensing.walkable_ground import WalkableGround
 from agents.sensing.walls_between import Reading, cut, hidden_ground, sees_all
 from estimation.exact_sets.tight_set import TightSet
 from planning.environment import Environment
@@ -18,7 +19,7 @@ ROOMS = Environment(
 )
 """Two rooms with a door between them."""
 
-HIDDEN = partial(hidden_ground, ROOMS, ROOMS, 0.0)
+HIDDEN = partial(hidden_ground, WalkableGround(ROOMS), ROOMS, 0.0)
 
 
 @pytest.mark.parametrize("seed", range(4))
@@ -62,7 +63,7 @@ def test_hidden_ground_is_what_no_line_of_sight_reaches() -> None:
     anchor = (2.0, 6.0)
     points = np.random.default_rng(1).uniform((0.1, 0.1), (15.9, 7.9), (500, 2))
     points = points[ROOMS.contains(points)]
-    hidden = shapely.intersects_xy(HIDDEN(anchor), *points.T)
+    hidden = shapely.intersects_xy(HIDDEN(anchor, (0.0, 0.0, 18.0, 9.0)), *points.T)
     assert np.array_equal(hidden, ~ROOMS.line_of_sight(np.array(anchor), points))
 
 
