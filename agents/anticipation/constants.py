@@ -40,6 +40,8 @@ class PursuitConstants:
     """Length of a move … Tried."""
     move_s: tuple[float, float] = (2.0, 6.0)
     """… unless it would take less or more time than this. Chosen."""
+    lead_s: float = 0.9
+    """Moves begin so long after the plan at most; who has more left to drive is late. Computed: two stages."""
     moments: int = 5
     """Moments of a move at which lines of sight are checked. Chosen."""
     broken: float = 4.0
@@ -62,6 +64,8 @@ class PursuitConstants:
     """Price of a second at the very place of another robot. It falls to 0 … Chosen."""
     room_m: float = 0.3
     """… where the two have so much more room than they need. Chosen."""
+    through: float = 0.5
+    """Robots that would come nearer than this share of the room that they need exchange their goals. Chosen."""
     in_way: float = 0.8
     """The same at the place of the agent … Tried."""
     clear_m: float = 0.7
@@ -72,6 +76,8 @@ class PursuitConstants:
     """A goal with less room beside such an agent costs as much. Computed: there the robot may give up its way."""
     standing: float = 0.4
     """A silent agent stands if this share of the particles does. Chosen: some of them always try setting off."""
+    pause_s: float = 3.5
+    """Before it has been at one place for so long, robots expect it to go on, and do not turn away. Chosen."""
     vague: float = 0.6
     """Price of ranges that all come along one line. Tried."""
 
@@ -95,6 +101,11 @@ class PursuitConstants:
     """… if it has this share of the time. Chosen."""
     trail: float = 0.7
     """How much of its time is that by the agent's own way, if it is behind: on others it may find no link. Tried."""
+    lags: tuple[float, float] = (3.0, 1.5)
+    """Price of a second by which the first robot, and the second, pass where the agent has left the chain's sight.
+    Tried. Robots that are no faster lose that time again at each corner."""
+    lag_from: int = 2
+    """Index of the first of the later moments that counts for this: nearer places tell no direction. Chosen."""
     made_up_s: float = 25.0
     """Lateness counts 1/e if robots that are faster than the agent gain so much on it until then. Tried."""
     more_robots: int = 3

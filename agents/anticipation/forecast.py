@@ -7,7 +7,7 @@ announces its way walks that first, and may go anywhere from its end.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final
 
@@ -41,6 +41,8 @@ class Walks:
     """(p,) float, sum 1."""
     rested_s: Floats
     """(p, t) float: for how long it has been at the end of the walk by then."""
+    purpose: float = 0.0
+    """From 0 to 1: how sure it is that the agent is on its way to some far place that nobody knows."""
 
     @cached_property
     def middle(self) -> Floats:
@@ -50,7 +52,7 @@ class Walks:
 
     def during(self, moments: slice) -> Walks:
         """The same for some of the moments."""
-        return Walks(np.ascontiguousarray(self.places[:, moments]), self.chances, self.rested_s[:, moments])
+        return replace(self, places=np.ascontiguousarray(self.places[:, moments]), rested_s=self.rested_s[:, moments])
 
 
 class Forecaster:
@@ -86,7 +88,8 @@ class Forecaster:
             walks[len(goals) + number] = start
         stays = PURSUIT.stays if seen else PURSUIT.hides
         chances = np.concatenate([(1.0 - stays) * chances, stays * shares])
-        return Walks(walks, chances, np.maximum(times_s - ends_s[:, None], 0.0))
+        purpose = (PURSUIT.strolls - errands) / (PURSUIT.strolls - PURSUIT.errands)
+        return Walks(walks, chances, np.maximum(times_s - ends_s[:, None], 0.0), purpose)
 
     def of_way(self, way: Floats, times_s: Floats) -> Walks:
         """The forecast for an agent at the beginning of its announced way (m, 2), metres, at these times (t,)."""

@@ -30,9 +30,13 @@ RESTS_M: Final = 1.0
 def leave_footprint(before: Course | None, course: Course) -> Course:
     """A guess with the track of the one before, and one more footprint if that is due. O(n) for n particles."""
     track = () if before is None else before.track
+    x, y = course.places[np.square(course.places - course.places.mean(axis=0)).sum(axis=1).argmin()].tolist()
+    stop = None if before is None else before.stop
+    if stop is None or math.dist((x, y), stop.place) >= RESTS_M:
+        stop = Footprint(course.time_s, (x, y))
+    course = replace(course, stop=stop)
     if track and course.time_s < track[-1].time_s + EVERY_S:
         return replace(course, track=track)
-    x, y = course.places[np.square(course.places - course.places.mean(axis=0)).sum(axis=1).argmin()].tolist()
     if len(track) > 1 and all(math.dist((x, y), one.place) < RESTS_M for one in track[-2:]):
         rested_s = course.time_s - track[-1].time_s
         return replace(course, track=tuple(Footprint(one.time_s + rested_s, one.place) for one in track))

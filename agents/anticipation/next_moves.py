@@ -17,8 +17,8 @@ import numpy as np
 
 from agents.anticipation.constants import PURSUIT
 from agents.anticipation.forecast import Walks
-from agents.anticipation.outlook import NEVER_S, Outlook
-from agents.anticipation.possible_moves import FORBIDDEN, Lineup, MoveChoice, PossibleMoves
+from agents.anticipation.outlook import NEVER_S, Outlook, price_lags
+from agents.anticipation.possible_moves import FORBIDDEN, SAME_M, Lineup, MoveChoice, PossibleMoves
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.environment.places_in_view import visible_places
@@ -93,16 +93,33 @@ class MovePlanner:
 
         costs_s2 = np.array([own.costs_s2[own.chosen] for own in moves])
         tried = [(order, ChainEfforts(visible, outlook.sees, costs_s2[list(order)])) for order in orders]
-        order, efforts = min(tried, key=lambda one: float(outlook.price(one[1].least())))
+        order, efforts = tried[int(outlook.price(np.array([one.least() for _, one in tried])).argmin())]
         turns = [*(moves[row] for row in reversed(order)), *(own for row, own in enumerate(moves) if row not in order)]
+        lags_s, counts = outlook.find_lags(chain, [own.costs_s2 for own in turns if later.purpose])
         for number, own in enumerate(turns):
+            if later.purpose:
+                others_s = [its_s[one.chosen] for its_s, one in zip(lags_s, turns, strict=True) if one is not own]
+                own.price += later.purpose * price_lags(lags_s[number], others_s) @ counts
             if number < len(order):
                 own.price += outlook.price(efforts.compare(own.costs_s2))
-            self._respond(own, moves, soon, PURSUIT.parted_at_first)
+            self._respond(own, moves, soon, PURSUIT.parted_at_first, ousts=True)
             if number + 1 < len(order):
                 efforts.choose(own.costs_s2[own.chosen])
+        for own in sorted(turns, key=lambda one: -one.lengths_m[one.chosen]):
+            if self._find_taken(own, moves)[own.chosen]:
+                self._respond(own, moves, soon, PURSUIT.parted_at_first)
         self._keep_joined(turns, places, soon)
-        return np.array([own.goals[own.chosen] for own in moves])
+        return self._uncross(moves)
+
+    def _uncross(self, moves: Sequence[MoveChoice]) -> Floats:
+        """The goals, (k, 2). Two robots that would drive through each other exchange theirs if they arrive sooner."""
+        goals, tracks = np.array([own.goals[own.chosen] for own in moves]), self._tracks(moves)[1:]
+        meet = np.linalg.norm(tracks[:, None] - tracks, axis=3).min(axis=2) < PURSUIT.through * self._apart_m
+        for pair in np.argwhere(np.triu(meet, 1)):
+            ways_m = [[self._geodesics.length(moves[row].goals[0], goal) for goal in goals[pair]] for row in pair]
+            if max(ways_m[0][1], ways_m[1][0]) < max(ways_m[0][0], ways_m[1][1]):
+                goals[pair] = goals[pair[::-1]]
+        return goals
 
     def _orders(self, team: Lineup, soon: Walks) -> list[tuple[int, ...]]:
         """Some orders in which the robots that take part could make chains; the relays keep theirs in all."""
@@ -142,7 +159,9 @@ class MovePlanner:
         """Those of the base station and of the chosen moves, (k + 1, t, 2)."""
         return np.array([self._base_track, *(own.tracks[own.chosen] for own in moves)])
 
-    def _respond(self, own: MoveChoice, moves: Sequence[MoveChoice], soon: Walks, parting: float) -> None:
+    def _respond(
+        self, own: MoveChoice, moves: Sequence[MoveChoice], soon: Walks, parting: float, *, ousts: bool = False
+    ) -> None:
         """Let a robot choose the move that costs least while the others make theirs."""
         others = [one for one in moves if one is not own]
         tracks, sight, drawn = self._tracks(others), self._sight.triangles, self._drawn.triangles
@@ -151,8 +170,16 @@ class MovePlanner:
         price = self._step_s * ((PURSUIT.broken * broken + parting * parted).sum(axis=1) + PURSUIT.crowded * crowding)
         if self._ranges:
             price += PURSUIT.vague * self._vagueness(own.goals, tracks[:, -1], soon.middle)
-        taken = self._possible.are_taken(own.goals, np.reshape([one.goals[one.chosen] for one in others], (-1, 2)))
-        own.chosen = int(np.argmin(own.price + price + FORBIDDEN * taken))
+        own.chosen = int(np.argmin(own.price + price + FORBIDDEN * self._find_taken(own, moves, ousts=ousts)))
+
+    def _find_taken(self, own: MoveChoice, moves: Sequence[MoveChoice], *, ousts: bool = False) -> Bools:
+        """Which goals (c,) are too near to those of others; one that ousts has those where it is clearly first."""
+        others = [one for one in moves if one is not own]
+        goals = np.reshape([one.goals[one.chosen] for one in others], (-1, 2))
+        taken = np.linalg.norm(own.goals[:, None] - goals, axis=2) < self._apart_m - SAME_M
+        if ousts:
+            taken &= own.lengths_m[:, None] + self._apart_m > np.array([one.lengths_m[one.chosen] for one in others])
+        return np.asarray(taken.any(axis=1))
 
     def _price_in_way(self, own: MoveChoice, obstacles: Floats, soon: Walks) -> Floats:
         """The price (c,) of coming near to the agent, and to obstacles."""

@@ -17,7 +17,8 @@ from agents.anticipation.forecast import Walks
 from planning.arrays import Bools, Float32s, Floats, Ints
 from planning.environment import Environment
 from planning.environment.places_in_view import visible_places
-from planning.readiness.effort import efforts_to_see
+from planning.readiness.effort import efforts_to_see, least_sums
+from planning.readiness.lateness import weigh_lateness
 from planning.readiness.reserves import call_up, count_missing
 
 SAME_M: Final = 0.5
@@ -52,22 +53,40 @@ class Outlook:
         self._which: Ints = which.reshape(forecast.rested_s.shape)
         self.sees: Bools = np.ascontiguousarray(visible_places(every[first], places, environment.triangles).T)
         """(n, M) bool."""
-        due_s = np.maximum(later_s - forecast.rested_s, 0.0).astype(np.float32)
+        due_s = np.maximum(later_s - forecast.rested_s, 0.0).astype(np.float32, order="C")
         self._have_s = PURSUIT.grace_s + PURSUIT.pace * due_s
+        self._due_s, self._walks, self._places, self._speed_m_s = due_s, forecast.places, places, speed_m_s
         self._from_agent_s = due_s / speed_ratio
         agent = forecast.during(slice(1)).middle
-        last_leg_s = LAST_LEG * np.hypot(*(places - agent).T) / speed_m_s
-        self._to_agent_s = np.where(environment.line_of_sight(agent, places), last_leg_s, NEVER_S)
+        self._at_agent = np.flatnonzero(environment.line_of_sight(agent, places))
+        self._last_leg_s = LAST_LEG * np.hypot(*(places[self._at_agent] - agent).T) / speed_m_s
         self._counts = np.exp(-due_s * max(speed_ratio - 1.0, 0.0) / PURSUIT.made_up_s)
-        self._lasts_s = (np.gradient(later_s) * np.exp(-later_s / PURSUIT.fading_s)).astype(np.float32)
+        lasts_s, chances = np.gradient(later_s) * np.exp(-later_s / PURSUIT.fading_s), forecast.chances[:, None]
+        self._late = (PURSUIT.late * self._counts * chances).astype(np.float32)
+        self._unready = (PURSUIT.unready * lasts_s * chances).astype(np.float32)
 
     def price(self, efforts_s2: Float32s) -> Floats:
-        """The price (…,) of these efforts of chains to the targets, (…, M)."""
-        need_s = _time_s(efforts_s2)[..., self._which]
-        odds = np.square(np.square(need_s / self._have_s))
-        worst_s = (self._counts * _late_s(need_s, self._have_s)).max(axis=-1)
-        unready_s = (odds / (1.0 + odds) * self._lasts_s).sum(axis=-1)
-        return np.asarray((PURSUIT.late * worst_s + PURSUIT.unready * unready_s) @ self._chances)
+        """The price (c,) of these efforts of chains to the targets, (c, M)."""
+        finite_s2 = np.minimum(efforts_s2.T, NEVER_S**2, order="C")
+        return weigh_lateness(finite_s2, self._which, self._have_s, self._late, self._unready)
+
+    def find_lags(self, chain: Ints, costs_s2: Sequence[Float32s]) -> tuple[list[Float32s], Floats]:
+        """How long after the agent robots come to where each walk leaves the sight of the standing chain.
+
+        Args:
+            chain: the places of base station and relays.
+            costs_s2: what each robot pays for the places after each move, (c, n).
+
+        Returns:
+            Seconds, (c, p), for each robot; and how much each walk counts, (p,).
+        """
+        hidden = ~np.asarray(self.sees[chain].any(axis=0))[self._which]
+        due = np.arange(len(hidden)), np.maximum(hidden.argmax(axis=1), PURSUIT.lag_from)
+        legs_s = np.linalg.norm(self._places[:, None] - self._walks[due], axis=2) / self._speed_m_s
+        legs_s[~self.sees[:, self._which[due]]] = np.inf
+        have_s = self._due_s[due] + PURSUIT.set_off_m / self._speed_m_s
+        lags_s = [np.clip(least_sums(np.sqrt(own), legs_s) - have_s, 0.0, NEVER_S) for own in costs_s2]
+        return lags_s, self._chances * self._counts[due] * hidden.any(axis=1)
 
     def price_reserves(self, visible: Bools, chain: Ints, spares: Sequence[tuple[Float32s, int]]) -> list[Floats]:
         """For each spare the price (c,) of coming too late to join the standing chain, after each of its moves.
@@ -87,11 +106,20 @@ class Outlook:
         ):
             due = np.arange(len(moments)), moments
             need_s = _time_s(efforts_to_see(costs, self.sees[:, self._which[due]]))
-            trail_s = (_time_s(costs) + self._to_agent_s).min(axis=1)[:, None] + self._from_agent_s[due]
+            to_agent_s = (_time_s(costs[:, self._at_agent]) + self._last_leg_s).min(axis=1, initial=NEVER_S)
+            trail_s = to_agent_s[:, None] + self._from_agent_s[due]
             need_s += PURSUIT.trail * (need_s[chosen] > self._from_agent_s[due]) * (trail_s - need_s)
             weights = PURSUIT.reserve * self._chances * self._counts[due] * (moments >= 0)
             prices.append(_late_s(need_s, PURSUIT.early * self._have_s[due]) @ weights)
         return prices
+
+
+def price_lags(own_s: Float32s, others_s: Sequence[Float32s]) -> Floats:
+    """The price (c, p) of the two least lags on each walk, of a robot after each move (c, p) and of others, (p,)."""
+    first_s, second_s = np.sort([*others_s, *np.full((2, own_s.shape[1]), NEVER_S)], axis=0)[:2]
+    return np.asarray(
+        PURSUIT.lags[0] * np.minimum(own_s, first_s) + PURSUIT.lags[1] * np.clip(own_s, first_s, second_s)
+    )
 
 
 def _time_s(efforts_s2: Float32s) -> Float32s:

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Final
 
 import numpy as np
 
 from agents.anticipation.constants import PURSUIT
 from agents.drivers.steering import ASIDE_RAD
-from planning.arrays import Bools, Float32s, Floats, Ints
+from planning.arrays import Bools, Float32s, Floats
 from planning.placements.placement_graph import PlacementGraph
-from planning.readiness.lattice import Lattice
+from planning.readiness.lateness import square_times
+from planning.readiness.lattice import KEPT, Lattice
 from planning.readiness.moves import drive
 from protocol.messages import Point
 
@@ -38,6 +40,8 @@ class Lineup:
     """(k, 2) float: where they were sent last."""
     headings: Floats
     """(k, 2) float: the directions in which they drive, of length 1; 0 for who stands."""
+    late_s: Floats
+    """(k,) float: how much later than the others each gets to its place."""
     relays: Sequence[int]
     """Those of the standing chain, from the base station outward."""
     obstacles: Floats
@@ -83,6 +87,7 @@ class PossibleMoves:
         """(t,) float: the moments of a move."""
         self._lattice = Lattice(graph, move_s * speed_m_s / ROWS)
         self._reach_m = max(move_s * speed_m_s + BEYOND * self._lattice.spacing_m, 2.0 * self._lattice.spacing_m)
+        self._drives = lru_cache(maxsize=KEPT)(self._find_drives)
 
     def of(self, team: Lineup) -> tuple[list[MoveChoice], Floats, Bools]:
         """The moves of each robot; the n places of chains, (n, 2) metres; and which see each other, (n, n).
@@ -90,39 +95,47 @@ class PossibleMoves:
         The places are those of base station and robots, the placements, and the goals of all moves.
         """
         away_m = np.array([self._lattice.lengths(place) for place in team.places])
-        stops = np.union1d(np.arange(len(self._graph)), np.flatnonzero((away_m <= self._reach_m).any(axis=0)))
-        stops = stops[~self.are_taken(self._lattice.places[stops], team.obstacles)]
-        moves = [self._list(team, row, stops, own_m[stops]) for row, own_m in enumerate(away_m)]
-        return moves, *self._lattice.sight(np.vstack([self._base, team.places]), stops)
+        is_stop = away_m.min(axis=0) <= self._reach_m
+        is_stop[: len(self._graph)] = True
+        is_stop[is_stop] = ~self._are_taken(self._lattice.places[is_stop], team.obstacles)
+        moves = [self._list(team, row, is_stop, own_m) for row, own_m in enumerate(away_m)]
+        return moves, *self._lattice.sight(np.vstack([self._base, team.places]), np.flatnonzero(is_stop))
 
-    def are_taken(self, goals: Floats, others: Floats) -> Bools:
+    def _are_taken(self, goals: Floats, others: Floats) -> Bools:
         """Which goals (c, 2) are too near to any of some places (m, 2), metres: (c,) bool."""
         return np.asarray((np.square(goals[:, None] - others).sum(axis=2) < (self._apart_m - SAME_M) ** 2).any(axis=1))
 
-    def _list(self, team: Lineup, row: int, stops: Ints, away_m: Floats) -> MoveChoice:
-        """The moves of a robot that is so far from some places of the lattice."""
-        here, near, geodesics = team.places[row], away_m <= self._reach_m, self._graph.geodesics
-        goals, lengths_m = np.vstack([here, self._lattice.places[stops[near]]]), np.append(0.0, away_m[near])
-        along = (goals - here) @ team.headings[row] / np.maximum(np.hypot(*(goals - here).T), SAME_M)
+    def _find_drives(self, here: Point, heading: Point, late_s: float) -> tuple[Floats, ...]:
+        """Goals, lengths, tracks, prices of turns, and metres left after all moves from a place, whatever is taken."""
+        away_m, geodesics = self._lattice.lengths(np.array(here)), self._graph.geodesics
+        near = away_m <= self._reach_m
+        goals, lengths_m = np.vstack([here, self._lattice.places[near]]), np.append(0.0, away_m[near])
+        along = (goals - here) @ heading / np.maximum(np.hypot(*(goals - here).T), SAME_M)
         turns_rad = np.arccos(np.clip(along, -1.0, 1.0)) * (lengths_m > SAME_M)
         # A body with wheels slows down for a slight turn, and stands for a sharp one.
         lost_s = 0.5 * self._braking_s * (np.minimum(turns_rad / ASIDE_RAD, 1.0) ** 2 + turns_rad)
-        driven_m = (self.times_s - lost_s[:, None]) * self._speed_m_s
-        tracks = drive(here, goals, driven_m, geodesics.environment.triangles, geodesics.paths)
-        off_m = np.hypot(*(goals - team.goals[row]).T)
+        driven_m = (self.times_s - late_s - lost_s[:, None]) * self._speed_m_s
+        tracks = drive(goals[0], goals, driven_m, geodesics.environment.triangles, geodesics.paths)
         price = PURSUIT.turn * turns_rad + PURSUIT.slowed * lost_s
-        price += PURSUIT.change * (off_m > SAME_M)
-        beside = np.linalg.norm(goals[:, None] - team.agent, axis=2) < self._apart_m + PURSUIT.beside_m
-        price += PURSUIT.barred * beside.any(axis=1)
-        price[:1] += FORBIDDEN * self.are_taken(goals[:1], team.obstacles)
+        return goals, lengths_m, tracks, price, np.maximum(lengths_m - driven_m[:, -1], 0.0)
 
-        first = 1 + len(team.places)
-        drives_m = np.full((len(goals), first + len(stops)), np.inf, dtype=np.float32)
-        drives_m[:, 1 + row], drives_m[0, first:] = lengths_m, away_m
-        drives_m[1:, first:] = self._lattice.between(stops[near], stops)
-        drives_m[:, first:][:, (stops >= len(self._graph)) & ~near] = np.inf  # far away, placements are fine enough
-        drives_m += PURSUIT.set_off_m * np.minimum(drives_m, 1.0)
-        drives_m += np.maximum(lengths_m - driven_m[:, -1], 0.0).astype(np.float32)[:, None]
-        return MoveChoice(
-            goals, lengths_m, tracks, price, np.square(drives_m / np.float32(self._speed_m_s)), int(off_m.argmin())
-        )
+    def _list(self, team: Lineup, row: int, is_stop: Bools, away_m: Floats) -> MoveChoice:
+        """The moves of a robot that is so far from the places of the lattice, some of which can be in chains."""
+        near, stops = away_m <= self._reach_m, np.flatnonzero(is_stop)
+        every = self._drives(tuple(team.places[row].tolist()), tuple(team.headings[row].tolist()), team.late_s[row])
+        free = np.append(True, is_stop[near])
+        goals, lengths_m, tracks, price, left_m = (one[free] for one in every)
+        off_m = np.hypot(*(goals - team.goals[row]).T)
+        price += PURSUIT.change * (off_m > SAME_M)
+        for agent in team.agent:
+            price += PURSUIT.barred * (np.hypot(*(goals - agent).T) < self._apart_m + PURSUIT.beside_m)
+        price[:1] += FORBIDDEN * self._are_taken(goals[:1], team.obstacles)
+
+        ends = np.where((stops < len(self._graph)) | near[stops], stops, -1)  # far away, placements are fine enough
+        ends, starts = np.append(np.full(1 + len(team.places), -1), ends), np.append(0, stops[near[stops]])
+        pace, only = (PURSUIT.set_off_m, float(self._speed_m_s)), starts[:1]
+        costs_s2 = square_times(self._lattice.between_m, starts, ends, left_m, *pace)
+        costs_s2[:1] = square_times(away_m.astype(np.float32)[None], only, ends, left_m, *pace)
+        back_m = lengths_m.astype(np.float32).reshape(-1, 1)
+        costs_s2[:, 1 + row] = square_times(back_m, np.arange(len(goals)), only, left_m, *pace)[:, 0]
+        return MoveChoice(goals, lengths_m, tracks, price, costs_s2, int(off_m.argmin()))

@@ -89,7 +89,7 @@ class Pursuit:
             robots: their positions at the onset, in free space.
             obstacles: places where nobody can stand.
         """
-        lead_s = max(question.onset.backlog_s.values(), default=0.0)
+        lead_s = min(max(question.onset.backlog_s.values(), default=0.0), PURSUIT.lead_s)
         times_s, target = lead_s + self._moves.times_s, question.target
         if target is not None and question.course is not None:
             forecast = self._forecaster.of_course(question.course, times_s, seen=bool(question.seen_by))
@@ -101,7 +101,7 @@ class Pursuit:
             return None
         chosen = self._moves.choose(_line_up(question, robots, obstacles), forecast)
         goals = {name: (x, y) for name, (x, y) in zip(robots, chosen.tolist(), strict=True)}
-        return self._name_chain(robots, goals, forecast, may_be, question.previous, why)
+        return self._name_chain(robots, goals, forecast, may_be, question, why)
 
     def _name_chain(
         self,
@@ -109,7 +109,7 @@ class Pursuit:
         goals: Mapping[str, Point],
         forecast: Walks,
         may_be: Sequence[Point],
-        previous: Plan | None,
+        question: Question,
         why: ChainReason,
     ) -> Plan | None:
         """The plan with these goals. Its chain has few links, few new ones, and an end that sees much of the agent."""
@@ -121,8 +121,9 @@ class Pursuit:
         for row, place in enumerate(places):
             if np.any(sight.line_of_sight(place, feasible)):
                 costs[row, -1] = PURSUIT.unseen * float(forecast.chances @ ~sight.line_of_sight(place, likely))
-        standing = () if previous is None else previous.edges
-        costs += PURSUIT.new_link * np.array([[(one, other) not in standing for other in names] for one in names])
+        standing = () if question.previous is None else question.previous.edges
+        new_link = len(names) + PURSUIT.unseen if question.tree_rests else PURSUIT.new_link
+        costs += new_link * np.array([[(one, other) not in standing for other in names] for one in names])
         rows = _cheapest_path(costs)
         if rows is None:
             return None
@@ -147,7 +148,8 @@ def _standing(question: Question) -> list[Point]:
     if question.course is None:
         return [] if length(question.way) else [question.way[0]]
     stands = ~question.course.velocities.any(axis=1)
-    if stands.mean() < PURSUIT.standing:
+    stop = question.course.stop
+    if stands.mean() < PURSUIT.standing or stop is None or question.course.time_s < stop.time_s + PURSUIT.pause_s:
         return []
     x, y = np.median(question.course.places[stands], axis=0).tolist()
     return [(x, y)]
@@ -162,6 +164,7 @@ def _line_up(question: Question, robots: Mapping[str, Point], obstacles: Sequenc
         places=np.array([*robots.values()]),
         goals=np.array([sent.get(name, place) for name, place in robots.items()]),
         headings=np.array([_heading(question.onset.kept, name) for name in names]),
+        late_s=np.array([max(question.onset.backlog_s.get(name, 0.0) - PURSUIT.lead_s, 0.0) for name in names]),
         relays=[*dict.fromkeys(names.index(one.robot) for one in before if not one.spare and one.robot in robots)],
         obstacles=np.concatenate([np.reshape(obstacles, (-1, 2)), *between, standing]),
         agent=standing,

@@ -7,8 +7,12 @@ that has its greatest speed; the rest follows. Who drives slowly stands much soo
 from __future__ import annotations
 
 from collections import deque
+from typing import Final
 
 from agents.mission import Mission
+
+REMEMBERS_S: Final = 1.0
+"""For so long it is known how fast a body can have been."""
 
 
 class Braking:
@@ -23,6 +27,7 @@ class Braking:
         self._per_m_s = 2.0 * (brakes_s - brakes_m / speed_m_s) / speed_m_s
         """Seconds that a body needs to lose 1 m/s."""
         self._late_s = brakes_s - speed_m_s * self._per_m_s
+        self._speed_m_s, self._kept_s = speed_m_s, brakes_s + REMEMBERS_S
         self._told = deque([(0.0, 0.0)])
         """Speeds, each with the time from which on another one was told; the last one is still in force."""
 
@@ -32,13 +37,17 @@ class Braking:
             return
         self._told[-1] = self._told[-1][0], now_s
         self._told.append((speed_m_s, now_s))
-        while len(self._told) > 1 and self._left_m_s(*self._told[0], now_s) <= 0.0:
+        while self._told[0][1] < now_s - self._kept_s:
             self._told.popleft()
 
-    def fastest_m_s(self, now_s: float) -> float:
-        """The greatest speed that the body can have now. O(n) for what it was told while it could not yet stand."""
+    def fastest_m_s(self, since_s: float) -> float:
+        """The greatest speed that the body can have from some time until now. O(n) for what it was told lately."""
         *before, (speed_m_s, _) = self._told
-        return max([speed_m_s, *(self._left_m_s(*told, now_s) for told in before)])
+        return max([speed_m_s, *(self._left_m_s(*told, since_s) for told in before)])
+
+    def driven_m(self, since_s: float, now_s: float) -> float:
+        """How far, at most, the body has got since some time."""
+        return (now_s - since_s) * (self._speed_m_s if now_s - since_s > REMEMBERS_S else self.fastest_m_s(since_s))
 
     def stands_after(self, speed_m_s: float, now_s: float) -> tuple[float, float]:
         """Seconds and metres that the body still drives if it is told this speed now, and then to stand."""
@@ -49,5 +58,5 @@ class Braking:
     def _left_m_s(self, speed_m_s: float, until_s: float, now_s: float) -> float:
         """What is left of a speed that was told until some time."""
         if not self._per_m_s:
-            return 0.0
+            return speed_m_s if now_s < until_s else 0.0
         return speed_m_s - max(0.0, now_s - until_s - self._late_s) / self._per_m_s

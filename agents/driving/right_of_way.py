@@ -12,6 +12,9 @@ on before blind corners, too, but slowly, no farther between two of their ranges
 while it is out of everybody's sight, or while it may be anywhere on more than :data:`LOST_M2`. But a robot that has
 just ranged it knows how near it is, and stands. So does one that may meet an agent whose radio fell silent in sight
 of the team: silence proves nothing then.
+
+The error of its pose keeps a robot away twice: it widens the set, and the robot. Its own range has neither. So a step
+is free, too, if that range leaves room for it in any direction.
 """
 
 from __future__ import annotations
@@ -41,7 +44,10 @@ CREEP_M: Final = 0.2
 """How far a robot goes between two of its ranges where it may meet a lost agent, metres."""
 
 PATIENCE_S: Final = 1.5
-"""Robot and agent may be in each other's way for so long before the leader is asked for another plan."""
+"""Robot and agent may be in each other's way for so long before the leader is asked for another plan …"""
+
+WAITS_S: Final = 3.0
+"""… or so long, if the agent can pass, and the robot gets new ways from where it stands."""
 
 WALKED_M: Final = 0.5
 """An agent that has got so far meanwhile is on its way. Its place is known to some decimetres."""
@@ -99,6 +105,9 @@ class AgentSource(Protocol):
     def sees(self, now_s: float) -> bool | None:
         """Whether this robot has just ranged the agent; None if it does not look for it."""
 
+    def least_distance(self, now_s: float) -> tuple[float, float] | None:
+        """How far, at least, it has just been from this robot's body, metres, and when; None if that is not known."""
+
 
 class AgentRadio(Protocol):
     """Tells whether the agent's silence means anything."""
@@ -142,6 +151,7 @@ class RightOfWay:
         self._environment, self._agent = environment, agent
         self._radio, self._silence_counts = radio, True
         self._apart_m = mission.clear_radius_m + mission.agent_radius_m
+        self._touch_m = mission.robot_radius_m + mission.agent_radius_m
         self._agent_radius_m, self._agent_speed_m_s = mission.agent_radius_m, mission.agent_speed_m_s
         self._step_s = 1.0 / mission.control_hz
         self._looks_every_s = 1.0 / mission.ranging.rate_hz
@@ -150,8 +160,8 @@ class RightOfWay:
         self._known: tuple[PossiblePlaces, float] | None = None
         self.waits = False
         """Whether it has just kept the robot from moving."""
-        self._met_s = math.inf
-        """Since when robot and agent have been in each other's way."""
+        self._met_s = self._hindered_s = math.inf
+        """Since when and until when robot and agent have been in each other's way."""
         self._met_at: Point = (math.nan, math.nan)
         """Where the agent was then, about."""
         self._stood: tuple[Point, bool] = ((math.nan, math.nan), False)
@@ -200,6 +210,8 @@ class RightOfWay:
         reach_m = OUTWARDS * self._apart_m + speed_m_s * for_s
         if not self._look(position, until_s, now_s, reach_m):
             return self._known is not None
+        if self._keeps_gap(for_s * speed_m_s, until_s, now_s):
+            return True
         for start, velocity, lasts_s in _pieces(leg, position, for_s):
             if self._is_far_from_way(start, velocity, lasts_s, until_s):
                 continue
@@ -211,8 +223,16 @@ class RightOfWay:
                 return False
         return True
 
-    def is_stuck(self, position: Point, now_s: float, *, stands: bool) -> bool:
-        """Whether robot and agent have been in each other's way for :data:`PATIENCE_S`, so that others must plan.
+    def _keeps_gap(self, drives_m: float, until_s: float, now_s: float) -> bool:
+        """Whether its own last range proves that it cannot touch the agent. No error of a pose is in that."""
+        if (own := self._agent.least_distance(now_s)) is None:
+            return False
+        least_m, since_s = own
+        drives_m += self._braking.driven_m(since_s, now_s)
+        return least_m - drives_m - self._agent_speed_m_s * (until_s - since_s) > self._touch_m
+
+    def is_stuck(self, position: Point, now_s: float, *, stands: bool, patient: bool = False) -> bool:
+        """Whether robot and agent have been in each other's way for so long that others must plan.
 
         Either the robot waits for the agent, or it stands beside the agent in a passage that is too narrow for two. To
         be asked after each :meth:`grant`. The time begins anew after each yes.
@@ -221,14 +241,17 @@ class RightOfWay:
             position: where the robot is.
             now_s: the present time.
             stands: whether it stands.
+            patient: whether it can hand back its way, and so gets another without everybody holding.
         """
         waits = self.waits and self._silence_counts  # no plan leads round somebody who may be anywhere
         if not (waits or (stands and self._bars(position) and self._is_beside(position, now_s))):
-            self._met_s = math.inf
+            if not (patient and stands and now_s <= self._hindered_s + PATIENCE_S):  # it may wait for its next way
+                self._met_s = math.inf
             return False
+        self._hindered_s = now_s
         if self._met_s == math.inf:
             self._met_s, self._met_at = now_s, self._agent_at(now_s)
-        if now_s < self._met_s + PATIENCE_S:
+        if now_s < self._met_s + (WAITS_S if patient and not self._bars(position) else PATIENCE_S):
             return False
         self._met_s = math.inf
         # One that walks on gets out of the way by itself.

@@ -1,8 +1,8 @@
 """Drives one robot's way in the team's motion, stage by stage.
 
 It begins a stage if it has to wait for nobody (:mod:`agents.driving.team_progress`), and if the leader has *released*
-the stage. Released stages never change. So robots that follow different revisions of a plan are still in stages that
-all revisions share.
+the stage. Released stages never change, but for what a robot hands back (:mod:`agents.driving.handing_back`). So robots
+that follow different revisions of a plan are still on ways that all revisions share.
 """
 
 from __future__ import annotations
@@ -10,9 +10,11 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable
 
+from agents.driving.handing_back import Stay
 from agents.driving.motion_message import InvalidMotion, check, end_stage, piece
 from agents.driving.path_follower import PASSED_M, STANDING, Leg, distance_off, nearest_between, passed, straight_to
 from agents.driving.retreat import Retreat, Terms
+from agents.driving.revisions import object_to_changes
 from agents.driving.team_progress import Precedences, TeamProgress
 from agents.driving.tolerance import EXACT, BodyTolerance
 from agents.driving.travelled_way import TravelledWay, waypoints
@@ -59,6 +61,7 @@ class StageFollower:
         self._passed = 0
         """Waypoints passed in the present stage, without the one at which it begins."""
         self._released = -1
+        self._stay: Stay | None = None
         self._travelled = TravelledWay()
         self._joined = 0
         """The first stage in which it took part in this plan. It stood where that begins in all stages before."""
@@ -74,7 +77,10 @@ class StageFollower:
             return None
         epoch, plan = self._plan
         back = None if self.retreat is None else self.retreat.stage
-        return Progress(epoch=epoch, plan=plan, revision=self._motion.revision, finished=self._finished, retreat=back)
+        revision, stays = self._motion.revision, self._stay.place if self._stay else None
+        return Progress(
+            epoch=epoch, plan=plan, revision=revision, finished=self._finished, retreat=back, stays_at=stays
+        )
 
     @property
     def arrived(self) -> bool:
@@ -111,8 +117,17 @@ class StageFollower:
         """Forget the plan. The robot stands, and may accept a new plan from now on."""
         if self._motion is not None:
             self._left = self._motion, self.retreat
-        self._motion, self.retreat, self._halted = None, None, True
+        self._motion, self.retreat, self._stay, self._halted = None, None, None, True
         self._settling = self._place
+
+    def hand_back(self, position: Point) -> None:
+        """Stay until the next revision, if the body, which stands, is on its way and has some of it left to drive."""
+        if self._motion is None or not self._motion.takes_back or self.retreat or self._stay:
+            return
+        place, stages = nearest_between(*self._present(), position), self._ways[self._name].stages
+        begin, end = (stages[stage - self._motion.first_stage] for stage in (self._finished, self._released + 1))
+        if begin < end and math.dist(place, position) <= self._tolerance.arrival_m:
+            self._stay = Stay(self._finished, place)
 
     def locate(self, position: Point) -> Point:
         """The place that the robot claims: the nearest to its pose on the piece of its way that it may be on.
@@ -171,7 +186,7 @@ class StageFollower:
             return
         begun = self._begun(self._motion)
         begun = begun if len(begun) > 1 or (begun and math.dist(position, begun[0]) >= PASSED_M) else ()
-        motion = self._motion
+        motion, self._stay = self._motion, None
         self.retreat = Retreat(
             self._plan,
             {other.member for other in motion.ways if other.scheduled} - {self._name, *terms.still},
@@ -210,7 +225,9 @@ class StageFollower:
             if objection := self._object_to_revision(self._motion, motion):
                 return objection
             stage = self._finished - motion.first_stage
-            if self._finished <= self._released:
+            if self._stay is not None:
+                off_m = math.dist(position, self._stay.place)
+            elif self._finished <= self._released:
                 off_m = _distance_off(way, stage, self._passed, position)
             else:
                 off_m = math.dist(position, way.waypoints[way.stages[stage]])
@@ -232,7 +249,11 @@ class StageFollower:
             self.retreat = None
             self._released = -1
             self._place = self._settling = self._ways[self._name].waypoints[0]
-        self._motion = motion
+        elif self._stay is not None:
+            driven = piece(self._ways[self._name], self._finished - motion.first_stage)
+            if driven[-1] == self._stay.place:
+                self._passed = len(driven) - 1
+        self._motion, self._stay = motion, None
         self._team.follow(motion)
         self.release(motion)
 
@@ -335,6 +356,8 @@ class StageFollower:
         assert self._motion is not None
         if self.retreat is not None:
             return self.retreat.present
+        if self._stay is not None:
+            return self._stay.place, self._stay.place
         way, stage = self._ways[self._name], self._finished - self._motion.first_stage
         if stage == len(way.stages) - 1:
             return way.waypoints[-1], way.waypoints[-1]
@@ -348,7 +371,7 @@ class StageFollower:
         return self._team.waits_for(self._finished)
 
     def _may_begin(self, stage: int) -> bool:
-        return stage <= self._released and self._team.may_begin(stage)
+        return stage <= self._released and self._stay is None and self._team.may_begin(stage)
 
     def _object_to_plan(self, epoch: int, motion: OrderedMotion) -> str:
         if (epoch, motion.plan) <= self._plan:
@@ -362,22 +385,9 @@ class StageFollower:
         return ""
 
     def _object_to_revision(self, before: OrderedMotion, motion: OrderedMotion) -> str:
-        if motion.revision < before.revision:
-            return f"revision {motion.revision} comes after revision {before.revision}"
         if motion.first_stage > self._finished:
             return f"it begins at stage {motion.first_stage}, and {self._name} has finished {self._finished} stages"
-        if end_stage(motion) <= self._released:
-            return f"it ends before stage {self._released}, which was released"
-        ways = {way.member: way for way in motion.ways if way.scheduled}
-        known = {way.member: way for way in before.ways if way.scheduled}
-        if not ways.keys() >= known.keys():
-            return f"revision {motion.revision} lacks members of revision {before.revision}"
-        for stage in range(max(before.first_stage, motion.first_stage), self._released + 1):
-            for name, way in ways.items():
-                new = piece(way, stage - motion.first_stage)
-                if new != (piece(known[name], stage - before.first_stage) if name in known else new[:1]):
-                    return f"it changes stage {stage} of {name}, which was released"
-        return ""
+        return object_to_changes(before, motion, self._released, self._name, self._stay)
 
 
 def _distance_off(way: MemberWay, stage: int, passed: int, position: Point) -> float:

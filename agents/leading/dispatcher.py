@@ -116,8 +116,8 @@ class Dispatcher:
         self.forgotten = False
         """Whether a plan ended because a robot forgot it or does not get on. Then the leader plans at once; after a
         refusal it waits until planning is due, since the robot may refuse again. The reader resets it."""
-        self.joined = False
-        """Whether somebody can join the plan. The reader resets it."""
+        self.awaited = False
+        """Whether somebody waits for a revision, to join the plan or to drive on. The reader resets it."""
         self.news = False
         """Whether there is something new to order."""
         self._due = False
@@ -195,7 +195,7 @@ class Dispatcher:
                     self.aside[robot] = state.position
                 else:
                     self._joining.add(robot)
-                    self.joined = True
+                    self.awaited = True
         elif robot in self.aside:
             self._look_after(robot, before, state, now_s)
         elif why := self._stragglers.watch(robot, before, state, passed_s):
@@ -303,11 +303,12 @@ class Dispatcher:
 
     def _judge(self, authority: MovementAuthority, robot: str, before: State, state: State, now_s: float) -> None:
         """Note a robot's progress; end the plan if the robot has left it, refuses it, or does not answer."""
-        finished = authority.finished
+        finished, stays = authority.finished, len(authority.stays)
         if state.progress is not None and authority.hear(robot, state.progress):
             self._due = True
             if authority.finished > finished:
                 self._began_s = now_s
+        self.awaited = self.awaited or len(authority.stays) > stays
         if not state.refusing or state.velocity != (0.0, 0.0):
             self._willing_s[robot] = now_s
         ours = (self._epoch, self._plan)

@@ -192,9 +192,9 @@ class LeaderTerm:
         for text in self._dispatcher.reports:
             self._log("warning", text)
         self._dispatcher.reports.clear()
-        self._urgent = self._urgent or self._dispatcher.forgotten or self._dispatcher.joined
-        self._given_up = self._given_up or self._dispatcher.forgotten
-        self._dispatcher.forgotten = self._dispatcher.joined = False
+        forgotten, awaited = self._dispatcher.forgotten, self._dispatcher.awaited and now_s >= self._rests_until_s
+        self._urgent, self._given_up = self._urgent or forgotten or awaited, self._given_up or forgotten
+        self._dispatcher.forgotten = self._dispatcher.awaited = False
         # The motion that is being planned begins at the end of what is released now.
         if not self._planning and self._is_known():
             self._dispatcher.release(now_s, self._slow_s)
@@ -260,6 +260,7 @@ class LeaderTerm:
             heading=self._dispatcher.heading, lost=self._dispatcher.lost, in_way=in_way, sent=self._desk.sent,
             meets=meets, routers=self._nodes.routers, asked_s=now_s, searched=self._searched, notes=self._notes,
             heard=expected.heard, places=self._dispatcher.places, course=self._course,
+            tree_rests=not self._tree.may_propose(now_s, urgent=False),
         )  # fmt: skip
 
     def _is_complete(self, now_s: float) -> bool:
@@ -284,7 +285,7 @@ class LeaderTerm:
                 self._go(answer, now_s)
                 if not answer.failure:  # otherwise the motion under way may lead to a tree that was given up
                     self._dispatcher.permit(True)
-            elif not answer.failure and self._may_propose(answer.plan, now_s):
+            elif not answer.failure and self._may_propose(answer, now_s):
                 self._propose(answer, done.duration_s, now_s)
         self._heed(now_s)
 
@@ -311,9 +312,9 @@ class LeaderTerm:
         base = self._mission.base_station
         return self._tree.serves({base.name: base.start, **self._nodes.routers, **places}, now_s)
 
-    def _may_propose(self, plan: Plan, now_s: float) -> bool:
-        urgent = self._stands or not self._serves(now_s)
-        return self._setbacks.may_try(plan.edges, now_s) and self._tree.may_propose(now_s, urgent=urgent)
+    def _may_propose(self, answer: Answer, now_s: float) -> bool:
+        urgent = answer.hasty or self._stands or not self._serves(now_s)
+        return self._setbacks.may_try(answer.plan.edges, now_s) and self._tree.may_propose(now_s, urgent=urgent)
 
     def _propose(self, answer: Answer, planning_s: float, now_s: float) -> None:
         """Begin to negotiate another tree, and stop releasing the motion to it until it is in force."""

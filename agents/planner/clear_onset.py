@@ -23,6 +23,17 @@ from planning.scheduling.continuation import assemble
 from protocol.messages import OrderedMotion, Point
 
 
+def take_back(judge: Judge, onset: Onset) -> Onset:
+    """The onset without what robots have handed back, unless others count on their driving it. O(k) certificates."""
+    for robots in dict.fromkeys([tuple(onset.stays), *((robot,) for robot in onset.stays)] if onset.stays else ()):
+        shorter = onset.taken_back(robots)
+        if shorter.kept is not None and not judge(shorter.kept):
+            if len(robots) == len(onset.stays):
+                return shorter
+            onset = shorter
+    return onset
+
+
 def clear_onset(
     mission: Mission, space: GeodesicMap, judge: Judge, onset: Onset, lost: Mapping[str, Floats]
 ) -> tuple[Onset, dict[str, Point]]:

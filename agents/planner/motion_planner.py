@@ -35,7 +35,7 @@ from agents.driving.motion_message import put_off, to_motion
 from agents.driving.movement_authority import Onset
 from agents.mission import Mission
 from agents.planner import constants
-from agents.planner.clear_onset import clear_onset
+from agents.planner.clear_onset import clear_onset, take_back
 from agents.planner.rollout import Haste, Prospect
 from agents.planner.whereabouts import Whereabouts
 from planning.arrays import Floats
@@ -106,13 +106,20 @@ class MotionPlanner:
         self._constants = constants.PLANNER.motion
         self._mission, self._environment = mission, environment
         self._lag_s = constants.PLANNER.motion.lag * mission.braking_s
+        self._stage_s = max(self._constants.stage_s, mission.braking_s)
         self._placements, self._judge = placements, judge
         self.geodesics = placements.geodesics
         self.base, self.agent = mission.base_station.name, mission.tracked_agent.name
 
     def clear(self, onset: Onset, lost: Mapping[str, Floats]) -> tuple[Onset, dict[str, Point]]:
         """The onset with all robots clear of each other and of walls, and those that have no room for that."""
-        return clear_onset(self._mission, self.geodesics, self._judge, onset, lost)
+        return clear_onset(self._mission, self.geodesics, self._judge, take_back(self._judge, onset), lost)
+
+    def find_late(self, onset: Onset) -> dict[str, int]:
+        """Robots that have more released stages to drive than others, and how many."""
+        usual = self._constants.backlog
+        late = {name: math.ceil(own_s / self._stage_s - usual) for name, own_s in onset.backlog_s.items()}
+        return {name: stages for name, stages in late.items() if stages > 0}
 
     def plan(
         self,
@@ -134,7 +141,8 @@ class MotionPlanner:
             lost: lost robot → places where it may be, (m, 2) float, metres.
             routers: relays that are no robots; None: those on the map.
             apart: whether the robots need not see each other, where radio passes walls.
-            hasty: whether the goals are near, and all that counts is to be there soon. Takes one option.
+            hasty: whether the goals are near, and all that counts is to be there soon. Takes one option. Such
+                plans come often, so robots may hand back their ways.
 
         Returns:
             The best motion found; at worst everybody stays at the onset.
@@ -183,7 +191,7 @@ class MotionPlanner:
             if best.found.arrives and (best.laxity < laxity or best.worth_s >= hoped_s - chosen.slower_s):
                 break
         less = best.laxity > max(1, strictest) or not best.found.arrives
-        return self._certify(onset, best.option, best.found, lost, candidates[0].found.reason if less else "")
+        return self._certify(onset, best, lost, candidates[0].found.reason if less else "", hasty=hasty)
 
     def _find(
         self,
@@ -252,24 +260,23 @@ class MotionPlanner:
         return int(np.count_nonzero(conflicts)) - len(own)
 
     def _certify(
-        self, onset: Onset, option: Option, found: TeamMotion, lost: Mapping[str, Floats], reason: str
+        self, onset: Onset, best: Candidate, lost: Mapping[str, Floats], reason: str, *, hasty: bool
     ) -> PlannedMotion:
         """The motion as an order, certified for the strictest demand that the kept stages before it meet, too."""
-        stage_s = max(self._constants.stage_s, self._mission.braking_s)
-        schedule = shorten(found.schedule, stage_s, self._constants.growth)
+        option, found = best.option, best.found
+        schedule = shorten(found.schedule, self._stage_s, self._constants.growth)
         new = to_motion(schedule, plan=0, revision=0, first_stage=0, released=-1, connection="none")
         stages = len(new.ways[0].stages)
         standing = (_standing_somewhere(name, way, self._mission.clear_radius_m, stages) for name, way in lost.items())
         planned = (way for way in new.ways if way.member not in lost)
-        new = structs.replace(new, ways=(*planned, *standing))
+        new = structs.replace(new, ways=(*planned, *standing), takes_back=hasty)
         continued = onset.continued(new)
         joined = frozenset(found.connection)
         kept = frozenset[str]() if onset.kept is None else joined_members(onset.kept)
         demands = dict.fromkeys((joined, joined - {self.agent}, joined & kept, frozenset[str]()))
         motions = [_ask(continued, demand) for demand in demands]
         # A robot that is late skips stages, and so catches up. Else all would be as slow as the slowest, for good.
-        late = {name: math.ceil(own_s / stage_s - self._constants.backlog) for name, own_s in onset.backlog_s.items()}
-        if late := {name: skips for name, skips in late.items() if skips > 0 and name in option.goals}:
+        if late := {name: skips for name, skips in self.find_late(onset).items() if name in option.goals}:
             motions.insert(0, _ask(onset.continued(put_off(new, late)), joined))
         for motion in motions:
             fault = self._judge(motion)

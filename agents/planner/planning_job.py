@@ -67,6 +67,8 @@ class Question:
     """What the answer before guessed of the agent's course."""
     notes: dict[Any, Any] = field(default_factory=dict)
     """Of the mission's policy, which may write there; the same as long as one leader leads."""
+    tree_rests: bool = False
+    """Whether the tree has only just changed: then it stays unless it makes no chain."""
     bids: Bids | None = None
     """Offers of the auction just before; None without one."""
 
@@ -95,6 +97,8 @@ class Answer:
     """What the team knows from silence; None while the agent is ranged, or announces its way."""
     course: Course | None = None
     """A guess at the course of an agent that announces nothing."""
+    hasty: bool = False
+    """Whether the plan is for the next seconds only, and cannot wait for its tree to have rested."""
     in_sight_s: float = 0.0
     """How long after the onset the last relay, standing still, keeps seeing the agent wherever that goes; at most a
     minute."""

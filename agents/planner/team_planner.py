@@ -121,7 +121,8 @@ class TeamPlanner:
         last = _last_relay(plan)
         watcher = onset.places[self._motions.base if last is None else last]
         in_sight_s = min(constants.PLANNER.motion.in_sight_s, self._time_in_sight(watcher, question))
-        if not (robots or sent) or _goals(plan) | sent == question.heading:
+        held_up = onset.stays or (hasty and self._motions.find_late(onset))
+        if not (robots or sent) or (_goals(plan) | sent == question.heading and not held_up):
             return Answer(_send(plan, sent), None, in_sight_s=in_sight_s)
         going = {name for name, place in _goals(plan).items() if place != robots[name]}
         exchanged = (self._exchange(plan, robots, among, question.previous) for among in (going, robots))
@@ -135,7 +136,7 @@ class TeamPlanner:
         for lost in (around, question.lost) if question.in_way is not None else (question.lost,):
             try:
                 planned = self._motions.plan(onset, list(options), agent, lost, routers, apart=searches, hasty=hasty)
-                return Answer(options[planned.option], planned, in_sight_s=in_sight_s)
+                return Answer(options[planned.option], planned, in_sight_s=in_sight_s, hasty=hasty)
             except ValueError as problem:
                 failure = str(problem)
         return Answer(chosen[0], None, failure, in_sight_s=in_sight_s)

@@ -66,6 +66,9 @@ class AnnouncedPlace:
     def sees(self, now_s: float) -> None:
         """Nobody looks for it."""
 
+    def least_distance(self, now_s: float) -> None:
+        """Nobody ranges it."""
+
 
 @lru_cache(maxsize=16)
 def _shape(place: Point) -> shapely.Point:

@@ -75,6 +75,8 @@ class Course:
     """(n, 2) float, m/s."""
     track: tuple[Footprint, ...] = ()
     """The way that it came, by time (:mod:`agents.anticipation.habit`)."""
+    stop: Footprint | None = None
+    """Where it has been all the time since some time."""
 
 
 class CourseFilter:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 
@@ -41,3 +42,17 @@ def read_latest(log: Iterable[TimedRange], radios: LearnedBounds, now_s: float) 
             range_m, bounds_m = radios.read(peer, one.range_m, stated_m)
             ranges.append(ReadRange(peer, one.time_s, one.anchor, range_m, min(bounds_m)))
     return LatestRanges(tuple(ranges), not radios.through_walls)
+
+
+def read_least(own: Iterable[TimedRange], radios: LearnedBounds) -> float:
+    """The least distance between a body and the agent at the last of its own ranges, metres.
+
+    The pose error is taken out of the bounds again: it moves no body. The shortest range counts, so that outliers
+    which read long do not, unless all are.
+    """
+    least_m = math.inf
+    for one in own:
+        stated_m = one.bound_m if isinstance(one.bound_m, tuple) else (one.bound_m, one.bound_m)
+        range_m, (below_m, _) = radios.read(one.peer.rpartition(".")[0], one.range_m, stated_m, radios.stopped_by_walls)
+        least_m = min(least_m, range_m - below_m + radios.pose_error_m)
+    return least_m

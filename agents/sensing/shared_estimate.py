@@ -21,7 +21,7 @@ from agents.mission import Mission
 from agents.records import Estimate, LogLine
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Heard, Publish, Record, Woken
-from agents.sensing.latest_ranges import LatestRanges, read_latest
+from agents.sensing.latest_ranges import LatestRanges, read_latest, read_least
 from agents.sensing.radio_findings import findings
 from agents.sensing.range_message import (
     MOST_RANGES,
@@ -214,6 +214,13 @@ class SharedEstimate:
         if not (self._own or self._asks):
             return None
         return bool(self._own) and now_s - self._own[-1].time_s <= self._unseen_s
+
+    def least_distance(self, now_s: float) -> tuple[float, float] | None:
+        """How far, at least, the agent has just been from this peer's body, metres, and when; None if not known."""
+        last = [*self._own][-2:]
+        if len(last) < 2 or not self._sight.pose_error_m or now_s - last[0].time_s > 1.5 * self._unseen_s:
+            return None  # with exact poses the set tells as much
+        return read_least(last, self._ranges.state_at(now_s).radios), last[1].time_s
 
     def seen_by(self, now_s: float) -> frozenset[str]:
         """The peers that have not asked the agent in vain twice."""

@@ -15,7 +15,7 @@ from typing import Final
 
 import numpy as np
 
-from planning.arrays import Bools, Float32s, Int32s
+from planning.arrays import Bools, Float32s, Int32s, Ints
 from planning.kernel import kernel
 
 STEPS: Final = 64
@@ -36,12 +36,12 @@ class ChainEfforts:
         sees: (n, M) bool: which places see which targets.
         costs: (k, n) float32: what each robot pays for each place until it chooses; inf where it cannot stand.
 
-    Complexity: O(k n²).
+    Complexity: O(n² + k e) for e lines of sight.
     """
 
     def __init__(self, visible: Bools, sees: Bools, costs: Float32s) -> None:
-        self._visible = visible
-        self._behind, self._seen = _lead_outward(visible, _counted(costs))
+        self._lines = _list_lines(visible)
+        self._behind, self._seen = _lead_outward(*self._lines, _counted(costs))
         self._targets, self._ahead = sees.shape[1], _in_sight(sees)
         self._left = len(costs)
         """Number of robots that have yet to choose."""
@@ -59,7 +59,7 @@ class ChainEfforts:
     def choose(self, costs: Float32s) -> None:
         """Let that robot pay this, (n,); the one before it is next. O(e M) for e lines of sight."""
         self._left -= 1
-        self._ahead = _lead_inward(self._visible, _counted(costs), self._ahead)
+        self._ahead = _lead_inward(*self._lines, _counted(costs[None])[0], self._ahead)
 
 
 def efforts_to_see(costs: Float32s, sees: Bools) -> Float32s:
@@ -67,8 +67,27 @@ def efforts_to_see(costs: Float32s, sees: Bools) -> Float32s:
     return _measured(_product(_counted(costs), _in_sight(sees))[:, : sees.shape[1]])
 
 
+def least_sums(costs: Float32s, rests: Float32s) -> Float32s:
+    """The least sum, over all places, of each row of costs (c, n) and each column of rests (n, M): (c, M). O(c n M)."""
+    filled = np.full((len(rests), rests.shape[1] + -rests.shape[1] % BLOCK), np.inf, dtype=np.float32)
+    filled[:, : rests.shape[1]] = rests
+    return _measured(_product(_counted(costs), _counted(filled))[:, : rests.shape[1]])
+
+
+def _list_lines(visible: Bools) -> tuple[Ints, Ints]:
+    """Where the list of each place starts, and the last one ends; the lists of the places that each sees."""
+    n, lines = len(visible), np.flatnonzero(visible)
+    starts = np.searchsorted(lines, n * np.arange(n + 1))
+    return starts, lines - np.repeat(n * np.arange(n), np.diff(starts))
+
+
+@kernel
 def _counted(costs: Float32s) -> Int32s:
-    return np.asarray(np.minimum(costs * STEPS, NONE), dtype=np.int32, order="C")
+    counted = np.empty(costs.shape, np.int32)
+    for c in range(costs.shape[0]):
+        for p in range(costs.shape[1]):
+            counted[c, p] = min(costs[c, p] * np.float32(STEPS), np.float32(NONE))
+    return counted
 
 
 def _measured(efforts: Int32s) -> Float32s:
@@ -84,13 +103,15 @@ def _in_sight(sees: Bools) -> Int32s:
 
 
 @kernel
-def _lead_outward(visible: Bools, costs: Int32s) -> tuple[Int32s, Int32s]:
+def _lead_outward(starts: Ints, ends: Ints, costs: Int32s) -> tuple[Int32s, Int32s]:
     """Least effort of the first i robots that has somebody joined at each place, and in sight of it: (k + 1, n)."""
     k, n = costs.shape
     behind, seen = np.empty((k + 1, n), np.int32), np.empty((k + 1, n), np.int32)
     for p in range(n):
         behind[0, p] = 0 if p == 0 else NONE
-        seen[0, p] = 0 if visible[0, p] else NONE
+        seen[0, p] = NONE
+    for line in range(starts[1]):
+        seen[0, ends[line]] = 0
     for i in range(k):
         after = seen[i + 1]
         for p in range(n):
@@ -99,34 +120,51 @@ def _lead_outward(visible: Bools, costs: Int32s) -> tuple[Int32s, Int32s]:
             effort = np.int32(seen[i, p] + costs[i, p])
             behind[i + 1, p] = min(effort, behind[i, p])
             if effort < behind[i, p]:
-                for q in range(n):
-                    after[q] = min(after[q], effort if visible[p, q] else np.int32(NONE))
+                for line in range(starts[p], starts[p + 1]):
+                    after[ends[line]] = min(after[ends[line]], effort)
     return behind, seen
 
 
 @kernel
-def _lead_inward(visible: Bools, costs: Int32s, ahead: Int32s) -> Int32s:
+def _lead_inward(starts: Ints, ends: Ints, costs: Int32s, ahead: Int32s) -> Int32s:
     found, over = ahead.copy(), np.empty(ahead.shape[1], np.int32)
     for p in range(len(costs)):
         if costs[p] < NONE:
             for m in range(len(over)):
                 over[m] = costs[p] + ahead[p, m]
-            for q in range(len(costs)):
-                if visible[p, q]:
-                    for m in range(len(over)):
-                        found[q, m] = min(found[q, m], over[m])
+            for line in range(starts[p], starts[p + 1]):
+                q = ends[line]
+                for m in range(len(over)):
+                    found[q, m] = min(found[q, m], over[m])
     return found
 
 
 @kernel
 def _product(costs: Int32s, ahead: Int32s) -> Int32s:
-    found = np.empty((len(costs), ahead.shape[1]), np.int32)
+    """Over (min, +). The rows of costs are much alike, so most places are too dear in all of them for every target."""
+    n, targets = ahead.shape
+    least, most, bound = costs[0].copy(), costs[0].copy(), np.empty(targets, np.int32)
+    for c in range(1, len(costs)):
+        for p in range(n):
+            least[p], most[p] = min(least[p], costs[c, p]), max(most[p], costs[c, p])
+    for m in range(targets):
+        bound[m] = NONE
+    for p in range(n):
+        cost = most[p]
+        if cost < NONE:
+            for m in range(targets):
+                bound[m] = min(bound[m], np.int32(cost + ahead[p, m]))
+    found = np.empty((len(costs), targets), np.int32)
     for c in range(len(costs)):
-        for m in range(ahead.shape[1]):
-            found[c, m] = NONE
-        for p in range(len(ahead)):
+        for m in range(targets):
+            found[c, m] = bound[m]
+    for p in range(n):
+        cost, counts = least[p], False
+        if cost < most[p]:
+            for m in range(targets):
+                counts |= np.int32(cost + ahead[p, m]) < bound[m]
+        for c in range(len(costs) if counts else 0):
             cost = costs[c, p]
-            if cost < NONE:
-                for m in range(ahead.shape[1]):
-                    found[c, m] = min(found[c, m], np.int32(cost + ahead[p, m]))
+            for m in range(targets):
+                found[c, m] = min(found[c, m], np.int32(cost + ahead[p, m]))
     return found

@@ -9,7 +9,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Float32s, Floats, Ints
-from planning.environment.places_in_view import visible_places
+from planning.environment.places_in_view import may_see, sort_places
 from planning.paths.geodesic_table import GeodesicTable
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.placement_points import HEXAGON, with_grid
@@ -38,8 +38,10 @@ class Lattice:
         """(n, 2) float, metres, map frame."""
         self._table = GeodesicTable(graph.geodesics, self.places)
         self._lengths = lru_cache(maxsize=KEPT)(self._table.lengths)
-        self._between_m = self._table.between.astype(np.float32)
+        self.between_m: Float32s = self._table.between.astype(np.float32)
+        """(n, n): how far a robot has to drive from each place to each, metres."""
         self._visible = graph.environment.visibility_matrix(self.places)
+        self._sorted = sort_places(self.places, graph.environment.triangles)
 
     def lengths(self, place: Floats) -> Floats:
         """How far a robot at a place (2,) has to drive to each of the lattice: (n,) float, metres.
@@ -49,15 +51,14 @@ class Lattice:
         """
         return self._lengths(tuple(place.tolist())).copy()
 
-    def between(self, starts: Ints, ends: Ints) -> Float32s:
-        """The same between some places of the lattice, (a,) and (b,): (a, b), metres."""
-        return self._between_m[starts][:, ends]
-
     def sight(self, others: Floats, chosen: Ints) -> tuple[Floats, Bools]:
         """Any places (k, 2), metres, then some of the lattice (b,); and which see each other, (k + b, k + b)."""
         places, k = np.concatenate([others, self.places[chosen]]), len(others)
         visible = np.empty((len(places), len(places)), dtype=np.bool_)
-        visible[k:, k:] = self._visible[chosen][:, chosen]
-        visible[:k] = visible_places(others, places, self._graph.environment.triangles)
+        visible[k:, k:] = self._visible[chosen].take(chosen, axis=1)
+        visible[:k, :k], sight = True, self._graph.environment
+        visible[:k, k:] = [may_see(x, y, self._sorted, sight.triangles)[chosen] for x, y in others.tolist()]
+        rows, columns = np.nonzero(visible[:k])
+        visible[rows, columns] = sight.line_of_sight(others[rows], places[columns])
         visible[:, :k] = visible[:k].T
         return places, visible

@@ -10,8 +10,8 @@ import math
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.environment.line_of_sight import points_see
-from planning.environment.triangulation import Triangulation
+from planning.environment.line_of_sight import points_see, sees_from
+from planning.environment.triangulation import Triangulation, find_triangle
 from planning.kernel import kernel
 from planning.paths.corner_paths import CornerPaths
 from planning.paths.geodesic import find_path
@@ -65,18 +65,20 @@ def count_breaks(
                     watches[p, group[i]] = True
         for c in range(len(tracks)):
             x, y, meets = tracks[c, t, 0], tracks[c, t, 1], np.zeros(k, np.bool_)
+            at = find_triangle(x, y, triangles[0], triangles[2], triangles[3])
             for i in range(k):
                 if not meets[group[i]]:
-                    meets[group[i]] = points_see(x, y, others[i, t, 0], others[i, t, 1], triangles)
+                    meets[group[i]] = sees_from(at, x, y, others[i, t, 0], others[i, t, 1], triangles)
             parted[c, t] = not meets[0]
             for i in range(k):
                 parted[c, t] += group[i] != 0 and not (meets[0] and meets[group[i]])
+            at = find_triangle(x, y, drawn[0], drawn[2], drawn[3])
             for p in range(len(agents)):
                 holds = watches[p, 0]
                 if meets[0] and not holds:
                     for i in range(k):
                         holds = holds or (meets[i] and watches[p, i])
-                    holds = holds or points_see(x, y, agents[p, t, 0], agents[p, t, 1], drawn)
+                    holds = holds or sees_from(at, x, y, agents[p, t, 0], agents[p, t, 1], drawn)
                 if not holds:
                     broken[c, t] += chances[p]
     return broken, parted

@@ -24,7 +24,10 @@ def count_missing(visible: Bools, sees: Bools, chain: Ints, most: int) -> Ints:
     """
     missing, reached = np.zeros(sees.shape[1], dtype=np.int64), chain
     for _ in range(most):
-        missing += ~sees[reached].any(axis=0)
+        lacks = ~sees[reached].any(axis=0)
+        if not lacks.any():
+            break
+        missing += lacks
         reached = np.flatnonzero(visible[reached].any(axis=0))
     return missing
 

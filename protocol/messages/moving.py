@@ -98,6 +98,9 @@ class Progress(msgspec.Struct, frozen=True, kw_only=True):
     retreat: Count | None = None
     """The robot has turned back since nobody leads. It is not beyond the beginning of this stage, and will not go
     forward in this plan again. None if it has not turned."""
+    stays_at: Point | None = None
+    """The robot is held up at this place of its way, and goes no farther before it accepts another revision. That may
+    end its released stages here. None if it may drive on."""
 
 
 class MemberWay(msgspec.Struct, frozen=True, kw_only=True):
@@ -125,7 +128,8 @@ class OrderedMotion(msgspec.Struct, frozen=True, kw_only=True):
     and the network holds meanwhile.
 
     Stages are numbered from 0 in each plan. A message contains those from ``first_stage`` on. A new plan follows an
-    order to hold. Within a plan, a revision changes only stages that have not been released.
+    order to hold. Within a plan, a revision changes only stages that have not been released, or ends those of a robot
+    where that has said it stays.
     """
 
     plan: Count
@@ -142,6 +146,8 @@ class OrderedMotion(msgspec.Struct, frozen=True, kw_only=True):
     """What the leader certifies about lines of sight in these stages."""
     joined: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
     """The members that stay in one network if ``connection`` is ``joined``."""
+    takes_back: bool = False
+    """Whether a robot that is held up may stay where it is, and say so. The leader then answers with a revision."""
 
 
 class Placement(msgspec.Struct, frozen=True, kw_only=True):

@@ -37,7 +37,7 @@ def test_the_body_is_never_faster_and_stands_as_said():
     for seed in range(20):
         chance, known = Random(seed), brakes(1.4)
         driver = DifferentialDriver((0.0, 0.0), 1.4)
-        now_s = 0.0
+        now_s, past = 0.0, []
         driver.advance(now_s)
         for _ in range(40):
             speed_m_s = chance.choice([0.0, 0.2, 0.7, 1.4])
@@ -47,6 +47,8 @@ def test_the_body_is_never_faster_and_stands_as_said():
                 before, now_s = driver.place, now_s + 0.1
                 driver.advance(now_s)
                 assert math.dist(before, driver.place) <= 0.1 * known.fastest_m_s(now_s - 0.1 - 2 * TICK_S) + 1e-9
+                past.append((now_s, driver.place))
+                assert all(math.dist(at, driver.place) <= known.driven_m(s, now_s) + 1e-9 for s, at in past[-12:])
         takes_s, gets_m = known.stands_after(0.0, now_s)
         begun = driver.place
         driver.follow((), 0.0, 0.0)

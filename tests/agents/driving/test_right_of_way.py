@@ -36,6 +36,10 @@ class Known:
     seen: bool | None = None
     failed: bool = False
     circled: bool = False
+    own: tuple[float, float] | None = None
+
+    def least_distance(self, now_s: float) -> tuple[float, float] | None:  # noqa: ARG002
+        return self.own
 
     def where(self, now_s: float) -> tuple[WalkedRegion, float] | None:  # noqa: ARG002
         if self.region is None:
@@ -120,6 +124,22 @@ def test_a_granted_step_touches_nobody(
             min(0.1, 4.0 * lasts_s) + braking_s,
         )
         assert bumps(slowest, for_s, inside, age_s + for_s + 0.02 / agent_speed_m_s, agent_speed_m_s)
+
+
+@pytest.mark.parametrize("braking_s", [0.0, 0.15])
+def test_by_its_own_range_a_robot_drives_within_a_vague_set_and_still_touches_nobody(braking_s: float) -> None:
+    """The agent comes straight at it, at full speed."""
+    known = Known(shapely.box(-1.0, -1.0, 9.0, 1.0), seen=True)
+    rule, x = make(known, braking_s=braking_s), 0.0
+    assert rule.grant(Leg((1.0, 0.0), 9.0), HERE, 0.1, 0.0) == STANDING
+    for step in range(60):
+        now_s, agent_x = 0.1 * step, 4.0 - 0.05 * step
+        if step % 4 == 0:
+            known.own = agent_x - x, now_s
+        speed_m_s = rule.grant(Leg((1.0, 0.0), 9.0), (x, 0.0), 0.1, now_s).velocity[0]
+        assert speed_m_s == 0.0 or agent_x - x - (0.5 + speed_m_s) * (0.1 + braking_s) > APART_M - 1e-9
+        x += 0.1 * speed_m_s
+    assert x > 2.0
 
 
 def test_drives_up_to_somebody_who_stands_and_no_farther() -> None:

@@ -62,6 +62,9 @@ class Agreed:
     def is_in_force(self, _edges: object) -> bool:
         return True
 
+    def may_propose(self, _now_s: float, **_: bool) -> bool:
+        return True
+
     def look(self, _now_s: float) -> list[Effect]:
         return []
 

@@ -60,4 +60,4 @@ def test_a_lattice_has_the_placements_and_is_bounded_however_fine():
     some = np.arange(5, len(lattice.places), 150)
     places, visible = lattice.sight(np.array([(1.0, 1.5)]), some)
     assert all(visible[i, j] == visible[j, i] == sees(*places[[i, j]]) for i, j in combinations(range(len(places)), 2))
-    assert lattice.between(some[:1], some)[0] == pytest.approx(graph.geodesics.lengths(places[1], places[1:]))
+    assert lattice.between_m[some[0], some] == pytest.approx(graph.geodesics.lengths(places[1], places[1:]))
