@@ -92,10 +92,13 @@ class Passing:
             return None
         self._waits_since_s = math.inf
         angles = np.arange(_DIRECTIONS) * 2.0 * np.pi / _DIRECTIONS
-        others = np.array(self._seen(position, now_s)).reshape(-1, 1, 2)
+        seen = self._seen(position, now_s)
+        others = np.array(seen).reshape(-1, 1, 2)
         for distance_m in ASIDE_M:
             places = position + distance_m * np.column_stack([np.cos(angles), np.sin(angles)])
-            places = places[self._free.line_of_sight(np.array(position), places)]
+            legs = (Leg((x - position[0], y - position[1]), 1.0) for x, y in places.tolist())
+            barred = [any(_nears(position, leg, other, self._apart_m, 1.0) for other in seen) for leg in legs]
+            places = places[self._free.line_of_sight(np.array(position), places) & ~np.array(barred)]
             if len(places):
                 room_m = np.hypot(*(places - others).transpose(2, 0, 1)).min(axis=0, initial=math.inf)
                 x, y = places[np.argmax(room_m)].tolist()
@@ -136,9 +139,9 @@ class Passing:
         return way
 
 
-def _nears(position: Point, leg: Leg, other: Point, apart_m: float) -> bool:
+def _nears(position: Point, leg: Leg, other: Point, apart_m: float, for_s: float = STEP_S) -> bool:
     """Whether a step leads into a robot; not if it leads away from one that is too near already."""
     (x, y), (u, v) = position, leg.velocity
-    step_s = min(leg.lasts_s, STEP_S)
+    step_s = min(leg.lasts_s, for_s)
     towards = (other[0] - x) * u + (other[1] - y) * v > 0.0
     return towards and distance_off(position, (x + u * step_s, y + v * step_s), other) < apart_m

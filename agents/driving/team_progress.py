@@ -123,8 +123,12 @@ class TeamProgress:
         if self._precedence is None:
             self._precedence = self._precedences(structs.replace(self._motion, released=first - 1))
         begins = stage - first
-        clear = self._precedence.keeps_clear(self._name, begins, name, since, begins - 2)
-        return not (clear and self._precedence.stays_joined(since, begins))
+        if not self._precedence.keeps_clear(self._name, begins, name, since, begins - 2):
+            return True
+        # The stage before counts for all: robots that go back are in two stages at once.
+        known = self.finished() | {self._name: stage}
+        firsts = {member: max(min(own - first, begins - 1), 0) for member, own in known.items()}
+        return not self._precedence.stays_joined(firsts, begins)
 
 
 def _order(progress: Progress) -> tuple[int, int, int]:

@@ -5,14 +5,14 @@ stage but one. That keeps all members within two successive stages, for which th
 leave another farther behind if it can be sure of two things:
 
 - *discs*: in its next stage it keeps clear of all places where the other may be, in all stages that it lags behind;
-- *connection*: links that hold wherever members are in all these stages join the network.
+- *connection*: links join the network that hold wherever members are, each from the stage that it is known to be in.
 
 Whoever goes ahead makes sure. So those behind need not, and it does not matter who knows what of whom.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from typing import TYPE_CHECKING
 
 import numpy as np
@@ -50,7 +50,7 @@ class Precedence:
         self._asked = np.array(sorted(self._rows[name] for name in joined), dtype=np.int64)
         self._pairs = np.column_stack(np.triu_indices(len(lengths), 1))[None]
         self._clear: dict[tuple[str, int, str, int, int], bool] = {}
-        self._joined: dict[tuple[int, int], bool] = {}
+        self._joined: dict[tuple[int, ...], bool] = {}
 
     def keeps_clear(self, member: str, stage: int, other: str, first: int, last: int) -> bool:
         """Whether a member in a stage keeps clear of another one, wherever that is in stages ``first`` to ``last``.
@@ -67,16 +67,16 @@ class Precedence:
             self._clear[key] = bool(found[0, 1, 0, 0] >= radii_m.sum() - self._depth_m)
         return self._clear[key]
 
-    def stays_joined(self, first: int, last: int) -> bool:
-        """Whether the network holds wherever the members are in stages ``first`` to ``last``.
+    def stays_joined(self, firsts: Mapping[str, int], last: int) -> bool:
+        """Whether the network holds wherever each member is from its stage in ``firsts`` to stage ``last``.
 
         Complexity: O(k²) links for k members.
         """
         if len(self._asked) < 2:
             return True
-        key = first, last
+        key = *(firsts[name] for name in self._rows), last
         if key not in self._joined:
-            begin, end = self._marks[:, [first]], self._marks[:, [last + 1]]
+            begin, end = np.take_along_axis(self._marks, np.array(key[:-1])[:, None], 1), self._marks[:, [last + 1]]
             begin = np.where(self._roams[:, None], self._marks[:, :1], begin)
             end = np.where(self._roams[:, None], self._marks[:, -1:], end)
             parts, _ = find_networks(self._points, begin, end, self._pairs, self._asked, self._walls)

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 
 import numpy as np
 import pytest
+import shapely
 from msgspec import structs
 
 from agents.bodies.behaviour import begin
@@ -109,3 +110,18 @@ def test_waits_steps_aside_and_goes_on_when_the_way_is_free(ordered: bool) -> No
     assert min(xs[reached:]) < max(xs) - 0.7, "it has stepped back"
     walk.go_on({"robot1": (9.0, 1.7)}, 60.0)
     assert walk.places[-1] == pytest.approx((11.0, 1.0))
+
+
+def test_steps_aside_away_from_a_robot_in_a_door_and_not_through_it() -> None:
+    """The room behind the door is farthest from all robots."""
+    rooms = Environment(
+        [(0.0, 0.0), (8.0, 0.0), (8.0, 2.0), (4.4, 2.0), (4.4, 2.1), (8.0, 2.1), (8.0, 6.0), (0.0, 6.0), (0.0, 2.1),
+         (3.6, 2.1), (3.6, 2.0), (0.0, 2.0)]
+    )  # fmt: skip
+    robots = {"robot1": (4.0, 2.0), "robot2": (4.0, 0.4), "robot3": (2.6, 1.0), "robot4": (5.4, 1.0)}
+    passing, here = Passing(make_mission(), rooms, rooms.inflated(0.2)), (4.0, 1.55)
+    for robot, place in robots.items():
+        passing.hear(robot, State(position=place, velocity=(0.0, 0.0), mode="arrived"), 0.0)
+    passing._waits_since_s = 0.0
+    way = shapely.LineString([here, passing.step_aside(here, 3.0)])
+    assert way.distance(shapely.MultiPoint([*robots.values()])) >= APART_M
