@@ -69,7 +69,7 @@ def weigh_moves() -> None:
     from planning.paths.geodesic import GeodesicMap
     from planning.readiness.effort import ChainEfforts
     from planning.readiness.lateness import square_times, weigh_lateness
-    from planning.readiness.moves import count_breaks, drive, drive_apart, measure_crowding
+    from planning.readiness.moves import drive, drive_apart, measure_crowding, price_breaks
 
     rooms, ones = _rooms(), np.ones((len(POINTS), len(POINTS)))
     visible, costs = visible_places(POINTS, POINTS, rooms.triangles), ones.astype(np.float32)
@@ -78,7 +78,7 @@ def weigh_moves() -> None:
     first = np.zeros(costs.shape, dtype=np.int64)
     weigh_lateness(square_times(costs, first[0], first[0], ones[0], 1.0, 1.0), first, costs, costs, costs)
     tracks = drive(POINTS[0], POINTS, ones, rooms.triangles, GeodesicMap(rooms).paths)
-    count_breaks(tracks, tracks, tracks, ones[0], rooms.triangles, rooms.triangles)
+    price_breaks(ones[0], tracks, tracks, tracks, ones[0], 1.0, rooms.triangles, rooms.triangles)
     measure_crowding(tracks, tracks, ones[0], 1.0, rooms.triangles)
     drive_apart(tracks, rooms.triangles)
 

@@ -10,6 +10,7 @@ they stand. That finds no optimum, but the next plan goes on from this one.
 
 from __future__ import annotations
 
+import math
 from collections.abc import Sequence
 from typing import Final
 
@@ -24,7 +25,7 @@ from planning.environment import Environment
 from planning.environment.places_in_view import visible_places
 from planning.placements.placement_graph import PlacementGraph
 from planning.readiness.effort import ChainEfforts
-from planning.readiness.moves import count_breaks, drive_apart, measure_crowding
+from planning.readiness.moves import drive_apart, measure_crowding, price_breaks
 from protocol.messages import Point
 
 TELLING: Final = 0.1
@@ -92,7 +93,8 @@ class MovePlanner:
             own.price += price
 
         costs_s2 = np.array([own.costs_s2[own.chosen] for own in moves])
-        tried = [(order, ChainEfforts(visible, outlook.sees, costs_s2[list(order)])) for order in orders]
+        efforts = ChainEfforts(visible, outlook.sees, costs_s2[:0])
+        tried = [(order, efforts.of(costs_s2[list(order)])) for order in orders]
         order, efforts = tried[int(outlook.price(np.array([one.least() for _, one in tried])).argmin())]
         turns = [*(moves[row] for row in reversed(order)), *(own for row, own in enumerate(moves) if row not in order)]
         lags_s, counts = outlook.find_lags(chain, [own.costs_s2 for own in turns if later.purpose])
@@ -106,7 +108,8 @@ class MovePlanner:
             if number + 1 < len(order):
                 efforts.choose(own.costs_s2[own.chosen])
         for own in sorted(turns, key=lambda one: -one.lengths_m[one.chosen]):
-            if self._find_taken(own, moves)[own.chosen]:
+            goal = own.goals[own.chosen].tolist()
+            if sum(math.dist(goal, one.goals[one.chosen].tolist()) < self._apart_m - SAME_M for one in moves) > 1:
                 self._respond(own, moves, soon, PURSUIT.parted_at_first)
         self._keep_joined(turns, places, soon)
         return self._uncross(moves)
@@ -165,28 +168,34 @@ class MovePlanner:
         """Let a robot choose the move that costs least while the others make theirs."""
         others = [one for one in moves if one is not own]
         tracks, sight, drawn = self._tracks(others), self._sight.triangles, self._drawn.triangles
-        broken, parted = count_breaks(own.tracks, tracks, soon.places, soon.chances, sight, drawn)
         crowding = measure_crowding(own.tracks, tracks[1:], np.ones(len(others)), self._apart_m + PURSUIT.room_m, drawn)
-        price = self._step_s * ((PURSUIT.broken * broken + parting * parted).sum(axis=1) + PURSUIT.crowded * crowding)
+        price = own.price + self._step_s * PURSUIT.crowded * crowding
+        price[self._find_taken(own, others, ousts=ousts)] += FORBIDDEN
         if self._ranges:
             price += PURSUIT.vague * self._vagueness(own.goals, tracks[:, -1], soon.middle)
-        own.chosen = int(np.argmin(own.price + price + FORBIDDEN * self._find_taken(own, moves, ousts=ousts)))
+        broken, parted = self._step_s * PURSUIT.broken * soon.chances, self._step_s * parting
+        own.chosen = int(price_breaks(price, own.tracks, tracks, soon.places, broken, parted, sight, drawn).argmin())
 
-    def _find_taken(self, own: MoveChoice, moves: Sequence[MoveChoice], *, ousts: bool = False) -> Bools:
+    def _find_taken(self, own: MoveChoice, others: Sequence[MoveChoice], *, ousts: bool) -> Bools:
         """Which goals (c,) are too near to those of others; one that ousts has those where it is clearly first."""
-        others = [one for one in moves if one is not own]
-        goals = np.reshape([one.goals[one.chosen] for one in others], (-1, 2))
-        taken = np.linalg.norm(own.goals[:, None] - goals, axis=2) < self._apart_m - SAME_M
-        if ousts:
-            taken &= own.lengths_m[:, None] + self._apart_m > np.array([one.lengths_m[one.chosen] for one in others])
-        return np.asarray(taken.any(axis=1))
+        taken, reach_m = np.zeros(len(own.goals), dtype=np.bool_), own.lengths_m.max() + self._apart_m
+        for one in others:
+            x, y = goal = one.goals[one.chosen].tolist()
+            if math.dist(goal, own.goals[0].tolist()) < reach_m:
+                near = np.hypot(own.goals[:, 0] - x, own.goals[:, 1] - y) < self._apart_m - SAME_M
+                taken |= near & (own.lengths_m + self._apart_m > one.lengths_m[one.chosen]) if ousts else near
+        return taken
 
     def _price_in_way(self, own: MoveChoice, obstacles: Floats, soon: Walks) -> Floats:
         """The price (c,) of coming near to the agent, and to obstacles."""
-        drawn, standing = self._drawn.triangles, np.repeat(obstacles[:, None], PURSUIT.moments, axis=1)
-        agent = measure_crowding(own.tracks, soon.places, soon.chances, self._clear_m, drawn)
-        others = measure_crowding(own.tracks, standing, np.ones(len(standing)), self._apart_m, drawn)
-        return self._step_s * (self._in_way * agent + PURSUIT.barred * others)
+        drawn = self._drawn.triangles
+        price = self._in_way * measure_crowding(own.tracks, soon.places, soon.chances, self._clear_m, drawn)
+        if len(obstacles):
+            standing = np.repeat(obstacles[:, None], PURSUIT.moments, axis=1)
+            price += PURSUIT.barred * measure_crowding(
+                own.tracks, standing, np.ones(len(standing)), self._apart_m, drawn
+            )
+        return self._step_s * price
 
     def _vagueness(self, goals: Floats, others: Floats, agent: Floats) -> Floats:
         """How little ranges tell, (c,), from each goal (c, 2) and other places (k, 2): 1 if all come along one line."""

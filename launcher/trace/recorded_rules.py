@@ -9,14 +9,15 @@ A killed process loses its last records. So a record is missed only if its peer 
 
 from __future__ import annotations
 
+import heapq
 import math
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
-from typing import Final, TypeVar
+from typing import Any, Final, TypeVar
 
-from agents.records import Advance, AnyRecord, Decision, Ordered, Taken, TermChange, TopologyChange, TreeAnswer
+from agents.records import Advance, AnyRecord, Decision, Ordered, Taken, TermChange, TopologyChange, Track, TreeAnswer
 from launcher.trace.intervals import SILENT_S, TermInterval
 from protocol.messages import NamedEdge
 from protocol.tree.negotiation import ROUNDS
@@ -56,13 +57,15 @@ class RecordedRules:
         clocks_s: float = 0.0,
     ) -> None:
         self._slack_s, self._wall_slack_s = SLACK_S + clocks_s, WALL_SLACK_S + clocks_s
-        self._led, self._obeyed, self._records = led, obeyed, records
+        self._led, self._obeyed = led, obeyed
+        self._records: dict[type, list[tuple[float, str, Any]]] = defaultdict(list)
         self._times_s: dict[str, list[float]] = defaultdict(list)
         self._restarts_s: dict[str, list[float]] = defaultdict(list)
         """When a new process of a peer recorded first."""
         incarnations: dict[str, int] = {}
         for time_s, peer, record in records:
             self._times_s[peer].append(time_s)
+            self._records[type(record)].append((time_s, peer, record))
             if isinstance(record, TermChange):
                 if incarnations.get(peer, record.incarnation) != record.incarnation:
                     self._restarts_s[peer].append(time_s)
@@ -84,7 +87,7 @@ class RecordedRules:
         yield from self._releases()
 
     def _all(self, kind: type[RecordKind]) -> Iterator[tuple[float, str, RecordKind]]:
-        return ((time_s, peer, record) for time_s, peer, record in self._records if isinstance(record, kind))
+        return iter(self._records[kind])
 
     def _leaders(self) -> Iterator[str]:
         """One peer leads at a time, one is obeyed at a time, and epochs rise."""
@@ -108,7 +111,8 @@ class RecordedRules:
 
     def _orders(self) -> Iterator[str]:
         """Only leaders give orders."""
-        for time_s, peer, record in self._records:
+        kinds = (records for kind, records in self._records.items() if kind is not Track)
+        for time_s, peer, record in heapq.merge(*kinds, key=lambda entry: entry[0]):
             epoch = _epoch_of(record)
             if epoch is not None and not any(
                 interval.peer == peer

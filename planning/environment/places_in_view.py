@@ -15,8 +15,8 @@ import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.expansion import grow, grow_views
-from planning.environment.line_of_sight import points_see
-from planning.environment.triangulation import Triangulation, find_cell, squared_distance
+from planning.environment.line_of_sight import points_see, sees_from
+from planning.environment.triangulation import Triangulation, find_cell, find_triangle, squared_distance
 from planning.kernel import kernel
 
 SortedPlaces: TypeAlias = tuple[int, Ints, Ints]
@@ -157,9 +157,12 @@ def visible_places(points: Floats, places: Floats, triangles: Triangulation) -> 
     seen = np.empty((len(points), len(places)), np.bool_)
     for i in range(len(points)):
         x, y = points[i]
-        near = may_see(x, y, sorted_places, triangles)
+        near, at = (
+            may_see(x, y, sorted_places, triangles),
+            find_triangle(x, y, triangles[0], triangles[2], triangles[3]),
+        )
         for j in range(len(places)):
-            seen[i, j] = near[j] and points_see(x, y, places[j, 0], places[j, 1], triangles)
+            seen[i, j] = near[j] and sees_from(at, x, y, places[j, 0], places[j, 1], triangles)
     return seen
 
 

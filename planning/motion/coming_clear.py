@@ -95,7 +95,8 @@ def come_clear(space: GeodesicMap, places: Floats, radius_m: float, obstacles: S
 
 def _near(places: Floats, apart_m: float, obstacles: Sequence[Floats]) -> list[tuple[int, ...]]:
     """Pairs of rows that are too near to each other, and single rows that are too near to an obstacle."""
-    pairs = [rows for rows in combinations(range(len(places)), 2) if math.dist(*places[list(rows)]) < apart_m]
+    at = places.tolist()
+    pairs = [(i, j) for i, j in combinations(range(len(at)), 2) if math.dist(at[i], at[j]) < apart_m]
     return [*((row,) for row in range(len(places)) if _distance(places[row], obstacles) < apart_m), *pairs]
 
 

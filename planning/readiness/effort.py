@@ -11,6 +11,7 @@ Each follows from that of the neighbour in the order by one product over (min, +
 
 from __future__ import annotations
 
+from copy import copy as shallow_copy
 from typing import Final
 
 import numpy as np
@@ -46,15 +47,22 @@ class ChainEfforts:
         self._left = len(costs)
         """Number of robots that have yet to choose."""
 
+    def of(self, costs: Float32s) -> ChainEfforts:
+        """The same for robots that pay these costs, (k, n), as long as nobody has chosen. O(k e)."""
+        other = shallow_copy(self)
+        other._behind, other._seen = _lead_outward(*self._lines, _counted(costs))
+        other._left = len(costs)
+        return other
+
     def least(self) -> Float32s:
         """The least effort for each target, (M,); inf if the robots make no chain to it. O(n M)."""
-        return _measured(_product(self._behind[self._left][None], self._ahead)[0, : self._targets])
+        return np.asarray(_measured(_product(self._behind[self._left][None], self._ahead), self._targets)[0])
 
     def compare(self, costs: Float32s) -> Float32s:
         """The same, (c, M), if the robot whose turn it is paid each of these rows (c, n). O(c n M)."""
         robot = self._left - 1
         behind = np.minimum(_counted(costs) + self._seen[robot], self._behind[robot])
-        return _measured(_product(behind, self._ahead)[:, : self._targets])
+        return _measured(_product(behind, self._ahead), self._targets)
 
     def choose(self, costs: Float32s) -> None:
         """Let that robot pay this, (n,); the one before it is next. O(e M) for e lines of sight."""
@@ -64,14 +72,14 @@ class ChainEfforts:
 
 def efforts_to_see(costs: Float32s, sees: Bools) -> Float32s:
     """The least of each row of costs (c, n) among the places that see each target, (n, M): (c, M). O(c n M)."""
-    return _measured(_product(_counted(costs), _in_sight(sees))[:, : sees.shape[1]])
+    return _measured(_product(_counted(costs), _in_sight(sees)), sees.shape[1])
 
 
 def least_sums(costs: Float32s, rests: Float32s) -> Float32s:
     """The least sum, over all places, of each row of costs (c, n) and each column of rests (n, M): (c, M). O(c n M)."""
     filled = np.full((len(rests), rests.shape[1] + -rests.shape[1] % BLOCK), np.inf, dtype=np.float32)
     filled[:, : rests.shape[1]] = rests
-    return _measured(_product(_counted(costs), _counted(filled))[:, : rests.shape[1]])
+    return _measured(_product(_counted(costs), _counted(filled)), rests.shape[1])
 
 
 def _list_lines(visible: Bools) -> tuple[Ints, Ints]:
@@ -90,16 +98,21 @@ def _counted(costs: Float32s) -> Int32s:
     return counted
 
 
-def _measured(efforts: Int32s) -> Float32s:
-    return np.where(efforts < NONE, efforts.astype(np.float32) / STEPS, np.float32(np.inf))
+@kernel
+def _measured(efforts: Int32s, targets: int) -> Float32s:
+    measured = np.empty((len(efforts), targets), np.float32)
+    for c in range(len(efforts)):
+        for m in range(targets):
+            measured[c, m] = np.float32(efforts[c, m]) / np.float32(STEPS) if efforts[c, m] < NONE else np.inf
+    return measured
 
 
 def _in_sight(sees: Bools) -> Int32s:
     """The efforts without any robot: 0 or :data:`NONE`, in rows that are filled up."""
     places, targets = sees.shape
-    efforts = np.full((places, targets + -targets % BLOCK), NONE, dtype=np.int32)
-    efforts[:, :targets][sees] = 0
-    return efforts
+    hidden = np.ones((places, targets + -targets % BLOCK), dtype=np.bool_)
+    np.logical_not(sees, out=hidden[:, :targets])
+    return hidden * np.int32(NONE)
 
 
 @kernel

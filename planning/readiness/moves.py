@@ -34,54 +34,71 @@ def drive(start: Floats, goals: Floats, driven: Floats, triangles: Triangulation
 
 
 @kernel
-def count_breaks(
-    tracks: Floats, others: Floats, agents: Floats, chances: Floats, triangles: Triangulation, drawn: Triangulation
-) -> tuple[Floats, Floats]:
-    """How often lines of sight fail to join the agent to the base station, and how often robots.
+def price_breaks(
+    prices: Floats,
+    tracks: Floats,
+    others: Floats,
+    agents: Floats,
+    broken: Floats,
+    parted: float,
+    triangles: Triangulation,
+    drawn: Triangulation,
+) -> Floats:
+    """The prices of moves with what it costs that lines of sight fail to join agent or robots to the base station.
 
     Args:
+        prices: (c,) float: without that.
         tracks: (c, t, 2) float: the robot's.
         others: (k, t, 2) float.
         agents: (p, t, 2) float.
-        chances: (p,) float: of each way.
+        broken: (p,) float, not negative: price of a moment at which the chain is broken on each way.
+        parted: the same for each robot that is not joined.
         triangles: of the map in which members see each other.
         drawn: of that in which they see the agent.
 
     Returns:
-        (c, t) float each: the chance that the chain is broken, and the number of robots that are not joined.
+        (c,) float. The least is exact; the others are only added up until they are above it.
 
-    Complexity: O(t (k + c) (k + p)) lines of sight at worst; as a rule the others hold the agent on most ways.
+    Complexity: O(t (k + c) (k + p)) lines of sight at worst; as a rule most moves are too dear beforehand.
     """
-    k = len(others)
-    broken, parted = np.zeros((len(tracks), tracks.shape[1])), np.zeros((len(tracks), tracks.shape[1]))
-    for t in range(tracks.shape[1]):
+    k, moments = len(others), tracks.shape[1]
+    groups, watches = np.empty((moments, k), np.int64), np.zeros((moments, len(agents), k), np.bool_)
+    for t in range(moments):
         group = _find_groups(others, t, triangles)
-        watches = np.zeros((len(agents), k), np.bool_)
-        for p in range(len(agents)):
-            for i in range(k - 1, -1, -1):
-                if not watches[p, 0] and points_see(
-                    agents[p, t, 0], agents[p, t, 1], others[i, t, 0], others[i, t, 1], drawn
-                ):
-                    watches[p, group[i]] = True
-        for c in range(len(tracks)):
-            x, y, meets = tracks[c, t, 0], tracks[c, t, 1], np.zeros(k, np.bool_)
-            at = find_triangle(x, y, triangles[0], triangles[2], triangles[3])
-            for i in range(k):
-                if not meets[group[i]]:
-                    meets[group[i]] = sees_from(at, x, y, others[i, t, 0], others[i, t, 1], triangles)
-            parted[c, t] = not meets[0]
-            for i in range(k):
-                parted[c, t] += group[i] != 0 and not (meets[0] and meets[group[i]])
+        for i in range(k - 1, -1, -1):
+            groups[t, i], x, y = group[i], others[i, t, 0], others[i, t, 1]
             at = find_triangle(x, y, drawn[0], drawn[2], drawn[3])
             for p in range(len(agents)):
-                holds = watches[p, 0]
+                if not watches[t, p, 0] and sees_from(at, x, y, agents[p, t, 0], agents[p, t, 1], drawn):
+                    watches[t, p, group[i]] = True
+    found, meets, first, least = prices.copy(), np.empty(k, np.bool_), 0, np.inf
+    for c in range(len(prices)):
+        first = c if prices[c] < prices[first] else first
+    for turn in range(len(prices)):
+        c = (first + turn) % len(prices)
+        for t in range(moments - 1, -1, -1):
+            if found[c] > least:
+                break
+            x, y = tracks[c, t, 0], tracks[c, t, 1]
+            at = find_triangle(x, y, triangles[0], triangles[2], triangles[3])
+            for i in range(k):
+                meets[i] = False
+                if not meets[groups[t, i]]:
+                    meets[groups[t, i]] = sees_from(at, x, y, others[i, t, 0], others[i, t, 1], triangles)
+            found[c] += parted * (not meets[0])
+            for i in range(k):
+                found[c] += parted * (groups[t, i] != 0 and not (meets[0] and meets[groups[t, i]]))
+            at = find_triangle(x, y, drawn[0], drawn[2], drawn[3])
+            for p in range(len(agents)):
+                holds = watches[t, p, 0]
                 if meets[0] and not holds:
                     for i in range(k):
-                        holds = holds or (meets[i] and watches[p, i])
+                        holds = holds or (meets[i] and watches[t, p, i])
                     holds = holds or sees_from(at, x, y, agents[p, t, 0], agents[p, t, 1], drawn)
                 if not holds:
-                    broken[c, t] += chances[p]
-    return broken, parted
+                    found[c] += broken[p]
+        least = min(least, found[c])
+    return found
 
 
 @kernel
@@ -121,11 +138,17 @@ def measure_crowding(tracks: Floats, others: Floats, weights: Floats, near: floa
     Complexity: O(c t k).
     """
     crowding = np.zeros(len(tracks))
-    for c in range(len(tracks)):
-        for t in range(tracks.shape[1]):
-            x, y = tracks[c, t, 0], tracks[c, t, 1]
-            for i in range(len(others)):
-                square = (others[i, t, 0] - x) ** 2 + (others[i, t, 1] - y) ** 2
-                if square < near * near and points_see(x, y, others[i, t, 0], others[i, t, 1], triangles):
+    for t in range(tracks.shape[1]):
+        x, y, spread = tracks[0, t, 0], tracks[0, t, 1], 0.0
+        for c in range(len(tracks)):
+            spread = max(spread, (tracks[c, t, 0] - x) ** 2 + (tracks[c, t, 1] - y) ** 2)
+        for i in range(len(others)):
+            u, v = others[i, t, 0], others[i, t, 1]
+            if (u - x) ** 2 + (v - y) ** 2 > (math.sqrt(spread) + near) ** 2:
+                continue
+            at = find_triangle(u, v, triangles[0], triangles[2], triangles[3])
+            for c in range(len(tracks)):
+                square = (u - tracks[c, t, 0]) ** 2 + (v - tracks[c, t, 1]) ** 2
+                if square < near * near and sees_from(at, u, v, tracks[c, t, 0], tracks[c, t, 1], triangles):
                     crowding[c] += weights[i] * (1.0 - math.sqrt(square) / near)
     return crowding

@@ -33,7 +33,8 @@ def by_trying_all(visible, sees, costs):
 def test_efforts_are_the_least_of_all_chains_while_robots_choose(seed):
     visible, sees, drawn = draw(seed)
     costs = drawn[:ROBOTS].copy()
-    efforts = ChainEfforts(visible, sees, costs.copy())
+    efforts = ChainEfforts(visible, sees, drawn[-seed:] if seed else costs.copy())
+    efforts = efforts.of(costs.copy()) if seed else efforts
     for robot in reversed(range(ROBOTS)):
         assert efforts.least().tolist() == by_trying_all(visible, sees, costs)
         offers = drawn[ROBOTS + 2 * robot :][:2]

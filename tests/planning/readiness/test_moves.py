@@ -11,7 +11,7 @@ from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from planning.placements.placement_graph import PlacementGraph
 from planning.readiness.lattice import MOST, Lattice
-from planning.readiness.moves import count_breaks, drive, drive_apart, measure_crowding
+from planning.readiness.moves import drive, drive_apart, measure_crowding, price_breaks
 
 RING = Environment([(0, 0), (12, 0), (12, 12), (0, 12)], [[(2, 2), (10, 2), (10, 10), (2, 10)]])
 
@@ -32,15 +32,17 @@ def test_breaks_and_crowding_are_those_of_each_whole_team(seed):
     places = chance.uniform(0.0, 12.0, (200, 2))
     tracks, others, agents = places[RING.contains(places)][:36].reshape(3, 4, 3, 2)
     chances, triangles = chance.dirichlet(np.ones(4)), RING.triangles
-    broken, parted = count_breaks(tracks, others, agents, chances, triangles, triangles)
-    crowding = np.zeros(4)
+    crowding, breaks = np.zeros((2, 4))
     for move, moment in np.ndindex(4, 3):
         team = np.vstack([others[:, moment], tracks[move, moment]])
         members = team[list(joined(team))]
         hidden = [not any(sees(member, agent) for member in members) for agent in agents[:, moment]]
-        assert (broken[move, moment], parted[move, moment]) == pytest.approx((chances @ hidden, 5 - len(members)))
+        breaks[move] += chances @ hidden + 0.3 * (5 - len(members))
         near = [sees(team[-1], one) * max(0.0, 1.0 - np.linalg.norm(one - team[-1]) / 9.0) for one in team[:-1]]
         crowding[move] += chances @ near
+    for prices in chance.uniform(0.0, 4.0, (20, 4)):
+        found, whole = price_breaks(prices, tracks, others, agents, chances, 0.3, triangles, triangles), prices + breaks
+        assert (found.argmin(), found.min()) == pytest.approx((whole.argmin(), whole.min()))
     assert measure_crowding(tracks, others, chances, 9.0, triangles) == pytest.approx(crowding)
     always = set.intersection(*(joined(others[:, moment]) for moment in range(3)))
     assert set(np.flatnonzero(~drive_apart(others, triangles))) == always
