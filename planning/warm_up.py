@@ -70,6 +70,7 @@ def weigh_moves() -> None:
     from planning.readiness.effort import ChainEfforts
     from planning.readiness.lateness import square_times, weigh_lateness
     from planning.readiness.moves import drive, drive_apart, measure_crowding, price_breaks
+    from planning.readiness.reserves import follow_chain
 
     rooms, ones = _rooms(), np.ones((len(POINTS), len(POINTS)))
     visible, costs = visible_places(POINTS, POINTS, rooms.triangles), ones.astype(np.float32)
@@ -81,6 +82,7 @@ def weigh_moves() -> None:
     price_breaks(ones[0], tracks, tracks, tracks, ones[0], 1.0, rooms.triangles, rooms.triangles)
     measure_crowding(tracks, tracks, ones[0], 1.0, rooms.triangles)
     drive_apart(tracks, rooms.triangles)
+    follow_chain(POINTS, visible, first[0], ones[0], 1.0)
 
 
 def time_sight() -> None:

@@ -55,11 +55,13 @@ class PursuitConstants:
     at_leisure: float = 2.0
     """… the ratio of speeds, up to this one. Tried."""
     change: float = 0.08
-    """Price of another goal than before. Tried."""
+    """Price of another goal than before … Tried."""
+    inert: float = 0.25
+    """… and how much more for each second that a body needs to stand. Tried on wheels, on office, seeds 300 to 319."""
     turn: float = 0.1
     """Price of a turn by one radian. Tried."""
-    slowed: float = 0.3
-    """Price of a second that a body with wheels loses in a turn: others may have to wait for it. Chosen."""
+    slowed: float = 1.0
+    """Price of a second that a body with wheels loses in a turn: others may have to wait for it. Tried likewise."""
     crowded: float = 1.0
     """Price of a second at the very place of another robot. It falls to 0 … Chosen."""
     room_m: float = 0.3
@@ -89,6 +91,8 @@ class PursuitConstants:
     """… and what they have besides. Chosen."""
     set_off_m: float = 1.5
     """To set off at all counts like so much driving. Tried."""
+    delays: float = 0.7
+    """Share of a robot's own move by which it delays a chain at least, however far others have to go. Tried."""
     late: float = 3.0
     """Price of a second by which the team is too late, at the worst moment of a walk. Tried."""
     unready: float = 1.2
@@ -101,6 +105,8 @@ class PursuitConstants:
     """… if it has this share of the time. Chosen."""
     trail: float = 0.7
     """How much of its time is that by the agent's own way, if it is behind: on others it may find no link. Tried."""
+    astray: float = 3.0
+    """What a metre counts on its way to the agent where the chain does not see it: there it has to wait. Tried."""
     lags: tuple[float, float] = (3.0, 1.5)
     """Price of a second by which the first robot, and the second, pass where the agent has left the chain's sight.
     Tried. Robots that are no faster lose that time again at each corner."""

@@ -20,7 +20,7 @@ from agents.anticipation.constants import PURSUIT
 from agents.anticipation.forecast import Walks
 from agents.anticipation.outlook import NEVER_S, Outlook, price_lags
 from agents.anticipation.possible_moves import FORBIDDEN, SAME_M, Lineup, MoveChoice, PossibleMoves
-from planning.arrays import Bools, Floats
+from planning.arrays import Bools, Float32s, Floats
 from planning.environment import Environment
 from planning.environment.places_in_view import visible_places
 from planning.placements.placement_graph import PlacementGraph
@@ -103,7 +103,7 @@ class MovePlanner:
                 others_s = [its_s[one.chosen] for its_s, one in zip(lags_s, turns, strict=True) if one is not own]
                 own.price += later.purpose * price_lags(lags_s[number], others_s) @ counts
             if number < len(order):
-                own.price += outlook.price(efforts.compare(own.costs_s2))
+                own.price += outlook.price(_stress(efforts.compare(own.costs_s2), self._step_s * PURSUIT.moments))
             self._respond(own, moves, soon, PURSUIT.parted_at_first, ousts=True)
             if number + 1 < len(order):
                 efforts.choose(own.costs_s2[own.chosen])
@@ -205,3 +205,17 @@ class MovePlanner:
         # The lesser eigenvalue of the sum of u uᵀ over the directions u.
         across = 0.5 * (seen[:c] + seen[c:].sum() - np.abs(axes[:c] + axes[c:].sum()))
         return np.asarray(TELLING / (TELLING + across))
+
+
+def _stress(efforts_s2: Float32s, move_s: float) -> Float32s:
+    """The efforts (c, M) after each move of a robot, the first of which is to stay, with its own part made to count.
+
+    Beside the long way of another robot, a short one adds next to nothing to an effort. But that other one may not be
+    able to set off before this one is in its place.
+    """
+    efforts_s2 = np.minimum(efforts_s2, NEVER_S**2)
+    least_s2 = efforts_s2.min(axis=0)
+    own_s2 = efforts_s2 - least_s2
+    left = np.minimum(own_s2 / np.maximum(own_s2[0], 1e-3), 2.0)
+    delays_s = PURSUIT.delays * np.minimum(np.sqrt(own_s2[0]), np.float32(move_s)) * left
+    return np.asarray(np.maximum(efforts_s2, np.square(np.sqrt(least_s2) + delays_s)))

@@ -19,7 +19,7 @@ from planning.environment import Environment
 from planning.environment.places_in_view import visible_places
 from planning.readiness.effort import efforts_to_see, least_sums
 from planning.readiness.lateness import weigh_lateness
-from planning.readiness.reserves import call_up, count_missing
+from planning.readiness.reserves import call_up, count_missing, follow_chain
 
 SAME_M: Final = 0.5
 """Places of the agent in one square of this size are one target."""
@@ -58,8 +58,8 @@ class Outlook:
         self._due_s, self._walks, self._places, self._speed_m_s = due_s, forecast.places, places, speed_m_s
         self._from_agent_s = due_s / speed_ratio
         agent = forecast.during(slice(1)).middle
-        self._at_agent = np.flatnonzero(environment.line_of_sight(agent, places))
-        self._last_leg_s = LAST_LEG * np.hypot(*(places[self._at_agent] - agent).T) / speed_m_s
+        last_leg_m = LAST_LEG * np.hypot(*(places - agent).T)
+        self._last_leg_m = np.where(environment.line_of_sight(agent, places), last_leg_m, np.inf)
         self._counts = np.exp(-due_s * max(speed_ratio - 1.0, 0.0) / PURSUIT.made_up_s)
         lasts_s, chances = np.gradient(later_s) * np.exp(-later_s / PURSUIT.fading_s), forecast.chances[:, None]
         self._late = (PURSUIT.late * self._counts * chances).astype(np.float32)
@@ -101,12 +101,14 @@ class Outlook:
         missing = count_missing(visible, self.sees, chain, len(spares))
         drives_s = _time_s(efforts_to_see(np.array([costs[chosen] for costs, chosen in spares]), self.sees))
         prices = []
+        along_m = follow_chain(self._places, visible, chain, self._last_leg_m, PURSUIT.astray)
+        along_s = np.minimum((along_m + PURSUIT.set_off_m) / self._speed_m_s, NEVER_S)
         for (costs, chosen), moments in zip(
             spares, call_up(missing[self._which], drives_s[:, self._which]), strict=True
         ):
             due = np.arange(len(moments)), moments
             need_s = _time_s(efforts_to_see(costs, self.sees[:, self._which[due]]))
-            to_agent_s = (_time_s(costs[:, self._at_agent]) + self._last_leg_s).min(axis=1, initial=NEVER_S)
+            to_agent_s = along_s[costs.argmin(axis=1)] + _time_s(costs.min(axis=1))  # from the goal of each move
             trail_s = to_agent_s[:, None] + self._from_agent_s[due]
             need_s += PURSUIT.trail * (need_s[chosen] > self._from_agent_s[due]) * (trail_s - need_s)
             weights = PURSUIT.reserve * self._chances * self._counts[due] * (moments >= 0)

@@ -6,9 +6,12 @@ of a walk, although it has to stay at the first. Here each relay that a walk nee
 
 from __future__ import annotations
 
+import math
+
 import numpy as np
 
-from planning.arrays import Bools, Float32s, Ints
+from planning.arrays import Bools, Float32s, Floats, Ints
+from planning.kernel import kernel
 
 
 def count_missing(visible: Bools, sees: Bools, chain: Ints, most: int) -> Ints:
@@ -47,3 +50,40 @@ def call_up(missing: Ints, drives_s: Float32s) -> Ints:
         nearest = np.where(moments < 0, drives_s[:, walks, first], np.inf).argmin(axis=0)
         moments[nearest, walks] = np.where(lacks.any(axis=1), first, -1)
     return moments
+
+
+@kernel
+def follow_chain(places: Floats, visible: Bools, chain: Ints, rest: Floats, astray: float) -> Floats:
+    """How far it is from each place to an end, if legs out of a chain's sight count more: (n,), metres.
+
+    A leg is a line of sight between two places. It is in the chain's sight if one of its members sees both.
+
+    Args:
+        places: (n, 2) float, metres.
+        visible: (n, n) bool, symmetric: which of them see each other.
+        chain: at most 63 of them.
+        rest: (n,) float, metres: what it counts to end at each place; inf where no way ends.
+        astray: what a metre of any other leg counts.
+
+    Complexity: O(n²), by Dijkstra's method.
+    """
+    n = len(places)
+    eyes, lengths, waiting = np.zeros(n, np.int64), rest.copy(), rest.copy()
+    for member in range(len(chain)):
+        for p in range(n):
+            eyes[p] |= np.int64(visible[chain[member], p]) << member
+    for _ in range(n):
+        p, least = 0, np.inf
+        for q in range(n):
+            if waiting[q] < least:
+                p, least = q, waiting[q]
+        if least == np.inf:
+            break
+        waiting[p] = np.inf
+        for q in range(n):
+            if visible[p, q] and lengths[q] > least:
+                leg = math.sqrt((places[p, 0] - places[q, 0]) ** 2 + (places[p, 1] - places[q, 1]) ** 2)
+                length = least + (leg if eyes[p] & eyes[q] else astray * leg)
+                if length < lengths[q]:
+                    lengths[q] = waiting[q] = length
+    return lengths

@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 
 from planning.readiness.effort import ChainEfforts, efforts_to_see
-from planning.readiness.reserves import call_up, count_missing
+from planning.readiness.reserves import call_up, count_missing, follow_chain
 
 PLACES, ROBOTS = 7, 3
 
@@ -58,3 +58,16 @@ def test_each_relay_that_a_walk_lacks_is_another_spare():
     missing = np.array([(0, 1, 1, 2), (0, 0, 0, 0), (2, 0, 0, 5)])
     drives_s = np.ones((3, 3, 4), dtype=np.float32) * np.array([5.0, 1.0, 9.0])[:, None, None]
     assert call_up(missing, drives_s).T.tolist() == [[3, 1, -1], [-1, -1, -1], [0, 0, 3]]
+
+
+@pytest.mark.parametrize("seed", range(10))
+def test_ways_along_a_chain_are_the_shortest_paths_with_dearer_legs_out_of_its_sight(seed):
+    (visible, _, _), chance = draw(seed), np.random.default_rng(seed)
+    places, chain = chance.uniform(0.0, 9.0, (len(visible), 2)), np.array([0, 1])
+    rest = np.where(np.arange(len(places)) < len(places) - 2, np.inf, chance.uniform(0.0, 9.0, len(places)))
+    legs = networkx.Graph((place, "end", {"weight": rest[place]}) for place in range(len(places)))
+    for p, q in np.argwhere(visible).tolist():
+        watched = (visible[chain, p] & visible[chain, q]).any()
+        legs.add_edge(p, q, weight=np.linalg.norm(places[p] - places[q]) * (1.0 if watched else 3.0))
+    lengths = networkx.single_source_dijkstra_path_length(legs, "end")
+    assert follow_chain(places, visible, chain, rest, 3.0) == pytest.approx([lengths[p] for p in range(len(places))])
