@@ -57,7 +57,7 @@ class PursuitConstants:
     change: float = 0.08
     """Price of another goal than before … Tried."""
     inert: float = 0.25
-    """… and how much more for each second that a body needs to stand. Tried on wheels, on office, seeds 300 to 319."""
+    """… and how much more for each second that a moving body needs to stand. Tried on office, seeds 300 to 319."""
     turn: float = 0.1
     """Price of a turn by one radian. Tried."""
     slowed: float = 1.0
@@ -92,7 +92,8 @@ class PursuitConstants:
     set_off_m: float = 1.5
     """To set off at all counts like so much driving. Tried."""
     delays: float = 0.7
-    """Share of a robot's own move by which it delays a chain at least, however far others have to go. Tried."""
+    """Share of a robot's own move by which it delays a chain at least, however far others have to go. It grows with
+    the ratio of speeds: faster robots leave late, and then all at once. Tried."""
     late: float = 3.0
     """Price of a second by which the team is too late, at the worst moment of a walk. Tried."""
     unready: float = 1.2

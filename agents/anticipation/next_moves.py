@@ -66,10 +66,12 @@ class MovePlanner:
         self._speed_m_s = speed_m_s
         faster = float(np.clip(self._speed_ratio, 1.0, PURSUIT.at_leisure))
         self._metre, self._in_way = PURSUIT.metre * faster**2, PURSUIT.in_way * faster**2
+        self._delays = PURSUIT.delays * faster
         self._clear_m = apart_m + PURSUIT.clear_m * faster**0.5
         self._most_robots = most_relays + PURSUIT.more_robots
         soon_s = self._possible.times_s
         self._step_s, self._base_track = float(soon_s[0]), np.tile(np.array(base, dtype=np.float64), (len(soon_s), 1))
+        self._move_s = float(soon_s[-1])
         self.times_s = np.concatenate([soon_s, soon_s[-1] + np.array(PURSUIT.later_s)])
         """The moments that a forecast is needed for, seconds after the moves begin."""
 
@@ -103,7 +105,7 @@ class MovePlanner:
                 others_s = [its_s[one.chosen] for its_s, one in zip(lags_s, turns, strict=True) if one is not own]
                 own.price += later.purpose * price_lags(lags_s[number], others_s) @ counts
             if number < len(order):
-                own.price += outlook.price(_stress(efforts.compare(own.costs_s2), self._step_s * PURSUIT.moments))
+                own.price += outlook.price(_stress(efforts.compare(own.costs_s2), self._move_s, self._delays))
             self._respond(own, moves, soon, PURSUIT.parted_at_first, ousts=True)
             if number + 1 < len(order):
                 efforts.choose(own.costs_s2[own.chosen])
@@ -207,15 +209,15 @@ class MovePlanner:
         return np.asarray(TELLING / (TELLING + across))
 
 
-def _stress(efforts_s2: Float32s, move_s: float) -> Float32s:
+def _stress(efforts_s2: Float32s, move_s: float, share: float) -> Float32s:
     """The efforts (c, M) after each move of a robot, the first of which is to stay, with its own part made to count.
 
     Beside the long way of another robot, a short one adds next to nothing to an effort. But that other one may not be
-    able to set off before this one is in its place.
+    able to set off before this one is in its place. So this share of a move that is left undone counts at least.
     """
     efforts_s2 = np.minimum(efforts_s2, NEVER_S**2)
     least_s2 = efforts_s2.min(axis=0)
     own_s2 = efforts_s2 - least_s2
     left = np.minimum(own_s2 / np.maximum(own_s2[0], 1e-3), 2.0)
-    delays_s = PURSUIT.delays * np.minimum(np.sqrt(own_s2[0]), np.float32(move_s)) * left
+    delays_s = share * np.minimum(np.sqrt(own_s2[0]), np.float32(move_s)) * left
     return np.asarray(np.maximum(efforts_s2, np.square(np.sqrt(least_s2) + delays_s)))

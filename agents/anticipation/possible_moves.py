@@ -126,7 +126,7 @@ class PossibleMoves:
         free = np.append(True, is_stop[near])
         goals, lengths_m, tracks, price, left_m = (one[free] for one in every)
         off_m = np.hypot(*(goals - team.goals[row]).T)
-        price += (PURSUIT.change + PURSUIT.inert * self._braking_s) * (off_m > SAME_M)
+        price += (PURSUIT.change + PURSUIT.inert * self._braking_s * team.headings[row].any()) * (off_m > SAME_M)
         for agent in team.agent:
             price += PURSUIT.barred * (np.hypot(*(goals - agent).T) < self._apart_m + PURSUIT.beside_m)
         price[:1] += FORBIDDEN * self._are_taken(goals[:1], team.obstacles)
