@@ -349,7 +349,8 @@ class StageFollower:
         progress = self.progress
         if self._motion is None or progress is None or self.retreat is not None:
             return ()
-        return way_back.ask(self._motion, progress, position, nearest_between(*self._present(), position), now_s)
+        place = nearest_between(*self._present(), position)
+        return way_back.ask(self._motion, progress, position, place, self._team.finished(), now_s)
 
     def _present(self) -> tuple[Point, Point]:
         """Ends of the straight piece that it is on; the same place twice if it may not go on."""

@@ -2,18 +2,21 @@
 
 Somebody may push a robot aside, or carry it off. Its plan's certificate then says nothing about where it is. So it
 leaves its progress as it was, asks its judge about the straight line back to its way, and takes that. Meanwhile the
-others go on as far as its progress allows, which is at most to the stage after its own; the judge lets them be anywhere
-on the way up to there. Without a certificate the robot holds, and asks again a moment later.
+others go on as far as its progress allows. The judge lets each be anywhere from the stage that it is known to have
+reached to where it has to wait for this robot.
+
+Without a certificate the robot holds, and asks again a moment later.
 """
 
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from itertools import pairwise
 from typing import Final
 
 from agents.driving.certificate_judge import Judge
-from agents.driving.motion_message import end_stage
+from agents.driving.motion_message import piece
 from agents.driving.path_follower import STANDING, Leg, distance_off, straight_to
 from agents.driving.tolerance import BodyTolerance
 from agents.role import Compute, JobDone
@@ -24,6 +27,9 @@ WAY_BACK: Final = "way back"
 
 AGAIN_S: Final = 0.5
 """Time after a refusal until the judge is asked again: by then others may have made room."""
+
+TOUCH_M: Final = 1e-3
+"""Discs that overlap by more surely touch, however the certificate rounds."""
 
 
 class WayBack:
@@ -62,13 +68,19 @@ class WayBack:
         return straight_to(place, position, self._speed_m_s)
 
     def ask(
-        self, motion: OrderedMotion, progress: Progress, position: Point, place: Point, now_s: float
+        self,
+        motion: OrderedMotion,
+        progress: Progress,
+        position: Point,
+        place: Point,
+        finished: Mapping[str, int],
+        now_s: float,
     ) -> Iterable[Compute]:
         """Have the way from its position to a place of its way judged, unless that was done just now."""
         if self.leads(progress) or (progress == self._progress and now_s < self._asked_s + AGAIN_S):
             return
         self._progress, self._asked_s, self.objection = progress, now_s, None
-        self._motion = straight_back(motion, progress.finished, self._name, position, place)
+        self._motion = straight_back(motion, {**finished, self._name: progress.finished}, self._name, position, place)
         yield Compute(WAY_BACK, self._judge, (self._motion,))
 
     def take(self, done: JobDone) -> None:
@@ -76,22 +88,27 @@ class WayBack:
         self.objection = f"it could not be judged: {done.failure}" if done.failure else str(done.result)
 
 
-def straight_back(motion: OrderedMotion, stage: int, name: str, position: Point, place: Point) -> OrderedMotion:
+def straight_back(
+    motion: OrderedMotion, finished: Mapping[str, int], name: str, position: Point, place: Point
+) -> OrderedMotion:
     """A robot's way back, in one stage, while all others are anywhere that its progress allows.
 
     Args:
         motion: the robot's plan.
-        stage: the robot's present stage.
+        finished: number of stages that each member has finished at least.
         name: of the robot.
         position: where it is.
         place: where it is going.
     """
-    ways = []
+    ways, radius_m = [], next(way.radius_m for way in motion.ways if way.member == name)
     for way in motion.ways:
         if way.member == name:
             waypoints: tuple[Point, ...] = (position, place)
+        elif way.scheduled:
+            first, stage = (finished[member] - motion.first_stage for member in (way.member, name))
+            waypoints = _reach(way, first, stage, place, radius_m)
         else:
-            waypoints = _reach(way, motion, stage) if way.scheduled else way.waypoints
+            waypoints = way.waypoints
         ways.append(
             MemberWay(
                 member=way.member, radius_m=way.radius_m, speed_m_s=way.speed_m_s, waypoints=waypoints,
@@ -103,8 +120,13 @@ def straight_back(motion: OrderedMotion, stage: int, name: str, position: Point,
     )
 
 
-def _reach(way: MemberWay, motion: OrderedMotion, stage: int) -> tuple[Point, ...]:
-    """Where a member can be while another is in a stage: on its way through the stages before, at, and after it."""
-    first = max(stage - 1, motion.first_stage) - motion.first_stage
-    last = min(stage + 2, end_stage(motion)) - motion.first_stage
-    return way.waypoints[way.stages[min(first, last)] : way.stages[last] + 1]
+def _reach(way: MemberWay, first: int, stage: int, place: Point, radius_m: float) -> tuple[Point, ...]:
+    """Where a member can be, from some stage on, while a robot is in a stage at a place.
+
+    It may leave that robot behind, but begins no later stage that would touch it.
+    """
+    end, apart_m = len(way.stages) - 1, way.radius_m + radius_m - TOUCH_M
+    last = min(max(stage + 2, first, 0), end)
+    while last < end and all(distance_off(a, b, place) >= apart_m for a, b in pairwise(piece(way, last))):
+        last += 1
+    return way.waypoints[way.stages[min(max(first, 0), last)] : way.stages[last] + 1]

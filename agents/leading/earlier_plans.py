@@ -8,6 +8,7 @@ even if the robot had not yet said that it accepts it.
 
 from __future__ import annotations
 
+import math
 from typing import Final
 
 import numpy as np
@@ -18,7 +19,7 @@ from agents.mission import Mission
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
 from planning.arrays import Floats
-from planning.paths.polyline import head
+from planning.paths.polyline import head, length
 from protocol.election.ballot import CLOCK_DRIFT
 from protocol.messages import Point, State
 
@@ -62,8 +63,14 @@ class EarlierPlans:
 
     def _ahead(self, robot: str, state: State) -> tuple[Point, ...]:
         """From where it was to where it can have got."""
-        ahead = state.path or (state.position,)
+        ahead = said = state.path or (state.position,)
+        detour_m = 0.0
         if robot in self._motions:
-            ahead = way_from(*self._motions[robot], robot, ahead, state.progress)
+            epoch, motion = self._motions[robot]
+            ahead = way_from(epoch, motion, robot, said, state.progress)
+            goes_on = any(way.member == robot and said[-1] in way.waypoints for way in motion.ways)
+            if not goes_on and len(ahead) > len(said) and ahead[: len(said)] == said:
+                # It has left the way that it said, and nobody knows where.
+                detour_m = length(ahead[: len(said) + 1]) - math.dist(said[0], ahead[len(said)])
         drove_s = max(self._began_s - self._orders.given_after_s(state.obeying), 0.0) + self._braking_s
-        return tuple((float(x), float(y)) for x, y in head(ahead, self._speed_m_s * drove_s))
+        return tuple((float(x), float(y)) for x, y in head(ahead, self._speed_m_s * drove_s + detour_m))

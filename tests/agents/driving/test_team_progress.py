@@ -13,8 +13,10 @@ import pytest
 from agents.driving.certificate_judge import certificate_judge, certified_precedences
 from agents.driving.motion_message import end_stage, to_motion
 from agents.driving.stage_follower import StageFollower
+from agents.driving.way_back import straight_back
 from agents.mission import Mission
 from planning import Environment, PlacementGraph, plan_motion
+from planning.scheduling.continuation import assemble
 from planning.scheduling.short_stages import shorten
 from protocol.messages import OrderedMotion
 from tests.missions import make_mission
@@ -93,3 +95,21 @@ def test_who_runs_ahead_meets_nobody_and_parts_no_network(connection: str) -> No
                 break
     assert done >= 6
     assert farthest > 4
+
+
+@pytest.mark.parametrize(
+    ("other_x", "stage", "other_stage", "is_free"),
+    [(2.0, 5, 0, False), (2.0, 5, 5, True), (-2.0, 0, 0, False), (2.0, 0, 0, True)],
+)
+def test_a_way_back_reckons_with_robots_that_are_far_behind_or_ahead(other_x, stage, other_stage, is_free):
+    """Two robots drive side by side, and the first is pushed across the way of the second."""
+    hall = Environment([(-9, -9), (9, -9), (9, 9), (-9, 9)])
+    starts = {"base": (0.0, 5.0), "robot1": (0.0, 0.0), "robot2": (other_x, 0.6)}
+    steps_m = {"base": 0.0, "robot1": 0.4, "robot2": 0.4}
+    pieces = [[[(x + steps_m[name] * m, y) for m in (n, n + 1)] for n in range(7)] for name, (x, y) in starts.items()]
+    schedule = assemble([*starts], pieces, RADIUS_M, 1.0)
+    motion = to_motion(schedule, plan=0, revision=0, first_stage=0, released=6, connection="none")
+    judge = certificate_judge(make_mission(starts["base"], (8.0, 8.0), [*starts.values()][1:]), hall)
+    finished, x = {"base": 0, "robot1": stage, "robot2": other_stage}, 0.4 * stage
+    assert not judge(motion)
+    assert (not judge(straight_back(motion, finished, "robot1", (x, 1.2), (x, 0.0)))) == is_free

@@ -194,3 +194,14 @@ def test_it_drives_to_where_a_later_revision_turns_round(mission: Mission) -> No
     orders: Any = Orders(order(way, revision=1, first_stage=3), 0.0)
     kept = EarlierPlans(mission, heard(robot1=state), orders, 60.0).way("robot1").ahead
     assert [place for place, _ in groupby(map(tuple, kept.tolist()))] == [(1.5, 0.0), *way[2:]]
+
+
+def test_what_it_has_not_driven_of_its_old_way_takes_nothing_from_the_new_one(mission: Mission) -> None:
+    """It turned north at once, by revisions that nobody here has heard."""
+    step_m = 0.25 * mission.robot_speed_m_s
+    way = [(1.0, 1.0 + step_m * n) for n in range(9)]
+    progress = Progress(epoch=1, plan=3, revision=0, finished=0)
+    said = (way[0], (1.0 + 3.0 * step_m, 1.0))
+    state = State(position=way[0], velocity=(0.0, 0.0), mode="moving", progress=progress, path=said)
+    orders: Any = Orders(order(way, revision=4, first_stage=2), 4.0)
+    assert distance(EarlierPlans(mission, heard(robot1=state), orders, 5.0).way("robot1").ahead, way[4]) < 1e-6
