@@ -121,7 +121,7 @@ class Passing:
     def _way_round(self, way: Sequence[Point], others: Sequence[Point]) -> Sequence[Point]:
         """The way, with the shortest one round the others in place of its part near the agent; as it was if none is."""
         here = shapely.Point(way[0])
-        near = shapely.get_parts(shapely.intersection(self._free.polygon, shapely.buffer(here, NEAR_M)))
+        near = shapely.get_parts(self._free.free_part(shapely.buffer(here, NEAR_M)))
         ground = near[np.argmin(shapely.distance(near, here))]
         line = np.array(way)
         ahead_m = np.arange(_PITCH_M, min(length(line), NEAR_M), _PITCH_M)

@@ -13,8 +13,8 @@ while it is out of everybody's sight, or while it may be anywhere on more than :
 just ranged it knows how near it is, and stands. So does one that may meet an agent whose radio fell silent in sight
 of the team: silence proves nothing then.
 
-The error of its pose keeps a robot away twice: it widens the set, and the robot. Its own range has neither. So a step
-is free, too, if that range leaves room for it in any direction.
+The error of its pose keeps a robot away twice: it widens the set, and the robot. Its own ranges have neither. So a
+step is free, too, if each of the last two leaves room for it in any direction.
 """
 
 from __future__ import annotations
@@ -105,8 +105,11 @@ class AgentSource(Protocol):
     def sees(self, now_s: float) -> bool | None:
         """Whether this robot has just ranged the agent; None if it does not look for it."""
 
-    def least_distance(self, now_s: float) -> tuple[float, float] | None:
-        """How far, at least, it has just been from this robot's body, metres, and when; None if that is not known."""
+    def gaps(self, now_s: float) -> tuple[tuple[float, float, float], ...]:
+        """What this robot's own last ranges say; one of them at least is true, if there are any.
+
+        Each has the least distance, metres, between its body at one time or later and the agent at another time.
+        """
 
 
 class AgentRadio(Protocol):
@@ -224,12 +227,12 @@ class RightOfWay:
         return True
 
     def _keeps_gap(self, drives_m: float, until_s: float, now_s: float) -> bool:
-        """Whether its own last range proves that it cannot touch the agent. No error of a pose is in that."""
-        if (own := self._agent.least_distance(now_s)) is None:
-            return False
-        least_m, since_s = own
-        drives_m += self._braking.driven_m(since_s, now_s)
-        return least_m - drives_m - self._agent_speed_m_s * (until_s - since_s) > self._touch_m
+        """Whether each of its own last ranges says that it cannot touch the agent. No error of a pose is in that."""
+        left_m = [
+            least_m - self._braking.driven_m(body_s, now_s) - self._agent_speed_m_s * (until_s - agent_s)
+            for least_m, body_s, agent_s in self._agent.gaps(now_s)
+        ]
+        return min(left_m, default=0.0) - drives_m > self._touch_m
 
     def is_stuck(self, position: Point, now_s: float, *, stands: bool, patient: bool = False) -> bool:
         """Whether robot and agent have been in each other's way for so long that others must plan.
@@ -281,7 +284,7 @@ class RightOfWay:
         disc = shapely.buffer(here, 3.0 * self._apart_m)
         if self._environment.surrounds(disc):
             return False  # as in most places: all around it is free
-        around = shapely.intersection(self._environment.polygon, disc)
+        around = self._environment.free_part(disc)
         ground = shapely.buffer(around, -self._agent_radius_m)
         left = shapely.difference(ground, shapely.buffer(here, self._apart_m))
         return len(shapely.get_parts(left)) > len(shapely.get_parts(ground))
@@ -343,7 +346,7 @@ class RightOfWay:
         around = shapely.buffer(shape, OUTWARDS * reach_m, quad_segs=_QUARTER)
         if self._environment.surrounds(around):
             return around
-        parts = shapely.get_parts(shapely.intersection(self._environment.polygon, around))
+        parts = shapely.get_parts(self._environment.free_part(around))
         here: shapely.Geometry = parts[np.argmin(shapely.distance(parts, shapely.points(position)))]
         return here
 

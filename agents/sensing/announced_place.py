@@ -66,8 +66,9 @@ class AnnouncedPlace:
     def sees(self, now_s: float) -> None:
         """Nobody looks for it."""
 
-    def least_distance(self, now_s: float) -> None:
+    def gaps(self, now_s: float) -> tuple[()]:  # noqa: ARG002
         """Nobody ranges it."""
+        return ()
 
 
 @lru_cache(maxsize=16)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 
@@ -32,6 +31,15 @@ class LatestRanges(NamedTuple):
     """Whether walls stop them, for all that is known."""
 
 
+class Gap(NamedTuple):
+    """How far, at least, the agent at one time was from where a robot's body was at another."""
+
+    least_m: float
+    body_s: float
+    """That time of the body, or an earlier one."""
+    agent_s: float
+
+
 def read_latest(log: Iterable[TimedRange], radios: LearnedBounds, now_s: float) -> LatestRanges:
     """The ranges of a log that are no older than :data:`LATEST_S`."""
     ranges = []
@@ -44,15 +52,11 @@ def read_latest(log: Iterable[TimedRange], radios: LearnedBounds, now_s: float) 
     return LatestRanges(tuple(ranges), not radios.through_walls)
 
 
-def read_least(own: Iterable[TimedRange], radios: LearnedBounds) -> float:
-    """The least distance between a body and the agent at the last of its own ranges, metres.
+def read_least(own: TimedRange, radios: LearnedBounds) -> float:
+    """The least distance, metres, between the agent at the time of a range and the body that measured it.
 
-    The pose error is taken out of the bounds again: it moves no body. The shortest range counts, so that outliers
-    which read long do not, unless all are.
+    The pose error is taken out of the bound again: it moves no body.
     """
-    least_m = math.inf
-    for one in own:
-        stated_m = one.bound_m if isinstance(one.bound_m, tuple) else (one.bound_m, one.bound_m)
-        range_m, (below_m, _) = radios.read(one.peer.rpartition(".")[0], one.range_m, stated_m, radios.stopped_by_walls)
-        least_m = min(least_m, range_m - below_m + radios.pose_error_m)
-    return least_m
+    stated_m = own.bound_m if isinstance(own.bound_m, tuple) else (own.bound_m, own.bound_m)
+    range_m, (below_m, _) = radios.read(own.peer.rpartition(".")[0], own.range_m, stated_m, radios.stopped_by_walls)
+    return range_m - below_m + radios.pose_error_m

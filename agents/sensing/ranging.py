@@ -91,7 +91,7 @@ class Ranger:
                 if self._checks is not None and (check := self._checks.judge(to, anchor, range_m)) is not None:
                     self._real.append(check)
             case Ranged(anchor, range_m, bound_m):
-                return self._share(anchor, range_m, bound_m, self._real, now_s)
+                return self._share(anchor, range_m, bound_m, self._real, now_s, LATE_S)
             case Woken(position, lost) if self._is_answered and self._asking.due(now_s):
                 if lost:
                     return ()  # a range from an unknown place tells nothing
@@ -118,16 +118,16 @@ class Ranger:
         if not 0.0 <= round_trip_s <= LATE_S:
             return ()
         bound_m = reply.bound_m + self._speed_m_s * round_trip_s
-        return self._share(anchor, reply.range_m, bound_m, self._simulated, now_s)
+        return self._share(anchor, reply.range_m, bound_m, self._simulated, now_s, round_trip_s)
 
     def _share(
-        self, anchor: Point, range_m: float, bound_m: float, checks: deque[Check], now_s: float
+        self, anchor: Point, range_m: float, bound_m: float, checks: deque[Check], now_s: float, age_s: float
     ) -> Iterable[Effect]:
         """Share a range, and what was learned of its radio since the last one."""
         range_m, bound_m = self._ranging.corrected(self._name, range_m, bound_m)
         self._estimate.checked(checks)
         checks.clear()
-        return self._estimate.measured(anchor, range_m, bound_m + self._pose_error_m, now_s)
+        return self._estimate.measured(anchor, range_m, bound_m + self._pose_error_m, now_s, age_s)
 
 
 class Transponder:

@@ -21,7 +21,7 @@ from agents.mission import Mission
 from agents.records import Estimate, LogLine
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Heard, Publish, Record, Woken
-from agents.sensing.latest_ranges import LatestRanges, read_latest, read_least
+from agents.sensing.latest_ranges import Gap, LatestRanges, read_latest, read_least
 from agents.sensing.radio_findings import findings
 from agents.sensing.range_message import (
     MOST_RANGES,
@@ -115,6 +115,7 @@ class SharedEstimate:
         self._recording = Rhythm(RECORD_S, begun_s)
         self._goes_on_s = math.inf
         self._own: deque[TimedRange] = deque(maxlen=REPEATED)
+        self._ages_s: deque[float] = deque(maxlen=2)
         self.newest_s = -math.inf
         """Time of the newest range that it knows."""
         self._ranged_s: dict[str, float] = {}
@@ -169,7 +170,9 @@ class SharedEstimate:
         """Note what this peer's radio has read to known places. It goes with the next range."""
         self._checks = tuple(checks)
 
-    def measured(self, anchor: Point, range_m: float, bound_m: float, now_s: float) -> Iterable[Effect]:
+    def measured(
+        self, anchor: Point, range_m: float, bound_m: float, now_s: float, age_s: float = 0.0
+    ) -> Iterable[Effect]:
         """Share a range that this peer has measured, unless it is impossible on the map.
 
         Args:
@@ -177,12 +180,14 @@ class SharedEstimate:
             range_m: distance to where the agent is now, metres.
             bound_m: greatest error of that distance, metres.
             now_s: this peer's mission time.
+            age_s: how long ago, at most, the peer was at that place.
         """
         if not self._vetting.is_measure(range_m, bound_m):  # a foreign or damaged answer
             self._refused += 1
             return ()
         self._said_s = max(now_s, self._said_s)
         self._own.append(self._ranges.record(self._said_s, anchor, range_m, bound_m, self._checks))
+        self._ages_s.append(age_s)
         self._checks = ()
         self.newest_s = max(self.newest_s, self._said_s)
         self._ranged_s[self._name] = self._said_s
@@ -215,12 +220,16 @@ class SharedEstimate:
             return None
         return bool(self._own) and now_s - self._own[-1].time_s <= self._unseen_s
 
-    def least_distance(self, now_s: float) -> tuple[float, float] | None:
-        """How far, at least, the agent has just been from this peer's body, metres, and when; None if not known."""
+    def gaps(self, now_s: float) -> tuple[Gap, ...]:
+        """What this peer's last two ranges say, one of which may be an outlier; nothing if that is of no use."""
         last = [*self._own][-2:]
         if len(last) < 2 or not self._sight.pose_error_m or now_s - last[0].time_s > 1.5 * self._unseen_s:
-            return None  # with exact poses the set tells as much
-        return read_least(last, self._ranges.state_at(now_s).radios), last[1].time_s
+            return ()  # with exact poses the set tells as much
+        radios = self._ranges.state_at(now_s).radios
+        return tuple(
+            Gap(read_least(one, radios), one.time_s - age_s, one.time_s)
+            for one, age_s in zip(last, self._ages_s, strict=True)
+        )
 
     def seen_by(self, now_s: float) -> frozenset[str]:
         """The peers that have not asked the agent in vain twice."""

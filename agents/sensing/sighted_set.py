@@ -105,7 +105,7 @@ class AgentSight:
         """What is known of the radios before the first range."""
         self.taken = lru_cache(maxsize=KEPT_STEPS)(self._taken)
         """What is known, moves that the set has yet to grow by, a range and its bound → what is known then."""
-        self.hidden = lru_cache(maxsize=KEPT_REGIONS)(partial(hidden_ground, self.ground, self._certain, margin_m))
+        self.hidden = lru_cache(maxsize=KEPT_REGIONS)(partial(hidden_ground, room, self._certain, margin_m))
         """Place and tile → where the agent may be hidden from it."""
         self._regions = lru_cache(maxsize=KEPT_REGIONS)(self._region)
         """Place → everything that is seen from there, or from anywhere within the pose error."""

@@ -19,7 +19,7 @@ import shapely
 from agents.mission import Mission
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
-from agents.sensing.walkable_ground import tile_around
+from planning.environment.tiles import tile_around
 from protocol.messages import Point
 
 FAILED_S: Final = 30.0

@@ -7,8 +7,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
-from functools import lru_cache
-from typing import Final, TypeAlias
+from typing import Final
 
 import numpy as np
 import shapely
@@ -26,14 +25,6 @@ SEGMENTS: Final = 4
 OUTWARDS: Final = 1.0 / math.cos(math.pi / (4 * SEGMENTS))
 """A polygon of so many segments, inscribed in a circle of this radius, contains the unit circle."""
 
-TILE_M: Final = 3.0
-"""The ground is cropped along a grid of this pitch, so that one piece serves for many questions."""
-
-KEPT_TILES: Final = 64
-
-Tile: TypeAlias = tuple[float, float, float, float]
-"""West, south, east and north, metres."""
-
 
 class WalkableGround:
     """The free space of the centre of a walker.
@@ -44,19 +35,13 @@ class WalkableGround:
 
     def __init__(self, room: Environment) -> None:
         self._room, self.polygon = room, room.polygon
-        self.within = lru_cache(maxsize=KEPT_TILES)(self._crop)
-        """Tile → the ground in it. Each intersection takes time with all walls of a polygon."""
-
-    def _crop(self, tile: Tile) -> shapely.Geometry:
-        parts = shapely.get_parts(shapely.intersection(self.polygon, shapely.box(*tile)))
-        return shapely.MultiPolygon([*parts[shapely.area(parts) > 0.0]])
 
     def clip(self, pieces: Sequence[Floats]) -> shapely.Geometry:
         """The part of convex pieces, (n, 2) float each, in free space; if none, the free point nearest to the first."""
         around = outlines(pieces)
-        region = shapely.union_all(around)
+        region: shapely.Geometry = shapely.union_all(around)
         if not self._room.surrounds(region):
-            region = shapely.intersection(region, self.within(tile_around(region)))
+            region = self._room.free_part(region)
         if region.is_empty:
             return shapely.Point(shapely.get_coordinates(shapely.shortest_line(self.polygon, around[0]))[0])
         return region
@@ -77,21 +62,11 @@ class WalkableGround:
         near = widened(region, distance_m)
         if self._room.surrounds(near):
             return near
-        near = shapely.intersection(near, self.within(tile_around(near)))
+        near = self._room.free_part(near)
         if isinstance(near, shapely.Polygon):
             return near
         parts = shapely.get_parts(near)
         return shapely.union_all(parts[shapely.dwithin(parts, region, ROUNDING_M)])
-
-
-def tile_around(shapes: shapely.Geometry | NDArray[np.object_]) -> Tile:
-    """The least rectangle of the grid that holds some shapes, which are not empty."""
-    bounds = shapely.bounds(shapes).reshape(-1, 2) / TILE_M
-    (west, south), (east, north) = (
-        np.ceil(bounds.min(axis=0) - 1.0).tolist(),
-        np.floor(bounds.max(axis=0) + 1.0).tolist(),
-    )
-    return TILE_M * west, TILE_M * south, TILE_M * east, TILE_M * north
 
 
 def widened(region: shapely.Geometry, distance_m: float) -> shapely.Geometry:

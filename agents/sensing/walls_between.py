@@ -18,7 +18,7 @@ import numpy as np
 import shapely
 from numpy.typing import NDArray
 
-from agents.sensing.walkable_ground import ROUNDING_M, Tile, WalkableGround, outlines, tile_around
+from agents.sensing.walkable_ground import ROUNDING_M, outlines
 from estimation.exact_sets.convex_cut import MOST_VERTICES
 from estimation.exact_sets.convex_pieces import MOST_PIECES
 from estimation.exact_sets.tight_set import TightSet
@@ -27,6 +27,7 @@ from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.open_view import is_view_open
+from planning.environment.tiles import Tile, tile_around
 from planning.environment.visible_region import visible_region
 from protocol.messages import Point
 
@@ -87,7 +88,7 @@ def surely_near_sight(
 
 
 def hidden_ground(
-    room: WalkableGround, certain: Environment, margin_m: float, anchor: Point, tile: Tile
+    room: Environment, certain: Environment, margin_m: float, anchor: Point, tile: Tile
 ) -> shapely.Geometry:
     """Where the agent can be and a place perhaps does not see it, wherever within its pose error that place is.
 

@@ -254,4 +254,4 @@ def _percent(mean: Mean) -> str:
 def _interval(mean: Mean) -> str:
     if math.isinf(mean.half):
         return "–"
-    return f"{100.0 * (mean.value - mean.half):+.1f} to {100.0 * (mean.value + mean.half):+.1f}"
+    return f"{100.0 * max(mean.value - mean.half, -1.0):+.1f} to {100.0 * min(mean.value + mean.half, 1.0):+.1f}"

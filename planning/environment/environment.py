@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, lru_cache, partial
 from pathlib import Path
 from typing import overload
 
@@ -26,6 +26,7 @@ from planning.environment.polygon_validation import (
     read_ring,
     signed_area,
 )
+from planning.environment.tiles import KEPT_TILES, Tile, crop, tile_around
 from planning.environment.triangulation import Triangulation, points_are_free, triangulate
 
 
@@ -192,9 +193,18 @@ class Environment:
         with self.prepared_polygon() as polygon:
             return np.asarray(shapely.contains_properly(polygon, shapes))
 
+    @cached_property
+    def within(self) -> Callable[[Tile], shapely.Geometry]:
+        """Tile → the free space in it. The last ones are kept, and nobody may prepare them."""
+        return lru_cache(maxsize=KEPT_TILES)(partial(crop, self.polygon))
+
+    def free_part(self, shape: shapely.Geometry) -> shapely.Geometry:
+        """What lies in free space of a shape that is not empty. O(w) for w walls nearby, once their tile is kept."""
+        return shapely.intersection(shape, self.within(tile_around(shape)))
+
     def __getstate__(self) -> dict[str, object]:
-        """Without the prepared polygons, as copies of them would be none."""
-        return {name: value for name, value in self.__dict__.items() if name != "_prepared"}
+        """Without the prepared polygons, as copies of them would be none, and without tiles."""
+        return {name: value for name, value in self.__dict__.items() if name not in ("_prepared", "within")}
 
     @cached_property
     def triangles(self) -> Triangulation:

@@ -95,7 +95,7 @@ def _bound_target(environment: Environment, places: Floats, radius: float) -> tu
     hull = shapely.LineString((places[:, None] + around).reshape(-1, 2)).convex_hull  # faster than of a MultiPoint
     if hull.length == 0.0:
         return np.stack([places[:1], places[:1]], axis=1), places[:1]
-    free = hull if environment.surrounds(hull) else hull.intersection(environment.polygon)
+    free = hull if environment.surrounds(hull) else environment.free_part(hull)
     parts = [part for part in shapely.get_parts(free) if part.length > 0.0]
     rings = [
         np.array(ring.coords)

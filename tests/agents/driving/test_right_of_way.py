@@ -14,6 +14,7 @@ from msgspec import structs
 
 from agents.driving.path_follower import STANDING, Leg
 from agents.driving.right_of_way import PATIENCE_S, RightOfWay
+from agents.sensing.latest_ranges import Gap
 from agents.sensing.walked_region import WalkedRegion
 from planning.environment import Environment
 from protocol.messages import Point
@@ -36,9 +37,9 @@ class Known:
     seen: bool | None = None
     failed: bool = False
     circled: bool = False
-    own: tuple[float, float] | None = None
+    own: tuple[Gap, ...] = ()
 
-    def least_distance(self, now_s: float) -> tuple[float, float] | None:  # noqa: ARG002
+    def gaps(self, now_s: float) -> tuple[Gap, ...]:  # noqa: ARG002
         return self.own
 
     def where(self, now_s: float) -> tuple[WalkedRegion, float] | None:  # noqa: ARG002
@@ -135,7 +136,7 @@ def test_by_its_own_range_a_robot_drives_within_a_vague_set_and_still_touches_no
     for step in range(60):
         now_s, agent_x = 0.1 * step, 4.0 - 0.05 * step
         if step % 4 == 0:
-            known.own = agent_x - x, now_s
+            known.own = (Gap(agent_x - x, now_s, now_s),)
         speed_m_s = rule.grant(Leg((1.0, 0.0), 9.0), (x, 0.0), 0.1, now_s).velocity[0]
         assert speed_m_s == 0.0 or agent_x - x - (0.5 + speed_m_s) * (0.1 + braking_s) > APART_M - 1e-9
         x += 0.1 * speed_m_s

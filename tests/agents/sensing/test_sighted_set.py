@@ -15,9 +15,10 @@ from agents.sensing.range_message import base_to_wire
 from agents.sensing.sighted_set import AgentSight, SightedSet
 from agents.sensing.sighting import Sighting
 from agents.sensing.target_set import MOST_CORNERS, describe
-from agents.sensing.walkable_ground import WalkableGround, tile_around, widened
+from agents.sensing.walkable_ground import WalkableGround, widened
 from estimation.measurements.log_summaries import LogBase
 from planning.environment import Environment
+from planning.environment.tiles import tile_around
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
 
@@ -162,8 +163,7 @@ def test_shapes_meet_as_much_of_cropped_ground_as_of_the_whole() -> None:
     for middle in (*free_points(rng, 20), (-50.0, -50.0)):
         shapes = shapely.buffer(shapely.points(middle + rng.normal(size=(5, 2))), 0.7)
         areas = [
-            shapely.area(shapely.intersection(shapes, one))
-            for one in (WalkableGround(ROOM).within(tile_around(shapes)), ROOM.polygon)
+            shapely.area(shapely.intersection(shapes, one)) for one in (ROOM.within(tile_around(shapes)), ROOM.polygon)
         ]
         assert areas[0] == pytest.approx(areas[1], abs=1e-9)
 

@@ -9,7 +9,6 @@ import numpy as np
 import pytest
 import shapely
 
-from agents.sensing.walkable_ground import WalkableGround
 from agents.sensing.walls_between import Reading, cut, hidden_ground, sees_all
 from estimation.exact_sets.tight_set import TightSet
 from planning.environment import Environment
@@ -19,7 +18,7 @@ ROOMS = Environment(
 )
 """Two rooms with a door between them."""
 
-HIDDEN = partial(hidden_ground, WalkableGround(ROOMS), ROOMS, 0.0)
+HIDDEN = partial(hidden_ground, ROOMS, ROOMS, 0.0)
 
 
 @pytest.mark.parametrize("seed", range(4))
