@@ -42,7 +42,7 @@ class WalkableGround:
         region: shapely.Geometry = shapely.union_all(around)
         if not self._room.surrounds(region):
             region = self._room.free_part(region)
-        if region.is_empty:
+        if shapely.is_empty(region):
             return shapely.Point(shapely.get_coordinates(shapely.shortest_line(self.polygon, around[0]))[0])
         return region
 
