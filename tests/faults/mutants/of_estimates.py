@@ -22,8 +22,8 @@ def forgets_the_round_trip(patch: Patch) -> None:
     """Takes an answer for as good as it was when the agent measured, however long it was on its way."""
     measured = SharedEstimate.measured
 
-    def measured_exactly(self: Any, anchor: Any, range_m: float, _bound_m: float, now_s: float) -> Any:
-        return measured(self, anchor, range_m, RangingModel().bound_m, now_s)
+    def measured_exactly(self: Any, anchor: Any, range_m: float, _bound_m: float, *times_s: float) -> Any:
+        return measured(self, anchor, range_m, RangingModel().bound_m, *times_s)
 
     patch.setattr(SharedEstimate, "measured", measured_exactly)
 

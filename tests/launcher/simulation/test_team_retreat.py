@@ -70,7 +70,7 @@ def test_the_group_goes_back_to_where_its_plan_began_and_stays_a_network() -> No
     held = places(stage)
     run(stage, BACK_S + 0.5)
     assert {body(stage, name).mode for name in GROUP} <= {"retreating", "holding"}
-    run(stage, BACK_S + 8.0)
+    run(stage, BACK_S + LEADERLESS_S + 2.0)  # for as long as they can have driven, and to wait for each other
     assert np.hypot(*(places(stage) - held).T).min() > 1.0
     for name in GROUP:
         state, before = body(stage, name), began[name]
