@@ -62,6 +62,8 @@ class PursuitConstants:
     """Price of a turn by one radian. Tried."""
     slowed: float = 1.0
     """Price of a second that a body with wheels loses in a turn: others may have to wait for it. Tried likewise."""
+    least_inertia_s: float = 0.45
+    """Both prices take a body to need so long to stand at least: else discs follow every whim. Tried."""
     crowded: float = 1.0
     """Price of a second at the very place of another robot. It falls to 0 … Chosen."""
     room_m: float = 0.3

@@ -82,6 +82,7 @@ class PossibleMoves:
     def __init__(self, graph: PlacementGraph, base: Point, speed_m_s: float, apart_m: float, braking_s: float) -> None:
         self._graph, self._base = graph, base
         self._speed_m_s, self._apart_m, self._braking_s = speed_m_s, apart_m, braking_s
+        self._inertia_s = max(braking_s, PURSUIT.least_inertia_s)
         move_s = float(np.clip(PURSUIT.move_m / speed_m_s, *PURSUIT.move_s))
         self.times_s = np.linspace(0.0, move_s, PURSUIT.moments + 1)[1:]
         """(t,) float: the moments of a move."""
@@ -113,10 +114,11 @@ class PossibleMoves:
         along = (goals - here) @ heading / np.maximum(np.hypot(*(goals - here).T), SAME_M)
         turns_rad = np.arccos(np.clip(along, -1.0, 1.0)) * (lengths_m > SAME_M)
         # A body with wheels slows down for a slight turn, and stands for a sharp one.
-        lost_s = 0.5 * self._braking_s * (np.minimum(turns_rad / ASIDE_RAD, 1.0) ** 2 + turns_rad)
+        stops = 0.5 * (np.minimum(turns_rad / ASIDE_RAD, 1.0) ** 2 + turns_rad)
+        lost_s = self._braking_s * stops
         driven_m = (self.times_s - late_s - lost_s[:, None]) * self._speed_m_s
         tracks = drive(goals[0], goals, driven_m, geodesics.environment.triangles, geodesics.paths)
-        price = PURSUIT.turn * turns_rad + PURSUIT.slowed * lost_s
+        price = PURSUIT.turn * turns_rad + PURSUIT.slowed * self._inertia_s * stops
         return goals, lengths_m, tracks, price, np.maximum(lengths_m - driven_m[:, -1], 0.0)
 
     def _list(self, team: Lineup, row: int, is_stop: Bools, away_m: Floats) -> MoveChoice:
@@ -126,7 +128,7 @@ class PossibleMoves:
         free = np.append(True, is_stop[near])
         goals, lengths_m, tracks, price, left_m = (one[free] for one in every)
         off_m = np.hypot(*(goals - team.goals[row]).T)
-        price += (PURSUIT.change + PURSUIT.inert * self._braking_s * team.headings[row].any()) * (off_m > SAME_M)
+        price += (PURSUIT.change + PURSUIT.inert * self._inertia_s * team.headings[row].any()) * (off_m > SAME_M)
         for agent in team.agent:
             price += PURSUIT.barred * (np.hypot(*(goals - agent).T) < self._apart_m + PURSUIT.beside_m)
         price[:1] += FORBIDDEN * self._are_taken(goals[:1], team.obstacles)
