@@ -115,7 +115,7 @@ def test_a_leader_that_dies_in_motion_is_replaced_and_the_team_drives_on(deaths:
     """Nobody touches anybody, the chain holds all the same, and each epoch's plans begin from a standstill."""
     faults = [Kill(at_s=at_s, for_s=1.0, who="leader") for at_s in (5.0, 9.0)[:deaths]]
     stage = Stage(4, *faults)
-    stage.run(16.0)
+    stage.run(20.0)  # until the agent has left the lobby again
     assert stage.nearest_m > 0.4 - 1e-6
     terms = {record.leads.epoch for _, _, record in stage.records if isinstance(record, TermChange) and record.leads}
     assert len(terms) >= 1 + len(faults)
