@@ -63,7 +63,8 @@ class PursuitConstants:
     slowed: float = 1.0
     """Price of a second that a body with wheels loses in a turn: others may have to wait for it. Tried likewise."""
     least_inertia_s: float = 0.45
-    """Both prices take a body to need so long to stand at least: else discs follow every whim. Tried."""
+    """With a silent agent, both prices take a body to need so long to stand at least: else discs follow every whim of
+    the forecast. Tried; with an agent that announces its way it costs 0.7 points of the chain."""
     crowded: float = 1.0
     """Price of a second at the very place of another robot. It falls to 0 … Chosen."""
     room_m: float = 0.3

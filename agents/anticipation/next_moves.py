@@ -61,7 +61,7 @@ class MovePlanner:
         ranges: bool,
     ) -> None:
         self._geodesics, self._sight, self._drawn, self._base = graph.geodesics, graph.environment, environment, base
-        self._possible = PossibleMoves(graph, base, speed_m_s, apart_m, braking_s)
+        self._possible = PossibleMoves(graph, base, speed_m_s, apart_m, braking_s, guesses=ranges)
         self._apart_m, self._speed_ratio, self._ranges = apart_m, speed_m_s / agent_speed_m_s, ranges
         self._speed_m_s = speed_m_s
         faster = float(np.clip(self._speed_ratio, 1.0, PURSUIT.at_leisure))

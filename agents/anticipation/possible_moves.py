@@ -77,12 +77,15 @@ class PossibleMoves:
         speed_m_s: of the robots.
         apart_m: least distance between the places of two robots.
         braking_s: longest time that a robot needs to stand.
+        guesses: whether the agent's way is only guessed.
     """
 
-    def __init__(self, graph: PlacementGraph, base: Point, speed_m_s: float, apart_m: float, braking_s: float) -> None:
+    def __init__(
+        self, graph: PlacementGraph, base: Point, speed_m_s: float, apart_m: float, braking_s: float, *, guesses: bool
+    ) -> None:
         self._graph, self._base = graph, base
         self._speed_m_s, self._apart_m, self._braking_s = speed_m_s, apart_m, braking_s
-        self._inertia_s = max(braking_s, PURSUIT.least_inertia_s)
+        self._inertia_s = max(braking_s, PURSUIT.least_inertia_s * guesses)
         move_s = float(np.clip(PURSUIT.move_m / speed_m_s, *PURSUIT.move_s))
         self.times_s = np.linspace(0.0, move_s, PURSUIT.moments + 1)[1:]
         """(t,) float: the moments of a move."""
