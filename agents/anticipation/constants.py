@@ -1,12 +1,41 @@
 """What the pursuit weighs, and how far it looks.
 
 Prices have no unit; only their ratios count. *Tried* means that other values held the chain no longer, or only for much
-more driving, in tours and wanderings with seeds below 100. *Chosen* means set by judgement.
+more driving, in tours and wanderings with other seeds than those of the documents' tables. *Chosen* means set by
+judgement.
 """
 
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import NamedTuple
+
+
+class Urgency(NamedTuple):
+    """What counts more, or less, the harder the agent is to keep up with."""
+
+    broken: float
+    """Price of a second in which the chain is broken, or a robot is not joined to the base station."""
+    vague: float
+    """Price of ranges that all come along one line. Who goes aside for better ones falls behind."""
+    pace: float
+    """Share of the time until some moment that robots can use: they learn only on the way where the agent goes, and
+    wait for each other …"""
+    grace_s: float
+    """… and what they have besides."""
+    late: float
+    """Price of a second by which the team is too late, at the worst moment of a walk."""
+    fading_s: float
+    """A second for which it is too late counts 1/e if it comes so much later."""
+    reserve: float
+    """Price of a second by which a spare is too late to join the standing chain."""
+    delays: float
+    """Share of a robot's own move by which it delays a chain at least, however far others have to go. Faster robots
+    leave late, and then all at once."""
+
+    def towards(self, other: Urgency, share: float) -> Urgency:
+        """What lies so far, from 0 to 1, between this and another."""
+        return Urgency(*(own + share * (its - own) for own, its in zip(self, other, strict=True)))
 
 
 @dataclass(frozen=True, slots=True)
@@ -15,7 +44,7 @@ class PursuitConstants:
 
     ways: int = 24
     """Goals of the agent that stand for all. Chosen."""
-    errands: float = 0.25
+    errands: float = 0.12
     """Share of its walks that are short … Tried."""
     strolls: float = 0.85
     """… and the same for an agent that strolls. Tried on wheels, on office with seeds 206 to 219."""
@@ -26,11 +55,11 @@ class PursuitConstants:
     trip_m: float = 80.0
     """… and one of the others. Chosen."""
     insistence: float = 5.0
-    """At full speed a goal straight on is e to this power times as likely as one at right angles. Chosen."""
-    turns: float = 0.1
-    """Chance that the agent's course tells nothing of its goal. Chosen."""
-    stays: float = 0.08
-    """Chance that it stays where it is. Chosen."""
+    """At full speed a goal straight on is e to this power times as likely as one at right angles. Tried."""
+    turns: float = 0.08
+    """Chance that the agent's course tells nothing of its goal. Tried."""
+    stays: float = 0.1
+    """Chance that it stays where it is. Tried."""
     hides: float = 0.5
     """The same while nobody sees it. Chosen: most walks lead back into sight, and robots would wait for that."""
     caution: float = 0.8
@@ -44,12 +73,8 @@ class PursuitConstants:
     """Moves begin so long after the plan at most; who has more left to drive is late. Computed: two stages."""
     moments: int = 5
     """Moments of a move at which lines of sight are checked. Chosen."""
-    broken: float = 4.0
-    """Price of a second in which the chain is broken. Tried."""
-    parted: float = 4.0
-    """Price of a second in which a robot is not joined to the base station. Chosen: as much."""
     parted_at_first: float = 0.15
-    """The same before that robot has had its turn to follow. Chosen."""
+    """Price of a second in which a robot is not joined to the base station, before its turn to follow. Chosen."""
     metre: float = 0.03
     """Price of a metre of driving. Faster robots can wait and see, so it grows with the square of … Tried."""
     at_leisure: float = 2.0
@@ -62,11 +87,11 @@ class PursuitConstants:
     """Price of a turn by one radian. Tried."""
     slowed: float = 1.0
     """Price of a second that a body with wheels loses in a turn: others may have to wait for it. Tried likewise."""
-    least_inertia_s: float = 0.45
+    least_inertia_s: float = 0.6
     """With a silent agent, both prices take a body to need so long to stand at least: else discs follow every whim of
     the forecast. Tried; with an agent that announces its way it costs 0.7 points of the chain."""
-    crowded: float = 1.0
-    """Price of a second at the very place of another robot. It falls to 0 … Chosen."""
+    crowded: float = 1.5
+    """Price of a second at the very place of another robot. It falls to 0 … Tried."""
     room_m: float = 0.3
     """… where the two have so much more room than they need. Chosen."""
     through: float = 0.5
@@ -75,43 +100,31 @@ class PursuitConstants:
     """The same at the place of the agent … Tried."""
     clear_m: float = 0.7
     """… and the room beside it. Both grow for faster robots: one that has to brake holds up the others. Tried."""
-    barred: float = 20.0
-    """Price of a second at the place of a lost robot, or of an agent that stands: neither makes way. Chosen."""
+    barred: float = 60.0
+    """Price of a second at the place of a lost robot, or of an agent that stands: neither makes way. Chosen: more than
+    a move can win, or robots would try to get past."""
     beside_m: float = 0.4
     """A goal with less room beside such an agent costs as much. Computed: there the robot may give up its way."""
     standing: float = 0.4
     """A silent agent stands if this share of the particles does. Chosen: some of them always try setting off."""
     pause_s: float = 3.5
     """Before it has been at one place for so long, robots expect it to go on, and do not turn away. Chosen."""
-    vague: float = 0.6
-    """Price of ranges that all come along one line. Tried."""
 
     later_s: tuple[float, ...] = (0.0, 1.5, 3.0, 5.0, 8.0, 12.0, 18.0, 27.0, 40.0, 60.0, 90.0)
     """Moments after the moves for which the team should be ready. Tried: with 24 s at most, spares come too late."""
-    pace: float = 0.85
-    """Share of the time until then that robots can use, as they learn only on the way where the agent goes … Tried."""
-    grace_s: float = 1.0
-    """… and what they have besides. Chosen."""
     set_off_m: float = 1.5
     """To set off at all counts like so much driving. Tried."""
-    delays: float = 0.7
-    """Share of a robot's own move by which it delays a chain at least, however far others have to go. It grows with
-    the ratio of speeds: faster robots leave late, and then all at once. Tried."""
-    late: float = 3.0
-    """Price of a second by which the team is too late, at the worst moment of a walk. Tried."""
-    unready: float = 1.2
-    """Price of each second of a walk for which it is too late … Tried."""
-    fading_s: float = 15.0
-    """… which counts 1/e if it comes so much later. Chosen."""
-    reserve: float = 2.5
-    """Price of a second by which a spare is too late to join the standing chain … Tried."""
+    unready: float = 1.0
+    """Price of each second of a walk for which the team is too late. Tried."""
+    hopeless_s: float = 10.0
+    """For a spare that is so much too late, another second counts half: it may be of more use elsewhere. Tried."""
     early: float = 0.8
-    """… if it has this share of the time. Chosen."""
-    trail: float = 0.7
+    """Share of the time that a spare has. Tried."""
+    trail: float = 0.55
     """How much of its time is that by the agent's own way, if it is behind: on others it may find no link. Tried."""
-    astray: float = 3.0
+    astray: float = 3.5
     """What a metre counts on its way to the agent where the chain does not see it: there it has to wait. Tried."""
-    lags: tuple[float, float] = (3.0, 1.5)
+    lags: tuple[float, float] = (2.5, 1.25)
     """Price of a second by which the first robot, and the second, pass where the agent has left the chain's sight.
     Tried. Robots that are no faster lose that time again at each corner."""
     lag_from: int = 2
@@ -128,3 +141,9 @@ class PursuitConstants:
 
 
 PURSUIT = PursuitConstants()
+
+PRESSED = Urgency(broken=7.0, vague=0.25, pace=0.6, grace_s=0.5, late=6.0, fading_s=30.0, reserve=4.5, delays=1.0)
+"""For robots that are no faster than an agent with far goals: they never make up for a delay. Tried."""
+
+RELAXED = Urgency(broken=4.0, vague=0.6, pace=0.85, grace_s=1.0, late=3.0, fading_s=15.0, reserve=2.5, delays=1.4)
+"""For those that are ``at_leisure``, or whose agent strolls. Tried."""

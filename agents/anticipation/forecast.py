@@ -43,6 +43,8 @@ class Walks:
     """(p, t) float: for how long it has been at the end of the walk by then."""
     purpose: float = 0.0
     """From 0 to 1: how sure it is that the agent is on its way to some far place that nobody knows."""
+    strolls: float = 0.0
+    """From 0 to 1: how sure it is that the agent only looks around."""
 
     @cached_property
     def middle(self) -> Floats:
@@ -89,7 +91,7 @@ class Forecaster:
         stays = PURSUIT.stays if seen else PURSUIT.hides
         chances = np.concatenate([(1.0 - stays) * chances, stays * shares])
         purpose = (PURSUIT.strolls - errands) / (PURSUIT.strolls - PURSUIT.errands)
-        return Walks(walks, chances, np.maximum(times_s - ends_s[:, None], 0.0), purpose)
+        return Walks(walks, chances, np.maximum(times_s - ends_s[:, None], 0.0), purpose, 1.0 - purpose)
 
     def of_way(self, way: Floats, times_s: Floats) -> Walks:
         """The forecast for an agent at the beginning of its announced way (m, 2), metres, at these times (t,)."""

@@ -16,7 +16,7 @@ from typing import Final
 
 import numpy as np
 
-from agents.anticipation.constants import PURSUIT
+from agents.anticipation.constants import PRESSED, PURSUIT, RELAXED, Urgency
 from agents.anticipation.forecast import Walks
 from agents.anticipation.outlook import NEVER_S, Outlook, price_lags
 from agents.anticipation.possible_moves import FORBIDDEN, SAME_M, Lineup, MoveChoice, PossibleMoves
@@ -66,7 +66,7 @@ class MovePlanner:
         self._speed_m_s = speed_m_s
         faster = float(np.clip(self._speed_ratio, 1.0, PURSUIT.at_leisure))
         self._metre, self._in_way = PURSUIT.metre * faster**2, PURSUIT.in_way * faster**2
-        self._delays = PURSUIT.delays * faster
+        self._leisure = (faster - 1.0) / (PURSUIT.at_leisure - 1.0)
         self._clear_m = apart_m + PURSUIT.clear_m * faster**0.5
         self._most_robots = most_relays + PURSUIT.more_robots
         soon_s = self._possible.times_s
@@ -82,10 +82,9 @@ class MovePlanner:
         """
         soon, later = forecast.during(slice(PURSUIT.moments)), forecast.during(slice(PURSUIT.moments, None))
         moves, places, visible = self._possible.of(team)
-        outlook, orders = (
-            Outlook(later, self._drawn, places, self._speed_m_s, self._speed_ratio),
-            self._orders(team, soon),
-        )
+        urgency = PRESSED.towards(RELAXED, max(self._leisure, forecast.strolls))
+        outlook = Outlook(later, self._drawn, places, self._speed_m_s, self._speed_ratio, urgency)
+        orders = self._orders(team, soon)
         for own in moves:
             own.price += self._metre * own.lengths_m + self._price_in_way(own, team.obstacles, soon)
         spares = [moves[row] for row in orders[0] if row not in team.relays]
@@ -105,15 +104,15 @@ class MovePlanner:
                 others_s = [its_s[one.chosen] for its_s, one in zip(lags_s, turns, strict=True) if one is not own]
                 own.price += later.purpose * price_lags(lags_s[number], others_s) @ counts
             if number < len(order):
-                own.price += outlook.price(_stress(efforts.compare(own.costs_s2), self._move_s, self._delays))
-            self._respond(own, moves, soon, PURSUIT.parted_at_first, ousts=True)
+                own.price += outlook.price(_stress(efforts.compare(own.costs_s2), self._move_s, urgency.delays))
+            self._respond(own, moves, soon, urgency, PURSUIT.parted_at_first, ousts=True)
             if number + 1 < len(order):
                 efforts.choose(own.costs_s2[own.chosen])
         for own in sorted(turns, key=lambda one: -one.lengths_m[one.chosen]):
             goal = own.goals[own.chosen].tolist()
             if sum(math.dist(goal, one.goals[one.chosen].tolist()) < self._apart_m - SAME_M for one in moves) > 1:
-                self._respond(own, moves, soon, PURSUIT.parted_at_first)
-        self._keep_joined(turns, places, soon)
+                self._respond(own, moves, soon, urgency, PURSUIT.parted_at_first)
+        self._keep_joined(turns, places, soon, urgency)
         return self._uncross(moves)
 
     def _uncross(self, moves: Sequence[MoveChoice]) -> Floats:
@@ -139,7 +138,7 @@ class MovePlanner:
             orders.append(tuple(order.tolist()))
         return list(dict.fromkeys(orders))
 
-    def _keep_joined(self, moves: Sequence[MoveChoice], places: Floats, soon: Walks) -> None:
+    def _keep_joined(self, moves: Sequence[MoveChoice], places: Floats, soon: Walks, urgency: Urgency) -> None:
         """Who would be left out of sight follows; where that takes longer, the others wait for it.
 
         If they waited from the start, it would never have a reason to come.
@@ -151,11 +150,11 @@ class MovePlanner:
         seen = visible_places(eyes, places, self._sight.triangles).any(axis=0)
         for row in np.flatnonzero(apart).tolist():
             own = moves[row]
-            own.price += PURSUIT.parted * np.sqrt(own.costs_s2[:, seen].min(axis=1, initial=NEVER_S**2))
-            self._respond(own, moves, soon, PURSUIT.parted)
+            own.price += urgency.broken * np.sqrt(own.costs_s2[:, seen].min(axis=1, initial=NEVER_S**2))
+            self._respond(own, moves, soon, urgency, urgency.broken)
         for own in moves:
             if self._find_parted(moves).any():
-                self._respond(own, moves, soon, PURSUIT.parted)
+                self._respond(own, moves, soon, urgency, urgency.broken)
 
     def _find_parted(self, moves: Sequence[MoveChoice]) -> Bools:
         return drive_apart(self._tracks(moves), self._sight.triangles)[1:]
@@ -165,7 +164,14 @@ class MovePlanner:
         return np.array([self._base_track, *(own.tracks[own.chosen] for own in moves)])
 
     def _respond(
-        self, own: MoveChoice, moves: Sequence[MoveChoice], soon: Walks, parting: float, *, ousts: bool = False
+        self,
+        own: MoveChoice,
+        moves: Sequence[MoveChoice],
+        soon: Walks,
+        urgency: Urgency,
+        parting: float,
+        *,
+        ousts: bool = False,
     ) -> None:
         """Let a robot choose the move that costs least while the others make theirs."""
         others = [one for one in moves if one is not own]
@@ -174,8 +180,8 @@ class MovePlanner:
         price = own.price + self._step_s * PURSUIT.crowded * crowding
         price[self._find_taken(own, others, ousts=ousts)] += FORBIDDEN
         if self._ranges:
-            price += PURSUIT.vague * self._vagueness(own.goals, tracks[:, -1], soon.middle)
-        broken, parted = self._step_s * PURSUIT.broken * soon.chances, self._step_s * parting
+            price += urgency.vague * self._vagueness(own.goals, tracks[:, -1], soon.middle)
+        broken, parted = self._step_s * urgency.broken * soon.chances, self._step_s * parting
         own.chosen = int(price_breaks(price, own.tracks, tracks, soon.places, broken, parted, sight, drawn).argmin())
 
     def _find_taken(self, own: MoveChoice, others: Sequence[MoveChoice], *, ousts: bool) -> Bools:

@@ -12,7 +12,7 @@ from typing import Final
 
 import numpy as np
 
-from agents.anticipation.constants import PURSUIT
+from agents.anticipation.constants import PURSUIT, Urgency
 from agents.anticipation.forecast import Walks
 from planning.arrays import Bools, Float32s, Floats, Ints
 from planning.environment import Environment
@@ -40,11 +40,19 @@ class Outlook:
         places: (n, 2) float, metres, map frame: where members can stand; the base station first.
         speed_m_s: of the robots.
         speed_ratio: that, divided by that of the agent.
+        urgency: how much lateness costs.
     """
 
     def __init__(
-        self, forecast: Walks, environment: Environment, places: Floats, speed_m_s: float, speed_ratio: float
+        self,
+        forecast: Walks,
+        environment: Environment,
+        places: Floats,
+        speed_m_s: float,
+        speed_ratio: float,
+        urgency: Urgency,
     ) -> None:
+        self._reserve = urgency.reserve
         later_s, self._chances = np.array(PURSUIT.later_s), forecast.chances
         every = forecast.places.reshape(-1, 2)
         squares = np.round(every[:, 0] / SAME_M) + 1j * np.round(every[:, 1] / SAME_M)
@@ -54,15 +62,15 @@ class Outlook:
         self.sees: Bools = np.ascontiguousarray(visible_places(every[first], places, environment.triangles).T)
         """(n, M) bool."""
         due_s = np.maximum(later_s - forecast.rested_s, 0.0).astype(np.float32, order="C")
-        self._have_s = PURSUIT.grace_s + PURSUIT.pace * due_s
+        self._have_s = urgency.grace_s + urgency.pace * due_s
         self._due_s, self._walks, self._places, self._speed_m_s = due_s, forecast.places, places, speed_m_s
         self._from_agent_s = due_s / speed_ratio
         agent = forecast.during(slice(1)).middle
         last_leg_m = LAST_LEG * np.hypot(*(places - agent).T)
         self._last_leg_m = np.where(environment.line_of_sight(agent, places), last_leg_m, np.inf)
         self._counts = np.exp(-due_s * max(speed_ratio - 1.0, 0.0) / PURSUIT.made_up_s)
-        lasts_s, chances = np.gradient(later_s) * np.exp(-later_s / PURSUIT.fading_s), forecast.chances[:, None]
-        self._late = (PURSUIT.late * self._counts * chances).astype(np.float32)
+        lasts_s, chances = np.gradient(later_s) * np.exp(-later_s / urgency.fading_s), forecast.chances[:, None]
+        self._late = (urgency.late * self._counts * chances).astype(np.float32)
         self._unready = (PURSUIT.unready * lasts_s * chances).astype(np.float32)
 
     def price(self, efforts_s2: Float32s) -> Floats:
@@ -111,8 +119,9 @@ class Outlook:
             to_agent_s = along_s[costs.argmin(axis=1)] + _time_s(costs.min(axis=1))  # from the goal of each move
             trail_s = to_agent_s[:, None] + self._from_agent_s[due]
             need_s += PURSUIT.trail * (need_s[chosen] > self._from_agent_s[due]) * (trail_s - need_s)
-            weights = PURSUIT.reserve * self._chances * self._counts[due] * (moments >= 0)
-            prices.append(_late_s(need_s, PURSUIT.early * self._have_s[due]) @ weights)
+            weights = self._reserve * self._chances * self._counts[due] * (moments >= 0)
+            late_s = _late_s(need_s, PURSUIT.early * self._have_s[due])
+            prices.append(PURSUIT.hopeless_s * np.log1p(late_s / PURSUIT.hopeless_s) @ weights)
         return prices
 
 
