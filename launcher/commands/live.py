@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from launcher.live.run import RunOutcome
     from launcher.review.report import Metrics
 
-DEMO = "office"
+DEMO = "rescue"
 
 WithViewer = Annotated[
     bool, typer.Option("--live", help="Stream to rerun's viewer, which shows what the recording will hold.")
@@ -29,7 +29,7 @@ RunName = Annotated[str | None, typer.Option(help="Name of the run's folder in r
 def demo(
     name: RunName = None, duration_s: DurationOption = None, console: WithConsole = False, live: WithViewer = False
 ) -> None:
-    """Run the embedded scenario: an agent walks through an office, and robots keep it linked to the base station."""
+    """Run the embedded scenario: robots find an agent in an office, and keep it linked to the base station."""
     with plainly():
         _run(find_scenario(DEMO), name, duration_s, console=console, live=live)
 

@@ -1,6 +1,7 @@
 """Teams that plan move by move: single plans against what every plan must be, and missions by true lines of sight."""
 
 import math
+import re
 from functools import cache
 from itertools import combinations
 
@@ -13,8 +14,11 @@ from agents.composition import Casting
 from agents.driving.movement_authority import Onset
 from agents.mission import Scripted
 from agents.planner.planning_job import Question
+from launcher.review.figures_in_words import tell_figures
 from launcher.review.report import measure
 from launcher.scenario_file.fault_timetable import Kill, Slow, Stuck, Timetable
+from launcher.scenario_file.preparation import prepare
+from launcher.scenario_file.scenario import find_scenario
 from launcher.simulation import simulate
 from planning.environment import Environment
 from planning.placements.placement_graph import PlacementGraph
@@ -117,3 +121,22 @@ def test_nobody_tries_to_pass_an_agent_that_stands_where_there_is_no_room():
     mission = make_mission((0.5, 0.4), (3.5, 0.4), [(1.3, 0.4), (2.0, 0.4)])
     figures = measure(simulate(mission, alley, duration_s=8.0), alley)
     assert (figures.plans, figures.warnings) == (1, 0)
+
+
+def test_the_demo_finds_the_agent_follows_it_loses_its_leader_and_holds():
+    ready = prepare(find_scenario("rescue"), lambda _: None)
+    (kill,) = faults = ready.scenario.faults
+    trace = simulate(
+        ready.mission, ready.environment, duration_s=ready.scenario.duration_s, seed=ready.scenario.seed,
+        casting=ready.casting, faults=Timetable(faults=faults),
+    )  # fmt: skip
+    figures = measure(trace, ready.environment)
+    assert figures.duration_s == 60.0 and not figures.failures
+    assert 3.0 < figures.found_s <= figures.chain_made_s < ready.scenario.agent.start_after_s < kill.at_s
+    assert figures.agent_distance_m > 20.0
+    (takeover,) = figures.takeovers
+    assert takeover.took_s < kill.for_s
+    assert all(one.lasted_s < 3.0 and one.at_s + one.lasted_s < 59.0 for one in figures.chain_breaks)
+    lost_s = figures.chain_made_s - figures.found_s + sum(one.lasted_s for one in figures.chain_breaks)
+    said = re.search(r"connected for ([\d.]+)% of the time since", dict(tell_figures(figures))["agent found"])
+    assert float(said[1]) == pytest.approx(100.0 * (1.0 - lost_s / (60.0 - figures.found_s)), abs=0.3)
