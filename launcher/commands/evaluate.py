@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 import sys
+from itertools import product
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
@@ -20,7 +21,7 @@ MOST_SEEDS = 10000
 
 
 def evaluate(
-    maps: Annotated[list[str], typer.Argument(help="Scenarios, packaged or TOML, or maps.")],
+    maps: Annotated[list[str], typer.Argument(help="Scenarios, packaged or TOML, maps, or folders of them.")],
     policies: Annotated[
         str, typer.Option(help="Separated by commas: foresight, convoy, thesis, or package.module:Class.")
     ] = "foresight,convoy,thesis",
@@ -55,21 +56,21 @@ def evaluate(
         if str(Path.cwd()) not in sys.path:
             sys.path.append(str(Path.cwd()))  # policies may lie in the present folder
         numbers = range(first_seed, first_seed + seeds)
-        outcomes, floors = _run(maps, policies, robots, behaviours, numbers, duration_s, output)
-        _report(outcomes, floors, output)
+        outcomes, groups = _run(maps, policies, robots, behaviours, numbers, duration_s, output)
+        _report(outcomes, groups, output)
 
 
 def _run(
     maps: list[str], policies: str, robots: str, behaviours: str, seeds: range, duration_s: float, output: Path
-) -> tuple[list[Outcome], list[Floor]]:
-    """All missions, those that had been run before included, and their maps."""
+) -> tuple[list[Outcome], dict[str, list[Floor]]]:
+    """All missions, those that had been run before included, and their maps by groups."""
     from launcher.evaluation.axes import read_size, read_walk
 
     walks, sizes = [list(map(read_walk, _parts(behaviours))), list(map(read_size, _parts(robots)))]
     from rich.progress import MofNCompleteColumn, Progress, TimeRemainingColumn
 
     from launcher.evaluation.evaluate import Batch
-    from launcher.evaluation.floors import read_floor
+    from launcher.evaluation.floors import list_maps, read_floor
     from launcher.evaluation.outcomes import OutcomeFile
     from launcher.kernels import warm_up
 
@@ -77,7 +78,8 @@ def _run(
     file = OutcomeFile(output / "missions.jsonl")
     known = file.read()
     with busy("Reading maps ..."):
-        floors = [read_floor(name) for name in dict.fromkeys(maps)]
+        groups = {group: list(map(read_floor, names)) for group, names in list_maps(maps).items()}
+    floors = [floor for own in groups.values() for floor in own]
     _check_names([floor.name for floor in floors])
     names, outcomes = _parts(policies), []
     total = len(floors) * len(walks) * len(sizes) * len(names) * len(seeds)
@@ -92,7 +94,7 @@ def _run(
             for outcome in missions:
                 outcomes.append(outcome)
                 progress.update(task, advance=1)
-    return outcomes, floors
+    return outcomes, groups
 
 
 def _parts(text: str) -> list[str]:
@@ -106,7 +108,7 @@ def _check_names(names: list[str]) -> None:
         raise ScenarioFault(f"two maps are called {min(twice)}; rename a file, for the report goes by names")
 
 
-def _report(outcomes: list[Outcome], floors: list[Floor], output: Path) -> None:
+def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Path) -> None:
     """Print the means, and write report and tables."""
     if not outcomes:
         raise ScenarioFault("nothing to run: name at least one policy, team size and behaviour")
@@ -116,10 +118,12 @@ def _report(outcomes: list[Outcome], floors: list[Floor], output: Path) -> None:
 
     write_tables(outcomes, output)
     page = output / "report.html"
+    floors = [floor for own in groups.values() for floor in own]
+    names = {group: [floor.name for floor in own] for group, own in groups.items()} if len(groups) > 1 else {}
     environments = {floor.name: floor.ground.environment for floor in floors}
     command, teams = shlex.join(["sightline", *sys.argv[1:]]), [floor.describe_team() for floor in floors]
-    page.write_text(ReportPage(outcomes, environments, command, teams).write(), encoding="utf-8")
-    out.print(_summarise(outcomes))
+    page.write_text(ReportPage(outcomes, environments, command, teams, names).write(), encoding="utf-8")
+    out.print(_summarise(outcomes, names))
     for text in describe_searches(outcomes):
         tell(text)
     tell(f"Report  {page}")
@@ -129,21 +133,22 @@ def _report(outcomes: list[Outcome], floors: list[Floor], output: Path) -> None:
         raise typer.Exit(1)
 
 
-def _summarise(outcomes: list[Outcome]) -> Any:
-    """A table of all maps together."""
+def _summarise(outcomes: list[Outcome], groups: dict[str, list[str]]) -> Any:
+    """A table of all maps together, or of each group of them."""
     from rich.table import Table
+    from rich.text import Text
 
-    from launcher.evaluation.summary import distinct, known_way, mean_of
+    from launcher.evaluation.summary import describe_optimum, distinct, mean_of
 
     teams = distinct(outcomes, "team")
-    table = Table("behaviour", "policy", *teams, box=None, pad_edge=False)
-    for behaviour in distinct(outcomes, "behaviour"):
-        rows = {policy: [one for one in outcomes if one.policy == policy] for policy in distinct(outcomes, "policy")}
-        for policy, found in rows.items():
-            cells = [[one for one in found if (one.behaviour, one.team) == (behaviour, team)] for team in teams]
-            means = [mean_of(one.chain for one in cell) for cell in cells]
-            table.add_row(behaviour, policy, *(f"{100 * it.value:.1f} ({100 * it.least:.0f})" for it in means))
-        cells = [[one for one in outcomes if (one.behaviour, one.team) == (behaviour, team)] for team in teams]
-        table.add_row(behaviour, "knows the way", *(f"{100 * known_way(cell).value:.1f}, at least" for cell in cells))
+    table = Table("behaviour", *(["maps"] if groups else []), "policy", *teams, box=None, pad_edge=False)
+    for behaviour, group in product(distinct(outcomes, "behaviour"), groups or [""]):
+        found = [one for one in outcomes if one.behaviour == behaviour and (not groups or one.map in groups[group])]
+        head = [Text(behaviour), *([Text(group)] if groups else [])]
+        cells = [[one for one in found if one.team == team] for team in teams]
+        for policy in distinct(outcomes, "policy"):
+            means = [mean_of(one.chain for one in cell if one.policy == policy) for cell in cells]
+            table.add_row(*head, policy, *(f"{100 * it.value:.1f} ({100 * it.least:.0f})" for it in means))
+        table.add_row(*head, "knows the way", *map(describe_optimum, cells))
     table.caption = "% of the time that base station and agent are joined, mean of all maps (worst mission)"
     return table

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import os
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -9,6 +11,7 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 import shapely
 
+import maps
 from agents.planner.deployment_planner import DeploymentPlanner
 from launcher.scenario_file.ground import Ground, load_map, read_with_map
 from launcher.scenario_file.robot_tables import Robots
@@ -23,6 +26,7 @@ from launcher.scenario_file.scenario import (
 )
 from planning.environment.certain_sight import certain_sight
 from planning.environment.visible_region import visible_region
+from planning.map_files.zipped_file import find_units
 from planning.placements.compiled_map import CompiledMap
 
 if TYPE_CHECKING:
@@ -38,6 +42,12 @@ ROOM_M2: Final = 16.0
 
 AWAY_M: Final = 3.0
 """About how far from the base station the agent starts."""
+
+SUFFIXES: Final = (".toml", ".json", ".geojson", ".wkt", ".yaml", ".yml", ".dxf", ".zip")
+"""Of the files in a folder that are scenarios or maps. Pictures belong to a ``.yaml``."""
+
+OTHERS: Final = "others"
+"""Name of the group of maps that were named one by one."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -60,6 +70,30 @@ class Floor:
             f"{self.name}: robots at up to {robots.speed_m_s:g} m/s, body {body}, radius {robots.radius_m:g} m; "
             f"radio model {self.scenario.radio.model}"
         )
+
+
+def list_maps(named: Sequence[str]) -> dict[str, list[str]]:
+    """Scenarios and maps by groups: those in each folder under its name, and the single ones as :data:`OTHERS`.
+
+    Raises:
+        ScenarioFault: a folder has none, or cannot be read.
+    """
+    groups: dict[str, list[str]] = {}
+    for one in dict.fromkeys(named):
+        folder = Path(one)
+        if one in packaged() or one in maps.names() or not os.path.isdir(one) or find_units(folder):  # noqa: PTH112
+            groups.setdefault(OTHERS, []).append(one)
+            continue
+        try:
+            files = [str(file) for file in sorted(folder.iterdir()) if file.suffix.lower() in SUFFIXES]
+        except OSError as problem:
+            raise ScenarioFault(
+                f"{one}: cannot be read ({problem.strerror}); name a folder that you may read"
+            ) from None
+        if not files:
+            raise ScenarioFault(f"{one}: no file in this folder ends in {', '.join(SUFFIXES)}; name one with maps")
+        groups.setdefault(folder.resolve().name, []).extend(files)
+    return groups
 
 
 def read_floor(named: str) -> Floor:

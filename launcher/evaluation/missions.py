@@ -16,6 +16,7 @@ from msgspec import structs
 from agents.mission import FORESIGHT, PolicyChoice
 from agents.plug_ins import UnfitPlugIn
 from agents.policies.loading import check_policy
+from launcher.evaluation.head_start import share_at_most
 from launcher.evaluation.hidden_agent import hide_agent
 from launcher.evaluation.hindsight import Hindsight
 from launcher.evaluation.outcomes import Outcome, Shift
@@ -75,12 +76,15 @@ class Cell:
         shares = metrics.since_first_deployment or metrics.whole_run
         breaks = metrics.chain_breaks or ()
         longest = max(breaks, key=lambda one: one.lasted_s, default=None)
-        kept = shares.chain_connected or 0.0
+        kept, from_s = shares.chain_connected or 0.0, metrics.first_deployment_s or 0.0
+        hindsight = max(kept, self.hindsight.share(trace, from_s))
+        drives = ready.casting.planner().graph.geodesics
+        at_most = share_at_most(trace, from_s, ready.environment, drives, mission.robot_speed_m_s)
         return Outcome(
             state=self.state(seed), map=self.floor.name, policy=self.policy, behaviour=self.walk.text,
             team=self.size.text, robots=metrics.robots, seed=seed, duration_s=self.duration_s,
             chain=kept, visible=shares.agent_visible or 0.0,
-            hindsight=max(kept, self.hindsight.share(trace, metrics.first_deployment_s or 0.0)),
+            hindsight=hindsight, at_most=max(hindsight, at_most),  # the two judge other moments
             driven_m=metrics.total_distance_m, walked_m=metrics.agent_distance_m or 0.0,
             overlaps=sum(overlap.episodes for overlap in metrics.overlaps), breaks=breaks,
             moment=None if longest is None else moment_at(trace, longest.at_s), failures=metrics.failures,

@@ -58,6 +58,8 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     """When somebody of the team saw the agent first; None: never."""
     away_s: float | None = None
     """How long the farthest robot needs to where an agent starts that is hidden; None for others."""
+    at_most: float = 1.0
+    """What any team with these starts could have kept at most (:mod:`launcher.evaluation.head_start`)."""
 
     @property
     def cell(self) -> tuple[str, str, str, str]:

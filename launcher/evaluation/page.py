@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final
 from launcher.evaluation.axes import read_walk
 from launcher.evaluation.charts import MissionRow, draw_curves, draw_missions
 from launcher.evaluation.hidden_agent import describe_searches
-from launcher.evaluation.summary import Mean, compare, distinct, known_way, mean_of
+from launcher.evaluation.summary import Mean, compare, describe_optimum, distinct, known_way, mean_of
 from launcher.evaluation.thesis_section import compare_with_thesis
 from launcher.pages.moment_picture import draw_moment
 from launcher.pages.page_style import HUES, STYLE
@@ -43,6 +43,7 @@ class ReportPage:
         environments: by the names of their maps.
         command: what was typed.
         teams: a sentence about bodies and radio on each map.
+        groups: the names of the maps in each group that has rows of its own.
     """
 
     def __init__(
@@ -51,8 +52,9 @@ class ReportPage:
         environments: Mapping[str, Environment],
         command: str,
         teams: Sequence[str] = (),
+        groups: Mapping[str, Sequence[str]] | None = None,
     ) -> None:
-        self._described = teams
+        self._described, self._groups = teams, groups or {}
         self._all, self._environments, self._command = outcomes, environments, command
         self._maps, self._walks = distinct(outcomes, "map"), distinct(outcomes, "behaviour")
         self._policies, self._teams = distinct(outcomes, "policy"), distinct(outcomes, "team")
@@ -89,6 +91,10 @@ class ReportPage:
         lines = [f"{policy}: {POLICIES[policy]}" for policy in self._policies if policy in POLICIES]
         if not all(team.isdigit() for team in self._teams):
             lines.append("k: as many robots as a chain from the base station to the worst place of the map needs")
+        lines.append(
+            "best team that knows the way: between what ways found in hindsight keep, if robots may pass through each "
+            "other and the agent, and the share of time for which any robot can have got within sight of the agent"
+        )
         yield f"<ul class='note'>{''.join(f'<li>{escape(line)}</li>' for line in (*lines, *self._described))}</ul>"
 
     def _failures(self) -> Iterator[str]:
@@ -124,26 +130,34 @@ class ReportPage:
         yield '<div class="wide"><table><thead><tr><th rowspan="2">%, mean (worst)</th>'
         for policy in self._policies:
             yield f'<th colspan="{len(teams)}" class="first" title="{escape(policy)}">{escape(_short(policy))}</th>'
-        yield f'<th colspan="{len(teams)}" class="first">way known, at least</th></tr><tr>'
+        yield f'<th colspan="{len(teams)}" class="first">best team that knows the way</th></tr><tr>'
         for _ in range(len(self._policies) + 1):
             yield "".join(
                 f"<th{_edge(place)}>{escape(team)}{' robots' if team.isdigit() else ''}</th>"
                 for place, team in enumerate(teams)
             )
         yield "</tr></thead><tbody>"
-        names = [*self._maps, *([""] if len(self._maps) > 1 else [])]
-        for name in names:
-            where = {"map": name} if name else {}
-            kind = "" if name else ' class="all"'
-            yield f"<tr{kind}><th>{escape(name) or 'all maps'}{self._sizes(name)}</th>"
-            for policy, (place, team) in product(self._policies, enumerate(teams)):
-                found = self._of(behaviour=walk, policy=policy, team=team, **where)
-                yield f"<td{_edge(place)}>{_percent(mean_of(one.chain for one in found)) if found else '–'}</td>"
-            for place, team in enumerate(teams):
-                found = self._of(behaviour=walk, team=team, **where)
-                yield f"<td{_edge(place)}>{100.0 * known_way(found).value:.1f}</td>" if found else "<td>–</td>"
+        for title, names in self._lines():
+            single = len(names) == 1 and title == names[0]
+            kind = "" if single else ' class="all"'
+            yield f"<tr{kind}><th>{escape(title)}{self._sizes(title) if single else ''}</th>"
+            cells = [[one for one in self._of(behaviour=walk, team=team) if one.map in names] for team in teams]
+            for policy, (place, cell) in product(self._policies, enumerate(cells)):
+                shares = [one.chain for one in cell if one.policy == policy]
+                yield f"<td{_edge(place)}>{_percent(mean_of(shares)) if shares else '–'}</td>"
+            for place, cell in enumerate(cells):
+                yield f"<td{_edge(place)}>{describe_optimum(cell) if cell else '–'}</td>"
             yield "</tr>"
         yield "</tbody></table></div>"
+
+    def _lines(self) -> Iterator[tuple[str, Sequence[str]]]:
+        """Title and maps of each line of a table: single maps, each group after its maps, and all."""
+        for group, names in (self._groups or {"": self._maps}).items():
+            yield from ((name, [name]) for name in names)
+            if group and len(names) > 1:
+                yield f"mean of {group}", names
+        if len(self._maps) > 1:
+            yield "all maps", self._maps
 
     def _sizes(self, name: str) -> str:
         """How many robots the teams have on a map."""

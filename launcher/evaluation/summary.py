@@ -57,6 +57,12 @@ def known_way(outcomes: Sequence[Outcome]) -> Mean:
     return mean_of(best.values())
 
 
+def describe_optimum(outcomes: Sequence[Outcome]) -> str:
+    """Between which percentages the best team lies that knows the way."""
+    least, most = known_way(outcomes).value, mean_of(one.at_most for one in outcomes).value
+    return " to ".join(dict.fromkeys(f"{100.0 * share:.1f}" for share in (least, max(least, most))))
+
+
 def distinct(outcomes: Iterable[Outcome], name: str) -> list[str]:
     """All values of a field, in the order in which they come."""
     return list(dict.fromkeys(str(getattr(outcome, name)) for outcome in outcomes))

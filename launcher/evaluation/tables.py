@@ -18,8 +18,8 @@ MISSION: Final = (
 
 def write_tables(outcomes: Sequence[Outcome], folder: Path) -> None:
     """Write ``missions.csv`` and ``cells.csv``, a row for each mission or cell. Shares are from 0 to 1."""
-    rows = [[*(getattr(one, name) for name in MISSION), len(one.breaks), one.found_s] for one in outcomes]
-    write_table(folder / "missions.csv", (*MISSION, "breaks", "found_s"), rows)
+    rows = [[*(getattr(one, name) for name in MISSION), len(one.breaks), one.found_s, one.at_most] for one in outcomes]
+    write_table(folder / "missions.csv", (*MISSION, "breaks", "found_s", "at_most"), rows)
     cells: dict[tuple[str, ...], list[Outcome]] = {}
     for one in outcomes:
         cells.setdefault(one.cell, []).append(one)
@@ -27,6 +27,6 @@ def write_tables(outcomes: Sequence[Outcome], folder: Path) -> None:
     lines = []
     for cell, found in cells.items():
         mean = mean_of(one.chain for one in found)
-        knows = known_way(found).value
-        lines.append([*cell, found[0].robots, mean.number, mean.value, mean.half, mean.least, knows])
-    write_table(folder / "cells.csv", (*columns, "hindsight"), lines)
+        optimum = known_way(found).value, mean_of(one.at_most for one in found).value
+        lines.append([*cell, found[0].robots, mean.number, mean.value, mean.half, mean.least, *optimum])
+    write_table(folder / "cells.csv", (*columns, "hindsight", "at_most"), lines)

@@ -113,3 +113,22 @@ def test_the_agent_fits_where_it_starts_although_places_are_rounded() -> None:
         pytest.skip("the depot of Nav2 is no part of the project; SIGHTLINE_DATA names its folder")
     floor = read_floor(str(depot))
     assert floor.ground.environment.inflated(0.2).contains([floor.scenario.agent.start]).all()
+
+
+def test_the_maps_of_a_folder_have_rows_of_their_own(tmp_path: Path) -> None:
+    folder = tmp_path / "[b]halls<i>"
+    folder.mkdir()
+    assert "no file in this folder ends in .toml, .json" in evaluate(tmp_path / "out", str(folder)).output
+    for name, east in (("short", 8), ("long", 12)):
+        (folder / f"{name}.json").write_text(json.dumps({"outer": [[0, 0], [east, 0], [east, 6], [0, 6]], "holes": []}))
+    (folder / "notes.txt").write_text("no map")
+    done = evaluate(tmp_path / "out", str(folder), "room1", "--seeds", "1")
+    assert done.exit_code == 0, done.output
+    known = {one.map: one for one in OutcomeFile(tmp_path / "out" / "missions.jsonl").read().values()}
+    assert known.keys() == {"long", "short", "room1"}
+    rows = [line.split() for line in done.output.splitlines() if " convoy " in line]
+    assert [row[1:4] for row in rows] == [
+        ["[b]halls<i>", "convoy", "100.0"],  # nothing hides anybody in a hall
+        ["others", "convoy", f"{100.0 * known['room1'].chain:.1f}"],
+    ]
+    assert "mean of [b]halls&lt;i&gt;" in (tmp_path / "out" / "report.html").read_text()

@@ -7,6 +7,7 @@ from itertools import product
 import numpy as np
 import pytest
 
+from launcher.evaluation.head_start import PITCH_M, share_at_most
 from launcher.evaluation.hindsight import STEP_S, Hindsight
 from launcher.trace.leader_terms import LeaderTerms
 from launcher.trace.mission_trace import MissionTrace, Trail
@@ -73,3 +74,19 @@ def test_a_single_robot_does_as_well_as_the_best_of_all_its_ways() -> None:
         best = max(best, float(np.mean(stands & sees(base, places) & sees(places, agent))))
     assert 0.4 < best < 0.9
     assert found >= best - 1e-9
+
+
+@pytest.mark.parametrize("speed_m_s", [0.5, 1.0, 2.0])
+def test_no_team_has_a_chain_before_a_robot_can_see_the_agent(corridor: PlacementGraph, speed_m_s: float) -> None:
+    """The edge of what is seen from (9, 9) grazes the corner (8, 2)."""
+    mission = trace(np.tile((9.0, 9.0), (31, 1)), [(0.5, 0.5)], 30.0)
+    nearest = np.array((8.0 - 1.8 / 7.0, 0.2))  # where that line leaves the robot's free space
+    most = share_at_most(mission, 0.0, corridor.environment, corridor.geodesics, speed_m_s)
+    late_s = float(np.hypot(*(nearest - 0.5))) / speed_m_s
+    assert 30.0 * (1.0 - most) == pytest.approx(late_s, abs=0.5 * STEP_S + 0.5 * PITCH_M / speed_m_s)
+    assert Hindsight(corridor, speed_m_s).share(mission, 0.0) <= most
+
+
+def test_an_agent_whom_the_base_station_sees_has_no_head_start(corridor: PlacementGraph) -> None:
+    beside = trace(np.tile((4.0, 1.0), (9, 1)), [(9.0, 9.0)], 8.0)
+    assert share_at_most(beside, 0.0, corridor.environment, corridor.geodesics, 1e-3) == 1.0
