@@ -37,7 +37,7 @@ speed_m_s = 1.4
 
 
 def cases() -> Iterator[Case]:
-    """The demo's team and floor with exact discs, ideal radio and both kinds of agents, and a large floor.
+    """Team and floor of office with exact discs, ideal radio and both kinds of agents, and a large floor.
 
     The targets are times of real time.
     """
