@@ -28,7 +28,7 @@ class Urgency(NamedTuple):
     fading_s: float
     """A second for which it is too late counts 1/e if it comes so much later."""
     reserve: float
-    """Price of a second by which a spare is too late to join the standing chain."""
+    """Price of the first second by which a spare is too late to join the standing chain."""
     delays: float
     """Share of a robot's own move by which it delays a chain at least, however far others have to go. Faster robots
     leave late, and then all at once."""

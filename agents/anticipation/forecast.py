@@ -1,4 +1,4 @@
-"""Where the agent may be in the next half minute: a few walks, each with its chance.
+"""Where the agent may be in the next minute or two: a few walks, each with its chance.
 
 People walk to somewhere, by about the shortest way. So a place is a likely goal if the agent's course brings it nearer
 at nearly the speed at which it walks; far ones count less. Walks lead to a few goals that stand for all. An agent that

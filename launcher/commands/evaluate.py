@@ -70,7 +70,7 @@ def _run(
     from rich.progress import MofNCompleteColumn, Progress, TimeRemainingColumn
 
     from launcher.evaluation.evaluate import Batch
-    from launcher.evaluation.floors import list_maps, read_floor
+    from launcher.evaluation.floors import read_floors
     from launcher.evaluation.outcomes import OutcomeFile
     from launcher.kernels import warm_up
 
@@ -78,7 +78,7 @@ def _run(
     file = OutcomeFile(output / "missions.jsonl")
     known = file.read()
     with busy("Reading maps ..."):
-        groups = {group: list(map(read_floor, names)) for group, names in list_maps(maps).items()}
+        groups = read_floors(maps)
     floors = [floor for own in groups.values() for floor in own]
     _check_names([floor.name for floor in floors])
     names, outcomes = _parts(policies), []
@@ -144,11 +144,14 @@ def _summarise(outcomes: list[Outcome], groups: dict[str, list[str]]) -> Any:
     table = Table("behaviour", *(["maps"] if groups else []), "policy", *teams, box=None, pad_edge=False)
     for behaviour, group in product(distinct(outcomes, "behaviour"), groups or [""]):
         found = [one for one in outcomes if one.behaviour == behaviour and (not groups or one.map in groups[group])]
-        head = [Text(behaviour), *([Text(group)] if groups else [])]
+        head = [Text(behaviour), *([Text(group, overflow="fold")] if groups else [])]
         cells = [[one for one in found if one.team == team] for team in teams]
         for policy in distinct(outcomes, "policy"):
             means = [mean_of(one.chain for one in cell if one.policy == policy) for cell in cells]
             table.add_row(*head, policy, *(f"{100 * it.value:.1f} ({100 * it.least:.0f})" for it in means))
         table.add_row(*head, "knows the way", *map(describe_optimum, cells))
-    table.caption = "% of the time that base station and agent are joined, mean of all maps (worst mission)"
+    table.caption = (
+        "% of the time that base station and agent are joined, mean (worst mission); the best team that knows the way "
+        "lies between the two figures"
+    )
     return table

@@ -168,7 +168,7 @@ def _compare(results: list[tuple[int, Metrics]]) -> Any:
     )
     rows = []
     for seed, metrics in results:
-        shares = metrics.since_first_deployment or metrics.whole_run
+        shares = metrics.since_found or metrics.since_first_deployment or metrics.whole_run
         row = (
             _percent(shares.agent_visible),
             _percent(shares.chain_connected),
@@ -187,8 +187,10 @@ def _compare(results: list[tuple[int, Metrics]]) -> Any:
     mean = tuple(None if None in column else sum(column) / len(rows) for column in zip(*rows, strict=True))
     table.add_section()
     table.add_row("mean", *_cells(mean))
+    found_s = [one.found_s or 0.0 for _, one in results if one.since_found is not None]
+    since = f"the agent was found, after {max(found_s):.1f} s at worst" if found_s else "the first deployment"
     table.caption = (
-        "agent visible, chain and team connected: % of the time since the first deployment; exchanged: relays for "
+        f"agent visible, chain and team connected: % of the time since {since}; exchanged: relays for "
         "other robots; driven: by all robots, also per metre of the agent's way; robot drove, agent walked: into the "
         "other"
     )

@@ -72,28 +72,45 @@ class Floor:
         )
 
 
-def list_maps(named: Sequence[str]) -> dict[str, list[str]]:
-    """Scenarios and maps by groups: those in each folder under its name, and the single ones as :data:`OTHERS`.
+def read_floors(named: Sequence[str]) -> dict[str, list[Floor]]:
+    """Scenarios and maps by groups: those in each folder under its path, and the single ones as :data:`OTHERS`.
+
+    A file counts once, where it comes first. In a folder, a scenario stands for the map of its own name.
 
     Raises:
-        ScenarioFault: a folder has none, or cannot be read.
+        ScenarioFault: a folder has none, or a file is faulty or neither.
+        ValueError: a single map cannot be read, or has no room.
     """
-    groups: dict[str, list[str]] = {}
-    for one in dict.fromkeys(named):
-        folder = Path(one)
-        if one in packaged() or one in maps.names() or not os.path.isdir(one) or find_units(folder):  # noqa: PTH112
-            groups.setdefault(OTHERS, []).append(one)
-            continue
-        try:
-            files = [str(file) for file in sorted(folder.iterdir()) if file.suffix.lower() in SUFFIXES]
-        except OSError as problem:
-            raise ScenarioFault(
-                f"{one}: cannot be read ({problem.strerror}); name a folder that you may read"
-            ) from None
-        if not files:
-            raise ScenarioFault(f"{one}: no file in this folder ends in {', '.join(SUFFIXES)}; name one with maps")
-        groups.setdefault(folder.resolve().name, []).extend(files)
+    groups: dict[str, list[Floor]] = {}
+    known: set[str] = set()
+    for one in named:
+        is_folder = one not in {*packaged(), *maps.names()} and os.path.isdir(one)  # noqa: PTH112 - it raises nothing
+        is_folder = is_folder and find_units(Path(one)) is None
+        for name in _list_folder(Path(one)) if is_folder else [one]:
+            if (real := os.path.realpath(name)) in known:
+                continue
+            known.add(real)
+            try:
+                floor = read_floor(name)
+            except (ScenarioFault, ValueError) as problem:
+                if not is_folder:
+                    raise
+                remedy = f"if it is neither map nor scenario, move it out of {one}, or name the maps one by one"
+                raise ScenarioFault(f"{str(problem).rstrip('.')}; {remedy}") from problem
+            groups.setdefault(f"{Path(one)}/" if is_folder else OTHERS, []).append(floor)
     return groups
+
+
+def _list_folder(folder: Path) -> list[str]:
+    """The scenarios and maps that lie directly in a folder."""
+    try:
+        files = [file for file in sorted(folder.iterdir()) if file.suffix.lower() in SUFFIXES and file.name[0] != "."]
+    except OSError as problem:
+        raise ScenarioFault(f"{folder}: cannot be read ({problem.strerror}); name a folder that you may read") from None
+    if not files:
+        raise ScenarioFault(f"{folder}: no file in this folder ends in {', '.join(SUFFIXES)}; name one with maps")
+    scenarios = {file.stem for file in files if file.suffix == ".toml"}
+    return [str(file) for file in files if file.suffix == ".toml" or file.stem not in scenarios]
 
 
 def read_floor(named: str) -> Floor:

@@ -1,8 +1,10 @@
 """How long any team could have kept the chain at most: an upper bound, from the agent's head start.
 
-A chain ends at somebody who sees the agent. If that is not the base station, it is a robot, which has to have got into
-the region from where the agent is seen. So no team has a chain while that region is farther from all robots' starts
-than they can have driven, whatever it knows. All other relays are taken for granted.
+A chain ends at somebody who sees the agent. If that is not the base station or a router, it is a robot, which has to
+have got into the region from where the agent is seen. So no team has a chain while that region is farther from all
+robots' starts than they can have driven, whatever it knows. All other relays are taken for granted.
+
+It holds for this one way of the agent, for robots that keep their margin from walls, and to :data:`STEP_S` a break.
 """
 
 from __future__ import annotations
@@ -49,9 +51,10 @@ def share_at_most(
         return 1.0
     starts = [drives.nearest(trail.positions[0]) for trail in trace.trails if trail.role == "robot"]
     agent = [trail.role for trail in trace.trails].index("tracked_agent")
+    standing = np.reshape([*starts, *(router.positions[0] for router in trace.routers)], (-1, 2))
     missed = 0
     for time_s, places in zip(times_s, sample(trace, times_s)[1], strict=True):
-        eyes = np.concatenate([np.delete(places, agent, axis=0), np.reshape(starts, (-1, 2))])
+        eyes = np.concatenate([np.delete(places, agent, axis=0), standing])
         if not np.any(environment.line_of_sight(places[agent], eyes)):
             edge = _edge_of_sight(places[agent], environment, drives.environment)
             reach_m = speed_m_s * time_s + 0.5 * PITCH_M

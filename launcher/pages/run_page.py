@@ -91,6 +91,9 @@ class RunPage:
         _, (_, whole_run, since), _ = tell_shares(metrics)
         if metrics.chain_breaks is None:
             yield whole_run, "is whether the chain held, as the agent is a person without a program"
+        elif metrics.since_found is not None:
+            yield f"{metrics.found_s:.1f} s", "it took to find the agent"
+            yield f"{100.0 * (metrics.since_found.chain_connected or 0.0):.1f} %", "of the time since the chain held"
         elif metrics.since_first_deployment is None:
             yield whole_run, "of the time the chain held"
         else:

@@ -129,11 +129,10 @@ def tell_succession(takeover: Takeover) -> str:
 
 def _describe_search(metrics: Metrics) -> list[tuple[str, str]]:
     """When the agent was found, if it was out of sight when the team set out, and how well it was held then."""
-    found_s, first_s, whole = metrics.found_s, metrics.first_deployment_s, metrics.whole_run
-    if found_s is None or first_s is None or found_s <= first_s:
+    if metrics.since_found is None:
         return []
-    held = (whole.chain_connected or 0.0) * whole.seconds / (metrics.duration_s - found_s)
-    return [("agent found", f"at {found_s:.1f} s; the chain was connected for {held:.1%} of the time since")]
+    held = _percent(metrics.since_found, "chain_connected")
+    return [("agent found", f"at {metrics.found_s:.1f} s; the chain was connected for {held} of the time since")]
 
 
 def _describe_breaks(made_s: float | None, breaks: tuple[ChainBreak, ...] | None) -> list[tuple[str, str]]:

@@ -89,7 +89,9 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     whole_run: Shares
     since_first_deployment: Shares | None
     found_s: float | None = None
-    """When somebody of the team saw the agent first. None: never, or unknown."""
+    """When somebody of the team saw the agent first, or a router that was joined to it. None: never, or unknown."""
+    since_found: Shares | None = None
+    """None unless the agent had to be found after the first deployment."""
     chain_made_s: float | None = None
     """When the chain joined agent and base station first. None: never, or unknown."""
     chain_breaks: tuple[ChainBreak, ...] | None = ()
@@ -190,12 +192,18 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     overlaps = tuple(contact for contact in contacts if set(contact.peers) <= set(robots))
     estimate = measure_estimates(trace)
     walked_m = distance_m[trace.agent] if trace.agent_known else None
+    found = judged[:, 0] | judged[:, 1]
+    found_s = float(edges_s[found.argmax()]) if trace.agent_known and found.any() else None
+    since_found = None
+    if found_s is not None and first_s is not None and found_s > first_s:
+        since_found = _shares(trace, judged, _after(found_s, edges_s))
     return Metrics(
         duration_s=trace.duration_s,
         first_deployment_s=first_s,
         whole_run=_shares(trace, judged, lengths_s),
         since_first_deployment=None if first_s is None else _shares(trace, judged, _after(first_s, edges_s)),
-        found_s=float(edges_s[judged[:, 0].argmax()]) if trace.agent_known and judged[:, 0].any() else None,
+        found_s=found_s,
+        since_found=since_found,
         chain_made_s=float(edges_s[judged[:, 1].argmax()]) if trace.agent_known and judged[:, 1].any() else None,
         chain_breaks=tuple(
             structs.replace(one, believed=belief_at(trace, one.at_s))

@@ -138,5 +138,11 @@ def test_the_demo_finds_the_agent_follows_it_loses_its_leader_and_holds():
     assert takeover.took_s < kill.for_s
     assert all(one.lasted_s < 3.0 and one.at_s + one.lasted_s < 59.0 for one in figures.chain_breaks)
     lost_s = figures.chain_made_s - figures.found_s + sum(one.lasted_s for one in figures.chain_breaks)
-    said = re.search(r"connected for ([\d.]+)% of the time since", dict(tell_figures(figures))["agent found"])
+    said = re.search(r"connected for ([\d.]+) ?% of the time since", dict(tell_figures(figures))["agent found"])
     assert float(said[1]) == pytest.approx(100.0 * (1.0 - lost_s / (60.0 - figures.found_s)), abs=0.3)
+
+
+def test_an_agent_that_is_joined_over_a_router_has_been_found():
+    mission = structs.replace(make_mission(BASE, (8.5, 9.0), [(1.5, 0.7)]), routers={"router1": (8.5, 1.5)})
+    figures = measure(simulate(mission, BENDS, duration_s=2.0), BENDS)
+    assert (figures.whole_run.agent_visible, figures.found_s, figures.since_found) == (0.0, 0.0, None)

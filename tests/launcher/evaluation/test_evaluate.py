@@ -12,10 +12,11 @@ from msgspec import structs
 from typer.testing import CliRunner, Result
 
 from launcher.cli import app
-from launcher.evaluation.floors import read_floor
+from launcher.evaluation.floors import read_floor, read_floors
 from launcher.evaluation.hidden_agent import describe_searches
 from launcher.evaluation.missions import Cell
 from launcher.evaluation.outcomes import Outcome, OutcomeFile
+from launcher.scenario_file.scenario import ScenarioFault
 from tests.places import SHARED
 
 
@@ -115,12 +116,35 @@ def test_the_agent_fits_where_it_starts_although_places_are_rounded() -> None:
     assert floor.ground.environment.inflated(0.2).contains([floor.scenario.agent.start]).all()
 
 
-def test_the_maps_of_a_folder_have_rows_of_their_own(tmp_path: Path) -> None:
-    folder = tmp_path / "[b]halls<i>"
+def write_hall(file: Path, east: int = 8) -> None:
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_text(json.dumps({"outer": [[0, 0], [east, 0], [east, 6], [0, 6]], "holes": []}))
+
+
+def test_folders_as_people_have_them(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    for name in ("p/floors/hall.json", "q/floors/yard.json", "others/shed.json", "barn.json"):
+        write_hall(Path(name))
+    Path("p/floors/._hall.json").write_bytes(b"\0\5")
+    scenario = 'map = "hall.json"\nbase.position = [1, 1]\nagent.start = [4, 4]\nrobots.count = 1\n'
+    Path("p/floors/hall.toml").write_text(scenario)
+    found = read_floors(["p/floors", "q/floors/", "q/floors", "./q/floors/yard.json", "others", "barn.json"])
+    assert {group: [floor.name for floor in own] for group, own in found.items()} == {
+        "p/floors/": ["hall"], "q/floors/": ["yard"], "others/": ["shed"], "others": ["barn"],
+    }  # fmt: skip
+    assert found["p/floors/"][0].scenario.agent.start == (4.0, 4.0)
+    Path("others/notes.json").write_text("{}")
+    with pytest.raises(ScenarioFault, match=r"notes\.json.*move it out of others, or name the maps one by one"):
+        read_floors(["others"])
+
+
+def test_the_maps_of_a_folder_have_rows_of_their_own(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    folder = Path("[b]halls<i>")
     folder.mkdir()
     assert "no file in this folder ends in .toml, .json" in evaluate(tmp_path / "out", str(folder)).output
-    for name, east in (("short", 8), ("long", 12)):
-        (folder / f"{name}.json").write_text(json.dumps({"outer": [[0, 0], [east, 0], [east, 6], [0, 6]], "holes": []}))
+    write_hall(folder / "short.json")
+    write_hall(folder / "long.json", 12)
     (folder / "notes.txt").write_text("no map")
     done = evaluate(tmp_path / "out", str(folder), "room1", "--seeds", "1")
     assert done.exit_code == 0, done.output
@@ -128,7 +152,7 @@ def test_the_maps_of_a_folder_have_rows_of_their_own(tmp_path: Path) -> None:
     assert known.keys() == {"long", "short", "room1"}
     rows = [line.split() for line in done.output.splitlines() if " convoy " in line]
     assert [row[1:4] for row in rows] == [
-        ["[b]halls<i>", "convoy", "100.0"],  # nothing hides anybody in a hall
+        ["[b]halls<i>/", "convoy", "100.0"],  # nothing hides anybody in a hall
         ["others", "convoy", f"{100.0 * known['room1'].chain:.1f}"],
     ]
     assert "mean of [b]halls&lt;i&gt;" in (tmp_path / "out" / "report.html").read_text()

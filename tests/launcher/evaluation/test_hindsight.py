@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from itertools import product
 
 import numpy as np
@@ -90,3 +91,12 @@ def test_no_team_has_a_chain_before_a_robot_can_see_the_agent(corridor: Placemen
 def test_an_agent_whom_the_base_station_sees_has_no_head_start(corridor: PlacementGraph) -> None:
     beside = trace(np.tile((4.0, 1.0), (9, 1)), [(9.0, 9.0)], 8.0)
     assert share_at_most(beside, 0.0, corridor.environment, corridor.geodesics, 1e-3) == 1.0
+
+
+def test_nor_has_one_whom_a_router_sees(corridor: PlacementGraph) -> None:
+    hidden = trace(np.tile((9.0, 9.0), (9, 1)), [(0.5, 0.5)], 8.0)
+    router = Trail("router1", "router", 0.0, 0.0, np.zeros(1), np.array([(9.0, 1.0)]))
+    for routers, most in (((), 0.0), ((router,), 1.0)):
+        assert (
+            share_at_most(replace(hidden, routers=routers), 0.0, corridor.environment, corridor.geodesics, 0.1) == most
+        )
