@@ -93,7 +93,8 @@ class RunPage:
             yield whole_run, "is whether the chain held, as the agent is a person without a program"
         elif metrics.since_found is not None:
             yield f"{metrics.found_s:.1f} s", "it took to find the agent"
-            yield f"{100.0 * (metrics.since_found.chain_connected or 0.0):.1f} %", "of the time since the chain held"
+            held = metrics.since_found.chain_connected or 0.0
+            yield f"{100.0 * held:.1f} %", "of the time from then on the chain held"
         elif metrics.since_first_deployment is None:
             yield whole_run, "of the time the chain held"
         else:

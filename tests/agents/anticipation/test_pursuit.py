@@ -145,4 +145,8 @@ def test_the_demo_finds_the_agent_follows_it_loses_its_leader_and_holds():
 def test_an_agent_that_is_joined_over_a_router_has_been_found():
     mission = structs.replace(make_mission(BASE, (8.5, 9.0), [(1.5, 0.7)]), radio=RadioModel(routers=((8.5, 1.5),)))
     figures = measure(simulate(mission, BENDS, duration_s=2.0), BENDS)
-    assert (figures.whole_run.agent_visible, figures.found_s, figures.since_found) == (0.0, pytest.approx(0.0, abs=0.1), None)
+    assert (figures.whole_run.agent_visible, figures.found_s, figures.since_found) == (
+        0.0,
+        pytest.approx(0.0, abs=0.1),
+        None,
+    )
