@@ -6,7 +6,7 @@ Simulations and runs are measured alike, from a :class:`~launcher.trace.mission_
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import combinations, islice, pairwise
+from itertools import islice, pairwise
 from typing import Final
 
 import msgspec
@@ -21,6 +21,7 @@ from launcher.review.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.report_estimate import EstimateFigures, failures_of, measure_estimates
 from launcher.review.report_lateness import LatenessFigures, measure_lateness
 from launcher.review.report_trees import SettledProposal, settled_proposals
+from launcher.review.true_sight import find_sights, outlives
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.mission_trace import MissionTrace, Trail
@@ -179,7 +180,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         everywhere = np.concatenate((places, np.broadcast_to(routers, (len(places), *routers.shape))), axis=1)
         since_s = np.concatenate([router.times_s for router in trace.routers])
         standing = np.column_stack((there, middles_s[:, None] >= since_s))
-    sights = _sights(everywhere, standing, environment)
+    sights = find_sights(everywhere, standing, environment)
     judged = _judge(trace, sights)
     first_s = trace.decisions[0][0] if trace.decisions else None
     deployments = [decision.deployment for _, decision in trace.decisions]
@@ -211,7 +212,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         )
         if trace.agent_known
         else None,
-        two_ways=_outlives(judged[:, 1], sights, lengths_s) if trace.agent_known and trace.redundancy > 1 else None,
+        two_ways=outlives(judged[:, 1], sights, lengths_s) if trace.agent_known and trace.redundancy > 1 else None,
         robots=len(robots),
         robots_used=len(set().union(*relays)),
         relays_at_most=max(map(len, relays), default=0),
@@ -319,19 +320,6 @@ def _places(trail: Trail, times_s: Floats) -> Floats:
     return np.column_stack([np.interp(times_s, trail.times_s, trail.positions[:, axis]) for axis in (0, 1)])
 
 
-def _sights(places: Floats, there: Bools, environment: Environment) -> Bools:
-    """Which peers saw each other: (t, n, n) bool, True on the diagonal."""
-    t, n = there.shape
-    sights = np.zeros((t, n, n), dtype=np.bool_)
-    sights[:, range(n), range(n)] = True
-    for i, j in combinations(range(n), 2):
-        both = there[:, i] & there[:, j]
-        seen = np.asarray(environment.line_of_sight(places[both, i], places[both, j]))
-        sights[both, i, j] = seen
-        sights[both, j, i] = seen
-    return sights
-
-
 def _judge(trace: MissionTrace, sights: Bools) -> Bools:
     """Whether the agent was visible, the chain connected, and the team connected: (t, 3) bool."""
     roles = [trail.role for trail in trace.trails]
@@ -342,17 +330,6 @@ def _judge(trace: MissionTrace, sights: Bools) -> Bools:
     peers = len(roles)
     visible = np.delete(sights[:, agent, :peers], agent, axis=1).any(axis=1)
     return np.column_stack((visible, reached[:, agent], reached[:, :peers].all(axis=1)))
-
-
-def _outlives(joined: Bools, sights: Bools, lengths_s: Floats) -> float:
-    """Share of the time in which base station and agent, the first two members, stay joined without any one other."""
-    for member in range(2, sights.shape[1]):
-        others = np.delete(np.delete(sights, member, axis=1), member, axis=2)
-        reached = others[:, 0]
-        for _ in range(others.shape[1] - 2):
-            reached = np.any(others & reached[:, :, None], axis=1)
-        joined = joined & reached[:, 1]
-    return float(joined @ lengths_s / lengths_s.sum())
 
 
 def _after(start_s: float, edges_s: Floats) -> Floats:
