@@ -1,7 +1,7 @@
 """What the pursuit weighs, and how far it looks.
 
 Prices have no unit; only their ratios count. *Tried* means that other values held the chain no longer, or only for much
-more driving, in tours and wanderings with other seeds than those of the documents' tables. *Chosen* means set by
+more driving, in tours and wanderings; the documents say where figures have the same seeds. *Chosen* means set by
 judgement.
 """
 
