@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 PARTS: tuple[str, ...] = (
     "planning.mission",
     "estimation.mission",
+    "planning.timetables",
     "planning.cells",
     "estimation.others",
     "planning.others",
@@ -54,7 +55,12 @@ def parts_for(placements: str, *, announces: bool) -> list[str]:
         placements: where relays may stand, as in the scenario.
         announces: whether the agent tells where it is, so that nobody ranges it.
     """
-    needed = {"planning.mission": True, "planning.cells": placements == "cells", "estimation.mission": not announces}
+    needed = {
+        "planning.mission": True,
+        "planning.timetables": announces and placements == "points",
+        "planning.cells": placements == "cells",
+        "estimation.mission": not announces,
+    }
     return [part for part, is_needed in needed.items() if is_needed]
 
 

@@ -69,7 +69,7 @@ def weigh_moves() -> None:
     from planning.paths.geodesic import GeodesicMap
     from planning.readiness.effort import ChainEfforts
     from planning.readiness.lateness import square_times, weigh_lateness
-    from planning.readiness.moves import drive, drive_apart, measure_crowding, price_breaks
+    from planning.readiness.moves import drive, drive_apart, measure_crowding, measure_hold_ups, price_breaks
     from planning.readiness.reserves import follow_chain
 
     rooms, ones = _rooms(), np.ones((len(POINTS), len(POINTS)))
@@ -81,8 +81,24 @@ def weigh_moves() -> None:
     tracks = drive(POINTS[0], POINTS, ones, rooms.triangles, GeodesicMap(rooms).paths)
     price_breaks(ones[0], tracks, tracks, tracks, ones[0], 1.0, rooms.triangles, rooms.triangles)
     measure_crowding(tracks, tracks, ones[0], 1.0, rooms.triangles)
+    measure_hold_ups(POINTS[0], tracks[:, 1:].copy(), tracks, ones[0], 1.0, rooms.triangles)
     drive_apart(tracks, rooms.triangles)
     follow_chain(POINTS, visible, first[0], ones[0], 1.0)
+
+
+def value_ways() -> None:
+    """Find what a robot is worth at each place and moment, and the value of its moves."""
+    from planning.readiness import best_way, worth
+
+    triangles, n = _rooms().triangles, len(POINTS)
+    ways, links = np.tile(POINTS, (n, 1, 1)), np.ones((n, n, n), dtype=np.bool_)
+    lacking = np.array([worth.count_lacking(way, POINTS, np.zeros((n, n), np.uint8), triangles) for way in ways])
+    worth.link_member(ways, 0, links, triangles, triangles)
+    groups = worth.find_groups(links, worth.FIRST_ROBOT)
+    worths, partly = worth.weigh_places(lacking, links, groups, np.ones(n, np.float32), 1.0)
+    worth.weigh_tracks(ways, partly, ways, links, groups, 1.0, triangles, triangles)
+    values, sums, _ = best_way.find_values(worths, worths, groups[0], *best_way.list_legs(np.ones((n, n))), 1.0)
+    best_way.value_moves(worths, np.ones(n), 1, worths, values, sums, 1.0)
 
 
 def time_sight() -> None:
@@ -209,8 +225,10 @@ PARTS: Final = {
     # for a team whose relays stand at points
     "mission": WarmUpPart(
         (look, schedule_motions, find_ways, certify_motions, plan_detours, time_sight, join_chains, weigh_moves),
-        kernels=172,
+        kernels=173,
     ),
+    # for such a team, if the agent announces its way
+    "timetables": WarmUpPart((value_ways,), kernels=16),
     # for relays in cells, and for trees
     "cells": WarmUpPart((decompose_rooms, find_trees), kernels=68),
     # for studies and single functions only

@@ -212,14 +212,15 @@ from launcher.simulation import simulate
 from maps.compilation.kernel_cache import observers
 from tests.agents.anticipation.test_pursuit import BENDS, MISSION
 
-kernels.load(kernels.parts_for("points", announces=False))
+kernels.load(kernels.parts_for("points", announces={announces}))
 observers.append(print)
-simulate(structs.replace(MISSION, announces=False), BENDS, duration_s=7.0)
-_tight_set().contains(TARGET)  # asked only when the filter of the common error is vague
+simulate(structs.replace(MISSION, announces={announces}), BENDS, duration_s={duration_s})
+{announces} or _tight_set().contains(TARGET)  # asked only when the filter of the common error is vague
 """
 
 
-def test_a_mission_needs_no_kernel_besides_those_of_its_parts() -> None:
+@pytest.mark.parametrize(("announces", "duration_s"), [(False, 7.0), (True, 4.0)])
+def test_a_mission_needs_no_kernel_besides_those_of_its_parts(announces: bool, duration_s: float) -> None:
     """All peers would compile it at the same moment, and be silent meanwhile."""
-    command = [sys.executable, "-c", MISSION_AFTER_ITS_PARTS]
+    command = [sys.executable, "-c", MISSION_AFTER_ITS_PARTS.format(announces=announces, duration_s=duration_s)]
     assert subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout == ""

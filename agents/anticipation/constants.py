@@ -69,8 +69,10 @@ class PursuitConstants:
     """Length of a move … Tried."""
     move_s: tuple[float, float] = (2.0, 6.0)
     """… unless it would take less or more time than this. Chosen."""
-    lead_s: float = 0.9
-    """Moves begin so long after the plan at most; who has more left to drive is late. Computed: two stages."""
+    lead_s: tuple[float, float] = (0.4, 0.9)
+    """Moves are timed from so long after the plan: for discs, and at most for bodies that brake. Tried."""
+    reported_s: float = 0.13
+    """A robot has so much less left to drive than the stages that it has not finished. Measured."""
     moments: int = 5
     """Moments of a move at which lines of sight are checked. Chosen."""
     parted_at_first: float = 0.15
@@ -79,10 +81,10 @@ class PursuitConstants:
     """Price of a metre of driving. Faster robots can wait and see, so it grows with the square of … Tried."""
     at_leisure: float = 2.0
     """… the ratio of speeds, up to this one. Tried."""
-    change: float = 0.08
+    change: float = 0.11
     """Price of another goal than before … Tried."""
-    inert: float = 0.25
-    """… and how much more for each second that a moving body needs to stand. Tried on office, seeds 300 to 319."""
+    inert: float = 0.33
+    """… and how much more for each second that a moving body needs to stand. Tried."""
     turn: float = 0.1
     """Price of a turn by one radian. Tried."""
     slowed: float = 1.0
@@ -92,14 +94,18 @@ class PursuitConstants:
     the forecast. Tried; with an agent that announces its way it costs 0.7 points of the chain."""
     crowded: float = 1.5
     """Price of a second at the very place of another robot. It falls to 0 … Tried."""
-    room_m: float = 0.3
-    """… where the two have so much more room than they need. Chosen."""
+    room_m: float = 0.2
+    """… where the two have so much more room than they need. Tried."""
     through: float = 0.5
     """Robots that would come nearer than this share of the room that they need exchange their goals. Chosen."""
     in_way: float = 0.8
     """The same at the place of the agent … Tried."""
     clear_m: float = 0.7
     """… and the room beside it. Both grow for faster robots: one that has to brake holds up the others. Tried."""
+    unsure_m: float = 0.15
+    """A robot waits so much farther from the agent than that can have walked unnoticed. Tried."""
+    walking: float = 0.8
+    """Share of its speed from which on a silent agent surely walks. The slower, the more surely it stands. Chosen."""
     barred: float = 60.0
     """Price of a second at the place of a lost robot, or of an agent that stands: neither makes way. Chosen: more than
     a move can win, or robots would try to get past."""
@@ -124,7 +130,7 @@ class PursuitConstants:
     """How much of its time is that by the agent's own way, if it is behind: on others it may find no link. Tried."""
     astray: float = 3.5
     """What a metre counts on its way to the agent where the chain does not see it: there it has to wait. Tried."""
-    lags: tuple[float, float] = (2.5, 1.25)
+    lags: tuple[float, float] = (3.4, 1.7)
     """Price of a second by which the first robot, and the second, pass where the agent has left the chain's sight.
     Tried. Robots that are no faster lose that time again at each corner."""
     lag_from: int = 2
@@ -140,9 +146,43 @@ class PursuitConstants:
     """What a link costs more that has to be negotiated, in links. Chosen."""
 
 
+@dataclass(frozen=True, slots=True)
+class TimetableConstants:
+    """Of the timetable for an announced way. Worths count moments at which the chain holds. All are chosen."""
+
+    broken: float = 20.0
+    """Price of a second for which the chain is broken. That is certain, so it outweighs what the outlook guesses."""
+    longest_s: float = 60.0
+    """How far it reaches at most …"""
+    after_s: float = 3.0
+    """… and beyond the agent's arrival: else a robot that is late would not come at all."""
+    rounds: int = 3
+    """How often each robot improves its way, at most, when a new one is announced."""
+    partly: float = 0.2
+    """Worth of a moment at which one relay lacks. It halves with each more."""
+    parted: float = 0.4
+    """Price of a moment for each robot that is not joined to the base station."""
+    in_way: float = 0.5
+    """Price of a moment for which it stands in the agent's way."""
+    driving: float = 0.002
+    """Price of one for which it drives."""
+    bound: float = 1.5
+    """Moments until the next plan can send it elsewhere."""
+    trusted_s: float = 0.8
+    """If the last plan is older, moves cost nothing: robots that a slow leader steers so rarely would come late."""
+    onward: int = 7
+    """Moments in which it has to get from the goal of its move to a placement."""
+    delay: float = 3.0
+    """Moments by which it may be delayed …"""
+    delayed: float = 0.25
+    """… and the chance of that. So it does not leave at the last moment."""
+
+
 PURSUIT = PursuitConstants()
 
-PRESSED = Urgency(broken=7.0, vague=0.25, pace=0.6, grace_s=0.5, late=6.0, fading_s=30.0, reserve=4.5, delays=1.0)
+TIMETABLE = TimetableConstants()
+
+PRESSED = Urgency(broken=10.0, vague=0.25, pace=0.6, grace_s=0.5, late=6.0, fading_s=30.0, reserve=4.5, delays=1.0)
 """For robots that are no faster than an agent with far goals: they never make up for a delay. Tried."""
 
 RELAXED = Urgency(broken=4.0, vague=0.6, pace=0.85, grace_s=1.0, late=3.0, fading_s=15.0, reserve=2.5, delays=1.4)

@@ -7,6 +7,7 @@ announces its way walks that first, and may go anywhere from its end.
 
 from __future__ import annotations
 
+import math
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final
@@ -45,6 +46,8 @@ class Walks:
     """From 0 to 1: how sure it is that the agent is on its way to some far place that nobody knows."""
     strolls: float = 0.0
     """From 0 to 1: how sure it is that the agent only looks around."""
+    stands: float = 0.0
+    """From 0 to 1: how sure it is that it stands at present. On the walks it sets off soon all the same."""
 
     @cached_property
     def middle(self) -> Floats:
@@ -91,7 +94,9 @@ class Forecaster:
         stays = PURSUIT.stays if seen else PURSUIT.hides
         chances = np.concatenate([(1.0 - stays) * chances, stays * shares])
         purpose = (PURSUIT.strolls - errands) / (PURSUIT.strolls - PURSUIT.errands)
-        return Walks(walks, chances, np.maximum(times_s - ends_s[:, None], 0.0), purpose, 1.0 - purpose)
+        pace = math.hypot(*course.velocities.mean(axis=0)) / self._speed_m_s
+        stands = seen * max(1.0 - pace / PURSUIT.walking, 0.0)
+        return Walks(walks, chances, np.maximum(times_s - ends_s[:, None], 0.0), purpose, 1.0 - purpose, stands)
 
     def of_way(self, way: Floats, times_s: Floats) -> Walks:
         """The forecast for an agent at the beginning of its announced way (m, 2), metres, at these times (t,)."""
@@ -103,7 +108,8 @@ class Forecaster:
         announced = walk(way, times_s * self._speed_m_s)
         walks[:, times_s <= arrives_s] = announced[times_s <= arrives_s]
         chances, ends_s = np.append((1.0 - PURSUIT.stays) * chances, PURSUIT.stays), np.append(ends_s, arrives_s)
-        return Walks(np.concatenate([walks, [announced]]), chances, np.maximum(times_s - ends_s[:, None], 0.0))
+        rested_s = np.maximum(times_s - ends_s[:, None], 0.0)
+        return Walks(np.concatenate([walks, [announced]]), chances, rested_s, stands=float(arrives_s == 0.0))
 
     def _weigh(self, start: Floats, velocity: Floats, away_m: Floats, errands: float) -> Floats:
         """The chance of each goal, (n,), sum 1, if this share of all walks is short."""

@@ -3,6 +3,7 @@
 A move has a price. While it lasts, lines of sight tell for each walk of the forecast whether the chain holds. After it,
 it counts how late the team would be for what the agent may do (:mod:`agents.anticipation.outlook`). That puts robots at
 doors and forks before the agent is there, calls up spares in time, and leaves those where they are that gain nothing.
+For an announced way there is a timetable besides (:mod:`agents.anticipation.timetable`).
 
 The robots choose one after the other, from the end of the chain to its beginning, each with the moves of all others as
 they stand. That finds no optimum, but the next plan goes on from this one.
@@ -20,6 +21,7 @@ from agents.anticipation.constants import PRESSED, PURSUIT, RELAXED, Urgency
 from agents.anticipation.forecast import Walks
 from agents.anticipation.outlook import NEVER_S, Outlook, price_lags
 from agents.anticipation.possible_moves import FORBIDDEN, SAME_M, Lineup, MoveChoice, PossibleMoves
+from agents.anticipation.timetable import Timetable, Timetabler
 from planning.arrays import Bools, Float32s, Floats
 from planning.environment import Environment
 from planning.environment.places_in_view import visible_places
@@ -43,6 +45,7 @@ class MovePlanner:
         agent_speed_m_s: greatest speed of the agent.
         apart_m: least distance between the places of two robots.
         braking_s: longest time that a robot needs to stand.
+        waits_m: how near to the agent a robot has to wait for it.
         most_relays: as many as the map can need.
         ranges: whether ranges have to tell where the agent is.
     """
@@ -57,11 +60,12 @@ class MovePlanner:
         agent_speed_m_s: float,
         apart_m: float,
         braking_s: float,
+        waits_m: float,
         most_relays: int,
         ranges: bool,
     ) -> None:
         self._geodesics, self._sight, self._drawn, self._base = graph.geodesics, graph.environment, environment, base
-        self._possible = PossibleMoves(graph, base, speed_m_s, apart_m, braking_s, guesses=ranges)
+        self._possible = PossibleMoves(graph, base, speed_m_s, apart_m, braking_s, waits_m=waits_m, guesses=ranges)
         self._apart_m, self._speed_ratio, self._ranges = apart_m, speed_m_s / agent_speed_m_s, ranges
         self._speed_m_s = speed_m_s
         faster = float(np.clip(self._speed_ratio, 1.0, PURSUIT.at_leisure))
@@ -72,16 +76,33 @@ class MovePlanner:
         soon_s = self._possible.times_s
         self._step_s, self._base_track = float(soon_s[0]), np.tile(np.array(base, dtype=np.float64), (len(soon_s), 1))
         self._move_s = float(soon_s[-1])
-        self.times_s = np.concatenate([soon_s, soon_s[-1] + np.array(PURSUIT.later_s)])
-        """The moments that a forecast is needed for, seconds after the moves begin."""
+        self.lead_s = min(PURSUIT.lead_s[0] + braking_s, PURSUIT.lead_s[1])
+        """How long after the plan the moves begin."""
+        self.times_s = self.lead_s + np.concatenate([[0.0], soon_s, soon_s[-1] + np.array(PURSUIT.later_s)])
+        """The moments that a forecast is needed for, seconds after the plan."""
+        self._timetabler = None
+        if not ranges and self._leisure < 1.0:
+            self._timetabler = Timetabler(
+                graph, environment, base, step_s=self._step_s, speed_m_s=speed_m_s, agent_speed_m_s=agent_speed_m_s,
+                apart_m=apart_m,
+            )  # fmt: skip
 
-    def choose(self, team: Lineup, forecast: Walks) -> Floats:
-        """The goal of each robot, (k, 2) float, metres.
+    def choose(
+        self, team: Lineup, forecast: Walks, way: Sequence[Point], timetable: Timetable | None
+    ) -> tuple[Floats, Timetable | None]:
+        """The goal of each robot, (k, 2) float, metres; and the timetable from now on, if there is any.
+
+        Args:
+            team: the robots.
+            forecast: for :attr:`times_s`.
+            way: the announced one, from where the agent is; empty if there is none.
+            timetable: of the last plan.
 
         Complexity: O(k e M) for e lines of sight among placements and goals, and M places of the forecast.
         """
-        soon, later = forecast.during(slice(PURSUIT.moments)), forecast.during(slice(PURSUIT.moments, None))
-        moves, places, visible = self._possible.of(team)
+        during = 1 + PURSUIT.moments
+        soon, later = forecast.during(slice(1, during)), forecast.during(slice(during, None))
+        moves, places, visible = self._possible.of(team, forecast.during(slice(during)))
         urgency = PRESSED.towards(RELAXED, max(self._leisure, forecast.strolls))
         outlook = Outlook(later, self._drawn, places, self._speed_m_s, self._speed_ratio, urgency)
         orders = self._orders(team, soon)
@@ -99,13 +120,21 @@ class MovePlanner:
         order, efforts = tried[int(outlook.price(np.array([one.least() for _, one in tried])).argmin())]
         turns = [*(moves[row] for row in reversed(order)), *(own for row, own in enumerate(moves) if row not in order)]
         lags_s, counts = outlook.find_lags(chain, [own.costs_s2 for own in turns if later.purpose])
+        draft = None
+        if self._timetabler is not None and way:
+            draft = self._timetabler.draft(np.array(way), self.lead_s, turns[: len(order)], timetable)
         for number, own in enumerate(turns):
             if later.purpose:
                 others_s = [its_s[one.chosen] for its_s, one in zip(lags_s, turns, strict=True) if one is not own]
                 own.price += later.purpose * price_lags(lags_s[number], others_s) @ counts
             if number < len(order):
                 own.price += outlook.price(_stress(efforts.compare(own.costs_s2), self._move_s, urgency.delays))
+            valued = draft.value(number, own) if draft and number < len(order) else None
+            if draft and valued:
+                own.price += draft.price(valued)
             self._respond(own, moves, soon, urgency, PURSUIT.parted_at_first, ousts=True)
+            if draft and valued:
+                draft.enter(valued, own.chosen)
             if number + 1 < len(order):
                 efforts.choose(own.costs_s2[own.chosen])
         for own in sorted(turns, key=lambda one: -one.lengths_m[one.chosen]):
@@ -113,7 +142,7 @@ class MovePlanner:
             if sum(math.dist(goal, one.goals[one.chosen].tolist()) < self._apart_m - SAME_M for one in moves) > 1:
                 self._respond(own, moves, soon, urgency, PURSUIT.parted_at_first)
         self._keep_joined(turns, places, soon, urgency)
-        return self._uncross(moves)
+        return self._uncross(moves), None if draft is None else draft.timetable
 
     def _uncross(self, moves: Sequence[MoveChoice]) -> Floats:
         """The goals, (k, 2). Two robots that would drive through each other exchange theirs if they arrive sooner."""

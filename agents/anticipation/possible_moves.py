@@ -10,12 +10,13 @@ from typing import Final
 import numpy as np
 
 from agents.anticipation.constants import PURSUIT
+from agents.anticipation.forecast import Walks
 from agents.drivers.steering import ASIDE_RAD
 from planning.arrays import Bools, Float32s, Floats
 from planning.placements.placement_graph import PlacementGraph
 from planning.readiness.lateness import square_times
 from planning.readiness.lattice import KEPT, Lattice
-from planning.readiness.moves import drive
+from planning.readiness.moves import drive, measure_hold_ups
 from protocol.messages import Point
 
 ROWS: Final = 3.75
@@ -41,7 +42,7 @@ class Lineup:
     headings: Floats
     """(k, 2) float: the directions in which they drive, of length 1; 0 for who stands."""
     late_s: Floats
-    """(k,) float: how much later than the others each gets to its place."""
+    """(k,) float: how long after the moves begin each leaves its place; below 0 if before."""
     relays: Sequence[int]
     """Those of the standing chain, from the base station outward."""
     obstacles: Floats
@@ -58,6 +59,10 @@ class MoveChoice:
     """(c, 2) float, metres."""
     lengths_m: Floats
     """(c,) float: of the ways there."""
+    arrives_s: Floats
+    """(c,) float: when it can expect to be there."""
+    onward_m: Float32s
+    """(c, N): how far it is from there to each placement."""
     tracks: Floats
     """(c, t, 2) float, metres: where it is at each moment."""
     price: Floats
@@ -77,13 +82,22 @@ class PossibleMoves:
         speed_m_s: of the robots.
         apart_m: least distance between the places of two robots.
         braking_s: longest time that a robot needs to stand.
+        waits_m: how near to the agent a robot has to wait for it.
         guesses: whether the agent's way is only guessed.
     """
 
     def __init__(
-        self, graph: PlacementGraph, base: Point, speed_m_s: float, apart_m: float, braking_s: float, *, guesses: bool
+        self,
+        graph: PlacementGraph,
+        base: Point,
+        speed_m_s: float,
+        apart_m: float,
+        braking_s: float,
+        *,
+        waits_m: float,
+        guesses: bool,
     ) -> None:
-        self._graph, self._base = graph, base
+        self._graph, self._base, self._waits_m = graph, base, waits_m
         self._speed_m_s, self._apart_m, self._braking_s = speed_m_s, apart_m, braking_s
         self._inertia_s = max(braking_s, PURSUIT.least_inertia_s * guesses)
         move_s = float(np.clip(PURSUIT.move_m / speed_m_s, *PURSUIT.move_s))
@@ -93,16 +107,19 @@ class PossibleMoves:
         self._reach_m = max(move_s * speed_m_s + BEYOND * self._lattice.spacing_m, 2.0 * self._lattice.spacing_m)
         self._drives = lru_cache(maxsize=KEPT)(self._find_drives)
 
-    def of(self, team: Lineup) -> tuple[list[MoveChoice], Floats, Bools]:
+    def of(self, team: Lineup, agent: Walks) -> tuple[list[MoveChoice], Floats, Bools]:
         """The moves of each robot; the n places of chains, (n, 2) metres; and which see each other, (n, n).
 
-        The places are those of base station and robots, the placements, and the goals of all moves.
+        The places are those of base station and robots, the placements, and the goals of all moves. The walks of
+        the agent are for the time at which the moves begin, and for their moments.
         """
         away_m = np.array([self._lattice.lengths(place) for place in team.places])
         is_stop = away_m.min(axis=0) <= self._reach_m
         is_stop[: len(self._graph)] = True
         is_stop[is_stop] = ~self._are_taken(self._lattice.places[is_stop], team.obstacles)
-        moves = [self._list(team, row, is_stop, own_m) for row, own_m in enumerate(away_m)]
+        standing = np.tile(agent.chances @ agent.places[:, 0], (1, agent.places.shape[1], 1))
+        walks = np.concatenate([agent.places, standing]), np.append((1.0 - agent.stands) * agent.chances, agent.stands)
+        moves = [self._list(team, row, is_stop, own_m, walks) for row, own_m in enumerate(away_m)]
         return moves, *self._lattice.sight(np.vstack([self._base, team.places]), np.flatnonzero(is_stop))
 
     def _are_taken(self, goals: Floats, others: Floats) -> Bools:
@@ -110,7 +127,7 @@ class PossibleMoves:
         return np.asarray((np.square(goals[:, None] - others).sum(axis=2) < (self._apart_m - SAME_M) ** 2).any(axis=1))
 
     def _find_drives(self, here: Point, heading: Point, late_s: float) -> tuple[Floats, ...]:
-        """Goals, lengths, tracks, prices of turns, and metres left after all moves from a place, whatever is taken."""
+        """Goals, lengths, tracks, prices of turns and times of arrival of all moves from a place, taken or not."""
         away_m, geodesics = self._lattice.lengths(np.array(here)), self._graph.geodesics
         near = away_m <= self._reach_m
         goals, lengths_m = np.vstack([here, self._lattice.places[near]]), np.append(0.0, away_m[near])
@@ -122,14 +139,23 @@ class PossibleMoves:
         driven_m = (self.times_s - late_s - lost_s[:, None]) * self._speed_m_s
         tracks = drive(goals[0], goals, driven_m, geodesics.environment.triangles, geodesics.paths)
         price = PURSUIT.turn * turns_rad + PURSUIT.slowed * self._inertia_s * stops
-        return goals, lengths_m, tracks, price, np.maximum(lengths_m - driven_m[:, -1], 0.0)
+        return goals, lengths_m, tracks, price, late_s + lost_s + lengths_m / self._speed_m_s
 
-    def _list(self, team: Lineup, row: int, is_stop: Bools, away_m: Floats) -> MoveChoice:
+    def _expect_waits(self, here: Floats, tracks: Floats, walks: Floats, chances: Floats) -> Floats:
+        """How long the agent holds up a robot on each track, (c,), seconds. So robots go round somebody who stands."""
+        if np.square(walks - here).sum(axis=2).min() > (self._reach_m + self._waits_m) ** 2:
+            return np.zeros(len(tracks))
+        sight = self._graph.environment.triangles
+        return np.asarray(self.times_s[0] * measure_hold_ups(here, tracks, walks, chances, self._waits_m, sight))
+
+    def _list(self, team: Lineup, row: int, is_stop: Bools, away_m: Floats, walks: tuple[Floats, Floats]) -> MoveChoice:
         """The moves of a robot that is so far from the places of the lattice, some of which can be in chains."""
         near, stops = away_m <= self._reach_m, np.flatnonzero(is_stop)
         every = self._drives(tuple(team.places[row].tolist()), tuple(team.headings[row].tolist()), team.late_s[row])
         free = np.append(True, is_stop[near])
-        goals, lengths_m, tracks, price, left_m = (one[free] for one in every)
+        goals, lengths_m, tracks, price, arrives_s = (one[free] for one in every)
+        waits_s = self._expect_waits(goals[0], tracks, *walks)
+        left_m = (np.maximum(arrives_s - self.times_s[-1], 0.0) + waits_s) * self._speed_m_s
         off_m = np.hypot(*(goals - team.goals[row]).T)
         price += (PURSUIT.change + PURSUIT.inert * self._inertia_s * team.headings[row].any()) * (off_m > SAME_M)
         for agent in team.agent:
@@ -143,4 +169,6 @@ class PossibleMoves:
         costs_s2[:1] = square_times(away_m.astype(np.float32)[None], only, ends, left_m, *pace)
         back_m = lengths_m.astype(np.float32).reshape(-1, 1)
         costs_s2[:, 1 + row] = square_times(back_m, np.arange(len(goals)), only, left_m, *pace)[:, 0]
-        return MoveChoice(goals, lengths_m, tracks, price, costs_s2, int(off_m.argmin()))
+        onward_m = self._lattice.between_m[starts, : len(self._graph)]
+        onward_m[0] = away_m[: len(self._graph)]
+        return MoveChoice(goals, lengths_m, arrives_s + waits_s, onward_m, tracks, price, costs_s2, int(off_m.argmin()))

@@ -14,6 +14,7 @@ from agents.anticipation.forecast import Forecaster, Walks
 from agents.anticipation.habit import leave_footprint
 from agents.anticipation.next_moves import MovePlanner
 from agents.anticipation.possible_moves import Lineup
+from agents.anticipation.timetable import Timetable
 from agents.mission import Mission
 from agents.planner import constants
 from agents.planner.planning_job import Question
@@ -68,7 +69,7 @@ class Pursuit:
         self._moves = MovePlanner(
             self._graph, environment, self._base.start, speed_m_s=mission.robot_speed_m_s,
             agent_speed_m_s=mission.agent_speed_m_s, braking_s=mission.braking_s, ranges=not mission.announces,
-            most_relays=deployments.most_relays_needed(),
+            most_relays=deployments.most_relays_needed(), waits_m=_keeps_off_m(mission),
             apart_m=2.0 * mission.clear_radius_m + constants.PLANNER.spares.apart_m,
         )  # fmt: skip
 
@@ -81,16 +82,17 @@ class Pursuit:
         course = self._filter.follow(question.course, question.target, question.heard, silent)
         return leave_footprint(question.course, course)
 
-    def plan(self, question: Question, robots: Mapping[str, Point], obstacles: Sequence[Point]) -> Plan | None:
-        """Where these robots go next; None if that makes no chain to where the agent may be.
+    def plan(
+        self, question: Question, robots: Mapping[str, Point], obstacles: Sequence[Point]
+    ) -> tuple[Plan | None, Timetable | None]:
+        """Where these robots go next, None if that makes no chain to where the agent may be; and their timetable.
 
         Args:
             question: with the agent's course as :meth:`follow` has it, or its announced way.
             robots: their positions at the onset, in free space.
             obstacles: places where nobody can stand.
         """
-        lead_s = min(max(question.onset.backlog_s.values(), default=0.0), PURSUIT.lead_s)
-        times_s, target = lead_s + self._moves.times_s, question.target
+        times_s, target = self._moves.times_s, question.target
         if target is not None and question.course is not None:
             forecast = self._forecaster.of_course(question.course, times_s, seen=bool(question.seen_by))
             may_be, why = target.samples, ChainReason(agent=target.center, estimate_m2=target.area_m2)
@@ -98,10 +100,11 @@ class Pursuit:
             forecast, may_be = self._forecaster.of_way(np.array(question.way), times_s), places_on(question.way)
             why = ChainReason(agent=question.way[0])
         else:
-            return None
-        chosen = self._moves.choose(_line_up(question, robots, obstacles), forecast)
+            return None, None
+        team = _line_up(question, robots, obstacles, self._moves.lead_s)
+        chosen, timetable = self._moves.choose(team, forecast, question.way, question.timetable)
         goals = {name: (x, y) for name, (x, y) in zip(robots, chosen.tolist(), strict=True)}
-        return self._name_chain(robots, goals, forecast, may_be, question, why)
+        return self._name_chain(robots, goals, forecast, may_be, question, why), timetable
 
     def _name_chain(
         self,
@@ -115,7 +118,7 @@ class Pursuit:
         """The plan with these goals. Its chain has few links, few new ones, and an end that sees much of the agent."""
         sight, names = self._graph.environment, [self._base.name, *goals, self._agent]
         places = np.array([self._base.start, *goals.values()])
-        feasible, likely = (pulled_inside(sight, points) for points in (may_be, forecast.places[:, 1]))
+        feasible, likely = (pulled_inside(sight, points) for points in (may_be, forecast.places[:, 2]))
         costs = np.full((len(names), len(names)), np.inf)
         costs[:-1, :-1][sight.visibility_matrix(places)] = 1.0
         for row, place in enumerate(places):
@@ -143,6 +146,12 @@ class Pursuit:
         )  # fmt: skip
 
 
+def _keeps_off_m(mission: Mission) -> float:
+    """About how near to the agent a robot has to wait for it (:mod:`agents.driving.right_of_way`), centre to centre."""
+    unnoticed_s = 2.0 / mission.control_hz + (0.0 if mission.announces else 1.0 / mission.ranging.rate_hz)
+    return mission.clear_radius_m + mission.agent_radius_m + mission.agent_speed_m_s * unnoticed_s + PURSUIT.unsure_m
+
+
 def _standing(question: Question) -> list[Point]:
     """The place of the agent if it is likely to stand. Who tried to drive through it would hold up the whole team."""
     if question.course is None:
@@ -155,16 +164,17 @@ def _standing(question: Question) -> list[Point]:
     return [(x, y)]
 
 
-def _line_up(question: Question, robots: Mapping[str, Point], obstacles: Sequence[Point]) -> Lineup:
+def _line_up(question: Question, robots: Mapping[str, Point], obstacles: Sequence[Point], lead_s: float) -> Lineup:
     names, before = list(robots), () if question.previous is None else question.previous.placements
     sent = {placement.robot: placement.position for placement in before}
     between = (walk(way, np.arange(PITCH_M, length(way), PITCH_M)) for way in question.lost.values())
     standing = np.reshape(_standing(question), (-1, 2))
+    backlog_s = np.array([question.onset.backlog_s.get(name, 0.0) for name in names])
     return Lineup(
         places=np.array([*robots.values()]),
         goals=np.array([sent.get(name, place) for name, place in robots.items()]),
         headings=np.array([_heading(question.onset.kept, name) for name in names]),
-        late_s=np.array([max(question.onset.backlog_s.get(name, 0.0) - PURSUIT.lead_s, 0.0) for name in names]),
+        late_s=np.maximum(backlog_s - PURSUIT.reported_s, 0.0) - lead_s,
         relays=[*dict.fromkeys(names.index(one.robot) for one in before if not one.spare and one.robot in robots)],
         obstacles=np.concatenate([np.reshape(obstacles, (-1, 2)), *between, standing]),
         agent=standing,

@@ -16,6 +16,7 @@ from planning.arrays import Floats
 from protocol.messages import Plan, Point
 
 if TYPE_CHECKING:
+    from agents.anticipation.timetable import Timetable
     from agents.planner.motion_planner import PlannedMotion
 
 
@@ -65,6 +66,8 @@ class Question:
     """Where base station and robots are now."""
     course: Course | None = None
     """What the answer before guessed of the agent's course."""
+    timetable: Timetable | None = None
+    """That of the answer before."""
     notes: dict[Any, Any] = field(default_factory=dict)
     """Of the mission's policy, which may write there; the same as long as one leader leads."""
     tree_rests: bool = False
@@ -97,6 +100,8 @@ class Answer:
     """What the team knows from silence; None while the agent is ranged, or announces its way."""
     course: Course | None = None
     """A guess at the course of an agent that announces nothing."""
+    timetable: Timetable | None = None
+    """Where the robots mean to be while the agent walks its announced way."""
     hasty: bool = False
     """Whether the plan is for the next seconds only, and cannot wait for its tree to have rested."""
     in_sight_s: float = 0.0

@@ -6,6 +6,7 @@ Symbols: c moves, t moments, k other members with the base station first, p ways
 from __future__ import annotations
 
 import math
+from typing import Final
 
 import numpy as np
 
@@ -16,6 +17,12 @@ from planning.kernel import kernel
 from planning.paths.corner_paths import CornerPaths
 from planning.paths.geodesic import find_path
 from planning.paths.polyline import walk_points
+
+STEPS: Final = 3
+"""Steps from one moment to the next, in each of which a robot drives or waits for the agent."""
+
+BEHIND: Final = 0.3
+"""An agent that is behind a robot by this share of the room that it needs does not stop it any more."""
 
 
 @kernel
@@ -152,3 +159,47 @@ def measure_crowding(tracks: Floats, others: Floats, weights: Floats, near: floa
                 if square < near * near and sees_from(at, u, v, tracks[c, t, 0], tracks[c, t, 1], triangles):
                     crowding[c] += weights[i] * (1.0 - math.sqrt(square) / near)
     return crowding
+
+
+@kernel
+def measure_hold_ups(
+    start: Floats, tracks: Floats, agents: Floats, chances: Floats, near: float, triangles: Triangulation
+) -> Floats:
+    """For how many moments a robot has to expect to wait for the agent, which has the right of way.
+
+    It stands while it sees the agent nearer than ``near``, in front or beside it, and goes on from there afterwards.
+
+    Args:
+        start: (2,) float: where it is at first.
+        tracks: (c, t, 2) float: where it would be afterwards.
+        agents: (p, 1 + t, 2) float: where the agent is at first, and afterwards.
+        chances: (p,) float.
+        near: metres.
+        triangles: of the map.
+
+    Returns:
+        (c,) float, from 0 to t.
+
+    Complexity: O(c t p).
+    """
+    waits = np.zeros(len(tracks))
+    for p in range(len(agents)):
+        for c in range(len(tracks)):
+            driven = 0
+            for now in range(STEPS * tracks.shape[1]):
+                t, share = driven // STEPS, (driven % STEPS) / STEPS
+                x, y = (tracks[c, t - 1, 0], tracks[c, t - 1, 1]) if t else (start[0], start[1])
+                dx, dy = tracks[c, t, 0] - x, tracks[c, t, 1] - y
+                x, y = x + share * dx, y + share * dy
+                t, share = now // STEPS, (now % STEPS) / STEPS
+                u = agents[p, t, 0] + share * (agents[p, t + 1, 0] - agents[p, t, 0]) - x
+                v = agents[p, t, 1] + share * (agents[p, t + 1, 1] - agents[p, t, 1]) - y
+                if (
+                    u * u + v * v < near * near
+                    and u * dx + v * dy > -BEHIND * near * math.sqrt(dx * dx + dy * dy)
+                    and points_see(x, y, x + u, y + v, triangles)
+                ):
+                    waits[c] += chances[p] / STEPS
+                else:
+                    driven += 1
+    return waits

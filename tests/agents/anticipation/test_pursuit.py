@@ -150,3 +150,11 @@ def test_an_agent_that_is_joined_over_a_router_has_been_found():
         pytest.approx(0.0, abs=0.1),
         None,
     )
+
+
+def test_a_robot_goes_round_a_silent_agent_that_stands_between_it_and_the_door():
+    room = Environment([(0, 0), (9, 0), (9, 2.5), (9.2, 2.5), (9.2, -9), (11, -9), (11, 15), (9.2, 15), (9.2, 3.5),
+                        (9, 3.5), (9, 6), (0, 6)])  # fmt: skip
+    mission = structs.replace(make_mission((0.5, 1.0), (4.2, 3.0), [(1.8, 3.0), (0.6, 5.3)]), announces=False)
+    robot = simulate(mission, room, duration_s=3.8).trails[2]
+    assert robot.positions[-1, 0] > 4.2

@@ -11,7 +11,7 @@ from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from planning.placements.placement_graph import PlacementGraph
 from planning.readiness.lattice import MOST, Lattice
-from planning.readiness.moves import drive, drive_apart, measure_crowding, price_breaks
+from planning.readiness.moves import drive, drive_apart, measure_crowding, measure_hold_ups, price_breaks
 
 RING = Environment([(0, 0), (12, 0), (12, 12), (0, 12)], [[(2, 2), (10, 2), (10, 10), (2, 10)]])
 
@@ -46,6 +46,28 @@ def test_breaks_and_crowding_are_those_of_each_whole_team(seed):
     assert measure_crowding(tracks, others, chances, 9.0, triangles) == pytest.approx(crowding)
     always = set.intersection(*(joined(others[:, moment]) for moment in range(3)))
     assert set(np.flatnonzero(~drive_apart(others, triangles))) == always
+
+
+@pytest.mark.parametrize(
+    ("agent", "speed_m_s", "waits_s"),
+    [
+        ((3.0, 1.0), 0.0, 5.0),  # it gets 1 m far
+        ((3.0, 1.0), 0.5, 2.0),  # at the end the agent is at 6, so the robot at 5
+        ((3.0, 1.0), 1.0, 0.0),
+        ((3.0, 1.6), 0.0, 4.8),  # 0.8 before the agent, as 0.8² + 0.6² = 1
+        ((0.3, 1.0), 0.0, 0.0),  # behind
+    ],
+)
+def test_a_robot_waits_as_long_as_it_takes_to_stay_a_metre_from_the_agent(agent, speed_m_s, waits_s):
+    times_s = np.arange(0.0, 6.01, 0.1)
+    robot, agent = np.outer(times_s, (1.0, 0.0)) + 1.0, np.outer(times_s, (speed_m_s, 0.0)) + agent
+    waits = measure_hold_ups(robot[0], robot[None, 1:], agent[None], np.array([0.5]), 1.0, RING.triangles)
+    assert 0.1 * waits == pytest.approx([0.5 * waits_s], abs=0.04)
+
+
+def test_nobody_waits_for_an_agent_behind_a_wall():
+    robot, agent = np.array([[(1.9, 3.1), (1.9, 3.0)]]), np.full((1, 3, 2), (2.5, 1.9))
+    assert measure_hold_ups(np.array([1.9, 3.2]), robot, agent, np.ones(1), 2.0, RING.triangles) == 0.0
 
 
 def test_a_robot_drives_round_corners_and_not_into_walls():

@@ -1,0 +1,215 @@
+"""A timetable for an announced way: where each robot is at each moment, until the agent has arrived.
+
+The outlook (:mod:`agents.anticipation.outlook`) judges one moment at a time. It does not know who can relieve whom, nor
+that robots have to stay in sight of each other on their ways. The timetable does. A move costs as much as the chain
+would be broken longer if its robot took the best way from there on, while the others keep to theirs.
+
+That way then enters the timetable. So each plan improves it, robot by robot, and the next one goes on from there.
+Robots with time to spare remain free to get ready for whatever comes after the announced way.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import NamedTuple
+
+import numpy as np
+from scipy.optimize import linear_sum_assignment
+from scipy.sparse.csgraph import shortest_path
+
+from agents.anticipation.constants import PURSUIT, TIMETABLE
+from agents.anticipation.possible_moves import MoveChoice
+from planning.arrays import Float32s, Floats, Ints
+from planning.environment import Environment
+from planning.paths.polyline import length, walk
+from planning.placements.placement_graph import PlacementGraph
+from planning.readiness import worth
+from planning.readiness.best_way import find_values, list_legs, value_moves
+from planning.readiness.moves import drive
+from planning.readiness.worth import AGENT, BASE, FIRST_ROBOT
+from protocol.messages import Point
+
+
+@dataclass(frozen=True, eq=False)
+class Timetable:
+    """What one plan hands on to the next."""
+
+    end: Point
+    """Of the announced way, metres, map frame."""
+    left_s: float
+    """How long after the first moment the agent gets there. If it is held up, all that follows is as much later."""
+    ways: Floats
+    """(k, T, 2) float, metres, map frame: of the robots, in any order."""
+
+
+class Timetabler:
+    """Makes timetables on one map.
+
+    Args:
+        graph: placements on points, in the map that lines of sight between members are planned in.
+        environment: the map as drawn, in which they see the agent.
+        base: position of the base station, metres, map frame.
+        step_s: time between two moments; that of the moves.
+        speed_m_s: of the robots.
+        agent_speed_m_s: greatest speed of the agent.
+        apart_m: a robot that stands nearer to the agent is in its way.
+
+    Complexity: O(N e) for N placements with e lines of sight.
+    """
+
+    def __init__(
+        self,
+        graph: PlacementGraph,
+        environment: Environment,
+        base: Point,
+        *,
+        step_s: float,
+        speed_m_s: float,
+        agent_speed_m_s: float,
+        apart_m: float,
+    ) -> None:
+        self.graph, self.maps, self.apart_m = graph, (graph.environment.triangles, environment.triangles), apart_m
+        self.step_s, self.step_m = step_s, step_s * speed_m_s
+        self._base, self._agent_speed_m_s = base, agent_speed_m_s
+        hops = shortest_path(graph.visible, unweighted=True)
+        self.between = np.clip(hops - 1.0, 0.0, worth.FAR - 1.0).astype(np.uint8, order="C")
+        """(N, N): how many relays it takes between two placements."""
+        self.legs = list_legs(graph.distances / self.step_m)
+
+    def draft(self, way: Floats, lead_s: float, moves: list[MoveChoice], before: Timetable | None) -> Draft | None:
+        """The timetable that a plan begins with; None if the agent has arrived by its first moment.
+
+        Args:
+            way: (m, 2) float, metres: the announced one, from where the agent is.
+            lead_s: how long after that the first moment is.
+            moves: of all robots that take part.
+            before: of the last plan.
+        """
+        left_s, end = length(way) / self._agent_speed_m_s - lead_s, (float(way[-1, 0]), float(way[-1, 1]))
+        if left_s <= 0.0:
+            return None
+        count = int(min(left_s + TIMETABLE.after_s, TIMETABLE.longest_s) / self.step_s)
+        moments = np.arange(1 + max(count, PURSUIT.moments + TIMETABLE.onward))
+        places = np.array([own.goals[0] for own in moves])
+        ways = np.empty((FIRST_ROBOT + len(moves), len(moments), 2))
+        ways[BASE], ways[FIRST_ROBOT:] = self._base, places[:, None]
+        ways[AGENT] = walk(way, (lead_s + self.step_s * moments) * self._agent_speed_m_s)
+        if before is None or before.end != end or len(before.ways) != len(moves):
+            draft = Draft(self, ways, end, left_s, trusted=True)
+            draft.improve(moves, np.argsort(np.hypot(*(places - ways[AGENT, 0]).T), kind="stable").tolist())
+            return draft
+        passed_s = before.left_s - left_s
+        moments += round(passed_s / self.step_s)
+        kept = before.ways[:, np.clip(moments, 0, before.ways.shape[1] - 1)]
+        # By place, not by name: robots exchange their goals.
+        ways[FIRST_ROBOT:] = kept[linear_sum_assignment(np.square(places[:, None] - kept[:, 0]).sum(axis=2))[1]]
+        return Draft(self, ways, end, left_s, trusted=passed_s <= TIMETABLE.trusted_s)
+
+
+class Valued(NamedTuple):
+    """The c moves of one robot, each with its best way from there on."""
+
+    member: int
+    values: Floats
+    """(c,) float, moments."""
+    tracks: Floats
+    """(c, t, 2) float, metres: from the first moment on."""
+    onward: Ints
+    """(c, 3), of :func:`planning.readiness.best_way.value_moves`."""
+    takes: Ints
+    """(T, N), of :func:`planning.readiness.best_way.find_values`."""
+
+
+class Draft:
+    """A timetable while the robots choose.
+
+    Args:
+        maker: has the map.
+        ways: (2 + k, T, 2) float, metres: of base station, agent and robots. The draft changes them.
+        end: as in :class:`Timetable`, and so is …
+        left_s: … this.
+        trusted: whether plans come often enough for robots to keep to it.
+    """
+
+    def __init__(self, maker: Timetabler, ways: Floats, end: Point, left_s: float, *, trusted: bool) -> None:
+        self._price = TIMETABLE.broken * maker.step_s * trusted
+        self._maker, self._ways, self._places = maker, ways, maker.graph.positions
+        self.timetable = Timetable(end, left_s, ways[FIRST_ROBOT:])
+        members, moments = ways.shape[:2]
+        self._lacking = np.empty((members, moments, len(self._places)), dtype=np.uint8)
+        self._links = np.empty((moments, members, members), dtype=np.bool_)
+        for member in range(members):
+            self._look_from(member)
+        near = np.square(ways[AGENT, :, None] - self._places).sum(axis=2) < maker.apart_m**2
+        self._in_way: Float32s = np.float32(TIMETABLE.in_way) * near
+        self._worths = np.array([1.0, *(TIMETABLE.partly * 0.5 ** np.arange(8))], dtype=np.float32)
+
+    def loss_s(self) -> float:
+        """For how long the chain is broken, with the price of robots that are not joined."""
+        groups = worth.find_groups(self._links, AGENT)[1:]
+        broken = ~((groups == BASE) & self._links[1:, AGENT]).any(axis=1)
+        return self._maker.step_s * float(broken.sum() + TIMETABLE.parted * (groups > BASE).sum())
+
+    def improve(self, moves: list[MoveChoice], order: list[int]) -> None:
+        """Give the robots their best ways from where they are, in this order, a few times over."""
+        before_s = np.inf
+        for _ in range(TIMETABLE.rounds):
+            if not 0.0 < (loss_s := self.loss_s()) < before_s:
+                return
+            before_s = loss_s
+            for row in order:
+                self.enter(self._value(row, moves[row], slice(1), 0.0), 0)
+
+    def value(self, row: int, own: MoveChoice) -> Valued:
+        """The moves of a robot. O(T e) for e legs."""
+        return self._value(row, own, slice(None), TIMETABLE.bound)
+
+    def price(self, valued: Valued) -> Floats:
+        """What they cost, (c,); 0 for the best."""
+        return np.asarray(self._price * (valued.values.max() - valued.values))
+
+    def enter(self, valued: Valued, chosen: int) -> None:
+        """Let that robot make one of them, and take its best way from there."""
+        way, track, legs = self._ways[valued.member], valued.tracks[chosen], self._maker.legs
+        now, place, then = valued.onward[chosen].tolist()
+        way[: now + 1] = track[np.minimum(np.arange(now + 1), len(track) - 1)]
+        geodesics = self._maker.graph.geodesics
+        while True:
+            driven_m = self._maker.step_m * np.arange(1.0, then - now)[None]
+            goal = self._places[[place]]
+            way[now + 1 : then] = drive(way[now], goal, driven_m, geodesics.environment.triangles, geodesics.paths)[0]
+            way[then:] = goal
+            leaves = np.flatnonzero(valued.takes[then:, place] >= 0)
+            if len(leaves) == 0:
+                break
+            now = then + int(leaves[0])
+            leg = valued.takes[now, place]
+            place, then = legs.ends[leg], now + legs.moments[leg]
+        self._look_from(valued.member)
+
+    def _value(self, row: int, own: MoveChoice, among: slice, bound: float) -> Valued:
+        """Some of a robot's moves, if it cannot change its mind for so many moments."""
+        maker, member, parted = self._maker, FIRST_ROBOT + row, TIMETABLE.parted
+        groups = worth.find_groups(self._links, member)
+        worths, partly = worth.weigh_places(self._lacking, self._links, groups, self._worths, parted)
+        away = own.onward_m[among] / np.float32(maker.step_m)
+        earliest = np.minimum(0.9 * away[0], len(worths)).astype(np.int64) - 3  # it may have set off, and legs round
+        values, sums, takes = find_values(worths, self._in_way, earliest, *maker.legs, TIMETABLE.driving)
+
+        goals = own.goals[among, None]
+        here = np.broadcast_to(goals[0], goals.shape)
+        tracks = np.concatenate([here, own.tracks[among], goals.repeat(TIMETABLE.onward, axis=1)], axis=1)
+        partly = np.ascontiguousarray(partly[: tracks.shape[1], away.argmin(axis=1)].T)
+        on_track = worth.weigh_tracks(tracks, partly, self._ways, self._links, groups, parted, *maker.maps)
+        free = np.maximum(own.arrives_s[among] / maker.step_s, bound)
+        (on_time, onward), (late, _) = (
+            value_moves(on_track, free + delay, PURSUIT.moments, away, values, sums, TIMETABLE.driving)
+            for delay in (0.0, TIMETABLE.delay)
+        )
+        return Valued(member, on_time + TIMETABLE.delayed * (late - on_time), tracks, onward, takes)
+
+    def _look_from(self, member: int) -> None:
+        sight, drawn = self._maker.maps
+        seen_in = drawn if member == AGENT else sight
+        self._lacking[member] = worth.count_lacking(self._ways[member], self._places, self._maker.between, seen_in)
+        worth.link_member(self._ways, member, self._links, sight, drawn)

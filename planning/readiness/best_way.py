@@ -1,0 +1,144 @@
+"""The way of one robot through space and time that gathers most worth: a dynamic programme over the placements.
+
+    V(t, p) = max( worth(t + 1, p) + V(t + 1, p),  max over legs p → q of worth on the leg + V(t + its moments, q) )
+
+A *leg* is a drive between two placements. Its first moment counts as one in p and its last as one in q; those between
+count as they would in the worse of the two.
+
+Symbols: T moments, N placements, e legs, c moves. Times and lengths are counted in moments of driving.
+"""
+
+from __future__ import annotations
+
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from planning.arrays import Float32s, Floats, Ints
+from planning.kernel import kernel
+
+ROUNDED: Final = 0.3
+"""Share of a moment by which a leg may be longer than it counts. If all were rounded up, no robot could keep pace."""
+
+STRETCH: Final = 12
+"""A leg is left out if two others take no longer, but for one moment in so many …"""
+
+NEAREST: Final = 48
+"""… and lead over one of so many placements near its start."""
+
+UNREACHED: Final = -1e6
+
+
+class Legs(NamedTuple):
+    """The legs from each placement, the shortest first."""
+
+    starts: Ints
+    """(N + 1,): where the list of each placement starts, and the last one ends."""
+    ends: Ints
+    """(e,): placements."""
+    moments: Ints
+    """(e,): at least 1."""
+
+
+def list_legs(drives: Floats) -> Legs:
+    """Few legs that still lead everywhere, given how many moments all drives take, (N, N), inf: never. O(N²)."""
+    moments = np.maximum(np.ceil(drives - ROUNDED), 1.0)
+    np.fill_diagonal(moments, np.inf)
+    ends = []
+    for row in moments:
+        order = np.argsort(row, kind="stable")
+        over = (row[order[:NEAREST], None] + moments[order[:NEAREST]]).min(axis=0)
+        ends.append(order[(over > np.floor(row + row / STRETCH))[order]])
+    taken = np.concatenate([row[own] for row, own in zip(moments, ends, strict=True)]).astype(np.int64)
+    return Legs(np.cumsum([0, *map(len, ends)]), np.concatenate(ends), taken)
+
+
+@kernel
+def find_values(
+    worths: Float32s, in_way: Float32s, earliest: Ints, starts: Ints, ends: Ints, moments: Ints, driving: float
+) -> tuple[Float32s, Float32s, Ints]:
+    """The table V, as the module says.
+
+    Args:
+        worths: (T, N).
+        in_way: (T, N): the price of standing there then.
+        earliest: (N,): before these moments the robot cannot be there, and the value is :data:`UNREACHED`.
+        starts: of :class:`Legs`, and so are …
+        ends: … these,
+        moments: … and these.
+        driving: price of a moment on a leg. It doubles until the last moment, so that robots rather arrive early.
+
+    Returns:
+        (T, N) each: the value of all later moments; the sum of the worths from moment 1 up to each; and the leg that
+        the robot takes then, -1 if it stays.
+
+    Complexity: O(T e).
+    """
+    count, n = worths.shape
+    sums, values = np.zeros((count, n), np.float32), np.zeros((count, n), np.float32)
+    takes = np.empty((count, n), np.int64)
+    for t in range(count):
+        for p in range(n):
+            sums[t, p], takes[t, p] = sums[t - 1, p] + worths[t, p] if t else 0.0, -1
+    for t in range(count - 2, -1, -1):
+        price = np.float32(driving * (1.0 + t / count))
+        for p in range(n):
+            if earliest[p] > t:
+                values[t, p] = UNREACHED
+                continue
+            best = values[t + 1, p] + worths[t + 1, p] - in_way[t + 1, p]
+            for leg in range(np.uint64(starts[p]), np.uint64(starts[p + 1])):
+                if t + moments[leg] >= count:
+                    break
+                q, then, last = np.uint64(ends[leg]), np.uint64(t + moments[leg]), np.uint64(t + moments[leg] - 1)
+                first = min(np.uint64(t + 1), last)
+                between = min(sums[last, p] - sums[first, p], sums[last, q] - sums[first, q])
+                value = sums[first, p] - sums[t, p] + between + worths[then, q] + values[then, q]
+                value -= price * np.float32(moments[leg])
+                if value > best:
+                    best, takes[t, p] = value, leg
+            values[t, p] = best
+    return values, sums, takes
+
+
+@kernel
+def value_moves(
+    worths: Float32s, free: Floats, waits: int, away: Float32s, values: Float32s, sums: Float32s, driving: float
+) -> tuple[Floats, Ints]:
+    """The value of each move, if the robot goes on from its goal to a placement nearby, and from there as V says.
+
+    Args:
+        worths: (c, t): of the first moments, on the move and at its goal. The last stands for all later ones.
+        free: (c,) float: the moment from which it can go on.
+        waits: it may wait at the goal until this moment. Placements are nearby if it gets there from then until t.
+        away: (c, N): how long it takes from each goal to each placement.
+        values: of :func:`find_values`, and so are …
+        sums: … these,
+        driving: … and this.
+
+    Returns:
+        (c,) float; and (c, 3) int: when it goes on, to which placement, and when it is there.
+
+    Complexity: O(c (T + N)), as few placements are nearby.
+    """
+    count, known = len(values), worths.shape[1]
+    found, onward, own = np.empty(len(away)), np.zeros((len(away), 3), np.int64), np.zeros(count)
+    for c in range(len(away)):
+        found[c], nearest = -np.inf, np.inf
+        for t in range(1, count):
+            own[t] = own[t - 1] + worths[c, min(t, known - 1)]
+        for q in range(away.shape[1]):
+            nearest = min(nearest, away[c, q])
+        for q in range(away.shape[1]):
+            if away[c, q] > max(known - 1.0 - waits, nearest + 2.0):
+                continue
+            for moment in range(int(free[c]), max(int(free[c]), waits) + 1):
+                since, arrives = min(moment, count - 2), min(max(free[c], moment) + away[c, q], count - 1.001)
+                value = own[since] - driving * away[c, q]
+                # Between two moments, so that the price of a move grows evenly with its delay.
+                for t in range(int(arrives), int(arrives) + 2):
+                    on_way = min(own[t] - own[since], sums[t, q] - sums[since, q])
+                    value += (1.0 - abs(t - arrives)) * (on_way + values[t, q])
+                if value > found[c]:
+                    found[c], onward[c, 0], onward[c, 1], onward[c, 2] = value, since, q, int(arrives + 0.5)
+    return found, onward

@@ -1,0 +1,188 @@
+"""What a robot is worth at each place and moment, while all others keep to their ways.
+
+A moment at which the chain holds is worth 1. One at which it does not is worth a little, the more the fewer relays
+lack: so robots also take the first places of a chain that none of them can make alone. Each robot that is not joined to
+the base station costs something.
+
+Symbols: T moments, N placements, k members: the base station, the agent, then the robots. Metres, map frame.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+import numpy as np
+
+from planning.arrays import Bools, Bytes, Float32s, Floats, Ints
+from planning.environment.line_of_sight import points_see, sees_from
+from planning.environment.triangulation import Triangulation, find_triangle
+from planning.kernel import kernel
+
+BASE: Final = 0
+AGENT: Final = 1
+FIRST_ROBOT: Final = 2
+
+FAR: Final = 100
+"""Stands for any number of relays that is too great. The sum of two fits into a byte."""
+
+
+@kernel
+def count_lacking(way: Floats, places: Floats, between: Bytes, triangles: Triangulation) -> Bytes:
+    """How many relays it takes between a member on a way (T, 2) and each placement (N, 2): (T, N), 0 in sight.
+
+    ``between`` (N, N) has the same for two placements, below :data:`FAR`. Complexity: O(T N v) for v in view.
+    """
+    lacking, seen = np.empty((len(way), len(places)), np.uint8), np.empty(len(places), np.int64)
+    for t in range(len(way)):
+        x, y, row = way[t, 0], way[t, 1], lacking[t]
+        if t and x == way[t - 1, 0] and y == way[t - 1, 1]:
+            for p in range(len(row)):
+                row[p] = lacking[t - 1, p]
+            continue
+        at, count = find_triangle(x, y, triangles[0], triangles[2], triangles[3]), 0
+        for p in range(len(row)):
+            row[p] = FAR
+            if sees_from(at, x, y, places[p, 0], places[p, 1], triangles):
+                seen[count], count = p, count + 1
+        for i in range(count):
+            over = between[seen[i]]
+            for p in range(len(row)):
+                row[p] = min(row[p], np.uint8(over[p] + np.uint8(1)))
+        for i in range(count):
+            row[seen[i]] = 0
+    return lacking
+
+
+@kernel
+def link_member(ways: Floats, member: int, links: Bools, triangles: Triangulation, drawn: Triangulation) -> None:
+    """Enter into ``links`` (T, k, k) whom a member sees on these ways (k, T, 2); the agent in the map as drawn."""
+    for t in range(ways.shape[1]):
+        x, y = ways[member, t, 0], ways[member, t, 1]
+        for j in range(len(ways)):
+            if j == AGENT or member == AGENT:
+                sees = points_see(x, y, ways[j, t, 0], ways[j, t, 1], drawn)
+            else:
+                sees = points_see(x, y, ways[j, t, 0], ways[j, t, 1], triangles)
+            links[t, member, j] = links[t, j, member] = sees
+
+
+@kernel
+def find_groups(links: Bools, without: int) -> Ints:
+    """The first member that these links (T, k, k) join each one to: (T, k). O(T k³) at worst.
+
+    The agent passes nothing on, and neither does the member ``without``. Both get -1.
+    """
+    groups = np.empty(links.shape[:2], np.int64)
+    for t in range(len(links)):
+        group = groups[t]
+        for i in range(len(group)):
+            group[i] = -1 if i in (AGENT, without) else i
+            for j in range(i):
+                low, high = min(group[i], group[j]), max(group[i], group[j])
+                if 0 <= low < high and links[t, i, j]:
+                    for other in range(i + 1):
+                        if group[other] == high:
+                            group[other] = low
+    return groups
+
+
+@kernel
+def weigh_places(
+    lacking: Bytes, links: Bools, groups: Ints, worths: Float32s, parted: float
+) -> tuple[Float32s, Float32s]:
+    """What each moment is worth with a robot in each placement.
+
+    Args:
+        lacking: (k, T, N): :func:`count_lacking` of each member.
+        links: (T, k, k) bool.
+        groups: :func:`find_groups` without this robot.
+        worths: of a moment by the number of relays that lack; the last stands for all more.
+        parted: price of each robot that is not joined to the base station.
+
+    Returns:
+        (T, N) twice: the worth; and that of the chain alone, given that it does not hold.
+
+    Complexity: O(T k (k + N)).
+    """
+    k, moments, n = lacking.shape
+    found, partly = np.empty((moments, n), np.float32), np.empty((moments, n), np.float32)
+    inward, outward, meets = np.empty(n, np.uint8), np.empty(n, np.uint8), np.empty(n, np.uint8)
+    for t in range(moments):
+        group, row, without = groups[t], found[t], len(worths) - 1
+        for p in range(n):
+            outward[p], row[p] = lacking[AGENT, t, p], 0.0
+        for first in range(k):
+            if group[first] != first:
+                continue
+            robots, watches = 0, False
+            for p in range(n):
+                meets[p] = FAR
+            for j in range(first, k):
+                if group[j] == first:
+                    robots, watches, own = robots + 1, watches or links[t, AGENT, j], lacking[j, t]
+                    for p in range(n):
+                        meets[p] = min(meets[p], own[p])
+            if first == BASE:
+                robots, without = 1, 0 if watches else without  # this robot itself is parted where they do not see it
+                for p in range(n):
+                    inward[p] = meets[p]
+            elif watches:
+                for p in range(n):
+                    outward[p] = min(outward[p], meets[p])
+            price = np.float32(parted * robots)
+            for p in range(n):
+                row[p] -= price if meets[p] | inward[p] else np.float32(0.0)
+        for p in range(n):
+            without = min(without, int(np.int64(inward[p] + outward[p])) + 1)
+        for p in range(n):
+            lacks = min(int(np.int64(inward[p] + outward[p])), without)
+            row[p] += worths[lacks]
+            partly[t, p] = worths[max(lacks, 1)]
+    return found, partly
+
+
+@kernel
+def weigh_tracks(
+    tracks: Floats,
+    partly: Float32s,
+    ways: Floats,
+    links: Bools,
+    groups: Ints,
+    parted: float,
+    triangles: Triangulation,
+    drawn: Triangulation,
+) -> Float32s:
+    """What the first t moments are worth with a robot on each of c tracks (c, t, 2), anywhere in free space: (c, t).
+
+    Args:
+        tracks: see above.
+        partly: (c, t): the worth of the chain if it does not hold.
+        ways: (k, T, 2) of all members.
+        links: as for :func:`weigh_places`, and so are …
+        groups: … these,
+        parted: … and this.
+        triangles: of the map in which members see each other.
+        drawn: of that in which they see the agent.
+
+    Complexity: O(c t k) lines of sight.
+    """
+    k = len(ways)
+    found, meets = np.empty(tracks.shape[:2], np.float32), np.empty(k, np.bool_)
+    for t in range(tracks.shape[1]):
+        group = groups[t]
+        for c in range(len(tracks)):
+            x, y = tracks[c, t, 0], tracks[c, t, 1]
+            at = find_triangle(x, y, triangles[0], triangles[2], triangles[3])
+            for j in range(k):
+                meets[j] = False
+                if group[j] >= 0 and not meets[group[j]]:
+                    meets[group[j]] = sees_from(at, x, y, ways[j, t, 0], ways[j, t, 1], triangles)
+            apart, holds = 0 if meets[BASE] else 1, False
+            for j in range(k):
+                if group[j] == BASE or (group[j] > 0 and meets[BASE] and meets[group[j]]):
+                    holds |= links[t, AGENT, j]
+                elif group[j] > 0:
+                    apart += 1
+            holds = holds or (meets[BASE] and points_see(x, y, ways[AGENT, t, 0], ways[AGENT, t, 1], drawn))
+            found[c, t] = (1.0 if holds else partly[c, t]) - parted * apart
+    return found
