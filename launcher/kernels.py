@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 PARTS: tuple[str, ...] = (
     "planning.mission",
     "estimation.mission",
-    "planning.timetables",
+    "planning.itineraries",
     "planning.cells",
     "estimation.others",
     "planning.others",
@@ -57,7 +57,7 @@ def parts_for(placements: str, *, announces: bool) -> list[str]:
     """
     needed = {
         "planning.mission": True,
-        "planning.timetables": announces and placements == "points",
+        "planning.itineraries": announces and placements == "points",
         "planning.cells": placements == "cells",
         "estimation.mission": not announces,
     }

@@ -228,7 +228,7 @@ PARTS: Final = {
         kernels=173,
     ),
     # for such a team, if the agent announces its way
-    "timetables": WarmUpPart((value_ways,), kernels=16),
+    "itineraries": WarmUpPart((value_ways,), kernels=16),
     # for relays in cells, and for trees
     "cells": WarmUpPart((decompose_rooms, find_trees), kernels=68),
     # for studies and single functions only

@@ -97,7 +97,7 @@ class PursuitConstants:
     room_m: float = 0.2
     """… where the two have so much more room than they need. Tried."""
     through: float = 0.5
-    """Robots that would come nearer than this share of the room that they need exchange their goals. Chosen."""
+    """A robot drives through another if it comes nearer than this share of the room that they need. Chosen."""
     in_way: float = 0.8
     """The same at the place of the agent … Tried."""
     clear_m: float = 0.7
@@ -147,8 +147,8 @@ class PursuitConstants:
 
 
 @dataclass(frozen=True, slots=True)
-class TimetableConstants:
-    """Of the timetable for an announced way. Worths count moments at which the chain holds. All are chosen."""
+class ItineraryConstants:
+    """Of the itinerary for an announced way. Worths count moments at which the chain holds. All are chosen."""
 
     broken: float = 20.0
     """Price of a second for which the chain is broken. That is certain, so it outweighs what the outlook guesses."""
@@ -169,7 +169,7 @@ class TimetableConstants:
     bound: float = 1.5
     """Moments until the next plan can send it elsewhere."""
     trusted_s: float = 0.8
-    """If the last plan is older, moves cost nothing: robots that a slow leader steers so rarely would come late."""
+    """If the agent has walked longer since the last plan, moves cost nothing: robots steered so rarely come late."""
     onward: int = 7
     """Moments in which it has to get from the goal of its move to a placement."""
     delay: float = 3.0
@@ -180,7 +180,7 @@ class TimetableConstants:
 
 PURSUIT = PursuitConstants()
 
-TIMETABLE = TimetableConstants()
+ITINERARY = ItineraryConstants()
 
 PRESSED = Urgency(broken=10.0, vague=0.25, pace=0.6, grace_s=0.5, late=6.0, fading_s=30.0, reserve=4.5, delays=1.0)
 """For robots that are no faster than an agent with far goals: they never make up for a delay. Tried."""

@@ -3,7 +3,7 @@
 A move has a price. While it lasts, lines of sight tell for each walk of the forecast whether the chain holds. After it,
 it counts how late the team would be for what the agent may do (:mod:`agents.anticipation.outlook`). That puts robots at
 doors and forks before the agent is there, calls up spares in time, and leaves those where they are that gain nothing.
-For an announced way there is a timetable besides (:mod:`agents.anticipation.timetable`).
+For an announced way there is an itinerary besides (:mod:`agents.anticipation.itinerary`).
 
 The robots choose one after the other, from the end of the chain to its beginning, each with the moves of all others as
 they stand. That finds no optimum, but the next plan goes on from this one.
@@ -19,9 +19,9 @@ import numpy as np
 
 from agents.anticipation.constants import PRESSED, PURSUIT, RELAXED, Urgency
 from agents.anticipation.forecast import Walks
+from agents.anticipation.itinerary import Itinerary, ItineraryMaker
 from agents.anticipation.outlook import NEVER_S, Outlook, price_lags
 from agents.anticipation.possible_moves import FORBIDDEN, SAME_M, Lineup, MoveChoice, PossibleMoves
-from agents.anticipation.timetable import Timetable, Timetabler
 from planning.arrays import Bools, Float32s, Floats
 from planning.environment import Environment
 from planning.environment.places_in_view import visible_places
@@ -80,23 +80,23 @@ class MovePlanner:
         """How long after the plan the moves begin."""
         self.times_s = self.lead_s + np.concatenate([[0.0], soon_s, soon_s[-1] + np.array(PURSUIT.later_s)])
         """The moments that a forecast is needed for, seconds after the plan."""
-        self._timetabler = None
+        self._itineraries = None
         if not ranges and self._leisure < 1.0:
-            self._timetabler = Timetabler(
+            self._itineraries = ItineraryMaker(
                 graph, environment, base, step_s=self._step_s, speed_m_s=speed_m_s, agent_speed_m_s=agent_speed_m_s,
                 apart_m=apart_m,
             )  # fmt: skip
 
     def choose(
-        self, team: Lineup, forecast: Walks, way: Sequence[Point], timetable: Timetable | None
-    ) -> tuple[Floats, Timetable | None]:
-        """The goal of each robot, (k, 2) float, metres; and the timetable from now on, if there is any.
+        self, team: Lineup, forecast: Walks, way: Sequence[Point], itinerary: Itinerary | None
+    ) -> tuple[Floats, Itinerary | None]:
+        """The goal of each robot, (k, 2) float, metres; and the itinerary from now on, if there is any.
 
         Args:
             team: the robots.
             forecast: for :attr:`times_s`.
             way: the announced one, from where the agent is; empty if there is none.
-            timetable: of the last plan.
+            itinerary: of the last plan.
 
         Complexity: O(k e M) for e lines of sight among placements and goals, and M places of the forecast.
         """
@@ -121,8 +121,8 @@ class MovePlanner:
         turns = [*(moves[row] for row in reversed(order)), *(own for row, own in enumerate(moves) if row not in order)]
         lags_s, counts = outlook.find_lags(chain, [own.costs_s2 for own in turns if later.purpose])
         draft = None
-        if self._timetabler is not None and way:
-            draft = self._timetabler.draft(np.array(way), self.lead_s, turns[: len(order)], timetable)
+        if self._itineraries is not None and way:
+            draft = self._itineraries.draft(np.array(way), self.lead_s, turns[: len(order)], itinerary)
         for number, own in enumerate(turns):
             if later.purpose:
                 others_s = [its_s[one.chosen] for its_s, one in zip(lags_s, turns, strict=True) if one is not own]
@@ -142,15 +142,22 @@ class MovePlanner:
             if sum(math.dist(goal, one.goals[one.chosen].tolist()) < self._apart_m - SAME_M for one in moves) > 1:
                 self._respond(own, moves, soon, urgency, PURSUIT.parted_at_first)
         self._keep_joined(turns, places, soon, urgency)
-        return self._uncross(moves), None if draft is None else draft.timetable
+        return self._uncross(moves), None if draft is None else draft.itinerary
 
     def _uncross(self, moves: Sequence[MoveChoice]) -> Floats:
-        """The goals, (k, 2). Two robots that would drive through each other exchange theirs if they arrive sooner."""
+        """The goals, (k, 2). Robots whose ways meet exchange theirs if the sum of the squares of their lengths falls.
+
+        Then nobody overtakes. Else the first in a door would have to wait there for one behind it that goes farther.
+        One that stays is only sent on by a robot that would drive through it.
+        """
         goals, tracks = np.array([own.goals[own.chosen] for own in moves]), self._tracks(moves)[1:]
-        meet = np.linalg.norm(tracks[:, None] - tracks, axis=3).min(axis=2) < PURSUIT.through * self._apart_m
-        for pair in np.argwhere(np.triu(meet, 1)):
+        through = np.linalg.norm(tracks[:, None] - tracks, axis=3).min(axis=2) < PURSUIT.through * self._apart_m
+        ways, going = np.concatenate([tracks, goals[:, None]], axis=1), np.array([own.chosen > 0 for own in moves])
+        meet = np.linalg.norm(ways[:, None, :, None] - ways[:, None], axis=4).min(axis=(2, 3)) < self._apart_m
+        pairs = np.argwhere(np.triu(through | (meet & going & going[:, None]), 1))
+        for pair in (*pairs, *pairs):  # one exchange can make another worthwhile
             ways_m = [[self._geodesics.length(moves[row].goals[0], goal) for goal in goals[pair]] for row in pair]
-            if max(ways_m[0][1], ways_m[1][0]) < max(ways_m[0][0], ways_m[1][1]):
+            if math.hypot(ways_m[0][1], ways_m[1][0]) < math.hypot(ways_m[0][0], ways_m[1][1]) - SAME_M:
                 goals[pair] = goals[pair[::-1]]
         return goals
 

@@ -12,9 +12,9 @@ import numpy as np
 from agents.anticipation.constants import PURSUIT
 from agents.anticipation.forecast import Forecaster, Walks
 from agents.anticipation.habit import leave_footprint
+from agents.anticipation.itinerary import Itinerary
 from agents.anticipation.next_moves import MovePlanner
 from agents.anticipation.possible_moves import Lineup
-from agents.anticipation.timetable import Timetable
 from agents.mission import Mission
 from agents.planner import constants
 from agents.planner.planning_job import Question
@@ -84,8 +84,8 @@ class Pursuit:
 
     def plan(
         self, question: Question, robots: Mapping[str, Point], obstacles: Sequence[Point]
-    ) -> tuple[Plan | None, Timetable | None]:
-        """Where these robots go next, None if that makes no chain to where the agent may be; and their timetable.
+    ) -> tuple[Plan | None, Itinerary | None]:
+        """Where these robots go next, None if that makes no chain to where the agent may be; and their itinerary.
 
         Args:
             question: with the agent's course as :meth:`follow` has it, or its announced way.
@@ -102,9 +102,9 @@ class Pursuit:
         else:
             return None, None
         team = _line_up(question, robots, obstacles, self._moves.lead_s)
-        chosen, timetable = self._moves.choose(team, forecast, question.way, question.timetable)
+        chosen, itinerary = self._moves.choose(team, forecast, question.way, question.itinerary)
         goals = {name: (x, y) for name, (x, y) in zip(robots, chosen.tolist(), strict=True)}
-        return self._name_chain(robots, goals, forecast, may_be, question, why), timetable
+        return self._name_chain(robots, goals, forecast, may_be, question, why), itinerary
 
     def _name_chain(
         self,

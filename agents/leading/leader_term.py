@@ -15,7 +15,7 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Final, Literal
+from typing import Any, Final, Literal
 
 from msgspec import structs
 
@@ -31,11 +31,9 @@ from agents.leading.roll_call import RollCall
 from agents.leading.setbacks import Setbacks
 from agents.mission import Mission
 from agents.planner.planning_job import Answer, Question
-from agents.planner.search_map import SearchMap
 from agents.records import Advance, Decision, LogLine, Ordered, Planned
 from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, JobDone, Publish, Record
-from agents.sensing.course import Course
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
@@ -44,9 +42,6 @@ from agents.tree.topology import TeamTree
 from agents.wording import describe_hemmed_in, describe_left_out, describe_plan
 from protocol.election.membership import Presence
 from protocol.messages import Authority, Instruction, OrderedMotion, Plan, Point, Term
-
-if TYPE_CHECKING:
-    from agents.anticipation.timetable import Timetable
 
 GRACE_S: Final = 1.5
 """How long the first plan waits for robots that have not been heard, counted from when this peer started."""
@@ -121,9 +116,7 @@ class LeaderTerm:
         self._nodes = NodeDrops(mission, last)
         self._order = structs.replace(last, authority=self._authority, motion=None)
         """The last order given, or the next one."""
-        self._searched: SearchMap | None = None
-        self._course: Course | None = None
-        self._timetable: Timetable | None = None
+        self._answer: Answer | None = None
         self._notes: dict[Any, Any] = {}
         """Of the mission's policy."""
         self._plan: Plan | None = last if last.decision else None
@@ -262,10 +255,10 @@ class LeaderTerm:
             way=expected.way, target=expected.target, drift_m_s=expected.drift_m_s, seen_by=expected.seen_by,
             deaf=expected.deaf, onset=onset, lead_s=self._dispatcher.lead_s, previous=previous,
             heading=self._dispatcher.heading, lost=self._dispatcher.lost, in_way=in_way, sent=self._desk.sent,
-            meets=meets, routers=self._nodes.routers, asked_s=now_s, searched=self._searched, notes=self._notes,
-            heard=expected.heard, places=self._dispatcher.places, course=self._course, timetable=self._timetable,
+            meets=meets, routers=self._nodes.routers, asked_s=now_s, notes=self._notes,
+            heard=expected.heard, places=self._dispatcher.places,
             tree_rests=not self._tree.may_propose(now_s, urgent=False),
-        )  # fmt: skip
+        ).after(self._answer)  # fmt: skip
 
     def _is_complete(self, now_s: float) -> bool:
         gone = (self._allegiance.presence(robot) is Presence.GONE for robot in self._roll.missing)
@@ -279,7 +272,7 @@ class LeaderTerm:
         self._complain("error", "planning failed, the last deployment stands: ", done.failure)
         if not done.failure:
             answer: Answer = done.result
-            self._searched, self._course, self._timetable = answer.searched, answer.course, answer.timetable
+            self._answer = answer
             self._effects.append(Record(Planned(planning_s=done.duration_s, in_sight_s=answer.in_sight_s)))
             self._complain("error", "no motion to the deployment: ", answer.failure)
             self._complain("warning", "the plan is not for all: ", describe_left_out(answer.left_out))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from agents.driving.movement_authority import Onset
@@ -16,7 +16,7 @@ from planning.arrays import Floats
 from protocol.messages import Plan, Point
 
 if TYPE_CHECKING:
-    from agents.anticipation.timetable import Timetable
+    from agents.anticipation.itinerary import Itinerary
     from agents.planner.motion_planner import PlannedMotion
 
 
@@ -66,7 +66,7 @@ class Question:
     """Where base station and robots are now."""
     course: Course | None = None
     """What the answer before guessed of the agent's course."""
-    timetable: Timetable | None = None
+    itinerary: Itinerary | None = None
     """That of the answer before."""
     notes: dict[Any, Any] = field(default_factory=dict)
     """Of the mission's policy, which may write there; the same as long as one leader leads."""
@@ -74,6 +74,12 @@ class Question:
     """Whether the tree has only just changed: then it stays unless it makes no chain."""
     bids: Bids | None = None
     """Offers of the auction just before; None without one."""
+
+    def after(self, answer: Answer | None) -> Question:
+        """The question with all that the answer before hands on, if there was one."""
+        if answer is None:
+            return self
+        return replace(self, searched=answer.searched, course=answer.course, itinerary=answer.itinerary)
 
     @property
     def working_routers(self) -> Mapping[str, Point] | None:
@@ -100,7 +106,7 @@ class Answer:
     """What the team knows from silence; None while the agent is ranged, or announces its way."""
     course: Course | None = None
     """A guess at the course of an agent that announces nothing."""
-    timetable: Timetable | None = None
+    itinerary: Itinerary | None = None
     """Where the robots mean to be while the agent walks its announced way."""
     hasty: bool = False
     """Whether the plan is for the next seconds only, and cannot wait for its tree to have rested."""

@@ -33,8 +33,8 @@ from planning.paths.reach_in_sight import time_in_sight
 from protocol.messages import ChainReason, Offer, Placement, Plan, Point
 
 if TYPE_CHECKING:
+    from agents.anticipation.itinerary import Itinerary
     from agents.anticipation.pursuit import Pursuit
-    from agents.anticipation.timetable import Timetable
     from agents.planner.deployment_planner import DeploymentPlanner
     from agents.planner.motion_planner import MotionPlanner
     from agents.planner.search_party import SearchParty
@@ -107,7 +107,7 @@ class TeamPlanner:
         sent = {name: place for name, place in sent.items() if name in onset.places}
         around = question.lost if question.in_way is None else {**question.lost, AGENT: question.in_way}
         obstacles = [*sent.values(), *(place for lost in around.values() for place in _points(lost))]
-        plan, timetable = self._pursue(question, robots, obstacles)
+        plan, itinerary = self._pursue(question, robots, obstacles)
         hasty, searches = plan is not None, False
         if plan is not None:
             agent = self._expect(question) if question.way else None
@@ -124,7 +124,7 @@ class TeamPlanner:
         in_sight_s = min(constants.PLANNER.motion.in_sight_s, self._time_in_sight(watcher, question))
         held_up = onset.stays or (hasty and self._motions.find_late(onset))
         if not (robots or sent) or (_goals(plan) | sent == question.heading and not held_up):
-            return Answer(_send(plan, sent), None, in_sight_s=in_sight_s, timetable=timetable)
+            return Answer(_send(plan, sent), None, in_sight_s=in_sight_s, itinerary=itinerary)
         going = {name for name, place in _goals(plan).items() if place != robots[name]}
         exchanged = (self._exchange(plan, robots, among, question.previous) for among in (going, robots))
         plans = [plan, *exchanged] if not hasty and (plan.edges or not searches) else [plan]
@@ -137,7 +137,7 @@ class TeamPlanner:
         for lost in (around, question.lost) if question.in_way is not None else (question.lost,):
             try:
                 planned = self._motions.plan(onset, list(options), agent, lost, routers, apart=searches, hasty=hasty)
-                return Answer(options[planned.option], planned, in_sight_s=in_sight_s, timetable=timetable, hasty=hasty)
+                return Answer(options[planned.option], planned, in_sight_s=in_sight_s, itinerary=itinerary, hasty=hasty)
             except ValueError as problem:
                 failure = str(problem)
         return Answer(chosen[0], None, failure, in_sight_s=in_sight_s)
@@ -235,8 +235,8 @@ class TeamPlanner:
 
     def _pursue(
         self, question: Question, robots: Mapping[str, Point], obstacles: Sequence[Point]
-    ) -> tuple[Plan | None, Timetable | None]:
-        """A plan for the next seconds, None if the team needs a whole deployment or has to search; and a timetable."""
+    ) -> tuple[Plan | None, Itinerary | None]:
+        """A plan for the next seconds, None if the team needs a whole deployment or has to search; and an itinerary."""
         if self._pursuit is None or not robots or question.meets or question.dead_links or _is_long_lost(question):
             return None, None
         return self._pursuit.plan(question, robots, obstacles)

@@ -58,15 +58,18 @@ def chain_concerns(
         near = min(chain.joined, key=lambda name: math.dist(places[name], last.center))
         remedy = f"ask {agent} to wait, or to go towards {near} at {describe_place(places[near])}, which is in contact"
         concerns.append(Concern("chain_broken", f"the chain is {text}", remedy))
+    searches = plan is not None and plan.why is not None and plan.why.searches
     if last is None or last.age_s > UNHEARD_S:
         known = "yet" if last is None else f"for {describe_time(last.age_s)}"
         where = "" if last is None else f"; it was near {describe_place(last.center)}"
         remedy = f"ask {agent} by other means where it is, and see whether its radio is on"
+        if searches:
+            remedy += "; robots are searching meanwhile"
         patience_s = UNHEARD_S if last is None else 0.0
         concerns.append(
             Concern("agent_unheard", f"nobody has heard of {agent} {known}{where}", remedy, patience_s=patience_s)
         )
-    if plan is None or plan.decision == 0 or plan.serves or (plan.why is not None and plan.why.searches):
+    if plan is None or plan.decision == 0 or plan.serves or searches:
         return concerns
     needed, there = plan.relays_needed, len(plan.relays)
     if needed > there or plan.why is None or not plan.why.meets:

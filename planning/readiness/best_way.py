@@ -21,7 +21,7 @@ ROUNDED: Final = 0.3
 """Share of a moment by which a leg may be longer than it counts. If all were rounded up, no robot could keep pace."""
 
 STRETCH: Final = 12
-"""A leg is left out if two others take no longer, but for one moment in so many …"""
+"""A leg is left out if two shorter ones take no longer, but for one moment in so many …"""
 
 NEAREST: Final = 48
 """… and lead over one of so many placements near its start."""
@@ -29,7 +29,7 @@ NEAREST: Final = 48
 UNREACHED: Final = -1e6
 
 
-class Legs(NamedTuple):
+class LegLists(NamedTuple):
     """The legs from each placement, the shortest first."""
 
     starts: Ints
@@ -40,17 +40,19 @@ class Legs(NamedTuple):
     """(e,): at least 1."""
 
 
-def list_legs(drives: Floats) -> Legs:
+def list_legs(drives: Floats) -> LegLists:
     """Few legs that still lead everywhere, given how many moments all drives take, (N, N), inf: never. O(N²)."""
     moments = np.maximum(np.ceil(drives - ROUNDED), 1.0)
     np.fill_diagonal(moments, np.inf)
     ends = []
     for row in moments:
         order = np.argsort(row, kind="stable")
-        over = (row[order[:NEAREST], None] + moments[order[:NEAREST]]).min(axis=0)
+        first, second = row[order[:NEAREST], None], moments[order[:NEAREST]]
+        # Only shorter legs stand in for one. Else two could each be left out for the sake of the other.
+        over = np.where(np.maximum(first, second) < row, first + second, np.inf).min(axis=0)
         ends.append(order[(over > np.floor(row + row / STRETCH))[order]])
     taken = np.concatenate([row[own] for row, own in zip(moments, ends, strict=True)]).astype(np.int64)
-    return Legs(np.cumsum([0, *map(len, ends)]), np.concatenate(ends), taken)
+    return LegLists(np.cumsum([0, *map(len, ends)]), np.concatenate(ends), taken)
 
 
 @kernel
@@ -62,8 +64,8 @@ def find_values(
     Args:
         worths: (T, N).
         in_way: (T, N): the price of standing there then.
-        earliest: (N,): before these moments the robot cannot be there, and the value is :data:`UNREACHED`.
-        starts: of :class:`Legs`, and so are …
+        earliest: (N,): before these moments the robot cannot be there, so no way on is looked for.
+        starts: of :class:`LegLists`, and so are …
         ends: … these,
         moments: … and these.
         driving: price of a moment on a leg. It doubles until the last moment, so that robots rather arrive early.

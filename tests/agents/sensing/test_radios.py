@@ -153,7 +153,11 @@ def test_what_is_known_of_radios_travels_exactly() -> None:
 def test_the_team_finds_out_and_keeps_the_agent(tmp_path: Path, radio: str, said: str | None) -> None:
     """Ten seconds after the first range the agent is in every set, and all peers have the same."""
     file = tmp_path / "radios.toml"
-    file.write_text(SCENARIO + ("[ranging.simulated]\n" + radio if radio else ""), encoding="utf-8")
+    # An error of the agent's own radio shows only from several sides, and robots that follow it are all on one.
+    team = "starts = [[16.0, 38.0], [16.0, 34.0], [12.0, 33.5]]" if "agent =" in radio else "count = 3"
+    file.write_text(
+        SCENARIO.replace("count = 3", team) + ("[ranging.simulated]\n" + radio if radio else ""), encoding="utf-8"
+    )
     prepared = prepare(file, lambda _: None)
     trace = simulate(prepared.mission, prepared.environment, duration_s=30.0, casting=prepared.casting)
     first_s = min(time_s for time_s, _, _ in trace.estimates)

@@ -101,6 +101,12 @@ def test_one_robot_cannot_follow_around_two_corners_and_all_is_told_as_it_is(ann
         assert where.age_s is not None and where.age_s > 5.0 and where.area_m2 > 1.0 and where.outline
 
 
+def test_the_alarm_for_an_agent_that_nobody_has_heard_says_that_robots_search() -> None:
+    listener = listen(make_mission(BASE, AROUND, [(0.7, 11.0)], announces=False), 11.0)
+    (alarm,) = (one for one in listener.all_said(AlarmReport)[-1][2].alarms if one.cause == "agent_unheard")
+    assert alarm.remedy.endswith("robots are searching meanwhile")
+
+
 def test_the_next_leader_tells_the_same_and_the_base_station_speaks_when_nobody_leads() -> None:
     mission = make_mission(BASE, (1.5, 9.0), [(0.7, 11.0), (2.3, 11.0), (1.5, 9.9)], seed=1)
     faults = [

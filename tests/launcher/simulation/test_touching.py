@@ -113,10 +113,10 @@ def test_one_that_is_too_near_to_a_wall_for_its_margin_leaves_it() -> None:
 
 def test_one_that_cannot_get_back_to_its_way_parts_although_nobody_else_has_to_move() -> None:
     watched = _resting([(2.0, 1.0), (3.0, 2.5)])
-    watched.run(6.0)
+    watched.run(7.0)  # until both stand
     x, y = watched.team.peers["robot1"].place
     watched.team.peers["robot2"]._body._position = x + TOUCHING_M, y
-    watched.run(11.0)
+    watched.run(12.0)
     assert "off its way: everybody holds" in watched.warnings()
     assert watched.nearest_m[-1] > APART_M
 

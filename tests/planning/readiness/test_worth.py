@@ -71,6 +71,10 @@ def test_few_legs_lead_everywhere_about_as_fast_as_all():
     assert (shortest_path(lengths)[:150, :150] <= np.ceil(drives[:150, :150]) * (1.0 + 2.0 / STRETCH) + 1.0).all()
 
 
+def test_two_neighbours_do_not_both_leave_their_long_leg_to_the_other():
+    assert list_legs(np.array([(0, 1, 12), (1, 0, 12), (12, 12, 0.0)])).ends.tolist() == [1, 2, 0, 2, 0, 1]
+
+
 @pytest.mark.parametrize("seed", range(4))
 def test_values_are_those_of_the_best_paths_through_space_and_time(seed):
     chance, drives = np.random.default_rng(seed), drives_among(seed, 8)

@@ -1,10 +1,10 @@
-"""A timetable for an announced way: where each robot is at each moment, until the agent has arrived.
+"""An itinerary for an announced way: about where each robot is at each moment, until the agent has arrived.
 
 The outlook (:mod:`agents.anticipation.outlook`) judges one moment at a time. It does not know who can relieve whom, nor
-that robots have to stay in sight of each other on their ways. The timetable does. A move costs as much as the chain
+that robots have to stay in sight of each other on their ways. The itinerary does. A move costs as much as the chain
 would be broken longer if its robot took the best way from there on, while the others keep to theirs.
 
-That way then enters the timetable. So each plan improves it, robot by robot, and the next one goes on from there.
+That way then enters the itinerary. So each plan improves it, robot by robot, and the next one goes on from there.
 Robots with time to spare remain free to get ready for whatever comes after the announced way.
 """
 
@@ -17,7 +17,7 @@ import numpy as np
 from scipy.optimize import linear_sum_assignment
 from scipy.sparse.csgraph import shortest_path
 
-from agents.anticipation.constants import PURSUIT, TIMETABLE
+from agents.anticipation.constants import ITINERARY, PURSUIT
 from agents.anticipation.possible_moves import MoveChoice
 from planning.arrays import Float32s, Floats, Ints
 from planning.environment import Environment
@@ -31,7 +31,7 @@ from protocol.messages import Point
 
 
 @dataclass(frozen=True, eq=False)
-class Timetable:
+class Itinerary:
     """What one plan hands on to the next."""
 
     end: Point
@@ -42,8 +42,8 @@ class Timetable:
     """(k, T, 2) float, metres, map frame: of the robots, in any order."""
 
 
-class Timetabler:
-    """Makes timetables on one map.
+class ItineraryMaker:
+    """Makes itineraries on one map.
 
     Args:
         graph: placements on points, in the map that lines of sight between members are planned in.
@@ -76,8 +76,8 @@ class Timetabler:
         """(N, N): how many relays it takes between two placements."""
         self.legs = list_legs(graph.distances / self.step_m)
 
-    def draft(self, way: Floats, lead_s: float, moves: list[MoveChoice], before: Timetable | None) -> Draft | None:
-        """The timetable that a plan begins with; None if the agent has arrived by its first moment.
+    def draft(self, way: Floats, lead_s: float, moves: list[MoveChoice], before: Itinerary | None) -> Draft | None:
+        """The itinerary that a plan begins with; None if the agent has arrived by its first moment.
 
         Args:
             way: (m, 2) float, metres: the announced one, from where the agent is.
@@ -88,22 +88,22 @@ class Timetabler:
         left_s, end = length(way) / self._agent_speed_m_s - lead_s, (float(way[-1, 0]), float(way[-1, 1]))
         if left_s <= 0.0:
             return None
-        count = int(min(left_s + TIMETABLE.after_s, TIMETABLE.longest_s) / self.step_s)
-        moments = np.arange(1 + max(count, PURSUIT.moments + TIMETABLE.onward))
+        count = int(min(left_s + ITINERARY.after_s, ITINERARY.longest_s) / self.step_s)
+        moments = np.arange(1 + max(count, PURSUIT.moments + ITINERARY.onward))
         places = np.array([own.goals[0] for own in moves])
         ways = np.empty((FIRST_ROBOT + len(moves), len(moments), 2))
         ways[BASE], ways[FIRST_ROBOT:] = self._base, places[:, None]
         ways[AGENT] = walk(way, (lead_s + self.step_s * moments) * self._agent_speed_m_s)
-        if before is None or before.end != end or len(before.ways) != len(moves):
+        passed_s = -np.inf if before is None or before.end != end else before.left_s - left_s
+        if before is None or passed_s < -self.step_s or len(before.ways) != len(moves):
             draft = Draft(self, ways, end, left_s, trusted=True)
             draft.improve(moves, np.argsort(np.hypot(*(places - ways[AGENT, 0]).T), kind="stable").tolist())
             return draft
-        passed_s = before.left_s - left_s
         moments += round(passed_s / self.step_s)
         kept = before.ways[:, np.clip(moments, 0, before.ways.shape[1] - 1)]
         # By place, not by name: robots exchange their goals.
         ways[FIRST_ROBOT:] = kept[linear_sum_assignment(np.square(places[:, None] - kept[:, 0]).sum(axis=2))[1]]
-        return Draft(self, ways, end, left_s, trusted=passed_s <= TIMETABLE.trusted_s)
+        return Draft(self, ways, end, left_s, trusted=passed_s <= ITINERARY.trusted_s)
 
 
 class Valued(NamedTuple):
@@ -121,39 +121,39 @@ class Valued(NamedTuple):
 
 
 class Draft:
-    """A timetable while the robots choose.
+    """An itinerary while the robots choose.
 
     Args:
         maker: has the map.
         ways: (2 + k, T, 2) float, metres: of base station, agent and robots. The draft changes them.
-        end: as in :class:`Timetable`, and so is …
+        end: as in :class:`Itinerary`, and so is …
         left_s: … this.
         trusted: whether plans come often enough for robots to keep to it.
     """
 
-    def __init__(self, maker: Timetabler, ways: Floats, end: Point, left_s: float, *, trusted: bool) -> None:
-        self._price = TIMETABLE.broken * maker.step_s * trusted
+    def __init__(self, maker: ItineraryMaker, ways: Floats, end: Point, left_s: float, *, trusted: bool) -> None:
+        self._price = ITINERARY.broken * maker.step_s * trusted
         self._maker, self._ways, self._places = maker, ways, maker.graph.positions
-        self.timetable = Timetable(end, left_s, ways[FIRST_ROBOT:])
+        self.itinerary = Itinerary(end, left_s, ways[FIRST_ROBOT:])
         members, moments = ways.shape[:2]
         self._lacking = np.empty((members, moments, len(self._places)), dtype=np.uint8)
         self._links = np.empty((moments, members, members), dtype=np.bool_)
         for member in range(members):
             self._look_from(member)
         near = np.square(ways[AGENT, :, None] - self._places).sum(axis=2) < maker.apart_m**2
-        self._in_way: Float32s = np.float32(TIMETABLE.in_way) * near
-        self._worths = np.array([1.0, *(TIMETABLE.partly * 0.5 ** np.arange(8))], dtype=np.float32)
+        self._in_way: Float32s = np.float32(ITINERARY.in_way) * near
+        self._worths = np.array([1.0, *(ITINERARY.partly * 0.5 ** np.arange(8))], dtype=np.float32)
 
     def loss_s(self) -> float:
         """For how long the chain is broken, with the price of robots that are not joined."""
         groups = worth.find_groups(self._links, AGENT)[1:]
         broken = ~((groups == BASE) & self._links[1:, AGENT]).any(axis=1)
-        return self._maker.step_s * float(broken.sum() + TIMETABLE.parted * (groups > BASE).sum())
+        return self._maker.step_s * float(broken.sum() + ITINERARY.parted * (groups > BASE).sum())
 
     def improve(self, moves: list[MoveChoice], order: list[int]) -> None:
         """Give the robots their best ways from where they are, in this order, a few times over."""
         before_s = np.inf
-        for _ in range(TIMETABLE.rounds):
+        for _ in range(ITINERARY.rounds):
             if not 0.0 < (loss_s := self.loss_s()) < before_s:
                 return
             before_s = loss_s
@@ -162,7 +162,7 @@ class Draft:
 
     def value(self, row: int, own: MoveChoice) -> Valued:
         """The moves of a robot. O(T e) for e legs."""
-        return self._value(row, own, slice(None), TIMETABLE.bound)
+        return self._value(row, own, slice(None), ITINERARY.bound)
 
     def price(self, valued: Valued) -> Floats:
         """What they cost, (c,); 0 for the best."""
@@ -189,24 +189,24 @@ class Draft:
 
     def _value(self, row: int, own: MoveChoice, among: slice, bound: float) -> Valued:
         """Some of a robot's moves, if it cannot change its mind for so many moments."""
-        maker, member, parted = self._maker, FIRST_ROBOT + row, TIMETABLE.parted
+        maker, member, parted = self._maker, FIRST_ROBOT + row, ITINERARY.parted
         groups = worth.find_groups(self._links, member)
         worths, partly = worth.weigh_places(self._lacking, self._links, groups, self._worths, parted)
         away = own.onward_m[among] / np.float32(maker.step_m)
         earliest = np.minimum(0.9 * away[0], len(worths)).astype(np.int64) - 3  # it may have set off, and legs round
-        values, sums, takes = find_values(worths, self._in_way, earliest, *maker.legs, TIMETABLE.driving)
+        values, sums, takes = find_values(worths, self._in_way, earliest, *maker.legs, ITINERARY.driving)
 
         goals = own.goals[among, None]
         here = np.broadcast_to(goals[0], goals.shape)
-        tracks = np.concatenate([here, own.tracks[among], goals.repeat(TIMETABLE.onward, axis=1)], axis=1)
+        tracks = np.concatenate([here, own.tracks[among], goals.repeat(ITINERARY.onward, axis=1)], axis=1)
         partly = np.ascontiguousarray(partly[: tracks.shape[1], away.argmin(axis=1)].T)
         on_track = worth.weigh_tracks(tracks, partly, self._ways, self._links, groups, parted, *maker.maps)
         free = np.maximum(own.arrives_s[among] / maker.step_s, bound)
         (on_time, onward), (late, _) = (
-            value_moves(on_track, free + delay, PURSUIT.moments, away, values, sums, TIMETABLE.driving)
-            for delay in (0.0, TIMETABLE.delay)
+            value_moves(on_track, free + delay, PURSUIT.moments, away, values, sums, ITINERARY.driving)
+            for delay in (0.0, ITINERARY.delay)
         )
-        return Valued(member, on_time + TIMETABLE.delayed * (late - on_time), tracks, onward, takes)
+        return Valued(member, on_time + ITINERARY.delayed * (late - on_time), tracks, onward, takes)
 
     def _look_from(self, member: int) -> None:
         sight, drawn = self._maker.maps
