@@ -20,9 +20,6 @@ from agents.driving.motion_message import piece
 from agents.driving.path_follower import distance_off
 from protocol.messages import MemberWay, OrderedMotion, Point
 
-HELD_UP_S: Final = 0.6
-"""A robot hands back its way after it has waited so long. One that follows the agent closely waits for less."""
-
 ON_WAY_M: Final = 1e-7
 """Rounding puts a place on a way so far beside it."""
 

@@ -187,6 +187,10 @@ class RightOfWay:
         self._braking.tell(math.hypot(*granted.velocity), now_s)
         return granted
 
+    def sees(self, now_s: float) -> bool:
+        """Whether this robot has just ranged the agent."""
+        return bool(self._agent.sees(now_s))
+
     def _shorten(self, leg: Leg, position: Point, longest_s: float, now_s: float) -> Leg:
         if self._is_free(leg, position, min(leg.lasts_s, longest_s) if self._stands_at_once else longest_s, now_s):
             return leg

@@ -292,7 +292,9 @@ class LeaderTerm:
         if planned is None:
             return True
         if self._dispatcher.take(planned, now_s):
-            self._complain("warning", "the motion is less than wished: ", planned.reason)
+            # Such motions are revised within a second, so nobody has to see to them.
+            level: Literal["info", "warning"] = "info" if planned.motion.takes_back else "warning"
+            self._complain(level, "the motion is less than wished: ", planned.reason)
         motion = self._dispatcher.motion
         return motion is not None and motion.plan == planned.motion.plan
 
@@ -382,7 +384,7 @@ class LeaderTerm:
         self._order_at_s = now_s + (AGAIN_S if dispatcher.pressing else REPEAT_S)
         self._effects.append(Publish(orders))
 
-    def _complain(self, level: Literal["warning", "error"], what: str, why: str) -> None:
+    def _complain(self, level: Literal["info", "warning", "error"], what: str, why: str) -> None:
         """Log a complaint, unless the last one about the same subject was equal."""
         if why and why != self._complaints.get(what):
             self._log(level, f"{what}{why}")

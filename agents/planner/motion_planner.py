@@ -129,7 +129,7 @@ class MotionPlanner:
         lost: Mapping[str, Floats],
         routers: Mapping[str, Point] | None = None,
         *,
-        apart: bool = False,
+        searches: bool = False,
         hasty: bool = False,
     ) -> PlannedMotion:
         """A motion to the goals of one of the options.
@@ -140,7 +140,8 @@ class MotionPlanner:
             agent: whereabouts of the agent at the onset; None will do in haste, unless it announces its way.
             lost: lost robot → places where it may be, (m, 2) float, metres.
             routers: relays that are no robots; None: those on the map.
-            apart: whether the robots need not see each other, where radio passes walls.
+            searches: whether the robots look for the agent. Then they need not see each other, where radio passes
+                walls, and the one that finds it may hand back its way.
             hasty: whether the goals are near, and all that counts is to be there soon. Takes one option. Such
                 plans come often, so robots may hand back their ways.
 
@@ -155,7 +156,7 @@ class MotionPlanner:
         chosen = self._constants
         routers = self._mission.routers if routers is None else routers
         parted_s = chosen.parted_s if self._may_lose_each_other(onset, routers) else 0.0
-        apart = apart and parted_s == 0.0
+        apart = searches and parted_s == 0.0
         prospect: Haste | Prospect
         if hasty or agent is None:
             prospect = Haste([onset.places[self.base], *options[0].goals.values()], self._mission.robot_speed_m_s)
@@ -191,7 +192,8 @@ class MotionPlanner:
             if best.found.arrives and (best.laxity < laxity or best.worth_s >= hoped_s - chosen.slower_s):
                 break
         less = best.laxity > max(1, strictest) or not best.found.arrives
-        return self._certify(onset, best, lost, candidates[0].found.reason if less else "", hasty=hasty)
+        reason = candidates[0].found.reason if less else ""
+        return self._certify(onset, best, lost, reason, takes_back=hasty or searches)
 
     def _find(
         self,
@@ -260,7 +262,7 @@ class MotionPlanner:
         return int(np.count_nonzero(conflicts)) - len(own)
 
     def _certify(
-        self, onset: Onset, best: Candidate, lost: Mapping[str, Floats], reason: str, *, hasty: bool
+        self, onset: Onset, best: Candidate, lost: Mapping[str, Floats], reason: str, *, takes_back: bool
     ) -> PlannedMotion:
         """The motion as an order, certified for the strictest demand that the kept stages before it meet, too."""
         option, found = best.option, best.found
@@ -269,7 +271,7 @@ class MotionPlanner:
         stages = len(new.ways[0].stages)
         standing = (_standing_somewhere(name, way, self._mission.clear_radius_m, stages) for name, way in lost.items())
         planned = (way for way in new.ways if way.member not in lost)
-        new = structs.replace(new, ways=(*planned, *standing), takes_back=hasty)
+        new = structs.replace(new, ways=(*planned, *standing), takes_back=takes_back)
         continued = onset.continued(new)
         joined = frozenset(found.connection)
         kept = frozenset[str]() if onset.kept is None else joined_members(onset.kept)

@@ -136,7 +136,7 @@ class TeamPlanner:
         # Nobody has to drive round the agent: it may stand where there is no other way, and go on.
         for lost in (around, question.lost) if question.in_way is not None else (question.lost,):
             try:
-                planned = self._motions.plan(onset, list(options), agent, lost, routers, apart=searches, hasty=hasty)
+                planned = self._motions.plan(onset, [*options], agent, lost, routers, searches=searches, hasty=hasty)
                 return Answer(options[planned.option], planned, in_sight_s=in_sight_s, itinerary=itinerary, hasty=hasty)
             except ValueError as problem:
                 failure = str(problem)

@@ -134,6 +134,7 @@ def test_the_demo_finds_the_agent_follows_it_loses_its_leader_and_holds():
     assert figures.duration_s == 60.0 and not figures.failures
     assert 3.0 < figures.found_s <= figures.chain_made_s < ready.scenario.agent.start_after_s < kill.at_s
     assert figures.agent_distance_m > 20.0
+    assert figures.chain_breaks[0].at_s >= kill.at_s, "the robot that finds it does not drive past the door"
     (takeover,) = figures.takeovers
     assert takeover.took_s < kill.for_s
     assert all(one.lasted_s < 3.0 and one.at_s + one.lasted_s < 59.0 for one in figures.chain_breaks)

@@ -105,11 +105,11 @@ def test_robots_that_need_not_see_each_other_part_unless_that_ends_their_radio(m
     agent = announce(np.array([(2.0, 2.0)]))
     search = Option({"robot1": (11.5, 11.5), "robot2": (3.0, 3.0)}, [])
     here = {"robot1": (4.0, 1.0), "robot2": (3.0, 3.0)}
-    planned = planner.plan(stand(BASE, **here), [search], agent, {}, apart=True)
+    planned = planner.plan(stand(BASE, **here), [search], agent, {}, searches=True)
     assert planned.arrives == (model == "ideal")
     assert connected(HALL.visibility_matrix([*places_at_last(planned.motion).values()])) == (model == "sight")
     cut_off = stand(BASE, robot1=(11.5, 8.0), robot2=(3.0, 3.0))
-    assert planner.plan(cut_off, [search], agent, {}, apart=True).arrives
+    assert planner.plan(cut_off, [search], agent, {}, searches=True).arrives
 
 
 def test_whoever_is_in_the_way_exchanges_places() -> None:
