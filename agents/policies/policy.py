@@ -55,7 +55,7 @@ class Posts:
     """Where the robots should be."""
 
     relays: Mapping[str, Point]
-    """Of the chain, from the base station outward. Each must see the one before."""
+    """Name of a robot → its place, for the chain from the base station outward. Each must see the one before."""
     spares: Mapping[str, Point] = field(default_factory=dict)
     """Of others. Whoever is named nowhere stays where it was sent last. Spares that would stand in somebody get the
     nearest free place."""

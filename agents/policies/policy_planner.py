@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import reprlib
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import chain, pairwise
 from typing import Any
@@ -10,6 +11,7 @@ from typing import Any
 import numpy as np
 
 from agents.planner.whereabouts import Whereabouts
+from agents.policies.blame import FailedPolicy, locate, name_policy
 from agents.policies.policy import Policy, Posts, Situation
 from agents.policies.site import Site
 from agents.wording import describe_place
@@ -31,6 +33,7 @@ class PolicyPlanner:
 
     def __init__(self, policy: Policy, site: Site) -> None:
         self._policy, self._site = policy, site
+        self._who = f"the policy {name_policy(type(policy))}"
 
     def plan(
         self,
@@ -43,18 +46,18 @@ class PolicyPlanner:
         """The policy's answer as a plan that gives each robot exactly one place. Arguments as in :class:`Situation`.
 
         Raises:
-            UnfitPosts: it names a robot that takes no part, a place where none can stand, or a relay that does not see
-                the one before.
-            Exception: whatever the policy raises.
+            UnfitPosts: it has another form, or names a robot that takes no part, a place where none can stand, or a
+                relay that does not see the one before.
+            FailedPolicy: the policy raises an exception.
         """
         situation = Situation(agent, robots, previous, obstacles, notes)
-        posts, site = self._policy.plan(situation), self._site
+        posts, site = self._ask(situation), self._site
         relays = {name: self._checked(name, place, situation) for name, place in posts.relays.items()}
         row = [site.base, *relays.values()]
         for (before, place), name in zip(pairwise(row), relays, strict=True):
             if not site.joins(before, place):
                 raise UnfitPosts(
-                    f"the policy sends {name} to {describe_place(place)}, out of sight of the one before at "
+                    f"{self._who} sends {name} to {describe_place(place)}, out of sight of the one before at "
                     f"{describe_place(before)}: choose places that see each other, as Site.chain does"
                 )
         placements = [Placement(robot=name, position=place) for name, place in relays.items()]
@@ -73,6 +76,24 @@ class PolicyPlanner:
             relays_needed=0 if needed == NO_CHAIN else needed,
             why=ChainReason(agent=situation.agent),
         )
+
+    def _ask(self, situation: Situation) -> Posts:
+        """The policy's answer, if it has the right form."""
+        try:
+            posts: object = self._policy.plan(situation)
+        except Exception as problem:
+            place = locate(type(self._policy), problem)
+            raise FailedPolicy(f"{place}: {self._who} raised {type(problem).__name__}: {problem}") from problem
+        if not isinstance(posts, Posts):
+            raise UnfitPosts(f"{self._who} returns {reprlib.repr(posts)}: return Posts(relays, spares) from plan")
+        parts: dict[str, object] = {"relays": posts.relays, "spares": posts.spares}
+        for part, places in parts.items():
+            if not isinstance(places, Mapping):
+                raise UnfitPosts(
+                    f"{self._who} gives {reprlib.repr(places)} as {part}: give a dict from the name of a robot to its "
+                    "place, such as {'robot1': (5.0, 11.0)}"
+                )
+        return posts
 
     def _spares(self, situation: Situation, posts: Posts, taken: Iterable[Point]) -> list[Placement]:
         """A place for each robot that is no relay, clear of all others."""
@@ -103,14 +124,19 @@ class PolicyPlanner:
         """A place where a robot of the team can stand, from a policy that may answer anything."""
         if name not in situation.robots:
             raise self._unknown(name, situation)
-        x, y = (float(value) for value in place)
+        try:
+            x, y = (float(value) for value in place)
+        except (TypeError, ValueError) as problem:
+            raise UnfitPosts(
+                f"{self._who} sends {name} to {reprlib.repr(place)}, which is no place: give (x, y) in metres"
+            ) from problem
         inside = self._site.inside((x, y)) if math.isfinite(x + y) else (math.inf, math.inf)
         if not math.dist(inside, (x, y)) <= self._site.placements.radius_m:
             raise UnfitPosts(
-                f"the policy sends {name} to {describe_place((x, y))}, where no robot can stand: choose a placement, "
+                f"{self._who} sends {name} to {describe_place((x, y))}, where no robot can stand: choose a placement, "
                 "or a place that Site.inside returns"
             )
         return inside
 
     def _unknown(self, name: str, situation: Situation) -> UnfitPosts:
-        return UnfitPosts(f"the policy sends {name}, which takes no part: choose among {', '.join(situation.robots)}")
+        return UnfitPosts(f"{self._who} sends {name}, which takes no part: choose among {', '.join(situation.robots)}")

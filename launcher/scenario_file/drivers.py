@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import inspect
-import traceback
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -13,7 +11,9 @@ from msgspec import json
 from agents.drivers.loading import NEEDED, RANGES, can_range, check, follows_clock, load
 from agents.mission import FORESIGHT, DriverChoice, Mission, PolicyChoice
 from agents.plug_ins import UnfitPlugIn
+from agents.policies.blame import FailedPolicy, locate
 from agents.policies.loading import check_policy
+from agents.policies.policy_planner import UnfitPosts
 from launcher.scenario_file.robot_tables import drivers_of
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
 
@@ -89,9 +89,10 @@ def blaming_policy(mission: Mission) -> Iterator[None]:
     except Exception as problem:
         if mission.policy is None:
             raise
-        source = inspect.getfile(check_policy(mission.policy))
-        lines = [frame.lineno for frame in traceback.extract_tb(problem.__traceback__) if frame.filename == source]
+        if isinstance(problem, UnfitPosts):  # names policy and remedy itself
+            raise ScenarioFault(f"{locate(check_policy(mission.policy), problem)}: {problem}") from problem
+        cause = (problem.__cause__ if isinstance(problem, FailedPolicy) else None) or problem
         raise ScenarioFault(
-            f"{source}{f', line {lines[-1]}' if lines else ''}: the policy {mission.policy.policy} makes no first plan "
-            f"({type(problem).__name__}: {problem}); mend it, or name another one"
+            f"{locate(check_policy(mission.policy), cause)}: the policy {mission.policy.policy} makes no first plan "
+            f"({type(cause).__name__}: {cause}); mend it, or name another one"
         ) from problem

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import inspect
 import math
 from functools import cache
 from itertools import pairwise
@@ -105,6 +106,11 @@ def test_whoever_is_not_named_stays_and_nobody_stands_in_another() -> None:
 @pytest.mark.parametrize(
     ("posts", "said"),
     [
+        (None, r"the policy \S+:Dictated returns None: return Posts\(relays, spares\)"),
+        (Posts([FAR]), r"gives \[\(3.0, 18.0\)\] as relays: give a dict from the name of a robot to its place"),
+        (Posts({}, None), "gives None as spares: give a dict"),
+        (Posts({"robot1": 5.0}), r"sends robot1 to 5.0, which is no place: give \(x, y\)"),
+        (Posts({}, {"robot1": (1, 2, 3)}), "which is no place"),
         (Posts({"robot9": FAR}), "sends robot9, which takes no part: choose among robot1, robot2"),
         (Posts({}, {"robot9": FAR}), "sends robot9, which takes no part"),
         (Posts({"robot1": (-50.0, 11.0)}), r"sends robot1 to \(-50, 11\) m, where no robot can stand: choose"),
@@ -120,7 +126,8 @@ def test_an_answer_that_cannot_be_ordered_is_one_sentence_with_a_remedy(posts: P
 @pytest.mark.parametrize(
     ("named", "said"),
     [
-        ("convoi", "names no class; write package.module:Class or 'foresight' or 'convoy' or 'thesis'"),
+        ("convy", "is no policy; did you mean 'convoy'"),
+        ("mine", "names no class; write package.module:Class or 'foresight' or 'convoy' or 'thesis'"),
         ("no_such_policy:It", "put no_such_policy into "),
         ("agents.policies.site:Site", "has no method plan; docs/planning.md says what a policy does"),
         ("tests.agents.policies.test_policies:Needy", "cannot be built from a site alone"),
@@ -193,8 +200,8 @@ def test_no_policy_makes_robots_collide() -> None:
 
 def test_a_policy_that_fails_is_shown_like_a_failed_plan_and_the_last_one_stands() -> None:
     metrics = run("tests.agents.policies.test_policies:Failing", 2.0)
-    assert any("RuntimeError: no idea" in failure for failure in metrics.failures)
-    assert any(
-        "planning failed, the last deployment stands: RuntimeError: no idea" in it for it in metrics.first_errors
-    )
+    line = inspect.getsourcelines(Failing.plan)[1] + 2
+    said = f"{__file__}, line {line}: the policy {__name__}:Failing raised RuntimeError: no idea"
+    assert any(said in failure for failure in metrics.failures)
+    assert any(f"the last deployment stands: FailedPolicy: {said}" in it for it in metrics.first_errors)
     assert metrics.decisions >= 1

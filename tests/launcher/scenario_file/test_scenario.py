@@ -73,7 +73,7 @@ FAULTS = {
     "unknown search": (GOOD + '\n[planning]\nsearch = "one_edge"\n', "planning.search", "did you mean 'one-edge'"),
     "misspelt policy": (
         GOOD + '\n[planning]\npolicy = "convoi"\n',
-        "planning.policy 'convoi' names no class",
+        "planning.policy 'convoi' is no policy",
         "'convoy'",
     ),
     "search of another policy": (
