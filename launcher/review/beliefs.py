@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 import numpy as np
 
+from launcher.review.report_estimate import held_agent
+
 if TYPE_CHECKING:
     from launcher.trace.mission_trace import MissionTrace, Trail
     from protocol.messages import Point
@@ -23,9 +25,11 @@ class TeamBelief(msgspec.Struct, frozen=True, kw_only=True):
     region_m2: float | None = None
     """Area in which it knew the agent to be; None: the agent announced its place, or was never ranged."""
     off_m: float | None = None
-    """Distance from the middle of that area to the agent."""
+    """Distance from the middle of that area to the agent; it can be large for a ring, or pieces, that contain it."""
+    inside: bool | None = None
+    """Whether that area contained the agent; None: unknown."""
     planned_s: float | None = None
-    """Age of the last decision on who stands where; None: there was none yet."""
+    """For how long relays and links had been as they were; plans that confirm them do not count. None: no plan yet."""
     relays: int = 0
     """How many robots it had in the chain."""
     missing: dict[str, float] = {}
@@ -52,7 +56,11 @@ def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
                 short_m = math.dist(_place(trails[relay.robot], at_s), relay.position)
                 missing |= {relay.robot: short_m} if short_m > THERE_M else {}
     agent = trails.get(trace.agent)
+    inside = None
+    if believed is not None and agent is not None:
+        inside = held_agent(believed, trace.estimates[estimates - 1][0], agent, trace.control_hz)
     return TeamBelief(
+        inside=inside,
         region_m2=None if believed is None else believed.area_m2,
         off_m=None if believed is None or agent is None else math.dist(believed.center, _place(agent, at_s)),
         planned_s=planned_s,
@@ -70,16 +78,16 @@ def describe_belief(one: TeamBelief) -> str:
     """Half a sentence about what the team went by."""
     parts = []
     if one.region_m2 is not None:
-        off = "" if one.off_m is None else f", {one.off_m:.1f} m off"
-        parts.append(f"the team took the agent to be within {one.region_m2:.1f} m²{off}")
-    plan = "" if one.planned_s is None else f"the plan made {one.planned_s:.1f} s before"
-    if not plan:
+        held = {True: " that contained it", False: " that missed it", None: ""}[one.inside]
+        off = "" if one.off_m is None else f" (its middle was {one.off_m:.1f} m from the agent)"
+        parts.append(f"the team placed the agent in a region of {one.region_m2:.1f} m²{held}{off}")
+    if one.planned_s is None:
         parts.append("nobody had planned yet")
     elif one.missing:
         late = ", ".join(f"{robot} ({short_m:.1f} m)" for robot, short_m in one.missing.items())
-        parts.append(f"not yet in place by {plan}: {late}")
+        parts.append(f"not yet at the places that the leader had wanted for {one.planned_s:.1f} s: {late}")
     elif one.relays:
-        parts.append(f"all relays stood where {plan} had them")
+        parts.append(f"all relays stood at the places that the leader had wanted for {one.planned_s:.1f} s")
     else:
-        parts.append(f"{plan} had no relays")
+        parts.append(f"the leader had ordered no relay for the last {one.planned_s:.1f} s")
     return "; ".join(parts)

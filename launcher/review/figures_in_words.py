@@ -55,7 +55,6 @@ def tell_figures(metrics: Metrics, log: str = "in the recording and in logs/") -
         metrics: of one mission.
         log: says where its warnings and errors can be read.
     """
-    planning = metrics.planning
     return [
         ("duration", f"{metrics.duration_s:.1f} s"),
         (
@@ -75,13 +74,7 @@ def tell_figures(metrics: Metrics, log: str = "in the recording and in logs/") -
             + ", ".join(f"{peer} {metres:.1f} m" for peer, metres in metrics.distance_m.items()),
         ),
         ("distance of the agent", UNKNOWN if metrics.agent_distance_m is None else f"{metrics.agent_distance_m:.1f} m"),
-        (
-            "planning",
-            "none"
-            if planning is None
-            else f"{planning.count} jobs, median {1e3 * planning.median_s:.1f} ms, "
-            f"95 % within {1e3 * planning.p95_s:.1f} ms, longest {1e3 * planning.max_s:.1f} ms",
-        ),
+        ("planning", _describe_planning(metrics)),
         *_describe_lateness(metrics.lateness),
         (
             "decisions",
@@ -154,6 +147,19 @@ def _describe_breaks(made_s: float | None, breaks: tuple[ChainBreak, ...] | None
 def _describe_effort(metrics: Metrics) -> str:
     effort = metrics.driven_per_agent_metre
     return "" if effort is None else f", {effort:.1f} m for each metre of the agent's way"
+
+
+def _describe_planning(metrics: Metrics) -> str:
+    planning = metrics.planning
+    if planning is None:
+        return "none"
+    jobs = counted(planning.count, "job")
+    if metrics.leading_faults is None:  # a simulation
+        return f"{jobs}, not timed: in virtual time each counts as {1e3 * planning.max_s:.0f} ms"
+    return (
+        f"{jobs}, median {1e3 * planning.median_s:.1f} ms, 95 % within {1e3 * planning.p95_s:.1f} ms, "
+        f"longest {1e3 * planning.max_s:.1f} ms"
+    )
 
 
 def _describe_lateness(figures: LatenessFigures | None) -> list[tuple[str, str]]:

@@ -49,7 +49,7 @@ class Shares(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PlanningTimes(msgspec.Struct, frozen=True, kw_only=True):
-    """Durations of the leader's planning jobs."""
+    """Durations of the leader's planning jobs; in virtual time they are set, not measured."""
 
     count: int
     median_s: float

@@ -56,8 +56,7 @@ def measure_estimates(trace: MissionTrace) -> EstimateFigures | None:
     ]
     if not judged:
         return None
-    # The agent may have turned between two samples, and outlines of sets are simplified.
-    tolerance_m = SIMPLER_M + 0.5 * agent.speed_m_s / trace.control_hz
+    tolerance_m = _tolerance_m(agent, trace.control_hz)
     errors_m = [math.dist(estimate.center, truth) for _, estimate, truth in judged if truth is not None]
     outside_s = [at_s for at_s, one, truth in judged if truth is not None and not _holds(one.rings, truth, tolerance_m)]
     error_m, worst_error_m = np.percentile(errors_m, (50, 95)).tolist() if errors_m else (None, None)
@@ -81,6 +80,17 @@ def measure_estimates(trace: MissionTrace) -> EstimateFigures | None:
         late=sum(estimate.late for _, estimate in last.values()),
         refused=sum(estimate.refused for _, estimate in last.values()),
     )
+
+
+def held_agent(estimate: Estimate, time_s: float, agent: Trail, control_hz: float) -> bool | None:
+    """Whether the set that was recorded at that time contained the agent; None if its place then is unknown."""
+    truth = _place(agent, time_s, control_hz)
+    return None if truth is None else _holds(estimate.rings, truth, _tolerance_m(agent, control_hz))
+
+
+def _tolerance_m(agent: Trail, control_hz: float) -> float:
+    """The agent may have turned between two samples, and outlines of sets are simplified."""
+    return SIMPLER_M + 0.5 * agent.speed_m_s / control_hz
 
 
 def _place(trail: Trail, time_s: float, control_hz: float) -> Point | None:

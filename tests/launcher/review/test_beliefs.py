@@ -8,7 +8,7 @@ from launcher.review.beliefs import TeamBelief, belief_at, describe_belief
 from launcher.trace.mission_trace import MissionTrace
 from tests.agents.conftest import make_mission
 from tests.launcher.review.test_report import decide, tracks
-from tests.launcher.review.test_report_estimate import an_estimate
+from tests.launcher.review.test_report_estimate import an_estimate, around
 
 
 def test_the_latest_estimate_and_decision_before_the_moment_count() -> None:
@@ -23,11 +23,22 @@ def test_the_latest_estimate_and_decision_before_the_moment_count() -> None:
     assert (believed.region_m2, believed.off_m, believed.planned_s) == (4.0, pytest.approx(0.3), 1.0)
     assert (believed.relays, believed.missing) == (2, {"robot1": pytest.approx(2.0)})
     assert describe_belief(believed) == (
-        "the team took the agent to be within 4.0 m², 0.3 m off; "
-        "not yet in place by the plan made 1.0 s before: robot1 (2.0 m)"
+        "the team placed the agent in a region of 4.0 m² that contained it (its middle was 0.3 m from the agent); "
+        "not yet at the places that the leader had wanted for 1.0 s: robot1 (2.0 m)"
     )
     arrived = belief_at(trace, 4.9)
     assert arrived is not None and arrived.missing == {}
-    assert describe_belief(arrived).endswith("all relays stood where the plan made 2.9 s before had them")
-    assert belief_at(trace, 6.0) == TeamBelief(region_m2=4.0, off_m=pytest.approx(2.0224, abs=1e-4), planned_s=1.0)
+    assert describe_belief(arrived).endswith("all relays stood at the places that the leader had wanted for 2.9 s")
+    alone = belief_at(trace, 6.0)
+    assert alone == TeamBelief(region_m2=4.0, off_m=pytest.approx(2.0224, abs=1e-4), inside=True, planned_s=1.0)
+    assert describe_belief(alone).endswith("the leader had ordered no relay for the last 1.0 s")
     assert describe_belief(TeamBelief(region_m2=1.0)).endswith("; nobody had planned yet")
+
+
+@pytest.mark.parametrize(("near_x", "said"), [(3.0, "contained it"), (13.0, "missed it")])
+def test_a_region_whose_middle_is_far_may_contain_the_agent_or_not(near_x: float, said: str) -> None:
+    pieces = an_estimate(3.0, center=(23.0, 5.0), rings=(around(near_x, 5.0), around(43.0, 5.0)))
+    records = [*tracks("agent", lambda time_s: (time_s, 5.0)), (3.0, "base", pieces)]
+    believed = belief_at(MissionTrace.of(records, make_mission()), 3.0)
+    assert believed is not None
+    assert f"that {said} (its middle was 20.0 m from the agent)" in describe_belief(believed)

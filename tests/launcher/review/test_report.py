@@ -8,10 +8,12 @@ from io import StringIO
 import msgspec
 import numpy as np
 import pytest
+from msgspec import structs
 from rich.console import Console
 
 from agents.mission import Mission
 from agents.records import AnyRecord, Decision, Lateness, LogLine, Ordered, Planned, Track
+from launcher.review.figures_in_words import tell_figures
 from launcher.review.report import CertifiedShares, Metrics, measure
 from launcher.review.report_table import render
 from launcher.trace.mission_trace import MissionTrace
@@ -255,6 +257,8 @@ def test_decisions_planning_and_logs_are_counted() -> None:
     assert planning is not None
     assert (planning.count, planning.max_s) == (100, pytest.approx(1.0))
     assert planning.median_s == pytest.approx(0.505)
+    assert dict(tell_figures(metrics))["planning"].startswith("100 jobs, not timed")
+    assert "median 505.0 ms" in dict(tell_figures(structs.replace(metrics, leading_faults=())))["planning"]
     assert planning.p95_s == pytest.approx(np.percentile(np.arange(0.01, 1.005, 0.01), 95))
     assert (metrics.warnings, metrics.errors) == (2, 1)
     assert metrics.first_errors == ("5.00 s, base: text",)
