@@ -70,6 +70,19 @@ def check_page(page: Path | None, option: str = "--report") -> None:
     check_folder(page, option)
 
 
+def check_recording(record: Path | None) -> None:
+    """Refuse a recording that cannot be written, before anything is computed for it.
+
+    Raises:
+        ScenarioFault: one sentence.
+    """
+    if record is None:
+        return
+    if record.suffix != ".rrd":
+        raise ScenarioFault(f"--record {record}: a recording is a .rrd file; name it so")
+    check_folder(record, "--record")
+
+
 def check_folder(file: Path, option: str) -> None:
     """Refuse a file whose folder does not exist.
 

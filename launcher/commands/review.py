@@ -8,11 +8,14 @@ from typing import Annotated
 import typer
 
 from launcher.commands.options import AsJson, check_page
+from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, complain, out, plainly, print_json, tell
 
 
 def review(
-    run: Annotated[str | None, typer.Argument(help="Folder or name of a run; the latest if not given.")] = None,
+    run: Annotated[
+        str | None, typer.Argument(help="Folder or name of a run, or a recording (.rrd); the latest run if not given.")
+    ] = None,
     others: Annotated[
         list[Path] | None,
         typer.Argument(metavar="[FOLDER]...", help="Folders of the same run from other hosts, to be taken in."),
@@ -34,6 +37,11 @@ def review(
 
     with plainly():
         check_page(report)
+        if run is not None and Path(run).suffix == ".rrd" and Path(run).is_file():
+            if not RunFolder(Path(run).parent).owns(Path(run)):
+                _open_alone(Path(run), needs_run=bool(others or as_json or report or console or show is False))
+                return
+            run = str(Path(run).parent)
         folder = RunFolder.find(run)
         new = sum(folder.take_in(RunFolder(other)) for other in others or ())
         with busy("Measuring ..."):
@@ -71,3 +79,16 @@ def review(
             show_page(Player(film), browser=show is not False)
         elif show if show is not None else report is None:
             tell(open_viewer(recording))
+
+
+def _open_alone(recording: Path, *, needs_run: bool) -> None:
+    """Open a recording that has no run folder, such as that of a simulation."""
+    if needs_run:
+        raise ScenarioFault(
+            f"{recording} is a recording without the mission and map of a run, so only the viewer shows it: say "
+            f"`sightline review {recording}` and no more; `sightline simulate` has figures, --json and --console itself"
+        )
+    from launcher.review.recordings import open_viewer
+
+    tell(f"{recording} is a recording without a run folder: the command that wrote it has printed its figures.")
+    tell(open_viewer(recording))

@@ -9,14 +9,12 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from launcher.commands.options import AsJson, DurationOption, FaultFile, ScenarioName, WithConsole, check_folder
+from launcher.commands.options import AsJson, DurationOption, FaultFile, ScenarioName, WithConsole, check_recording
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.terminal import LONGEST_S, busy, check_option, complain, err, out, plainly, print_json, tell
 
 if TYPE_CHECKING:
-    from agents.recording.recorder import RerunRecorder
     from launcher.review.report import Metrics
-    from launcher.scenario_file.preparation import Preparation
 
 MOST_SEEDS = 10000
 """Nobody waits for more missions."""
@@ -38,17 +36,10 @@ def simulate(
         check_option("--seeds", seeds, 1, MOST_SEEDS)
         check_option("--duration", duration_s, 1, LONGEST_S, "seconds")
         check_option("--loss", loss, 0, 1)
-        if record is not None:
-            _check_recording(record)
+        check_recording(record)
         if console and (seeds != 1 or as_json):
             raise ScenarioFault("--console shows a single mission to people; leave out --seeds and --json")
         _simulate(file, seeds, duration_s, record, faults, loss or 0.0, as_json, console=console)
-
-
-def _check_recording(record: Path) -> None:
-    if record.suffix != ".rrd":
-        raise ScenarioFault(f"--record {record}: a recording is a .rrd file; name it so")
-    check_folder(record, "--record")
 
 
 def _simulate(
@@ -69,8 +60,7 @@ def _simulate(
     from msgspec import to_builtins
     from rich.progress import MofNCompleteColumn, Progress
 
-    from launcher.review.radio_hops import record_hops
-    from launcher.review.referee import record_verdicts
+    from launcher.review.recorded_simulation import record_simulation
     from launcher.review.report import measure
     from launcher.review.report_table import render
     from launcher.scenario_file.drivers import check_virtual
@@ -97,19 +87,13 @@ def _simulate(
         conduct = partial(show_simulation, mission, environment)
 
     def run(seed: int) -> Metrics:
-        recorder = _open_recorder(preparation, record) if record is not None and seed == mission.seed else None
-        try:
-            trace = simulate_mission(
+        trace = record_simulation(
+            record if seed == mission.seed else None, preparation, seed,
+            lambda recorder: simulate_mission(
                 mission, environment, recorder=recorder, duration_s=length_s, seed=seed, casting=preparation.casting,
                 faults=Timetable(faults=faults), loss=loss, conduct=conduct,
-            )  # fmt: skip
-            if recorder is not None:
-                if not mission.announces:
-                    record_verdicts(trace, environment, recorder)
-                record_hops(trace, recorder)
-        finally:
-            if recorder is not None:
-                recorder.close()
+            ),
+        )  # fmt: skip
         return measure(trace, environment)
 
     begun_s = time.perf_counter()
@@ -143,17 +127,6 @@ def _judge(results: list[tuple[int, Metrics]]) -> None:
         complain(failure)
     if failures:
         raise typer.Exit(1)
-
-
-def _open_recorder(preparation: Preparation, file: Path) -> RerunRecorder:
-    """Open a recorder for a whole team, and draw the map."""
-    from agents.recording.recorder import RerunRecorder
-
-    mission, graph = preparation.mission, preparation.casting.planner().graph
-    recorder = RerunRecorder(file, team=mission.team, recording_id=f"{mission.team}-{mission.seed}", peer="simulation")
-    recorder.log_map(preparation.environment, graph.outlines, graph.positions)
-    recorder.log_blueprint(mission)
-    return recorder
 
 
 def _compare(results: list[tuple[int, Metrics]]) -> Any:

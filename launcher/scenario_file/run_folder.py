@@ -74,6 +74,10 @@ class RunFolder:
         """Address of the operator's screen. Whoever reads it may give orders."""
         return self.path / "console"
 
+    def owns(self, recording: Path) -> bool:
+        """Whether this is the folder of a run, and the file its merged recording."""
+        return recording == self.recording and self.mission_file.is_file()
+
     @classmethod
     def create(cls, name: str | None, team: str) -> RunFolder:
         """Make the folder of a new run in ``runs`` of the current folder.
@@ -112,6 +116,8 @@ class RunFolder:
         for path in (Path(run or LATEST), RUNS / (run or LATEST)):
             if (path / "mission.json").is_file():
                 return cls(path)
+        if run is not None and run.endswith(".rrd") and not Path(run).exists():
+            raise ScenarioFault(f"there is no file {run}: name the folder of a run, such as {RUNS / LATEST}")
         raise ScenarioFault(
             f"{run or RUNS / LATEST} is no run: name a folder that holds a mission.json, such as {RUNS / LATEST}"
         )

@@ -45,3 +45,11 @@ def test_a_mission_and_its_drivers_can_be_moved_together(tmp_path: Path) -> None
     shutil.move(tmp_path / "here", tmp_path / "there")
     moved = read_mission(tmp_path / "there" / "runs" / "mission.json")
     assert moved.drivers["robot1"].folder == str(tmp_path / "there")
+
+
+def test_a_folder_owns_only_the_merged_recording_of_its_run(tmp_path: Path) -> None:
+    folder = RunFolder(tmp_path)
+    assert not folder.owns(tmp_path / "run.rrd")
+    folder.mission_file.touch()
+    assert folder.owns(tmp_path / "run.rrd")
+    assert not folder.owns(tmp_path / "simulated.rrd")

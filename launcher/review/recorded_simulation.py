@@ -1,0 +1,44 @@
+"""Writes the recording of a mission in virtual time, with the same contents as that of a run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from launcher.review.radio_hops import record_hops
+from launcher.review.referee import record_verdicts
+
+if TYPE_CHECKING:
+    from agents.recording.recorder import Recorder
+    from launcher.scenario_file.preparation import Preparation
+    from launcher.trace.mission_trace import MissionTrace
+
+
+def record_simulation(
+    file: Path | None, preparation: Preparation, seed: int, live: Callable[[Recorder | None], MissionTrace]
+) -> MissionTrace:
+    """Live through a mission, and record it if there is a file.
+
+    Args:
+        file: the ``.rrd`` to write; None: nothing is recorded.
+        preparation: of the mission.
+        seed: tells the recording from those of other missions.
+        live: simulates the mission with the recorder that it is given.
+    """
+    if file is None:
+        return live(None)
+    from agents.recording.recorder import RerunRecorder
+
+    mission, environment, graph = preparation.mission, preparation.environment, preparation.casting.planner().graph
+    recorder = RerunRecorder(file, team=mission.team, recording_id=f"{mission.team}-{seed}", peer="simulation")
+    try:
+        recorder.log_map(environment, graph.outlines, graph.positions)
+        recorder.log_blueprint(mission)
+        trace = live(recorder)
+        if not mission.announces:
+            record_verdicts(trace, environment, recorder)
+        record_hops(trace, recorder)
+    finally:
+        recorder.close()
+    return trace
