@@ -10,8 +10,10 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
+from launcher.commands.options import check_recording
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, check_option, err, out, plainly, tell
+from launcher.wording import counted
 
 if TYPE_CHECKING:
     from launcher.evaluation.floors import Floor
@@ -21,12 +23,15 @@ MOST_SEEDS = 10000
 
 
 def evaluate(
-    maps: Annotated[list[str], typer.Argument(help="Scenarios, packaged or TOML, maps, or folders of them.")],
+    maps: Annotated[
+        list[str],
+        typer.Argument(help="Scenarios, maps, or folders of them. A packaged scenario wins over the map of its name."),
+    ],
     policies: Annotated[
         str, typer.Option(help="Separated by commas: foresight, convoy, thesis, or package.module:Class.")
     ] = "foresight,convoy,thesis",
     robots: Annotated[
-        str, typer.Option(help="Team sizes: numbers, or k, k+1 ..., where k is as many as the map can need.")
+        str, typer.Option(help="Team sizes: numbers, or k, k+1, k-1 ..., where k is as many as the map can need.")
     ] = "k,k+1",
     behaviours: Annotated[
         str,
@@ -41,6 +46,7 @@ def evaluate(
     output: Annotated[Path, typer.Option(help="Folder; what has been run there is not run again.")] = Path(
         "runs/evaluation"
     ),
+    record: Annotated[Path | None, typer.Option(help="Write the recording of the first mission (.rrd).")] = None,
 ) -> None:
     """Run missions in virtual time on all cores, and say in a report how long each policy keeps the chain."""
     with plainly():
@@ -53,16 +59,18 @@ def evaluate(
             raise ScenarioFault(
                 f"--output {output}: cannot be made a folder ({problem.strerror}); name one that you may write to"
             ) from None
+        check_recording(record)
         if str(Path.cwd()) not in sys.path:
             sys.path.append(str(Path.cwd()))  # policies may lie in the present folder
         numbers = range(first_seed, first_seed + seeds)
-        outcomes, groups = _run(maps, policies, robots, behaviours, numbers, duration_s, output)
-        _report(outcomes, groups, output)
+        outcomes, groups = _run(maps, policies, robots, behaviours, numbers, duration_s, output, record)
+        _report(outcomes, groups, output, record)
 
 
 def _run(
-    maps: list[str], policies: str, robots: str, behaviours: str, seeds: range, duration_s: float, output: Path
-) -> tuple[list[Outcome], dict[str, list[Floor]]]:
+    maps: list[str], policies: str, robots: str, behaviours: str, seeds: range, duration_s: float, output: Path,
+    record: Path | None,
+) -> tuple[list[Outcome], dict[str, list[Floor]]]:  # fmt: skip
     """All missions, those that had been run before included, and their maps by groups."""
     from launcher.evaluation.axes import read_size, read_walk
 
@@ -81,19 +89,25 @@ def _run(
         groups = read_floors(maps)
     floors = [floor for own in groups.values() for floor in own]
     _check_names([floor.name for floor in floors])
-    names, outcomes = _parts(policies), []
+    for floor, size in product(floors, sizes):
+        size.robots(floor.needed, floor.name)  # refused now, not after the missions of the maps before
+    names = _parts(policies)
+    outcomes: list[Outcome] = []
     total = len(floors) * len(walks) * len(sizes) * len(names) * len(seeds)
+    if not total:
+        raise ScenarioFault("nothing to run: name at least one policy, team size and behaviour")
     for floor in floors:
         with busy(f"Preparing {floor.name} ..."):
-            batch = Batch(floor, walks, names, sizes, seeds, duration_s, known)
-        outcomes += batch.known
+            batch = Batch(floor, walks, names, sizes, seeds, duration_s, known, record if floor is floors[0] else None)
+        done = list(batch.known)
         missions = batch.run(file)  # forks, so no progress bar may run by now
         columns = (*Progress.get_default_columns()[:-1], MofNCompleteColumn(), TimeRemainingColumn())
         with Progress(*columns, console=err, transient=True) as progress:
-            task = progress.add_task(floor.name, total=total, completed=len(outcomes))
+            task = progress.add_task(floor.name, total=total, completed=len(outcomes) + len(done))
             for outcome in missions:
-                outcomes.append(outcome)
+                done.append(outcome)
                 progress.update(task, advance=1)
+        outcomes += batch.in_order(done)
     return outcomes, groups
 
 
@@ -108,12 +122,11 @@ def _check_names(names: list[str]) -> None:
         raise ScenarioFault(f"two maps are called {min(twice)}; rename a file, for the report goes by names")
 
 
-def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Path) -> None:
+def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Path, record: Path | None) -> None:
     """Print the means, and write report and tables."""
-    if not outcomes:
-        raise ScenarioFault("nothing to run: name at least one policy, team size and behaviour")
     from launcher.evaluation.hidden_agent import describe_searches
     from launcher.evaluation.page import ReportPage
+    from launcher.evaluation.summary import name_mission
     from launcher.evaluation.tables import write_tables
 
     write_tables(outcomes, output)
@@ -122,14 +135,20 @@ def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Pat
     names = {group: [floor.name for floor in own] for group, own in groups.items()} if len(groups) > 1 else {}
     environments = {floor.name: floor.ground.environment for floor in floors}
     command, teams = shlex.join(["sightline", *sys.argv[1:]]), [floor.describe_team() for floor in floors]
-    page.write_text(ReportPage(outcomes, environments, command, teams, names).write(), encoding="utf-8")
+    named = {floor.name: floor.named for floor in floors}
+    page.write_text(ReportPage(outcomes, environments, command, teams, names, named).write(), encoding="utf-8")
+    for text in teams:
+        tell(text)
     out.print(_summarise(outcomes, names))
     for text in describe_searches(outcomes):
         tell(text)
     tell(f"Report  {page}")
     tell(f"Tables  {output / 'cells.csv'}, {output / 'missions.csv'}")
-    if failed := sum(bool(outcome.failures) for outcome in outcomes):
-        tell(f"{failed} missions had what must not happen; the report names them", err, "red")
+    if record is not None:
+        tell(f"Recording  {record}")
+    if failed := [outcome for outcome in outcomes if outcome.failures]:
+        first = f"{name_mission(failed[0])}: {'; '.join(failed[0].failures)}"
+        tell(f"{counted(len(failed), 'mission')} had what must not happen; the first is {first}", err, "red")
         raise typer.Exit(1)
 
 
@@ -138,20 +157,24 @@ def _summarise(outcomes: list[Outcome], groups: dict[str, list[str]]) -> Any:
     from rich.table import Table
     from rich.text import Text
 
-    from launcher.evaluation.summary import describe_optimum, distinct, mean_of
+    from launcher.evaluation.summary import describe_optimum, distinct, mark_failed, mean_of
 
     teams = distinct(outcomes, "team")
     table = Table("behaviour", *(["maps"] if groups else []), "policy", *teams, box=None, pad_edge=False)
+    has_range = False
     for behaviour, group in product(distinct(outcomes, "behaviour"), groups or [""]):
         found = [one for one in outcomes if one.behaviour == behaviour and (not groups or one.map in groups[group])]
         head = [Text(behaviour), *([Text(group, overflow="fold")] if groups else [])]
         cells = [[one for one in found if one.team == team] for team in teams]
         for policy in distinct(outcomes, "policy"):
-            means = [mean_of(one.chain for one in cell if one.policy == policy) for cell in cells]
-            table.add_row(*head, policy, *(f"{100 * it.value:.1f} ({100 * it.least:.0f})" for it in means))
-        table.add_row(*head, "knows the way", *map(describe_optimum, cells))
+            owns = [[one for one in cell if one.policy == policy] for cell in cells]
+            means = [(mean_of(one.chain for one in own), mark_failed(own)) for own in owns]
+            table.add_row(*head, policy, *(f"{100 * it.value:.1f} ({100 * it.least:.0f}){mark}" for it, mark in means))
+        optima = [describe_optimum(cell) for cell in cells]
+        has_range = has_range or any(" to " in text for text in optima)
+        table.add_row(*head, "knows the way", *optima)
     table.caption = (
-        "% of the time that base station and agent are joined, mean (worst mission); the best team that knows the way "
-        "lies between the two figures"
+        "% of the time that base station and agent are joined, mean (worst mission); knows the way: the best team "
+        f"that knows the agent's way beforehand{', between the two figures where there are two' if has_range else ''}"
     )
     return table

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import difflib
 import re
 from dataclasses import dataclass
-from typing import Literal, cast
+from typing import Literal, cast, get_args
 
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.scenario_file.scenario import ScenarioFault
 
 Roaming = Literal["tour", "wander", "evade"]
+
+_WALK = r"(tour|wander|evade)(\+announces|\+hidden)?(?:@([0-9]*\.?[0-9]+))?"
 
 
 @dataclass(frozen=True)
@@ -38,13 +41,21 @@ def read_walk(text: str) -> Walk:
     Raises:
         ScenarioFault: it is something else.
     """
-    found = re.fullmatch(r"(tour|wander|evade)(\+announces|\+hidden)?(?:@([0-9]*\.?[0-9]+))?", text)
+    found = re.fullmatch(_WALK, text)
     if found is None or not 0.1 <= float(found[3] or 1.0) <= 10.0:
+        if (meant := _respell(text)) != text and re.fullmatch(_WALK, meant):
+            raise ScenarioFault(f"--behaviours '{text}' is none; did you mean '{meant}'")
         raise ScenarioFault(
             f"--behaviours '{text}' is none; write tour, wander or evade, then +announces if the agent says its way "
             "or +hidden if it starts out of sight, and @1.5 if it walks 1.5 times as fast as the robots (0.1 to 10)"
         )
     return Walk(text, cast(Roaming, found[1]), found[2] == "+announces", float(found[3] or 1.0), found[2] == "+hidden")
+
+
+def _respell(text: str) -> str:
+    """A behaviour with each word replaced by the known one that is close to it."""
+    known = (*get_args(Roaming), "announces", "hidden")
+    return re.sub(r"[a-z]+", lambda word: (difflib.get_close_matches(word[0], known) or [word[0]])[0], text.lower())
 
 
 @dataclass(frozen=True)
@@ -56,9 +67,19 @@ class TeamSize:
     more: int
     """So many, or so many more than the map can need."""
 
-    def robots(self, needed: int) -> int:
-        """The number on a map that needs so many at most."""
-        return min(max(1, self.more + (needed if self.text.startswith("k") else 0)), MOST_ROBOTS)
+    def robots(self, needed: int, name: str) -> int:
+        """The number on the map of this name, which needs so many at most.
+
+        Raises:
+            ScenarioFault: that is no robot, or too many.
+        """
+        count = self.more + (needed if self.text.startswith("k") else 0)
+        if not 1 <= count <= MOST_ROBOTS:
+            raise ScenarioFault(
+                f"--robots '{self.text}' makes {count} robots on {name}, where k is {needed}; choose a size that makes "
+                f"1 to {MOST_ROBOTS}"
+            )
+        return count
 
 
 def read_size(text: str) -> TeamSize:
@@ -70,7 +91,7 @@ def read_size(text: str) -> TeamSize:
     found = re.fullmatch(r"k([+-][0-9]{1,2})?|([0-9]{1,2})", text)
     if found is None or (found[2] and not 1 <= int(found[2]) <= MOST_ROBOTS):
         raise ScenarioFault(
-            f"--robots '{text}' is no team; write a number from 1 to {MOST_ROBOTS}, or k, k+1 and so on, where k is as "
-            "many as the map can need"
+            f"--robots '{text}' is no team; write a number from 1 to {MOST_ROBOTS}, or k, k+1, k-1 and so on, where "
+            "k is as many as the map can need"
         )
     return TeamSize(text, int(found[1] or found[2] or 0))

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import product
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from launcher.evaluation.floors import Floor
@@ -26,6 +27,7 @@ class Batch:
         seeds: each is run in every cell, so that cells can be compared mission by mission.
         duration_s: of each mission.
         known: outcomes by their state, which are not run again.
+        record: takes the recording of the first mission, which is run even if it is known.
 
     Raises:
         ScenarioFault: a cell does not fit the map, or there is no such policy.
@@ -40,12 +42,19 @@ class Batch:
         seeds: Sequence[int],
         duration_s: float,
         known: dict[str, Outcome],
+        record: Path | None = None,
     ) -> None:
         cells = [
             prepare_cell(floor, walk, policy, size, duration_s)
             for walk, size, policy in product(walks, sizes, policies)
         ]
         missions = [(cell, seed, cell.state(seed)) for cell in cells for seed in seeds]
+        self._record = record
+        self._places = {
+            (floor.name, cell.walk.text, cell.policy, cell.size.text): place for place, cell in enumerate(cells)
+        }
+        if record is not None:
+            known = {state: one for state, one in known.items() if state != missions[0][2]}
         self.known = [cell.adopt(known[state]) for cell, _, state in missions if state in known]
         self.missing: list[tuple[Cell, int]] = [(cell, seed) for cell, seed, state in missions if state not in known]
 
@@ -57,9 +66,13 @@ class Batch:
         outcomes = run_seeds(self._run, range(len(self.missing)))
         return self._keep(outcomes, file)
 
+    def in_order(self, outcomes: Iterable[Outcome]) -> list[Outcome]:
+        """Outcomes as they were asked for, whichever were known: reports compare all policies with the first."""
+        return sorted(outcomes, key=lambda one: (self._places[one.cell], one.seed))
+
     def _run(self, index: int) -> Outcome:
         cell, seed = self.missing[index]
-        return cell.run(seed)
+        return cell.run(seed, self._record if index == 0 else None)
 
     def _keep(self, outcomes: Iterator[Outcome], file: OutcomeFile) -> Iterator[Outcome]:
         for outcome in outcomes:

@@ -55,20 +55,24 @@ class Floor:
     """A map with a base station."""
 
     name: str
+    named: str
+    """As a command line names it."""
+    kind: str
+    """What was found under that name, in words."""
     file: Path
     """The scenario, or what would be its file."""
     scenario: Scenario
     """With any robots and any behaviour."""
     ground: Ground
     needed: int
-    """As many relays as the map can need."""
+    """k: as many relays as the map can need, and one if it needs none, for a team has a robot."""
 
     def describe_team(self) -> str:
-        """Its bodies and its radio, in a line."""
+        """Where its settings are from, k, its bodies and its radio, in a line."""
         robots, body = self.scenario.robots, self.scenario.body
         return (
-            f"{self.name}: robots at up to {robots.speed_m_s:g} m/s, body {body}, radius {robots.radius_m:g} m; "
-            f"radio model {self.scenario.radio.model}"
+            f"{self.name} ({self.kind}): k = {self.needed}; robots at up to {robots.speed_m_s:g} m/s, body {body}, "
+            f"radius {robots.radius_m:g} m; radio model {self.scenario.radio.model}"
         )
 
 
@@ -124,19 +128,19 @@ def read_floor(named: str) -> Floor:
         ValueError: the map cannot be read, or has no room.
     """
     if named in packaged() or named.endswith(".toml"):
-        file = find_scenario(named)
+        file, kind = find_scenario(named), "packaged scenario" if named in packaged() else "scenario"
         scenario, ground = read_with_map(file)
         if not scenario.agent.simulated:
             raise ScenarioFault(f"{file}: agent.simulated is false, and nobody can evaluate a person; remove it")
     else:
-        map_file = find_map(named, Path())
+        map_file, kind = find_map(named, Path()), "bare map"
         environment = load_map(map_file, map_file, None, None)
         base, start = _choose_places(environment)
         file = Path(f"{map_file.stem}.toml")
         scenario = Scenario(map=named, base=Base(position=base), agent=Agent(start=start), robots=Robots(count=1))
         ground = Ground(file, environment)
-    needed = _count_relays(scenario, ground.environment)
-    return Floor(Path(named).stem, file, scenario, ground, needed)
+    needed = max(1, _count_relays(scenario, ground.environment))
+    return Floor(Path(named).stem, named, kind, file, scenario, ground, needed)
 
 
 def _choose_places(environment: Environment) -> tuple[Point, Point]:

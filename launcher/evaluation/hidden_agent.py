@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator, Sequence
 from statistics import fmean, median
 from typing import TYPE_CHECKING
@@ -9,6 +10,7 @@ from typing import TYPE_CHECKING
 from msgspec import structs
 
 from agents.bodies.tour import Tour
+from launcher.wording import counted
 from planning.placements.compiled_map import CompiledMap
 
 if TYPE_CHECKING:
@@ -34,15 +36,28 @@ def hide_agent(ready: Preparation, seed: int) -> tuple[Mission, float]:
 
 def describe_searches(outcomes: Sequence[Outcome]) -> Iterator[str]:
     """Expected and worst time to find a hidden agent: a sentence for each behaviour, policy and team."""
-    cells: dict[tuple[str, ...], list[tuple[float, float, bool]]] = {}
+    cells: dict[tuple[str, ...], list[tuple[float, float]]] = {}
     for one in outcomes:
         if one.away_s:
-            took_s = one.duration_s if one.found_s is None else one.found_s
-            cells.setdefault(one.cell[1:], []).append((took_s, took_s / one.away_s, one.found_s is None))
+            # A miss took longer than its mission, nobody knows how much: it ranks behind every find.
+            search = (one.duration_s, math.inf) if one.found_s is None else (one.found_s, one.found_s / one.away_s)
+            cells.setdefault(one.cell[1:], []).append(search)
     for cell, searches in cells.items():
-        times_s, ratios, missed = zip(*searches, strict=True)
-        never = f"; never in {sum(missed)} of {len(missed)}, which count with their duration" if any(missed) else ""
-        yield (
-            f"{', '.join(cell)}: found after {fmean(times_s):.0f} s on average and {max(times_s):.0f} s at worst, in "
-            f"the median {median(ratios):.1f} times as long as the way to its start takes{never}."
-        )
+        yield f"{', '.join(cell)}: {_describe_search(*zip(*searches, strict=True))}."
+
+
+def _describe_search(times_s: Sequence[float], ratios: Sequence[float]) -> str:
+    missed, middle = ratios.count(math.inf), median(ratios)
+    never = f"never found in {missed} of {counted(len(ratios), 'mission')}"
+    if missed == len(ratios):
+        return f"{never}, so it takes at least {max(times_s):.0f} s"
+    least = "at least " if missed else ""
+    text = f"found after {least}{fmean(times_s):.0f} s on average and {least}{max(times_s):.0f} s at worst"
+    if missed:
+        text = f"{never}, so {text}"
+    if math.isinf(middle):
+        return text
+    return (
+        f"{text}; in the median {middle:.1f} times as long as the farthest robot needs to drive to where the agent "
+        f"starts{', with misses ranked last' if missed else ''}"
+    )

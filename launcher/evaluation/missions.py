@@ -22,6 +22,7 @@ from launcher.evaluation.hindsight import Hindsight
 from launcher.evaluation.outcomes import Outcome, Shift
 from launcher.evaluation.thesis_section import is_of_thesis
 from launcher.review.broken_moment import moment_at, rounded
+from launcher.review.recorded_simulation import record_simulation
 from launcher.review.report import measure, sample
 from launcher.scenario_file.drivers import check_virtual
 from launcher.scenario_file.preparation import Preparation, prepare
@@ -67,11 +68,17 @@ class Cell:
         """A known outcome under this cell's names: the same team can be called ``k`` or ``5``."""
         return structs.replace(outcome, map=self.floor.name, behaviour=self.walk.text, team=self.size.text)
 
-    def run(self, seed: int) -> Outcome:
-        """Live through a mission."""
+    def run(self, seed: int, record: Path | None = None) -> Outcome:
+        """Live through a mission, and write its recording if a file is given."""
         ready = self.preparation
         mission, away_s = hide_agent(ready, seed) if self.walk.hidden else (ready.mission, None)
-        trace = simulate(mission, ready.environment, duration_s=self.duration_s, seed=seed, casting=ready.casting)
+        trace = record_simulation(
+            record, ready, seed,
+            lambda recorder: simulate(
+                mission, ready.environment, recorder=recorder, duration_s=self.duration_s, seed=seed,
+                casting=ready.casting,
+            ),
+        )  # fmt: skip
         metrics = measure(trace, ready.environment)
         shares = metrics.since_first_deployment or metrics.whole_run
         breaks = metrics.chain_breaks or ()
@@ -89,7 +96,7 @@ class Cell:
             overlaps=sum(overlap.episodes for overlap in metrics.overlaps), breaks=breaks,
             moment=None if longest is None else moment_at(trace, longest.at_s), failures=metrics.failures,
             shifts=_shifts(trace) if is_of_thesis(self.floor.name, self.walk.text) else (),
-            found_s=metrics.found_s, away_s=away_s,
+            found_s=metrics.found_s, away_s=away_s, first_deployment_s=from_s, chain_made_s=metrics.chain_made_s,
         )  # fmt: skip
 
 
@@ -116,7 +123,7 @@ def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration
         except UnfitPlugIn as problem:
             raise ScenarioFault(f"--policies '{policy}' {problem}") from problem
         planning = structs.replace(planning, search="chain", topology="optimum")
-    team = structs.replace(robots, count=size.robots(floor.needed), starts=())
+    team = structs.replace(robots, count=size.robots(floor.needed, floor.name), starts=())
     scenario = structs.replace(
         floor.scenario, agent=agent, robots=team, planning=planning, duration_s=duration_s, faults=(), seed=0,
         name=floor.scenario.name or "evaluation",

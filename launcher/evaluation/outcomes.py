@@ -60,6 +60,21 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     """How long the farthest robot needs to where an agent starts that is hidden; None for others."""
     at_most: float = 1.0
     """What any team with these starts could have kept at most (:mod:`launcher.evaluation.head_start`)."""
+    first_deployment_s: float = 0.0
+    """From when on shares count."""
+    chain_made_s: float | None = 0.0
+    """When the chain joined base station and agent first; None: never."""
+
+    @property
+    def lost_s(self) -> float:
+        """Seconds without a chain since the first deployment, whatever the reason."""
+        return (1.0 - self.chain) * (self.duration_s - self.first_deployment_s)
+
+    @property
+    def unmade_s(self) -> float:
+        """Those of them that passed before the chain was first made."""
+        made_s = self.duration_s if self.chain_made_s is None else self.chain_made_s
+        return max(0.0, made_s - self.first_deployment_s)
 
     @property
     def cell(self) -> tuple[str, str, str, str]:

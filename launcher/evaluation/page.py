@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Iterator, Mapping, Sequence
 from html import escape
 from itertools import product
@@ -11,11 +10,20 @@ from typing import TYPE_CHECKING, Final
 from launcher.evaluation.axes import read_walk
 from launcher.evaluation.charts import MissionRow, draw_curves, draw_missions
 from launcher.evaluation.hidden_agent import describe_searches
-from launcher.evaluation.summary import Mean, compare, describe_optimum, distinct, known_way, mean_of
+from launcher.evaluation.losses import show_worst, tabulate_losses
+from launcher.evaluation.summary import (
+    Mean,
+    compare,
+    describe_optimum,
+    distinct,
+    known_way,
+    mark_failed,
+    mean_of,
+    name_mission,
+    short_policy,
+)
 from launcher.evaluation.thesis_section import compare_with_thesis
-from launcher.pages.moment_picture import draw_moment
 from launcher.pages.page_style import HUES, STYLE
-from launcher.review.chain_breaks import describe_break
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -23,7 +31,7 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 MOST_SHOWN: Final = 6
-"""The worst missions that are pictured."""
+"""Failed missions that are named."""
 
 POLICIES: Final = {
     "foresight": "Sightline's own policy, whose robots go ahead to where the agent may need them",
@@ -44,6 +52,7 @@ class ReportPage:
         command: what was typed.
         teams: a sentence about bodies and radio on each map.
         groups: the names of the maps in each group that has rows of its own.
+        named: how a command line names each map, if not by its name.
     """
 
     def __init__(
@@ -53,8 +62,9 @@ class ReportPage:
         command: str,
         teams: Sequence[str] = (),
         groups: Mapping[str, Sequence[str]] | None = None,
+        named: Mapping[str, str] | None = None,
     ) -> None:
-        self._described, self._groups = teams, groups or {}
+        self._described, self._groups, self._named = teams, groups or {}, named or {}
         self._all, self._environments, self._command = outcomes, environments, command
         self._maps, self._walks = distinct(outcomes, "map"), distinct(outcomes, "behaviour")
         self._policies, self._teams = distinct(outcomes, "policy"), distinct(outcomes, "team")
@@ -63,7 +73,8 @@ class ReportPage:
         """The whole page."""
         seeds = sorted({outcome.seed for outcome in self._all})
         missions, places = counted(len(self._all), "mission"), counted(len(self._maps), "map")
-        what = f"{missions} of {self._all[0].duration_s:g} s on {places}, seeds {seeds[0]} to {seeds[-1]}"
+        drawn = f"seeds {seeds[0]} to {seeds[-1]}" if len(seeds) > 1 else f"seed {seeds[0]}"
+        what = f"{missions} of {self._all[0].duration_s:g} s on {places}, {drawn}"
         parts = [
             '<!doctype html><html lang="en"><head><meta charset="utf-8"><title>How long teams keep the chain</title>',
             '<meta name="viewport" content="width=device-width, initial-scale=1">',
@@ -77,8 +88,8 @@ class ReportPage:
             parts += self._section(walk)
         parts += [
             *compare_with_thesis(self._all, self._environments),
-            *self._reasons(),
-            *self._worst(),
+            *tabulate_losses(self._all),
+            *show_worst(self._all, self._environments, self._named),
             "</main></body></html>",
         ]
         return "\n".join(parts)
@@ -102,7 +113,7 @@ class ReportPage:
         if failed:
             yield f'<div class="alarm"><b>{counted(len(failed), "mission")} with what must not happen</b><ul>'
             for one in failed[:MOST_SHOWN]:
-                yield f"<li>{escape(_name(one))}: {escape('; '.join(one.failures))}</li>"
+                yield f"<li>{escape(name_mission(one))}: {escape('; '.join(one.failures))}</li>"
             yield "</ul></div>"
 
     # --- How the agent walks
@@ -129,7 +140,8 @@ class ReportPage:
         teams = self._teams
         yield '<div class="wide"><table><thead><tr><th rowspan="2">%, mean (worst)</th>'
         for policy in self._policies:
-            yield f'<th colspan="{len(teams)}" class="first" title="{escape(policy)}">{escape(_short(policy))}</th>'
+            short = escape(short_policy(policy))
+            yield f'<th colspan="{len(teams)}" class="first" title="{escape(policy)}">{short}</th>'
         yield f'<th colspan="{len(teams)}" class="first">best team that knows the way</th></tr><tr>'
         for _ in range(len(self._policies) + 1):
             yield "".join(
@@ -143,8 +155,9 @@ class ReportPage:
             yield f"<tr{kind}><th>{escape(title)}{self._sizes(title) if single else ''}</th>"
             cells = [[one for one in self._of(behaviour=walk, team=team) if one.map in names] for team in teams]
             for policy, (place, cell) in product(self._policies, enumerate(cells)):
-                shares = [one.chain for one in cell if one.policy == policy]
-                yield f"<td{_edge(place)}>{_percent(mean_of(shares)) if shares else '–'}</td>"
+                own = [one for one in cell if one.policy == policy]
+                failed = f'<i class="failed">{mark}</i>' if (mark := mark_failed(own)) else ""
+                yield f"<td{_edge(place)}>{_percent(mean_of(one.chain for one in own)) if own else '–'}{failed}</td>"
             for place, cell in enumerate(cells):
                 yield f"<td{_edge(place)}>{describe_optimum(cell) if cell else '–'}</td>"
             yield "</tr>"
@@ -169,8 +182,8 @@ class ReportPage:
             if found := self._of(behaviour=walk, policy=policy, team=team):
                 hue = HUES[(place + size // 2 * len(self._policies)) % len(HUES)]  # a colour has two kinds of lines
                 yield MissionRow(
-                    f"{_short(policy)}, {team}", hue, size % 2 == 1, [one.chain for one in found],
-                    [f"{_name(one)}: {100.0 * one.chain:.1f} %" for one in found],
+                    f"{short_policy(policy)}, {team}", hue, size % 2 == 1, [one.chain for one in found],
+                    [f"{name_mission(one)}: {100.0 * one.chain:.1f} %" for one in found],
                     mean_of(one.chain for one in found), known_way(self._of(behaviour=walk, team=team)).value,
                 )  # fmt: skip
 
@@ -180,11 +193,11 @@ class ReportPage:
         for team, policy in product(self._teams, self._policies[1:]):
             one, other = (self._of(behaviour=walk, team=team, policy=it) for it in (policy, self._policies[0]))
             found = compare(one, other, lambda it: (it.map, it.seed))
-            lines.append((f"{_short(policy)} instead of {_short(self._policies[0])}, {team}", found))
+            lines.append((f"{short_policy(policy)} instead of {short_policy(self._policies[0])}, {team}", found))
         for policy, (before, team) in product(self._policies, zip(self._teams, self._teams[1:], strict=False)):
             one, other = (self._of(behaviour=walk, team=it, policy=policy) for it in (team, before))
             found = compare(one, other, lambda it: (it.map, it.seed))
-            lines.append((f"{team} robots instead of {before}, {_short(policy)}", found))
+            lines.append((f"{team} robots instead of {before}, {short_policy(policy)}", found))
         if not lines:
             return
         yield '<div class="wide"><table class="pairs"><thead><tr><th>same maps and seeds</th>'
@@ -193,66 +206,8 @@ class ReportPage:
             if mean is not None:
                 kind = ("better" if mean.value > 0.0 else "worse") if mean.is_clear else "unclear"
                 yield f'<tr class="{kind}"><th>{escape(text)}</th><td>{100.0 * mean.value:+.1f}</td>'
-                yield f"<td>{_interval(mean)}</td><td>{mean.number}</td></tr>"
+                yield f"<td>{_interval(mean, -1.0, '+.1f')}</td><td>{mean.number}</td></tr>"
         yield "</tbody></table></div>"
-
-    # --- Why chains broke
-
-    def _reasons(self) -> Iterator[str]:
-        """How much time was lost by which link, and by whose motion."""
-        yield "<section><h2>Why the chain broke</h2><div class='wide'><table><thead><tr><th></th>"
-        yield "<th>driven for a metre of the agent's way</th><th>breaks</th><th>time lost in a mission</th>"
-        yield "<th>at the link to the agent</th><th>the agent went out of sight</th><th>a robot went out of sight</th>"
-        yield "<th>one robot was too far away by</th></tr></thead><tbody>"
-        for policy, team in product(self._policies, self._teams):
-            found = self._of(policy=policy, team=team)
-            breaks = [one for outcome in found for one in outcome.breaks]
-            lost_s = sum(one.lasted_s for one in breaks)
-            if not found:
-                continue
-            yield f"<tr><th>{escape(_short(policy))}, {escape(team)}</th>"
-            driven_m, walked_m = sum(one.driven_m for one in found), sum(one.walked_m for one in found)
-            yield f"<td>{f'{driven_m / walked_m:.1f} m' if walked_m else '–'}</td><td>{len(breaks)}</td>"
-            yield f"<td>{lost_s / len(found):.1f} s</td>"
-            if breaks:
-                last = sum(one.lasted_s for one in breaks if "agent" in one.link)
-                walked = sum(one.lasted_s for one in breaks if one.moved == ("agent",))
-                drove = sum(one.lasted_s for one in breaks if one.moved and "agent" not in one.moved)
-                yield "".join(f"<td>{100.0 * part / lost_s:.0f} %</td>" for part in (last, walked, drove))
-                short = sorted(one.short_m for one in breaks if one.short_m is not None)
-                yield f"<td>{f'{short[len(short) // 2]:.1f} m' if short else '–'}</td></tr>"
-            else:
-                yield "<td>–</td>" * 4 + "</tr>"
-        yield "</tbody></table></div><p class='note'>Shares are of the time lost. The last column is the median of "
-        yield "how far the nearest robot was from where it alone would have kept the chain.</p></section>"
-
-    def _worst(self) -> Iterator[str]:
-        first = self._policies[0]
-        worst = sorted((one for one in self._of(policy=first) if one.moment is not None), key=lambda one: one.chain)
-        if not worst:
-            return
-        yield f"<section><h2>The worst missions of {escape(_short(first))}</h2><p>At the moment from which on the "
-        yield "chain was broken for longest. Red: the link that broke, and the agent's way 6 s before and after.</p>"
-        yield "<div class='cards'>"
-        for one in worst[:MOST_SHOWN]:
-            assert one.moment is not None
-            longest = next(it for it in one.breaks if it.at_s == one.moment.at_s)
-            floor = self._environments.get(one.map)
-            picture = "" if floor is None else draw_moment(floor, one.moment, longest.link)
-            yield f"<article>{picture}<h3>{100.0 * one.chain:.0f} % <small>{escape(_name(one))}</small></h3>"
-            others = len(one.breaks) - 1
-            more = f" And {counted(others, 'more break')}." if others else ""
-            yield f"<p>{escape(describe_break(longest))}.{more}</p></article>"
-        yield "</div></section>"
-
-
-def _name(one: Outcome) -> str:
-    return f"{one.map}, {one.behaviour}, {_short(one.policy)}, {counted(one.robots, 'robot')}, seed {one.seed}"
-
-
-def _short(policy: str) -> str:
-    """The class of somebody's policy, without its module."""
-    return policy.rpartition(":")[2]
 
 
 def _edge(place: int) -> str:
@@ -260,12 +215,11 @@ def _edge(place: int) -> str:
 
 
 def _percent(mean: Mean) -> str:
-    title = f"{counted(mean.number, 'mission')}, 95 % interval {_interval(mean)}"
+    title = f"{counted(mean.number, 'mission')}, 95 % interval {_interval(mean, 0.0, '.1f')}"
     half = "" if mean.half > WIDEST else f"<i>±{100.0 * mean.half:.1f}</i>"
     return f'<span title="{title}"><b>{100.0 * mean.value:.1f}</b> ({100.0 * mean.least:.0f}){half}</span>'
 
 
-def _interval(mean: Mean) -> str:
-    if math.isinf(mean.half):
-        return "–"
-    return f"{100.0 * max(mean.value - mean.half, -1.0):+.1f} to {100.0 * min(mean.value + mean.half, 1.0):+.1f}"
+def _interval(mean: Mean, lowest: float, form: str) -> str:
+    ends = mean.interval(lowest)
+    return "–" if ends is None else " to ".join(format(100.0 * end, form) for end in ends)

@@ -11,6 +11,7 @@ import numpy as np
 from scipy.special import stdtrit
 
 from launcher.evaluation.outcomes import Outcome
+from launcher.wording import counted
 
 MissionKey: TypeAlias = tuple[object, ...]
 
@@ -29,6 +30,12 @@ class Mean:
     def is_clear(self) -> bool:
         """Whether the interval leaves out 0."""
         return abs(self.value) > self.half
+
+    def interval(self, lowest: float) -> tuple[float, float] | None:
+        """Its ends, cut to ``lowest`` (0 for shares, -1 for differences) and 1; None for a single value."""
+        if math.isinf(self.half):
+            return None
+        return max(self.value - self.half, lowest), min(self.value + self.half, 1.0)
 
 
 def mean_of(values: Iterable[float]) -> Mean:
@@ -66,3 +73,19 @@ def describe_optimum(outcomes: Sequence[Outcome]) -> str:
 def distinct(outcomes: Iterable[Outcome], name: str) -> list[str]:
     """All values of a field, in the order in which they come."""
     return list(dict.fromkeys(str(getattr(outcome, name)) for outcome in outcomes))
+
+
+def short_policy(policy: str) -> str:
+    """The class of somebody's policy, without its module."""
+    return policy.rpartition(":")[2]
+
+
+def name_mission(one: Outcome) -> str:
+    """What tells a mission from all others."""
+    return f"{one.map}, {one.behaviour}, {short_policy(one.policy)}, {counted(one.robots, 'robot')}, seed {one.seed}"
+
+
+def mark_failed(outcomes: Sequence[Outcome]) -> str:
+    """What follows the mean of missions if some had what must not happen, such as a policy that raised."""
+    failed = sum(bool(one.failures) for one in outcomes)
+    return f" {failed} failed" if failed else ""

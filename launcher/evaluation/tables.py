@@ -14,19 +14,29 @@ MISSION: Final = (
     "map", "behaviour", "policy", "team", "robots", "seed", "duration_s", "chain", "visible", "hindsight", "driven_m",
     "walked_m", "overlaps",
 )  # fmt: skip
+FURTHER: Final = ("found_s", "at_most", "chain_made_s")
 
 
 def write_tables(outcomes: Sequence[Outcome], folder: Path) -> None:
     """Write ``missions.csv`` and ``cells.csv``, a row for each mission or cell. Shares are from 0 to 1."""
-    rows = [[*(getattr(one, name) for name in MISSION), len(one.breaks), one.found_s, one.at_most] for one in outcomes]
-    write_table(folder / "missions.csv", (*MISSION, "breaks", "found_s", "at_most"), rows)
+    rows = [
+        [
+            *(getattr(one, name) for name in MISSION),
+            len(one.breaks),
+            *(getattr(one, name) for name in FURTHER),
+            len(one.failures),
+        ]
+        for one in outcomes
+    ]
+    write_table(folder / "missions.csv", (*MISSION, "breaks", *FURTHER, "failures"), rows)
     cells: dict[tuple[str, ...], list[Outcome]] = {}
     for one in outcomes:
         cells.setdefault(one.cell, []).append(one)
-    columns = ("map", "behaviour", "policy", "team", "robots", "missions", "chain", "half_interval", "worst")
+    columns = ("map", "behaviour", "policy", "team", "robots", "missions", "chain", "chain_low", "chain_high", "worst")
     lines = []
     for cell, found in cells.items():
         mean = mean_of(one.chain for one in found)
         optimum = known_way(found).value, mean_of(one.at_most for one in found).value
-        lines.append([*cell, found[0].robots, mean.number, mean.value, mean.half, mean.least, *optimum])
-    write_table(folder / "cells.csv", (*columns, "hindsight", "at_most"), lines)
+        interval, failed = mean.interval(0.0) or (None, None), sum(bool(one.failures) for one in found)
+        lines.append([*cell, found[0].robots, mean.number, mean.value, *interval, mean.least, *optimum, failed])
+    write_table(folder / "cells.csv", (*columns, "hindsight", "at_most", "failed"), lines)

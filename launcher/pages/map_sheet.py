@@ -53,6 +53,10 @@ class MapSheet:
         """Where a place is in the picture."""
         return self._scale * (place[0] - self._west), self._scale * (self._north - place[1])
 
+    def place(self, point: tuple[float, float]) -> tuple[float, float]:
+        """Where a point of the picture is on the map."""
+        return self._west + point[0] / self._scale, self._north - point[1] / self._scale
+
     def line(self, places: Sequence[Sequence[float]] | Floats) -> str:
         """A polyline as the path of an SVG."""
         return "M" + "L".join("{:.1f} {:.1f}".format(*self.point(place)) for place in places)

@@ -2,20 +2,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+import math
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from html import escape
 from typing import Final
 
 import numpy as np
 
 from launcher.pages.map_sheet import MapSheet
-from launcher.review.broken_moment import BrokenMoment
+from launcher.review.broken_moment import SHOWN_S, BrokenMoment
 from launcher.review.chain_breaks import ways_from
 from planning.environment import Environment
 from protocol.messages import Point
 
 RADIUS: Final = 7.5
 """Of somebody's disc, in units of a picture."""
+
+PEERS: Final = "B: base station. A: agent. Numbers: robots. A disc that would cover another stands beside its place."
+"""How to read :func:`draw_peers`."""
+
+KEY: Final = (
+    f"{PEERS} Dashed red: the link that broke. Amber: lines of sight that still joined others to its ends. Solid red: "
+    f"the agent's way {SHOWN_S:g} s before and after."
+)
+"""How to read :func:`draw_moment`."""
 
 
 def draw_moment(
@@ -39,10 +49,7 @@ def draw_moment(
     if set(link) <= places.keys():
         parts.append(f'<path class="broken" d="{sheet.line([places[name] for name in link])}"/>')
     parts.append(f'<path class="way" d="{sheet.way(np.array(moment.way))}"/>')
-    for name, place in places.items():
-        kind = name if name in ("base", "agent") else "robot"
-        kind += " gone" * (name in moment.gone)
-        parts.append(draw_peer(name, sheet.point(place), kind, (colours or {}).get(name, "")))
+    parts += draw_peers(environment, sheet, places, moment.gone, colours)
     return "".join(parts) + "</svg>"
 
 
@@ -56,6 +63,41 @@ def _sights(environment: Environment, moment: BrokenMoment, link: tuple[str, str
             sees = environment.visibility_matrix(places)
             drawn |= {way[-2:] for way in ways_from(names.index(end), sees).values() if len(way) > 1}
     yield from ((places[one], places[other]) for one, other in sorted(drawn))
+
+
+def draw_peers(
+    environment: Environment,
+    sheet: MapSheet,
+    places: Mapping[str, Point],
+    gone: Collection[str] = (),
+    colours: Mapping[str, str] | None = None,
+) -> list[str]:
+    """Draw everybody so that no disc covers another. One that gives way has a line to its place."""
+    taken: list[Point] = []
+    lines, discs = [], []
+    for name in sorted(places, key=lambda name: (name != "base", name != "agent")):
+        x, y = sheet.point(places[name])
+        at = _make_room(places[name], taken, sheet, environment)
+        taken.append(at)
+        if at != (x, y):
+            lines.append(f'<path class="aside" d="M{x:.1f} {y:.1f}L{at[0]:.1f} {at[1]:.1f}"/>')
+        kind = (name if name in ("base", "agent") else "robot") + " gone" * (name in gone)
+        discs.append(draw_peer(name, at, kind, (colours or {}).get(name, "")))
+    return lines + discs
+
+
+def _make_room(place: Point, taken: Sequence[Point], sheet: MapSheet, environment: Environment) -> Point:
+    """The point of the picture nearest to a place at which a disc covers no other, if there is one in its sight."""
+    wish = sheet.point(place)
+    turns = np.exp(2j * np.pi * np.arange(16) / 16)
+    for step in (0j, *np.outer(np.arange(1, 25) * RADIUS / 2, turns).ravel().tolist()):
+        x, y = wish[0] + step.real, wish[1] + step.imag
+        if any(math.dist((x, y), other) < 2.0 * RADIUS for other in taken):
+            continue
+        is_shown = 0.0 <= x <= sheet.width and 0.0 <= y <= sheet.height
+        if not step or (is_shown and environment.line_of_sight(place, sheet.place((x, y)))):
+            return x, y
+    return wish
 
 
 def draw_peer(name: str, at: Sequence[float], kind: str, colour: str = "") -> str:

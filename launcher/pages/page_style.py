@@ -39,6 +39,7 @@ tbody th { font-weight: 500 }
 .first { border-left: 1px solid var(--line) }
 .all td, .all th { border-top: 2px solid var(--soft); font-weight: 600 }
 td i { display: block; color: var(--soft); font-size: 12px; font-style: normal; font-weight: normal }
+td i.failed { color: var(--red); font-weight: 700 }
 .better td:nth-child(2) { color: var(--green); font-weight: 700 }
 .worse td:nth-child(2) { color: var(--red); font-weight: 700 }
 .unclear td { color: var(--soft) }
@@ -53,7 +54,10 @@ svg text { font: 13px system-ui, sans-serif; fill: var(--ink) }
 .key.faint::before { border-top-style: dashed }
 .alarm { border-left: 4px solid var(--red); background: var(--sheet); padding: 12px 18px; margin: 18px 0 }
 .cards { display: grid; grid-template-columns: repeat(auto-fill, minmax(280px, 1fr)); gap: 22px }
+.cards.large { grid-template-columns: repeat(auto-fill, minmax(min(400px, 100%), 1fr)) }
+.large article svg { height: auto; max-height: 440px }
 article { min-width: 0 }
+article pre { font-size: 12px; user-select: all }
 article p { font-size: 14px }
 article svg { height: 230px; background: var(--solid); border: 1px solid var(--line); border-radius: 6px }
 article svg text { font-size: 10px; font-weight: 700; fill: var(--on) }
@@ -66,10 +70,11 @@ article h3 small { display: block }
 .gone { fill-opacity: .35 }
 .way { stroke: var(--red); fill: none; stroke-width: 1.5; opacity: .7 }
 .now { stroke: var(--ink); stroke-width: 2.5; fill: none }
-.next { stroke: var(--wall); stroke-width: 1.2; fill: none }
-.goes { stroke: var(--hue0); stroke-width: 1.2; fill: none }
+.next { stroke: var(--soft); stroke-width: 1.8; stroke-dasharray: 4 3; fill: none }
+.goes { stroke: var(--hue0); stroke-width: 1.6; fill: none }
 .tip { fill: var(--hue0) }
-.stands { fill: none; stroke: var(--ink); stroke-width: 1.4 }
+.aside { stroke: var(--soft); fill: none }
+.goal { fill: var(--sheet); stroke: var(--robot); stroke-width: 1.6 }
 .base { fill: var(--base) }
 .robot { fill: var(--robot) }
 .agent { fill: var(--agent) }

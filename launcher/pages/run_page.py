@@ -9,13 +9,13 @@ from typing import TYPE_CHECKING, Final
 
 from msgspec import structs
 
-from launcher.pages.moment_picture import draw_moment
+from launcher.pages.moment_picture import KEY, draw_moment
 from launcher.pages.page_style import STYLE
 from launcher.pages.run_style import RUN_STYLE
 from launcher.pages.timeline import Timeline
 from launcher.pages.ways_picture import WaysPicture, colours_of
 from launcher.review.beliefs import describe_belief
-from launcher.review.broken_moment import SHOWN_S, moment_at
+from launcher.review.broken_moment import moment_at
 from launcher.review.chain_breaks import ChainBreak, describe_break
 from launcher.review.figures_in_words import (
     CHANGES,
@@ -155,8 +155,7 @@ class RunPage:
         pictured = sorted(self._breaks, key=lambda one: -one.lasted_s)[:MOST_PICTURED]
         yield "<div class='cards'>"
         yield from (self._card(number, one) for number, one in enumerate(self._breaks, 1) if one in pictured)
-        yield "</div><p class='note'>Dashed: the link that broke. Thin lines: who was joined to its ends. Red line: "
-        yield f"the agent's way {SHOWN_S:g} s before and after.</p>"
+        yield f"</div><p class='note'>{KEY}</p>"
         if len(pictured) < len(self._breaks):
             yield f"<details><summary>{counted(len(self._breaks) - len(pictured), 'shorter break')}</summary><ul>"
             for number, one in enumerate(self._breaks, 1):

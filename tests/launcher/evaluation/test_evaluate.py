@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
+import html
 import json
+import re
+import shlex
 from pathlib import Path
 from typing import Any
 
 import numpy as np
 import pytest
-from msgspec import structs
 from typer.testing import CliRunner, Result
 
 from launcher.cli import app
 from launcher.evaluation.floors import read_floor, read_floors
-from launcher.evaluation.hidden_agent import describe_searches
 from launcher.evaluation.missions import Cell
 from launcher.evaluation.outcomes import Outcome, OutcomeFile
+from launcher.review.recordings import read_records
 from launcher.scenario_file.scenario import ScenarioFault
 from tests.places import SHARED
 
@@ -28,13 +30,14 @@ def evaluate(folder: Path, *arguments: str) -> Result:
 def test_a_run_goes_on_where_it_was(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     done = evaluate(tmp_path, "room1", "--seeds", "1")
     assert done.exit_code == 0, done.output
+    assert f"room1 (packaged scenario): k = {read_floor('room1').needed}; robots at up to" in done.output
     assert "<h1>" in (tmp_path / "report.html").read_text()
     (first,) = OutcomeFile(tmp_path / "missions.jsonl").read().values()
     assert (first.map, first.policy, first.robots, first.seed) == ("room1", "convoy", 2, 0)
     assert 0.0 < first.chain <= first.hindsight <= 1.0
     asked: list[int] = []
 
-    def run(cell: Cell, seed: int) -> Outcome:
+    def run(cell: Cell, seed: int, record: Path | None) -> Outcome:
         asked.append(seed)
         raise ValueError("the power fails")
 
@@ -50,7 +53,10 @@ def test_a_run_goes_on_where_it_was(tmp_path: Path, monkeypatch: pytest.MonkeyPa
     ("arguments", "said"),
     [
         (["no_such"], "no map no_such: give a map file or one of"),
-        (["room1", "--policies", "convoi"], "--policies 'convoi' names no class; write package.module:Class or"),
+        (["room1", "--policies", "convoi"], "--policies 'convoi' is no policy; did you mean 'convoy'"),
+        (["room1", "--behaviours", "tuor+hiden@2"], "did you mean 'tour+hidden@2'"),
+        (["room1", "--robots", "k-9"], "--robots 'k-9' makes -"),
+        (["room1", "--record", "again.mp4"], "a recording is a .rrd file"),
         (["room1", "--policies", ","], "nothing to run: name at least one policy"),
         (["room1", "--seeds", "0"], "--seeds 0 is out of range"),
         (["room1", "--behaviours", "run"], "--behaviours 'run' is none"),
@@ -85,8 +91,8 @@ def test_a_hidden_agent_is_looked_for_and_the_time_is_told(tmp_path: Path) -> No
     assert 0.5 < outcome.found_s < outcome.away_s
     said = f"found after {outcome.found_s:.0f} s on average"
     assert said in done.output and said in (tmp_path / "report.html").read_text()
-    (never,) = describe_searches([structs.replace(outcome, found_s=None)])
-    assert "10 s at worst" in never and "never in 1 of 1" in never
+    assert outcome.chain_made_s >= outcome.found_s
+    assert outcome.lost_s == pytest.approx(outcome.unmade_s + sum(one.lasted_s for one in outcome.breaks), abs=0.3)
 
 
 def test_a_known_mission_counts_once_under_each_name_of_its_team(tmp_path: Path) -> None:
@@ -156,3 +162,39 @@ def test_the_maps_of_a_folder_have_rows_of_their_own(tmp_path: Path, monkeypatch
         ["others", "convoy", f"{100.0 * known['room1'].chain:.1f}"],
     ]
     assert "mean of [b]halls&lt;i&gt;" in (tmp_path / "out" / "report.html").read_text()
+
+
+def test_the_command_of_a_worst_mission_repeats_it_and_review_opens_its_recording(tmp_path, monkeypatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    for display in ("DISPLAY", "WAYLAND_DISPLAY"):
+        monkeypatch.delenv(display, raising=False)
+    Path("my corner.json").write_text(json.dumps({"outer": [[0, 0], [10, 0], [10, 10], [7, 10], [7, 4], [0, 4]]}))
+    asked = ["--behaviours", "tour+hidden", "--robots", "k+1", "--seeds", "1", "--first-seed", "3"]
+    assert "my corner (bare map): k = 1" in evaluate(Path("out"), "my corner.json", *asked).output
+    command = re.findall("<pre>(.*?)</pre>", Path("out/report.html").read_text())[-1]
+    for _ in range(2):  # a mission that is known is recorded too
+        Path("again.rrd").unlink(missing_ok=True)
+        done = CliRunner().invoke(app, shlex.split(html.unescape(command))[1:])
+        assert done.exit_code == 0, done.output
+        assert read_records(Path("again.rrd"))[-1][0] == pytest.approx(10.0, abs=0.2)
+    (first,), (again,) = (OutcomeFile(Path(it, "missions.jsonl")).read().values() for it in ("out", "runs/again"))
+    assert (again.state, again.chain, again.driven_m) == (first.state, first.chain, first.driven_m)
+    opened = CliRunner().invoke(app, ["review", "again.rrd"])
+    assert opened.exit_code == 0 and "`rerun again.rrd` shows the recording" in opened.output
+    refused = CliRunner().invoke(app, ["review", "again.rrd", "--json"])
+    assert refused.exit_code == 2 and "say `sightline review again.rrd` and no more" in refused.output
+    assert "there is no file other.rrd" in CliRunner().invoke(app, ["review", "other.rrd"]).output
+
+
+def test_a_policy_that_fails_later_is_marked_and_the_order_stays_as_asked(tmp_path, monkeypatch) -> None:
+    source = "from agents.policies.convoy import Convoy\nclass Late(Convoy):\n    def plan(self, situation):\n"
+    (tmp_path / "late.py").write_text(
+        source + "        return {}['oops'] if situation.previous else super().plan(situation)"
+    )
+    monkeypatch.syspath_prepend(tmp_path)
+    assert evaluate(tmp_path, "room1", "--seeds", "1").exit_code == 0
+    done = evaluate(tmp_path, "room1", "--seeds", "1", "--policies", "late:Late,convoy")
+    assert done.exit_code == 1
+    rows = [line for line in done.output.splitlines() if line.startswith("tour+announces")]
+    assert [(row.split()[1], "1 failed" in row) for row in rows[:2]] == [("late:Late", True), ("convoy", False)]
+    assert "late.py, line 4: the policy late:Late raised KeyError: 'oops'" in done.output

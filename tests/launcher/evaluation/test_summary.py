@@ -3,18 +3,26 @@
 from __future__ import annotations
 
 import csv
+import math
+import re
+from itertools import combinations
 from pathlib import Path
 
 import numpy as np
 import pytest
+import shapely
 from msgspec import structs
 from scipy import stats
 
 from launcher.evaluation.axes import read_size, read_walk
+from launcher.evaluation.hidden_agent import describe_searches
+from launcher.evaluation.losses import split_loss
 from launcher.evaluation.outcomes import BrokenMoment, Outcome, OutcomeFile, Shift
 from launcher.evaluation.page import ReportPage
 from launcher.evaluation.summary import compare, known_way, mean_of
 from launcher.evaluation.tables import write_tables
+from launcher.pages.map_sheet import MapSheet
+from launcher.pages.moment_picture import RADIUS, draw_moment
 from launcher.review.chain_breaks import ChainBreak
 from launcher.scenario_file.scenario import ScenarioFault
 from planning.environment import Environment
@@ -103,6 +111,8 @@ def test_a_single_mission_without_a_break_makes_a_page_too() -> None:
     page = ReportPage([structs.replace(ONE, chain=1.0, breaks=(), moment=None)], {"hall": HALL}, "").write()
     assert "nan" not in " ".join(WholePage(page).texts)
     assert "The worst missions" not in page
+    assert "1 map, seed 0." in page
+    assert page.count(">share of the time with a chain<") == 2
 
 
 def test_tables_hold_every_mission_and_every_cell(tmp_path: Path) -> None:
@@ -121,8 +131,11 @@ def test_tables_hold_every_mission_and_every_cell(tmp_path: Path) -> None:
 def test_behaviours_and_team_sizes_are_read_or_refused_in_one_sentence() -> None:
     walk = read_walk("tour+announces@1.5")
     assert (walk.behaviour, walk.announces, walk.ratio) == ("tour", True, 1.5)
-    assert [read_size(text).robots(4) for text in ("k", "k+2", "k-9", "6", "k+99")] == [4, 6, 1, 6, 40]
-    for text in ("tuor", "tour@0", "tour@", "script"):
+    assert [read_size(text).robots(4, "hall") for text in ("k", "k+2", "k-3", "6", "k+36")] == [4, 6, 1, 6, 40]
+    for text, count in (("k-4", 0), ("k+37", 41)):
+        with pytest.raises(ScenarioFault, match=f"makes {count} robots on hall, where k is 4; choose"):
+            read_size(text).robots(4, "hall")
+    for text in ("tour@0", "tour@", "script"):
         with pytest.raises(ScenarioFault, match=f"--behaviours '{text}' is none; write tour, wander or evade"):
             read_walk(text)
     for text in ("", "0", "41", "k+", "x"):
@@ -140,6 +153,56 @@ def test_missions_like_those_of_the_thesis_stand_beside_its_figures() -> None:
     assert "<th>maze <small>figure 74</small></th><td>79</td><td>88</td>" in page
     assert "<h3>Figure 74" in page
     assert page.count('class="next"') == 2
+    assert all(page.count(f'class="{kind}"') == 2 for kind in ("base", "agent", "robot"))  # here, and at the break
+    still = ReportPage([structs.replace(alike, shifts=())], {"maze": HALL}, "").write().replace("\n", "")
+    assert "<h3>Figure 74" in still and "no link changed in 1 mission of 30 s" in still
     assert (
         "Beside the thesis" not in ReportPage([structs.replace(alike, behaviour="wander")], {"maze": HALL}, "").write()
     )
+
+
+def test_the_interval_of_a_share_is_one_of_shares(tmp_path: Path) -> None:
+    found = [ONE, structs.replace(ONE, seed=1, chain=0.2), structs.replace(ONE, team="k+1", failures=("no",))]
+    write_tables(found, tmp_path)
+    with (tmp_path / "cells.csv").open() as stream:
+        cells = [(row["chain_low"], row["chain_high"], row["failed"]) for row in csv.DictReader(stream)]
+    assert cells == [("0", "1", "0"), ("", "", "1")]
+    manual = (Path(__file__).parents[3] / "docs" / "evaluation.md").read_text()
+    for file in ("cells.csv", "missions.csv"):
+        assert all(f"`{name}`" in manual for name in (tmp_path / file).read_text().splitlines()[0].split(","))
+
+
+def test_all_time_without_a_chain_has_a_cause() -> None:
+    """Of 28 s, 14 are lost: 8 before the chain is made, 2, 1 and 2 in breaks by motion, and 1 as a robot is gone."""
+    others = [(1.0, ("robot1",)), (2.0, ("robot1", "agent")), (1.0, ())]
+    breaks = (BREAK, *(structs.replace(BREAK, at_s=20.0, lasted_s=lasted_s, moved=moved) for lasted_s, moved in others))
+    late = structs.replace(ONE, chain=0.5, first_deployment_s=2.0, chain_made_s=10.0, breaks=breaks)
+    assert split_loss([late]) == pytest.approx([8.0, 2.0, 1.0, 2.0, 1.0])
+    page = ReportPage([late], {"hall": HALL}, "").write()
+    assert "<td>14.0 s</td><td class='first'>57 %</td><td>14 %</td><td>7 %</td><td>14 %</td><td>7 %</td>" in page
+    assert "missing for 14.0 s, 8.0 s of them before it was first made at 10.0 s" in page
+    never = structs.replace(ONE, chain=0.0, chain_made_s=None, breaks=(), moment=None)
+    assert split_loss([never]) == [30.0, 0.0, 0.0, 0.0, 0.0]
+    assert "The chain was never made, and nobody saw the agent." in ReportPage([never], {"hall": HALL}, "").write()
+
+
+def test_a_search_that_fails_gives_lower_bounds_and_ranks_last() -> None:
+    def tell(*searches: tuple[float | None, float]) -> str:
+        (text,) = describe_searches([structs.replace(ONE, found_s=found, away_s=away) for found, away in searches])
+        return text.partition(": ")[2]
+
+    miss = None, 300.0  # its 30 s would be the best ratio of all
+    assert tell((6.0, 3.0)).startswith("found after 6 s on average and 6 s at worst; in the median 2.0 times as long")
+    assert tell(miss) == "never found in 1 of 1 mission, so it takes at least 30 s."
+    assert tell((6.0, 3.0), miss).endswith("found after at least 18 s on average and at least 30 s at worst.")
+    assert "in the median 3.0 times" in tell((6.0, 3.0), (9.0, 3.0), miss)
+
+
+def test_nobody_covers_another_in_a_picture() -> None:
+    crowd = MOMENT.places | {f"robot{number}": (1.0, 1.0) for number in range(1, 7)}
+    picture = draw_moment(HALL, structs.replace(MOMENT, places=crowd), BREAK.link)
+    discs = [(float(x), float(y)) for x, y in re.findall(r'cx="(.*?)" cy="(.*?)"', picture)]
+    assert len(discs) == 8
+    sheet = MapSheet(HALL, [*crowd.values(), *MOMENT.way])
+    assert all(HALL.polygon.covers(shapely.Point(sheet.place(disc))) for disc in discs)
+    assert min(math.dist(*pair) for pair in combinations(discs, 2)) > 2.0 * RADIUS - 0.2
