@@ -72,23 +72,18 @@ def find_team_sizes(graph: PlacementGraph, base: tuple[float, float], ratio: flo
     """
     needed = count_surely_needed(graph.environment, graph.free, base)
     overview = Overview(graph, base)
-    taste = np.ones(len(overview.places))
-    chosen = choose_lookouts(overview, taste, np.empty(0, np.int64))
+    chosen = choose_lookouts(overview, np.ones(len(overview.places)), np.empty(0, np.int64))
     if chosen is None:
         return TeamSizes(needed, None, None, np.empty((0, 2)), [], np.empty(0, np.int64), {})
     if not len(chosen):
         return TeamSizes(0, 0, 0, np.empty((0, 2)), [], chosen, {})
-    best, standing = _man(overview, chosen, ratio), len(chosen)
-    rng = np.random.default_rng(0)
-    for _ in range(int((TRIES - 1) * min(1.0, (FEW / standing) ** 2))):
-        if standing == needed:
-            break
-        taste = rng.uniform(0.7, 1.0, len(taste))
-        kept = best.zones.lookouts[rng.random(len(best.robots)) < KEPT_SHARE]
-        chosen = choose_lookouts(overview, taste, kept)
-        if chosen is not None:
-            standing = min(standing, len(chosen))
-            best = min(best, _man(overview, chosen, ratio), key=lambda watch: watch.worth)
+    tries = int((TRIES - 1) * min(1.0, (FEW / len(chosen)) ** 2))
+    fewest = _find_fewest(overview, chosen, needed, 3 * tries)  # they are cheap, as nobody mans them
+    best, rng = _man(overview, chosen, ratio), np.random.default_rng(0)
+    for _ in range(tries):
+        if len(fewest) > needed and (other := _vary(overview, best.zones.lookouts, rng)) is not None:
+            best = min(best, _man(overview, other, ratio), key=lambda watch: watch.worth)
+    best = min(best, _man(overview, fewest, ratio), key=lambda watch: watch.worth)
     robots, left_out = best.robots, {}
     for number in range(needed, int(robots.max()) + 1):
         fewer = man_most(best.shifts, best.zones, number)
@@ -97,7 +92,22 @@ def find_team_sizes(graph: PlacementGraph, base: tuple[float, float], ratio: flo
             break
         left_out[number] = np.flatnonzero(fewer < 0).tolist()
     places = overview.places[best.lookouts]
-    return TeamSizes(needed, int(robots.max()) + 1, standing, places, best.zones.polygons, robots, left_out)
+    return TeamSizes(needed, int(robots.max()) + 1, len(fewest), places, best.zones.polygons, robots, left_out)
+
+
+def _find_fewest(overview: Overview, chosen: Ints, needed: int, tries: int) -> Ints:
+    """The smallest of some choices of lookouts, beginning with one. Speeds have no part in it."""
+    rng = np.random.default_rng(0)
+    for _ in range(tries):
+        if len(chosen) > needed and (other := _vary(overview, chosen, rng)) is not None:
+            chosen = min(other, chosen, key=len)
+    return chosen
+
+
+def _vary(overview: Overview, chosen: Ints, rng: np.random.Generator) -> Ints | None:
+    """Another choice of lookouts, which keeps some of these; None if none is found."""
+    taste = rng.uniform(0.7, 1.0, len(overview.places))
+    return choose_lookouts(overview, taste, chosen[rng.random(len(chosen)) < KEPT_SHARE])
 
 
 @dataclass(frozen=True, eq=False)
