@@ -67,6 +67,7 @@ def weigh_moves() -> None:
     """Find what happens during some moves, and the efforts of chains after them."""
     from planning.environment.places_in_view import visible_places
     from planning.paths.geodesic import GeodesicMap
+    from planning.paths.walking_on import walk_on
     from planning.readiness.effort import ChainEfforts
     from planning.readiness.lateness import square_times, weigh_lateness
     from planning.readiness.moves import drive, drive_apart, measure_crowding, measure_hold_ups, price_breaks
@@ -79,6 +80,7 @@ def weigh_moves() -> None:
     first = np.zeros(costs.shape, dtype=np.int64)
     weigh_lateness(square_times(costs, first[0], first[0], ones[0], 1.0, 1.0), first, costs, costs, costs)
     tracks = drive(POINTS[0], POINTS, ones, rooms.triangles, GeodesicMap(rooms).paths)
+    walk_on(tracks, POINTS.copy(), tracks, ones, first[0], ones[0], rooms.triangles, GeodesicMap(rooms).paths)
     price_breaks(ones[0], tracks, tracks, tracks, ones[0], 1.0, rooms.triangles, rooms.triangles)
     measure_crowding(tracks, tracks, ones[0], 1.0, rooms.triangles)
     measure_hold_ups(POINTS[0], tracks[:, 1:].copy(), tracks, ones[0], 1.0, rooms.triangles)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 
 from agents.anticipation.constants import PURSUIT
+from agents.anticipation.course_filter import CourseFilter
 from agents.anticipation.forecast import Forecaster, Walks
 from agents.anticipation.habit import leave_footprint
 from agents.anticipation.itinerary import Itinerary
@@ -18,7 +19,7 @@ from agents.anticipation.possible_moves import Lineup
 from agents.mission import Mission
 from agents.planner import constants
 from agents.planner.planning_job import Question
-from agents.sensing.course import Course, CourseFilter
+from agents.sensing.course import Course
 from agents.tree.link_sight import places_on
 from planning.arrays import Floats
 from planning.environment import Environment
@@ -64,7 +65,7 @@ class Pursuit:
     ) -> None:
         self._base, self._agent = mission.base_station, mission.tracked_agent.name
         self._graph, self._proposer = deployments.graph, deployments.proposer
-        self._filter = CourseFilter(environment, mission.agent_speed_m_s)
+        self._filter = CourseFilter(environment, goals, mission.agent_speed_m_s, 1.0 / mission.ranging.rate_hz)
         self._forecaster = Forecaster(goals, mission.agent_speed_m_s)
         self._moves = MovePlanner(
             self._graph, environment, self._base.start, speed_m_s=mission.robot_speed_m_s,

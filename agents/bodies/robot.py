@@ -27,10 +27,10 @@ from agents.driving.certificate_judge import Judge
 from agents.driving.forgotten_robots import object_to_forgotten
 from agents.driving.inertia import Inertia
 from agents.driving.path_follower import STANDING, Leg
-from agents.driving.pause import Pause
 from agents.driving.retreat import Terms
 from agents.driving.right_of_way import RightOfWay
 from agents.driving.stage_follower import StageFollower
+from agents.driving.stop_rule import StopRule
 from agents.driving.team_progress import Precedences
 from agents.driving.tolerance import BodyTolerance
 from agents.driving.way_back import WAY_BACK, WayBack
@@ -136,7 +136,7 @@ class Robot:
         self._refusing = ""
         self._refused: tuple[int, int, int] | None = None
         """Epoch, plan and revision of the last refusal in the log."""
-        self._yields_since_s, self._pause = now_s, Pause(self._follower, now_s)
+        self._yields_since_s, self._stopping = now_s, StopRule(self._follower, now_s)
         self._said: object = None
         """The part of the last report whose change is reported at once."""
         self._leg: Leg = STANDING
@@ -199,7 +199,7 @@ class Robot:
         if obeys:
             back = self._way_back
             self._leg = (back if back.leads(self._follower.progress) else self._follower).steer(position)
-            if self._pause.stops(self._orders, now_s, sees=self._right_of_way.sees(now_s)):
+            if self._stopping.stops(self._orders, now_s, sees=self._right_of_way.sees(now_s)):
                 self._leg = STANDING
             # The body stands when the orders end, even if this mind hangs after sending this command.
             drives_s = min(self._patience_s, max(0.0, obeyed_s))
@@ -218,7 +218,7 @@ class Robot:
         if obeys and self._right_of_way.is_stuck(position, now_s, stands=stands, patient=patient):
             self._halt("gives up its way: it is in the agent's, or the agent in its own", now_s)
         held_up = obeys and stands and bool(self._right_of_way.waits or self._follower.waits_for())
-        self._pause.hand_back(position, now_s, held_up=held_up, stands=stands and self._inertia.stands(now_s))
+        self._stopping.hand_back(position, now_s, held_up=held_up, stands=stands and self._inertia.stands(now_s))
         place = self._follower.locate(position)
         drive, drives_s = self._inertia.command(
             self._leg, position, drives_s, now_s, self._follower.upcoming if self._mode == "yielding" else None

@@ -7,10 +7,11 @@ import numpy as np
 import pytest
 
 from agents.anticipation.constants import PURSUIT
+from agents.anticipation.course_filter import CourseFilter
 from agents.anticipation.forecast import Forecaster
 from agents.anticipation.habit import leave_footprint, share_of_errands
 from agents.planner.reachable_ways import spread
-from agents.sensing.course import Course, CourseFilter
+from agents.sensing.course import Course
 from agents.sensing.latest_ranges import LatestRanges, ReadRange
 from agents.sensing.target_set import describe
 from planning.environment import Environment
@@ -18,26 +19,24 @@ from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import walk
 
 CORNER = Environment([(0, 0), (30, 0), (30, 20), (27, 20), (27, 3), (0, 3)])
-ANYWHERE = describe(CORNER.polygon)
 ANCHORS = (10.0, 0.5), (14.0, 2.5)
 WAY = np.array([(18.0, 1.0), (27.5, 2.5), (28.5, 19.0)])
 
 
-def follow(seconds, seed, outliers=0.0):
+def follow(seconds, seed, outliers=0.0, floor=CORNER, way=WAY, anchors=ANCHORS):
     """The guess after somebody has walked the way at 1 m/s. The feasible set tells nothing."""
-    chance, course = np.random.default_rng(seed), None
+    chance, course, anywhere = np.random.default_rng(seed), None, describe(floor.polygon)
+    follower, ranges = CourseFilter(floor, spread(GeodesicMap(floor.inflated(0.2))), 1.0, 0.25), []
     for now_s in np.arange(0.5, seconds + 0.1, 0.5):
-        ranges = []
-        for time_s in (now_s - 0.25, now_s):
-            place = walk(WAY, [time_s])[0]
-            for anchor in ANCHORS:
-                if CORNER.line_of_sight(anchor, place):
+        for time_s in (now_s - 0.35, now_s - 0.1):
+            place = walk(way, [time_s])[0]
+            for anchor in anchors:
+                if floor.line_of_sight(anchor, place):
                     off_m = chance.uniform(-0.1, 0.1) + 2.0 * (chance.random() < outliers)
                     ranges.append(ReadRange(str(anchor), time_s, anchor, math.dist(anchor, place) + off_m, 0.2))
-        silent = np.reshape([] if ranges else ANCHORS, (-1, 2))
-        course = CourseFilter(CORNER, 1.0).follow(
-            course, replace(ANYWHERE, time_s=now_s), LatestRanges(tuple(ranges)), silent
-        )
+        answered = {one.anchor for one in ranges if one.time_s > now_s - 0.5}
+        silent = np.reshape([anchor for anchor in anchors if anchor not in answered], (-1, 2))
+        course = follower.follow(course, replace(anywhere, time_s=now_s), LatestRanges(tuple(ranges)), silent)
     return course
 
 
@@ -54,6 +53,30 @@ def test_who_falls_silent_at_a_corner_has_gone_round_it():
     course = follow(14.0, 0)
     assert np.mean(course.places[:, 1] > 3.0) > 0.9
     assert np.array_equal(course.places, follow(14.0, 0).places)
+
+
+DOOR = Environment([(0, 0), (20, 0), (20, 2), (11, 2), (11, 2.15), (14, 2.15), (14, 8), (4, 8), (4, 2.15), (10, 2.15),
+                    (10, 2), (0, 2)])  # fmt: skip
+"""A room above a corridor."""
+
+
+@pytest.mark.parametrize("goal", [(1.0, 1.0), (19.0, 1.0)])
+def test_who_leaves_a_room_is_followed_round_either_door_post(goal):
+    way = GeodesicMap(DOOR.inflated(0.2)).path((5.0, 5.5), goal)
+    anchors = (5.0, 7.0), (7.0, 3.0), (10.0, 4.0)
+    for seed in range(3):
+        course, side = follow(7.5, seed, 0.0, DOOR, way, anchors), np.sign(goal[0] - 10.5)
+        assert np.mean(side * (course.places[:, 0] - 10.5) > 0.0) > 0.9, "a second after the door, it knows the side"
+        assert side * course.velocities[:, 0].mean() > 0.5
+
+
+def test_who_keeps_to_no_shortest_path_is_followed_too():
+    angles = np.linspace(0.0, 2.0 * np.pi, 60)
+    circle = (8.0, 5.0) + 1.5 * np.column_stack([np.cos(angles), np.sin(angles)])
+    course = follow(8.0, 0, 0.0, DOOR, circle, ((4.5, 7.5), (13.0, 7.0), (5.0, 2.5)))
+    here, ahead = walk(circle, [8.0, 8.1])
+    assert math.dist(course.places.mean(axis=0), here) < 0.3
+    assert course.velocities.mean(axis=0) @ (ahead - here) > 0.06
 
 
 @pytest.mark.parametrize("east_m_s", [1.0, -1.0])

@@ -3,7 +3,7 @@
 from msgspec import structs
 
 from agents.driving.handing_back import Stay, cut_short
-from agents.driving.pause import FOUND_S, Pause
+from agents.driving.stop_rule import FOUND_S, StopRule
 from agents.leading.orders import first_order
 from protocol.messages import ChainReason
 from tests.agents.driving.staged_rows import EPOCH, follower, motion
@@ -13,37 +13,37 @@ FOLLOW, SEARCH = (structs.replace(first_order("base"), why=ChainReason(searches=
 HERE = (0.5, 0.0)
 
 
-def step(pause, mine, now_s, orders=FOLLOW):
+def step(rule, mine, now_s, orders=FOLLOW):
     """Whether a robot that sees the agent stops."""
     mine.steer(HERE)
-    stops = pause.stops(orders, now_s, sees=True)
-    pause.hand_back(HERE, now_s, held_up=False, stands=stops)
+    stops = rule.stops(orders, now_s, sees=True)
+    rule.hand_back(HERE, now_s, held_up=False, stands=stops)
     return stops
 
 
 def test_only_who_searches_and_sees_the_agent_stops():
-    pause = Pause(follower(ROWS), 0.0)
-    assert not pause.stops(FOLLOW, 0.0, sees=True)
-    assert not pause.stops(SEARCH, 0.1, sees=False)
-    assert pause.stops(SEARCH, 0.2, sees=True)
+    rule = StopRule(follower(ROWS), 0.0)
+    assert not rule.stops(FOLLOW, 0.0, sees=True)
+    assert not rule.stops(SEARCH, 0.1, sees=False)
+    assert rule.stops(SEARCH, 0.2, sees=True)
 
 
 def test_it_hands_back_again_after_a_revision_that_was_planned_before():
     mine = follower(ROWS)
-    pause = Pause(mine, 0.0)
-    assert step(pause, mine, 0.0, SEARCH)
+    rule = StopRule(mine, 0.0)
+    assert step(rule, mine, 0.0, SEARCH)
     mine.accept(EPOCH, structs.replace(ROWS, revision=1))
-    assert step(pause, mine, 0.2) and mine.progress.stays_at == HERE
+    assert step(rule, mine, 0.2) and mine.progress.stays_at == HERE
     mine.accept(EPOCH, structs.replace(cut_short(ROWS, {"robot0": Stay(0, HERE)}), revision=2))
-    step(pause, mine, 0.4)
-    assert not step(pause, mine, 0.5) and mine.progress.stays_at is None
+    step(rule, mine, 0.4)
+    assert not step(rule, mine, 0.5) and mine.progress.stays_at is None
 
 
 def test_it_drives_on_if_nothing_is_taken_back_and_stops_again_in_the_next_search_only():
     mine = follower(ROWS)
-    pause = Pause(mine, 0.0)
-    assert step(pause, mine, 0.0, SEARCH)
+    rule = StopRule(mine, 0.0)
+    assert step(rule, mine, 0.0, SEARCH)
     mine.accept(EPOCH, structs.replace(ROWS, revision=1))
-    assert not step(pause, mine, FOUND_S, SEARCH) and mine.progress.stays_at is None
-    assert not step(pause, mine, 5.0)
-    assert step(pause, mine, 6.0, SEARCH)
+    assert not step(rule, mine, FOUND_S, SEARCH) and mine.progress.stays_at is None
+    assert not step(rule, mine, 5.0)
+    assert step(rule, mine, 6.0, SEARCH)

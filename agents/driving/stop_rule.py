@@ -19,7 +19,7 @@ FOUND_S: Final = 1.5
 """One that has found the agent stands for so long at most. Others may count on its driving on."""
 
 
-class Pause:
+class StopRule:
     """Decides this for one robot.
 
     Args:
