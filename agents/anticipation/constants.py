@@ -158,6 +158,10 @@ class ItineraryConstants:
     """… and beyond the agent's arrival: else a robot that is late would not come at all."""
     rounds: int = 3
     """How often each robot improves its way, at most, when a new one is announced."""
+    tries: int = 8
+    """How often some robots begin anew if a new itinerary has a break; each later plan tries once more …"""
+    better_s: float = 1.0
+    """… and by how much that has to shorten the breaks. New ways leave out some delays, and so look better."""
     partly: float = 0.2
     """Worth of a moment at which one relay lacks. It halves with each more."""
     parted: float = 0.4

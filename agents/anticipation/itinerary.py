@@ -5,6 +5,7 @@ that robots have to stay in sight of each other on their ways. The itinerary doe
 would be broken longer if its robot took the best way from there on, while the others keep to theirs.
 
 That way then enters the itinerary. So each plan improves it, robot by robot, and the next one goes on from there.
+While it has a break, several robots also try other ways at once.
 Robots with time to spare remain free to get ready for whatever comes after the announced way.
 """
 
@@ -98,12 +99,13 @@ class ItineraryMaker:
         if before is None or passed_s < -self.step_s or len(before.ways) != len(moves):
             draft = Draft(self, ways, end, left_s, trusted=True)
             draft.improve(moves, np.argsort(np.hypot(*(places - ways[AGENT, 0]).T), kind="stable").tolist())
-            return draft
+            return draft.rethink(moves, ITINERARY.tries)
         moments += round(passed_s / self.step_s)
         kept = before.ways[:, np.clip(moments, 0, before.ways.shape[1] - 1)]
         # By place, not by name: robots exchange their goals.
         ways[FIRST_ROBOT:] = kept[linear_sum_assignment(np.square(places[:, None] - kept[:, 0]).sum(axis=2))[1]]
-        return Draft(self, ways, end, left_s, trusted=passed_s <= ITINERARY.trusted_s)
+        trusted = passed_s <= ITINERARY.trusted_s
+        return Draft(self, ways, end, left_s, trusted=trusted).rethink(moves, 1 if trusted else 0)
 
 
 class Valued(NamedTuple):
@@ -159,6 +161,28 @@ class Draft:
             before_s = loss_s
             for row in order:
                 self.enter(self._value(row, moves[row], slice(1), 0.0), 0)
+
+    def rethink(self, moves: list[MoveChoice], tries: int) -> Draft:
+        """A clearly better draft in which two to four robots have found their ways anew; else this one.
+
+        One robot alone leaves no place where it is needed, and no other comes to relieve it. So these forget their
+        ways together: each stays, or is taken not to be there, until it has its turn. Equal arguments give equal draws.
+        """
+        best, least_s = self, self.loss_s() - ITINERARY.better_s
+        chance = np.random.default_rng(round(100.0 * self.itinerary.left_s))
+        for _ in range(tries):
+            if least_s < 0.0:
+                break
+            ways, rows = best._ways.copy(), chance.permutation(len(moves))[: chance.integers(2, 5)].tolist()
+            for row in rows:
+                ways[FIRST_ROBOT + row] = moves[row].goals[0] if chance.random() < 0.5 else ways[BASE]
+            other = Draft(self._maker, ways, self.itinerary.end, self.itinerary.left_s, trusted=True)
+            for row in rows:
+                other.enter(other._value(row, moves[row], slice(1), 0.0), 0)
+            other.improve(moves, chance.permutation(len(moves)).tolist())
+            if (loss_s := other.loss_s()) < least_s:
+                best, least_s = other, loss_s
+        return best
 
     def value(self, row: int, own: MoveChoice) -> Valued:
         """The moves of a robot. O(T e) for e legs."""

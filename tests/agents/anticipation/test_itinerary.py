@@ -95,3 +95,11 @@ def test_it_keeps_robots_from_moves_that_cost_the_chain_later_unless_plans_come_
     assert [one.plan for one in rare] == [one.plan for one in unheeded]
     with_it, without = (sum(count_breaks(one.itinerary, WAY) for one in answers) for answers in (heeded, unheeded))
     assert with_it < without
+
+
+@pytest.mark.parametrize("places", [[(5.0, 1.3), (1.3, 8.0), (1.3, 4.0)], [(3.0, 1.3), (1.3, 6.0), (4.0, 11.3)]])
+def test_robots_that_begin_anew_together_find_what_none_finds_alone(monkeypatch, places):
+    question = ask(WAY, dict(zip(ROBOTS, places, strict=True)))
+    assert count_breaks(planner().plan(question).itinerary, WAY) == 0
+    monkeypatch.setattr("agents.anticipation.itinerary.ITINERARY", replace(ITINERARY, tries=0))
+    assert count_breaks(planner().plan(question).itinerary, WAY) > 5
