@@ -24,7 +24,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 import numpy as np
@@ -79,6 +79,8 @@ class PlannedMotion:
     """Whether all robots reach them."""
     reason: str = ""
     """A sentence that says why some do not arrive, or lose sight of each other."""
+    barred: tuple[str, str] | None = None
+    """Two members that cannot get past each other, if that is why some do not arrive."""
 
 
 class Candidate(NamedTuple):
@@ -193,7 +195,9 @@ class MotionPlanner:
                 break
         less = best.laxity > max(1, strictest) or not best.found.arrives
         reason = candidates[0].found.reason if less else ""
-        return self._certify(onset, best, lost, reason, takes_back=hasty or searches)
+        planned = self._certify(onset, best, lost, reason, takes_back=hasty or searches)
+        barred = (one.found.between for one in candidates if one.laxity == 3 and not one.found.arrives)
+        return planned if planned.arrives else replace(planned, barred=next(barred, None))
 
     def _find(
         self,

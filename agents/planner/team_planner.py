@@ -137,6 +137,13 @@ class TeamPlanner:
         for lost in (around, question.lost) if question.in_way is not None else (question.lost,):
             try:
                 planned = self._motions.plan(onset, [*options], agent, lost, routers, searches=searches, hasty=hasty)
+                # One that stays, and bars the other's way, would do so in every plan. So it goes instead.
+                if hasty and planned.barred and robots.keys() >= set(planned.barred):
+                    one, other = planned.barred
+                    swapped = _send(_rename(plan, {one: other, other: one}), sent)
+                    options[option := _option(swapped, question.previous, robots)] = swapped
+                    instead = self._motions.plan(onset, [option], agent, lost, routers, hasty=True)
+                    planned = instead if instead.arrives else planned
                 return Answer(options[planned.option], planned, in_sight_s=in_sight_s, itinerary=itinerary, hasty=hasty)
             except ValueError as problem:
                 failure = str(problem)
@@ -305,17 +312,19 @@ class TeamPlanner:
         theirs = [place for place in plan.placements if place.robot in among]
         starts = {name: place for name, place in robots.items() if name in among}
         names = assign(self._motions.geodesics, starts, [place.position for place in theirs], before)
-        renamed = {place.robot: name for place, name in zip(theirs, names, strict=True)}
-        if all(old == new for old, new in renamed.items()):
-            return plan
-        placements = tuple(
-            structs.replace(place, robot=renamed.get(place.robot, place.robot)) for place in plan.placements
-        )
-        edges = tuple((renamed.get(one, one), renamed.get(other, other)) for one, other in plan.edges)
-        exchanged = tuple(old for old, new in renamed.items() if old != new)
-        why = structs.replace(plan.why or ChainReason(), exchanged=exchanged)
-        second = tuple(renamed.get(name, name) for name in plan.second)
-        return structs.replace(plan, placements=placements, edges=edges, second=second, why=why)
+        return _rename(plan, {place.robot: name for place, name in zip(theirs, names, strict=True)})
+
+
+def _rename(plan: Plan, renamed: Mapping[str, str]) -> Plan:
+    """The plan in which the places and links of some robots are those of others."""
+    if all(old == new for old, new in renamed.items()):
+        return plan
+    placements = tuple(structs.replace(place, robot=renamed.get(place.robot, place.robot)) for place in plan.placements)
+    edges = tuple((renamed.get(one, one), renamed.get(other, other)) for one, other in plan.edges)
+    exchanged = tuple(old for old, new in renamed.items() if old != new)
+    why = structs.replace(plan.why or ChainReason(), exchanged=exchanged)
+    second = tuple(renamed.get(name, name) for name in plan.second)
+    return structs.replace(plan, placements=placements, edges=edges, second=second, why=why)
 
 
 def _is_long_lost(question: Question) -> bool:

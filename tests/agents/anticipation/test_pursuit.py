@@ -159,3 +159,16 @@ def test_a_robot_goes_round_a_silent_agent_that_stands_between_it_and_the_door()
     mission = structs.replace(make_mission((0.5, 1.0), (4.2, 3.0), [(1.8, 3.0), (0.6, 5.3)]), announces=False)
     robot = simulate(mission, room, duration_s=3.8).trails[2]
     assert robot.positions[-1, 0] > 4.2
+
+
+def test_a_robot_that_would_stay_in_the_only_way_of_another_goes_instead(monkeypatch):
+    alley = Environment([(0, 0), (9, 0), (9, 0.75), (0, 0.75)])
+    behind, before, goal = (1.5, 0.54), (3.0, 0.21), (4.4, 0.54)
+    team = Casting(make_mission((0.3, 0.4), (8.0, 0.4), [behind, before]), alley).team_planner()
+    monkeypatch.setattr(
+        "agents.anticipation.next_moves.MovePlanner.choose", lambda *_: (np.array([goal, before]), None)
+    )
+    onset = Onset(0, 0, 0, {"base": (0.3, 0.4), "robot1": behind, "robot2": before})
+    answer = team.plan(Question(way=((8.0, 0.4),), onset=onset, lead_s=0.0, previous=None, heading={}))
+    assert {one.robot: one.position for one in answer.plan.placements} == {"robot1": before, "robot2": goal}
+    assert answer.motion.arrives and answer.motion.option.goals == {"robot1": before, "robot2": goal}
