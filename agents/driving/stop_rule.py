@@ -16,7 +16,7 @@ HELD_UP_S: Final = 0.6
 """A robot hands back its way after it has waited so long. One that follows the agent closely waits for less."""
 
 FOUND_S: Final = 1.5
-"""One that has found the agent stands for so long at most. Others may count on its driving on."""
+"""One that has found the agent hands back again for so long at most. Others may count on its driving on."""
 
 
 class StopRule:

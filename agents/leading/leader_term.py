@@ -2,8 +2,8 @@
 
 A *decision* is a choice of links and relay places. The leader repeats its order while a decision stands. Each
 repetition has a higher authority sequence, the latest places of the spares, and all stages of the motion that are due
-(:mod:`agents.leading.dispatcher`). The number of the decision rises only when links or relay places change, and goes on
-from that of the leader before.
+(:mod:`agents.leading.dispatcher`). The number of the decision rises only when links or relay places change, or a
+search begins or ends, and goes on from that of the leader before.
 
 A plan with another tree is no decision yet. First the peers negotiate its tree (:mod:`agents.tree.topology`), while the
 robots judge the motion to it. The leader releases nothing of that motion before the tree is in force, and plans nothing
@@ -293,7 +293,7 @@ class LeaderTerm:
             return True
         if self._dispatcher.take(planned, now_s):
             # Such motions are revised within a second, so nobody has to see to them.
-            level: Literal["info", "warning"] = "info" if planned.motion.takes_back else "warning"
+            level: Literal["info", "warning"] = "info" if answer.hasty else "warning"
             self._complain(level, "the motion is less than wished: ", planned.reason)
         motion = self._dispatcher.motion
         return motion is not None and motion.plan == planned.motion.plan

@@ -28,7 +28,7 @@ def renew(order: DeploymentOrder, plan: Plan, *, decides: bool) -> DeploymentOrd
 
 
 def is_decision(plan: Plan, before: Plan | None) -> bool:
-    """Whether a plan changes links or places of relays. Places of spares do not count."""
+    """Whether a plan changes links or places of relays, or begins or ends a search. Places of spares do not count."""
     return before is None or _choice(plan) != _choice(before)
 
 
@@ -41,7 +41,7 @@ def changes_topology(plan: Plan, before: Plan | None) -> bool:
 
 
 def _choice(plan: Plan) -> tuple[object, ...]:
-    return plan.edges, plan.relays
+    return plan.edges, plan.relays, plan.why is not None and plan.why.searches
 
 
 def _links(plan: Plan) -> tuple[UnorderedLinks, UnorderedLinks]:

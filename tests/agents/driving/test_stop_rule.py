@@ -4,7 +4,7 @@ from msgspec import structs
 
 from agents.driving.handing_back import Stay, cut_short
 from agents.driving.stop_rule import FOUND_S, StopRule
-from agents.leading.orders import first_order
+from agents.leading.orders import first_order, is_decision, renew
 from protocol.messages import ChainReason
 from tests.agents.driving.staged_rows import EPOCH, follower, motion
 
@@ -47,3 +47,9 @@ def test_it_drives_on_if_nothing_is_taken_back_and_stops_again_in_the_next_searc
     assert not step(rule, mine, FOUND_S, SEARCH) and mine.progress.stays_at is None
     assert not step(rule, mine, 5.0)
     assert step(rule, mine, 6.0, SEARCH)
+
+
+def test_orders_tell_of_a_search_although_the_chain_stays_as_it_is():
+    for before, plan in ((FOLLOW, SEARCH), (SEARCH, FOLLOW)):
+        orders = renew(before, plan, decides=is_decision(plan, before))
+        assert StopRule(follower(ROWS), 0.0).stops(orders, 0.0, sees=True) == (plan is SEARCH)
