@@ -7,8 +7,6 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
-from maps.compilation.warm_up_part import WarmUpPart
-
 if TYPE_CHECKING:
     from estimation.exact_sets.tight_set import TightSet
 
@@ -74,7 +72,8 @@ def _tight_set() -> TightSet:
 
 PARTS: Final = {
     # What a team runs whose agent does not say where it is.
-    "mission": WarmUpPart((follow_exactly,), kernels=34),
+    "mission": (follow_exactly,),
     # What only studies run.
-    "others": WarmUpPart((follow_by_ellipsoids, measure_exactly), kernels=45),
+    "others": (follow_by_ellipsoids, measure_exactly),
 }
+"""The steps of each part. Steps have few kernels in common, because several processes run them side by side."""

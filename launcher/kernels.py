@@ -22,10 +22,7 @@ from collections.abc import Callable, Iterator, Sequence
 from importlib import import_module
 from itertools import zip_longest
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
-
-if TYPE_CHECKING:
-    from maps.compilation.warm_up_part import WarmUpPart
+from typing import Final
 
 PARTS: tuple[str, ...] = (
     "planning.mission",
@@ -39,9 +36,6 @@ PARTS: tuple[str, ...] = (
 
 SAY_EVERY_S: Final = 8.0
 """How often it is said how far the compilation is."""
-
-TELLING_SHARE: Final = 0.1
-"""Share of the kernels that is compiled before the remaining time is estimated: at first, processes are starting."""
 
 
 class CompilationFailed(RuntimeError):
@@ -120,7 +114,7 @@ def load(parts: Sequence[str]) -> None:
 
 
 def run_steps(parts: Sequence[str], queue: int) -> None:
-    """Take steps until none is left, and write the names of the kernels that they use.
+    """Take steps until none is left, and write the names of the kernels that they use; an empty name ends a step.
 
     Args:
         parts: whose steps are to be run.
@@ -140,6 +134,7 @@ def run_steps(parts: Sequence[str], queue: int) -> None:
     while number := os.read(queue, 1):
         part, step = steps[number[0]]
         step()
+        tell("", "")
 
 
 def _shorten_errors() -> None:
@@ -162,7 +157,7 @@ def _shorten_errors() -> None:
 
 def _steps(parts: Sequence[str]) -> Iterator[tuple[str, Callable[[], object]]]:
     """All steps with their parts, those of different packages in turn, as they have the least in common."""
-    for steps in zip_longest(*([(part, step) for step in _read_part(part).steps] for part in parts)):
+    for steps in zip_longest(*([(part, step) for step in _read_part(part)] for part in parts)):
         yield from filter(None, steps)
 
 
@@ -183,8 +178,8 @@ def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str,
     names, said = os.pipe()
     code = f"from launcher.kernels import run_steps; run_steps({list(parts)!r}, {queue})"
     environment = os.environ | {"PYTHONPATH": os.pathsep.join(path or "." for path in sys.path)}
-    progress = CompilationProgress(sum(_read_part(part).kernels for part in parts), announce)
-    problems = set()
+    progress = CompilationProgress(count, announce)
+    problems, steps_done = set(), 0
     with tempfile.TemporaryFile() as errors:
         workers = [
             subprocess.Popen(
@@ -197,9 +192,12 @@ def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str,
         with os.fdopen(names, encoding="utf-8") as lines:
             for line in lines:
                 part, name, problem = line.rstrip("\n").split("\t")
-                found[part].add(name)
-                problems.add(problem)
-                progress.show(len(set().union(*found.values())))
+                if name:
+                    found[part].add(name)
+                    problems.add(problem)
+                else:
+                    steps_done += 1
+                progress.show(steps_done, len(set().union(*found.values())))
         if max([worker.wait() for worker in workers], key=abs):
             errors.seek(0)
             raise CompilationFailed(f"the kernels of {', '.join(parts)} do not compile:\n{errors.read().decode()}")
@@ -209,29 +207,27 @@ def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str,
 
 
 class CompilationProgress:
-    """Says now and then how far the compilation is.
+    """Reports now and then how far the compilation is.
+
+    Progress is counted in steps, because only compiling a step shows how many kernels it has.
 
     Args:
-        total: about how many kernels there are.
-        announce: is told.
+        steps: how many steps there are.
+        announce: receives each report.
     """
 
-    def __init__(self, total: int, announce: Callable[[str], None]) -> None:
-        self._total, self._announce = total, announce
-        self._begun_s = self._said_s = time.monotonic()
-        announce(f"Compiling {total} numerical kernels, once for this version ...")
+    def __init__(self, steps: int, announce: Callable[[str], None]) -> None:
+        self._steps, self._announce = steps, announce
+        self._said_s = time.monotonic()
+        announce("Compiling the numerical kernels, once for this version ...")
 
-    def show(self, done: int) -> None:
-        """Say it if that is due; the time left is taken from the pace so far."""
+    def show(self, steps_done: int, kernels_done: int) -> None:
+        """Report the progress if a report is due."""
         now_s = time.monotonic()
-        if now_s - self._said_s < SAY_EVERY_S or done >= self._total:
+        if now_s - self._said_s < SAY_EVERY_S or steps_done >= self._steps:
             return
         self._said_s = now_s
-        text = f"Compiling kernels: {done} of {self._total}"
-        if done >= TELLING_SHARE * self._total:
-            left_s = (now_s - self._begun_s) / done * (self._total - done)
-            text += f", about {max(5, 5 * round(left_s / 5))} s left"
-        self._announce(text)
+        self._announce(f"Compiling kernels: {steps_done} of {self._steps} steps are done ({kernels_done} kernels)")
 
 
 def _take(lock: int, announce: Callable[[str], None]) -> None:
@@ -262,9 +258,9 @@ def _is_complete(file: Path) -> bool:
     return complete
 
 
-def _read_part(part: str) -> WarmUpPart:
+def _read_part(part: str) -> Sequence[Callable[[], object]]:
     package, name = part.split(".")
-    found: WarmUpPart = import_module(f"{package}.warm_up").PARTS[name]
+    found: Sequence[Callable[[], object]] = import_module(f"{package}.warm_up").PARTS[name]
     return found
 
 

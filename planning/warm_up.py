@@ -7,8 +7,6 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
-from maps.compilation.warm_up_part import WarmUpPart
-
 if TYPE_CHECKING:
     from planning.environment import Environment
 
@@ -225,14 +223,12 @@ def _weights() -> np.ndarray[tuple[int, int], np.dtype[np.float64]]:
 
 PARTS: Final = {
     # for a team whose relays stand at points
-    "mission": WarmUpPart(
-        (look, schedule_motions, find_ways, certify_motions, plan_detours, time_sight, join_chains, weigh_moves),
-        kernels=173,
-    ),
+    "mission": (look, schedule_motions, find_ways, certify_motions, plan_detours, time_sight, join_chains, weigh_moves),
     # for such a team, if the agent announces its way
-    "itineraries": WarmUpPart((value_ways,), kernels=16),
+    "itineraries": (value_ways,),
     # for relays in cells, and for trees
-    "cells": WarmUpPart((decompose_rooms, find_trees), kernels=68),
+    "cells": (decompose_rooms, find_trees),
     # for studies and single functions only
-    "others": WarmUpPart((coordinate, find_intervals, read_grid), kernels=65),
+    "others": (coordinate, find_intervals, read_grid),
 }
+"""The steps of each part. Steps have few kernels in common, because several processes run them side by side."""

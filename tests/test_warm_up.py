@@ -12,7 +12,6 @@ import numba
 import pytest
 
 import launcher.kernels
-from maps.compilation.kernel_cache import kernel_folder
 from tests.places import ROOT
 
 COUNT = """
@@ -84,7 +83,7 @@ def test_real_use_compiles_nothing_after_the_warm_up(package: str, use: str) -> 
     code = f"""{COUNT}
 from {package}.warm_up import PARTS
 for part in PARTS.values():
-    for step in part.steps:
+    for step in part:
         step()
 warm = compiled("{package}.")
 assert warm, "no kernel was found"
@@ -105,7 +104,6 @@ def sampled(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     (package / "warm_up.py").write_text(
         """
 from pathlib import Path
-from maps.compilation.warm_up_part import WarmUpPart
 from planning.kernel import kernel
 
 @kernel
@@ -118,7 +116,7 @@ def run(kernel, number):
     if Path(__file__).with_name("fault").exists(): raise TypeError("no such type")
     with Path(__file__).with_suffix(".log").open("a") as file: file.write(str(kernel(number)))
 
-PARTS = {"part": WarmUpPart((lambda: run(one, 1), lambda: run(two, 2)), kernels=2)}
+PARTS = {"part": (lambda: run(one, 1), lambda: run(two, 2))}
 """
     )
     monkeypatch.syspath_prepend(str(tmp_path))
@@ -181,27 +179,30 @@ def test_kernels_that_cannot_be_kept_are_compiled_for_this_process_and_its_forks
     assert len(module.one.overloads) == len(module.two.overloads) == 1
 
 
-@pytest.mark.parametrize("part", launcher.kernels.PARTS)
-def test_a_part_has_no_more_kernels_than_it_says(part: str) -> None:
-    """There are fewer where some were there before: those within them are not looked for."""
-    folder = kernel_folder()
-    assert folder is not None
-    names = (folder / f"{part}-{launcher.kernels._digest(part)}.list").read_text().split()
-    assert 0 < len(names) <= 1.1 * launcher.kernels._read_part(part).kernels
-
-
 def test_progress_is_said_now_and_then(monkeypatch: pytest.MonkeyPatch) -> None:
     now_s = 0.0
     monkeypatch.setattr(launcher.kernels.time, "monotonic", lambda: now_s)
     said: list[str] = []
-    progress = launcher.kernels.CompilationProgress(100, said.append)
+    progress = launcher.kernels.CompilationProgress(10, said.append)
     for done in range(1, 101):
         now_s = 2.0 + done / 2
-        progress.show(done)
+        progress.show(done // 10, done)
     assert len(said) == 7
-    assert said[0] == "Compiling 100 numerical kernels, once for this version ..."
-    assert said[1] == "Compiling kernels: 12 of 100, about 60 s left"
-    assert said[-1] == "Compiling kernels: 92 of 100, about 5 s left"
+    assert said[0] == "Compiling the numerical kernels, once for this version ..."
+    assert said[1] == "Compiling kernels: 1 of 10 steps are done (12 kernels)"
+    assert said[-1] == "Compiling kernels: 9 of 10 steps are done (92 kernels)"
+
+
+def test_progress_counts_the_steps_and_kernels_that_are_compiled(sampled: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    take_one_processor(monkeypatch)
+    monkeypatch.setattr(launcher.kernels, "SAY_EVERY_S", 0.0)
+    said: list[str] = []
+    launcher.kernels.warm_up(said.append)
+    assert [line.removeprefix("Compiling kernels: ") for line in said[1:]] == [
+        "0 of 2 steps are done (1 kernels)",
+        "1 of 2 steps are done (1 kernels)",
+        "1 of 2 steps are done (2 kernels)",
+    ]
 
 
 MISSION_AFTER_ITS_PARTS = """
