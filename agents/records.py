@@ -10,6 +10,7 @@ from typing import Literal, TypeAlias
 
 import msgspec
 
+from maps.former_names import add_former_classes
 from protocol.messages import (
     AlarmReport,
     ChainReport,
@@ -266,3 +267,6 @@ AnyRecord: TypeAlias = (
     | Hearing
     | Told
 )
+
+
+add_former_classes(__name__)

@@ -1,4 +1,4 @@
-"""Modules that the documents once named elsewhere: programs that import them under those names keep working.
+"""Modules and classes that the manual once named otherwise: programs that import the former names keep working.
 
 Every package but this one is above :mod:`maps`, so that each can ask for it when it is imported.
 """
@@ -46,17 +46,18 @@ FORMER_NAMES: Final = {
     "agents.topology": "agents.tree.topology",
     "agents.whereabouts": "agents.planner.whereabouts",
     "estimation.strip_cut": "estimation.ellipsoids.strip_cut",
-    "launcher.body_rules": "tests.faults.rules.body_rules",
+    "launcher.body_rules": "launcher.rules.body_rules",
     "launcher.fork_server": "launcher.live.fork_server",
-    "launcher.invariants": "tests.faults.rules.invariants",
-    "launcher.order_rules": "tests.faults.rules.order_rules",
+    "launcher.invariants": "launcher.rules.invariants",
+    "launcher.order_rules": "launcher.rules.order_rules",
     "launcher.recorded_rules": "launcher.trace.recorded_rules",
-    "launcher.recovery_rules": "tests.faults.rules.recovery_rules",
+    "launcher.recovery_rules": "launcher.rules.recovery_rules",
     "launcher.reigns": "launcher.trace.leader_terms",
     "launcher.report": "launcher.review.report",
-    "launcher.set_rules": "tests.faults.rules.set_rules",
+    "launcher.set_rules": "launcher.rules.set_rules",
     "launcher.simulated_peer": "launcher.simulation.simulated_peer",
-    "launcher.tree_rules": "tests.faults.rules.tree_rules",
+    "launcher.tree_rules": "launcher.rules.tree_rules",
+    "launcher.violation": "launcher.rules.violation",
     "planning.chain": "planning.trees.chain",
     "planning.compiled_map": "planning.placements.compiled_map",
     "planning.coordination": "planning.scheduling.coordination",
@@ -84,7 +85,26 @@ FORMER_NAMES: Final = {
     "protocol.zenoh_bus": "protocol.buses.zenoh_bus",
     "protocol.zenoh_settings": "protocol.buses.zenoh_settings",
 }
-"""Former name of a module, and its name. The rules of simulated missions are in the tests, which a wheel lacks."""
+"""Former name of a module → its name today."""
+
+FORMER_CLASSES: Final = {
+    "agents.leading.leader_term": {"ReignDuty": "LeaderTerm"},
+    "agents.records": {"Office": "TermChange"},
+    "launcher.rules.invariants": {"Violation": "BrokenRule"},
+    "launcher.rules.violation": {"Violation": "BrokenRule"},
+    "protocol.core": {"Heard": "PeerSaid", "WakeAt": "TickAt"},
+}
+"""Module → former name of one of its classes → its name today."""
+
+
+def add_former_classes(module_name: str) -> None:
+    """Give the classes of an imported module their former names, too.
+
+    The names are added at run time, so the type checker refuses them in new code.
+    """
+    module = sys.modules[module_name]
+    for former, name in FORMER_CLASSES.get(module_name, {}).items():
+        setattr(module, former, getattr(module, name))
 
 
 class _Former(MetaPathFinder, Loader):
@@ -97,6 +117,7 @@ class _Former(MetaPathFinder, Loader):
     def exec_module(self, module: ModuleType) -> None:
         """Put the module of today in the place of the empty one that the import system has made."""
         sys.modules[module.__name__] = import_module(FORMER_NAMES[module.__name__])
+        add_former_classes(FORMER_NAMES[module.__name__])
 
 
 sys.meta_path.append(_Former())

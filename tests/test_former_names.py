@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import subprocess
 import sys
+import tomllib
+from fnmatch import fnmatch
 from importlib import import_module
 
 import pytest
 
 from maps.former_names import FORMER_NAMES
+from tests.places import ROOT
 
 PLANNING = [
     "AdjacencyPaths",
@@ -110,7 +113,9 @@ ESTIMATION = [
 OFFERED = {
     "agents.driver": ["RobotDriver"],
     "agents.leader": ["DeploymentPlanner"],
-    "agents.records": ["Decision", "Track"],
+    "agents.records": ["Decision", "Office", "Track"],
+    "agents.reign_duty": ["ReignDuty"],
+    "launcher.invariants": ["Violation"],
     "launcher.report": ["measure"],
     "launcher.review": ["draw_picture", "read_records"],
     "launcher.simulation": ["simulate"],
@@ -120,6 +125,7 @@ OFFERED = {
     "planning.certificate": ["certify"],
     "planning.chain": ["cheapest_chain"],
     "planning.environment": ["Environment"],
+    "protocol.core": ["Heard", "WakeAt"],
     "protocol.keys": ["is_name"],
     "protocol.messages": ["decode", "encode"],
 }
@@ -128,6 +134,18 @@ OFFERED = {
 @pytest.mark.parametrize("former", FORMER_NAMES)
 def test_a_former_name_is_the_same_module(former: str) -> None:
     assert import_module(former) is import_module(FORMER_NAMES[former])
+
+
+def test_former_names_lead_to_packages_that_are_installed() -> None:
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))
+    installed = project["tool"]["setuptools"]["packages"]["find"]["include"]
+    assert [name for name in FORMER_NAMES.values() if not any(fnmatch(name, one) for one in installed)] == []
+
+
+def test_the_former_classes_of_the_protocol_are_its_own_and_not_those_of_roles() -> None:
+    core = import_module("protocol.core")
+    assert core.Heard.__struct_fields__ == ("peer", "incarnation", "body")
+    assert core.WakeAt(2.0) == core.TickAt(2.0)
 
 
 @pytest.mark.parametrize("module", OFFERED)

@@ -83,6 +83,7 @@ MAY_USE = {
     "launcher/trace": "agents protocol/messages protocol/tree",
     "launcher/simulation": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment"
     " planning/radio protocol protocol/*",
+    "launcher/rules": "launcher/scenario_file launcher/simulation launcher/trace agents agents/* protocol protocol/*",
     "launcher/review": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment protocol/*",
     "launcher/pages": "launcher launcher/trace launcher/review agents agents/team planning/environment"
     " protocol/messages",

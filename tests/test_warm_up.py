@@ -193,7 +193,9 @@ def test_progress_is_said_now_and_then(monkeypatch: pytest.MonkeyPatch) -> None:
     assert said[-1] == "Compiling kernels: 9 of 10 steps are done (92 kernels)"
 
 
-def test_progress_counts_the_steps_and_kernels_that_are_compiled(sampled: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_progress_counts_the_steps_and_kernels_that_are_compiled(
+    sampled: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     take_one_processor(monkeypatch)
     monkeypatch.setattr(launcher.kernels, "SAY_EVERY_S", 0.0)
     said: list[str] = []

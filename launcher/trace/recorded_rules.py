@@ -1,6 +1,6 @@
 """Checks a recording for what must not happen in a led team.
 
-The rules are those of simulated missions (:mod:`tests.faults.rules.order_rules`, :mod:`tests.faults.rules.tree_rules`),
+The rules are those of simulated missions (:mod:`launcher.rules.order_rules`, :mod:`launcher.rules.tree_rules`),
 as far as records can tell. Each peer is judged only by its own records: whom it obeyed, which orders it gave and took,
 which links it confirmed and kept.
 

@@ -3,7 +3,7 @@
     python -m tests.campaigns.chaos --missions 10000 --ranged 300 --real 200
     python -m tests.campaigns.chaos --case runs/chaos/light-17.toml
 
-Every mission is judged after every event (:mod:`tests.faults.rules.invariants`), and by how soon it recovers from its
+Every mission is judged after every event (:mod:`launcher.rules.invariants`), and by how soon it recovers from its
 last fault. It ends with status 1 if a rule was broken, and leaves for each such mission the smallest one found that
 breaks the same rule, with the last lines of its history: ``--case`` runs that one again.
 """

@@ -9,14 +9,14 @@ from hashlib import sha256
 import msgspec
 
 from agents.records import AnyRecord, LogLine, Mishap, Track
+from launcher.rules.invariants import Invariants
+from launcher.rules.recovery_rules import RecoveryRules
+from launcher.rules.violation import BrokenRule
 from launcher.scenario_file.fault_timetable import Disk
 from launcher.simulation import SimulatedTeam
 from tests.faults.chaos_mission import WAY_BACK_S, ChaosCase
 from tests.faults.light_team import LightCasting
 from tests.faults.real_team import real_casting, real_mission
-from tests.faults.rules.invariants import Invariants
-from tests.faults.rules.recovery_rules import RecoveryRules
-from tests.faults.rules.violation import Violation
 
 Record = tuple[float, str, AnyRecord]
 
@@ -25,7 +25,7 @@ Record = tuple[float, str, AnyRecord]
 class Verdict:
     """What came of a mission."""
 
-    broken: Violation | None
+    broken: BrokenRule | None
     """The rule that was broken; the mission ended there."""
     ended_s: float
     led_after_s: float = math.nan
@@ -81,7 +81,7 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
     broken = None
     try:
         team.time.run_until(case.ends_s or case.duration_s)
-    except Violation as violation:
+    except BrokenRule as violation:
         broken = violation
     return Verdict(
         broken,

@@ -74,7 +74,7 @@ def test_no_rule_is_broken_by_robots_that_are_not_exact() -> None:
 
 
 def test_where_radio_ends_at_walls_no_rule_is_broken_and_lost_parts_come_back() -> None:
-    """That they come back is a rule, too (:mod:`tests.faults.rules.recovery_rules`)."""
+    """That they come back is a rule, too (:mod:`launcher.rules.recovery_rules`)."""
     for seed in WALLED:
         case = draw_walled_case(seed, (3, 3))
         verdict = run_chaos(case, keep=False)

@@ -17,12 +17,12 @@ from agents.role import Drive, Effect, Event, Role, Woken
 from agents.sensing.ranging import Ranger, Transponder
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
+from launcher.rules.set_rules import may_be_at
 from launcher.scenario_file.fault_timetable import Fault, Timetable
 from launcher.simulation import SimulatedTeam
 from launcher.simulation.simulated_peer import SimulatedPeer
 from planning.environment import Environment
 from protocol.messages import Instructed, Point, Term
-from tests.faults.rules.set_rules import may_be_at
 
 CORNER = Environment([(0, 0), (10, 0), (10, 5), (5, 5), (5, 10), (0, 10)], name="corner")
 AGENT_RADIUS_M = 0.2

@@ -9,6 +9,7 @@ from agents.role import Heard, Publish, Woken
 from agents.sensing import shared_estimate
 from agents.sensing.range_message import MOST_RANGES, MOST_SOURCES
 from agents.sensing.shared_estimate import REPEATED, SharedEstimate
+from launcher.rules.set_rules import may_be_at
 from launcher.scenario_file.fault_timetable import Clock, Cut, Delay, Duplicate, Fault, Kill, Loss, Partition, Pause
 from protocol.keys import Address
 from protocol.messages import (
@@ -25,7 +26,6 @@ from protocol.messages import (
     kind_of,
 )
 from tests.agents.sensing.estimate_team import VOTERS, EstimateTeam, LightCasting, make_mission
-from tests.faults.rules.set_rules import may_be_at
 
 HORIZON_S = 8.0
 """Peers wait so long for ranges here, lest the tests take long."""

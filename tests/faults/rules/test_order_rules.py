@@ -7,6 +7,8 @@ from typing import Any, cast
 
 import pytest
 
+from launcher.rules.order_rules import MotionRules
+from launcher.rules.violation import BrokenRule
 from protocol.messages import (
     Authority,
     DeploymentOrder,
@@ -18,8 +20,6 @@ from protocol.messages import (
     State,
     Warrant,
 )
-from tests.faults.rules.order_rules import MotionRules
-from tests.faults.rules.violation import Violation
 
 STAGES = 4
 """Of 1 m each."""
@@ -94,7 +94,7 @@ def test_who_goes_on_to_another_plan_has_still_finished_its_stages(finished: int
     if finished:
         team.stand("robot1", 2.5, 1, 2)
         return
-    with pytest.raises(Violation, match="robot1 is in stage 2, robot2 has finished 0") as broken:
+    with pytest.raises(BrokenRule, match="robot1 is in stage 2, robot2 has finished 0") as broken:
         team.stand("robot1", 2.5, 1, 2)
     assert broken.value.rule == "nobody goes where others still are"
 
@@ -106,7 +106,7 @@ def test_what_was_finished_in_one_plan_is_not_finished_in_the_next() -> None:
         team.stand(name, 3.0, 1, 3)
     team.order(2, robot1=3.0, robot2=3.0)
     team.stand("robot2", 3.0, 2, 0)
-    with pytest.raises(Violation, match="robot1 is in stage 2, robot2 has finished 0"):
+    with pytest.raises(BrokenRule, match="robot1 is in stage 2, robot2 has finished 0"):
         team.stand("robot1", 5.5, 2, 2)
 
 
@@ -125,7 +125,7 @@ def test_who_is_not_where_it_may_be_is_found(rule: str, x_m: float, y_m: float, 
     team = Team("robot1")
     team.order(1, released=STAGES - 2, robot1=0.0)
     team.stand("robot1", 1.0, 1, 1)
-    with pytest.raises(Violation) as broken:
+    with pytest.raises(BrokenRule) as broken:
         team.stand("robot1", x_m, epoch, finished, y_m=y_m)
     assert broken.value.rule == rule
 
@@ -133,7 +133,7 @@ def test_who_is_not_where_it_may_be_is_found(rule: str, x_m: float, y_m: float, 
 def test_nobody_follows_a_motion_without_a_way_of_its_own() -> None:
     team = Team("robot1", "robot2")
     team.order(1, robot1=0.0)
-    with pytest.raises(Violation) as broken:
+    with pytest.raises(BrokenRule) as broken:
         team.stand("robot2", 0.0, 1, 0)
     assert broken.value.rule == "motions accepted are one's own"
 

@@ -9,6 +9,8 @@ from typing import Any, cast
 
 import pytest
 
+from launcher.rules.tree_rules import TreeRules
+from launcher.rules.violation import BrokenRule
 from launcher.trace.recorded_rules import spans
 from protocol.election.membership import Presence
 from protocol.messages import (
@@ -30,8 +32,6 @@ from protocol.messages import (
     Warrant,
 )
 from protocol.tree.negotiation import ROUNDS
-from tests.faults.rules.tree_rules import TreeRules
-from tests.faults.rules.violation import Violation
 
 MEMBERS = ("base", "robot1", "robot2", "agent")
 CHAIN: tuple[NamedEdge, ...] = (("base", "robot1"), ("robot1", "robot2"), ("robot2", "agent"))
@@ -134,7 +134,7 @@ def test_a_tree_that_is_proposed_and_confirmed_is_in_force() -> None:
 @pytest.mark.parametrize("end", ["base", "robot1", "robot2"])
 def test_each_end_of_a_new_link_has_to_confirm_it(end: str) -> None:
     play = Play()
-    with pytest.raises(Violation, match=f"{end} has not confirmed its link") as broken:
+    with pytest.raises(BrokenRule, match=f"{end} has not confirmed its link") as broken:
         play.put_in_force(tree(0), CHAIN, but=end)
     assert broken.value.rule == "links are released when their replacement is confirmed"
 
@@ -144,7 +144,7 @@ def test_what_is_said_of_one_proposal_is_not_said_of_the_next() -> None:
     play.word(None, propose(tree(0), CHAIN))
     play.confirm((1, 0), CHAIN)
     play.word(None, propose(tree(1), CHAIN))
-    with pytest.raises(Violation, match="has not confirmed"):
+    with pytest.raises(BrokenRule, match="has not confirmed"):
         play.word(tree(1))
 
 
@@ -152,7 +152,7 @@ def test_the_links_of_an_earlier_term_are_confirmed_anew() -> None:
     play = Play()
     play.put_in_force(tree(0), CHAIN)
     play.word(None, propose(tree(0, epoch=2), []), by="robot1")
-    with pytest.raises(Violation, match="has not confirmed"):
+    with pytest.raises(BrokenRule, match="has not confirmed"):
         play.word(tree(0, epoch=2), by="robot1")
 
 
@@ -172,7 +172,7 @@ def test_only_a_base_station_that_cannot_answer_need_not_confirm(base: Presence,
 def test_trees_span_their_members(edges: tuple[NamedEdge, ...]) -> None:
     assert not spans(MEMBERS, edges) and spans(MEMBERS, CHAIN) and spans(MEMBERS, STAR)
     play = Play()
-    with pytest.raises(Violation) as broken:
+    with pytest.raises(BrokenRule) as broken:
         play.put_in_force(tree(0, edges), edges)
     assert broken.value.rule == "trees span their members"
 
@@ -182,7 +182,7 @@ def test_no_two_trees_have_the_same_number() -> None:
     proposed_twice.word(None, propose(tree(0), CHAIN))
     in_force_twice.put_in_force(tree(0), CHAIN)
     for play, proposal in ((proposed_twice, propose(tree(0, STAR), STAR)), (in_force_twice, None)):
-        with pytest.raises(Violation) as broken:
+        with pytest.raises(BrokenRule) as broken:
             play.word(tree(0, STAR) if proposal is None else None, proposal)
         assert broken.value.rule == "trees are numbered"
 
@@ -191,7 +191,7 @@ def test_numbers_rise_within_a_term() -> None:
     play = Play()
     play.word(None, propose(tree(0), CHAIN))
     play.put_in_force(tree(1), CHAIN)
-    with pytest.raises(Violation, match=r"\(1, 0\) comes into force after \(1, 1\)") as broken:
+    with pytest.raises(BrokenRule, match=r"\(1, 0\) comes into force after \(1, 1\)") as broken:
         play.word(tree(0))
     assert broken.value.rule == "trees are numbered"
 
@@ -200,7 +200,7 @@ def test_what_is_in_force_is_what_was_proposed() -> None:
     play = Play()
     play.word(None, propose(tree(0), CHAIN))
     play.confirm((1, 0), CHAIN)
-    with pytest.raises(Violation) as broken:
+    with pytest.raises(BrokenRule) as broken:
         play.word(tree(0, STAR))
     assert broken.value.rule == "trees in force were proposed"
 
@@ -209,7 +209,7 @@ def test_a_proposal_is_said_so_often_and_no_more_whatever_round_it_says_it_is() 
     play = Play()
     for _ in range(ROUNDS):
         play.word(None, propose(tree(0), CHAIN))
-    with pytest.raises(Violation, match=f"is said {ROUNDS + 1} times") as broken:
+    with pytest.raises(BrokenRule, match=f"is said {ROUNDS + 1} times") as broken:
         play.word(None, propose(tree(0), CHAIN))
     assert broken.value.rule == "proposals are bounded"
 
@@ -222,10 +222,10 @@ def test_links_are_kept_of_trees_in_force_only_and_nobody_goes_back() -> None:
     play.look("robot1", None, incarnation=1)
     play.look("robot1", tree(0), incarnation=1)  # another process, which a late word of the leader reached
     play.look("robot1", tree(1, STAR), incarnation=1)
-    with pytest.raises(Violation, match=r"robot1 keeps the links of \(1, 0\) after those of \(1, 1\)") as broken:
+    with pytest.raises(BrokenRule, match=r"robot1 keeps the links of \(1, 0\) after those of \(1, 1\)") as broken:
         play.look("robot1", tree(0), incarnation=1)
     assert broken.value.rule == "nobody goes back to an earlier tree"
-    with pytest.raises(Violation) as broken:
+    with pytest.raises(BrokenRule) as broken:
         play.look("robot2", tree(2))
     assert broken.value.rule == "links kept are of a tree in force"
 
@@ -233,7 +233,7 @@ def test_links_are_kept_of_trees_in_force_only_and_nobody_goes_back() -> None:
 def test_nobody_is_let_go_on_to_a_tree_that_is_not_in_force() -> None:
     play = Play()
     play.release(-1, ())
-    with pytest.raises(Violation, match="stage 0 of plan 0 is released") as broken:
+    with pytest.raises(BrokenRule, match="stage 0 of plan 0 is released") as broken:
         play.release(0, CHAIN)
     assert broken.value.rule == "nobody goes where another tree is needed"
 
@@ -245,7 +245,7 @@ def test_nothing_more_is_released_of_a_motion_while_the_tree_that_it_leads_to_is
     play.word(tree(0), propose(tree(1, STAR), [STAR[1]], revision=1))
     play.release(0, CHAIN, revision=1)  # what was released before
     play.release(1, CHAIN, revision=0)  # the motion before, which leads elsewhere
-    with pytest.raises(Violation, match="revision 1 leads to is being negotiated"):
+    with pytest.raises(BrokenRule, match="revision 1 leads to is being negotiated"):
         play.release(2, CHAIN, revision=1)
     play.word(tree(0))  # the proposal has been given up
     play.release(3, CHAIN, revision=1)
@@ -257,5 +257,5 @@ def test_what_two_revisions_have_in_common_may_be_released_with_the_second() -> 
     play.release(0, CHAIN, revision=0)
     play.word(tree(0), propose(tree(1, STAR), [STAR[1]], revision=1))
     play.release(1, CHAIN, revision=1)
-    with pytest.raises(Violation, match="revision 1 leads to is being negotiated"):
+    with pytest.raises(BrokenRule, match="revision 1 leads to is being negotiated"):
         play.release(2, CHAIN, revision=1)

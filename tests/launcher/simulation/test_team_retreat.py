@@ -11,10 +11,10 @@ import numpy as np
 
 from agents.bodies.robot import SILENCE_S, Robot
 from agents.records import LogLine
+from launcher.rules.invariants import Invariants
 from launcher.scenario_file.fault_timetable import Fault, Kill, Pause, Timetable
 from planning.environment.connectivity import connected
 from protocol.messages import State
-from tests.faults.rules.invariants import Invariants
 from tests.launcher.simulation.test_team_motion import Stage, office
 from tests.missions import WHOLE_DEPLOYMENTS
 

@@ -8,10 +8,10 @@ import shapely
 
 from agents.mission import Mission
 from agents.sensing.shared_estimate import SharedEstimate
+from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam
 from launcher.simulation.simulated_peer import SimulatedPeer
 from protocol.messages import Envelope, Point
-from tests.faults.rules.violation import Violation
 
 EVERY: Final = 8
 """One in so many events after which a peer knows of a newer range is looked at: a look costs as much as all else that
@@ -68,4 +68,4 @@ class SetRules:
     def _judge(self, peer: SimulatedPeer, estimate: SharedEstimate) -> None:
         place = self._agent.place
         if not may_be_at(estimate, place, peer.now_s):
-            raise Violation("the agent is inside every set", f"it is at {place}, and not for {peer.name}")
+            raise BrokenRule("the agent is inside every set", f"it is at {place}, and not for {peer.name}")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 
-class Violation(AssertionError):
+class BrokenRule(AssertionError):
     """What must never happen has happened.
 
     Args:

@@ -6,9 +6,9 @@ import math
 from typing import Final
 
 from agents.mission import Mission
+from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam
 from protocol.messages import Point
-from tests.faults.rules.violation import Violation
 
 LOOK_S: Final = 0.1
 """How often it is looked where bodies are: robots that pass through one another at 2.4 m/s overlap for longer."""
@@ -45,4 +45,4 @@ class BodyRules:
         for other, where in self._places.items():
             if other != name and (apart_m := math.dist(place, where)) < self._apart_m:
                 text = f"{name} and {other} are {apart_m:.3f} m apart, centre to centre"
-                raise Violation("robots do not touch", text)
+                raise BrokenRule("robots do not touch", text)

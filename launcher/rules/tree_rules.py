@@ -8,6 +8,8 @@ from typing import Any, Final
 
 from agents.team.latest_reports import LatestReports
 from agents.tree.topology import TeamTree
+from launcher.rules.order_rules import agree
+from launcher.rules.violation import BrokenRule
 from launcher.simulation.simulated_peer import SimulatedPeer
 from launcher.trace.recorded_rules import spans
 from protocol.election.membership import Presence
@@ -23,10 +25,7 @@ from protocol.messages import (
     TreeProposal,
 )
 from protocol.tree.negotiation import ROUNDS
-from tests.faults.rules.order_rules import agree
-from tests.faults.rules.violation import Violation
-
-Links = frozenset[frozenset[str]]
+from protocol.tree.topologies import Links
 
 REMEMBERED: Final = 500
 """Trees, and what was said of them."""
@@ -96,10 +95,10 @@ class TreeRules:
             return
         self._held[peer.name] = peer.incarnation, tree
         if self._committed.get(tree.number) != tree:
-            raise Violation("links kept are of a tree in force", f"{peer.name} keeps {tree.edges}")
+            raise BrokenRule("links kept are of a tree in force", f"{peer.name} keeps {tree.edges}")
         if before is not None and incarnation == peer.incarnation and tree.number < before.number:
             text = f"{peer.name} keeps the links of {tree.number} after those of {before.number}"
-            raise Violation("nobody goes back to an earlier tree", text)
+            raise BrokenRule("nobody goes back to an earlier tree", text)
 
     def _propose(self, leader: SimulatedPeer, proposal: TreeProposal) -> None:
         """A proposal is said, for the first time or again."""
@@ -109,10 +108,10 @@ class TreeRules:
             known = self._proposed[number] = _Proposed(tree, self._voters - self._away(leader))
             _forget(self._proposed)
         elif known.tree != tree:
-            raise Violation("trees are numbered", f"two trees are proposed as number {number}")
+            raise BrokenRule("trees are numbered", f"two trees are proposed as number {number}")
         known.times += 1
         if known.times > ROUNDS:
-            raise Violation("proposals are bounded", f"{number} is said {known.times} times")
+            raise BrokenRule("proposals are bounded", f"{number} is said {known.times} times")
         since = (link.since for link in proposal.links)
         self._open[number[0]] = frozenset((mark.plan, mark.revision) for mark in since if mark is not None)
 
@@ -130,20 +129,20 @@ class TreeRules:
         number, epoch = tree.number, tree.number[0]
         known, latest = self._proposed.get(number), self._latest.get(epoch)
         if number in self._committed:
-            raise Violation("trees are numbered", f"two trees are number {number}")
+            raise BrokenRule("trees are numbered", f"two trees are number {number}")
         if latest is not None and number < latest.number:
-            raise Violation("trees are numbered", f"{number} comes into force after {latest.number}")
+            raise BrokenRule("trees are numbered", f"{number} comes into force after {latest.number}")
         if not spans(tree.members, tree.edges):
-            raise Violation("trees span their members", f"{number}: {tree.edges} do not join {tree.members}")
+            raise BrokenRule("trees span their members", f"{number}: {tree.edges} do not join {tree.members}")
         if known is not None and known.tree != tree:
-            raise Violation("trees in force were proposed", f"{number} was another tree when it was")
+            raise BrokenRule("trees in force were proposed", f"{number} was another tree when it was")
         kept = _links(latest.edges) if latest is not None else frozenset()
         for link in _links(tree.edges) - kept:
             for end in link & (self._voters if known is None else known.asked):
                 (other,) = link - {end}
                 if other not in self._confirmed.get((end, number), ()):
                     text = f"{number} is in force, and {end} has not confirmed its link with {other}"
-                    raise Violation("links are released when their replacement is confirmed", text)
+                    raise BrokenRule("links are released when their replacement is confirmed", text)
         self._committed[number] = self._latest[epoch] = tree
         _forget(self._committed)
 
@@ -160,12 +159,14 @@ class TreeRules:
         latest = self._latest.get(epoch)
         stage = f"stage {motion.released} of plan {motion.plan} is released"
         if latest is None or _links(latest.edges) != _links(orders.edges):
-            raise Violation("nobody goes where another tree is needed", f"{stage}, and {orders.edges} are not in force")
+            raise BrokenRule(
+                "nobody goes where another tree is needed", f"{stage}, and {orders.edges} are not in force"
+            )
         # What the revision before has too was released on the way to the tree in force, and is only said now.
         is_new = not is_first or not self._is_of_the_revision_before(epoch, motion)
         if is_new and (motion.plan, motion.revision) in self._open.get(epoch, ()):
             text = f"{stage}, and the tree that revision {motion.revision} leads to is being negotiated"
-            raise Violation("nobody goes where another tree is needed", text)
+            raise BrokenRule("nobody goes where another tree is needed", text)
 
     def _is_of_the_revision_before(self, epoch: int, motion: OrderedMotion) -> bool:
         """Whether all that is released of a motion is in the one that it revises, too."""

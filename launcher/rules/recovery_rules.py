@@ -7,12 +7,12 @@ from typing import Final
 
 from agents.mission import Mission
 from agents.team.standing_orders import StandingOrders
+from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam
 from launcher.simulation.simulated_peer import SimulatedPeer, holds_lease
 from protocol.election import LEASE_S, REST_AFTER_FAILURE_S
 from protocol.election.ballot import CLOCK_DRIFT
 from protocol.election.membership import SILENT_AFTER, Presence
-from tests.faults.rules.violation import Violation
 
 LOOK_S: Final = 0.05
 
@@ -80,7 +80,7 @@ class RecoveryRules:
             self.led_after_s = after_s
         elif after_s > self._led_within_s:
             text = f"{after_s:.1f} s after the last fault {', '.join(lost)} obey nobody who leads"
-            raise Violation("a team is led soon after the last fault", text)
+            raise BrokenRule("a team is led soon after the last fault", text)
 
     def _lost(self) -> list[str]:
         """Who is there and not led. A process that has begun anew does not know which way its robot came."""
@@ -107,7 +107,7 @@ class RecoveryRules:
             self._known_after_s = after_s
         elif after_s > (known_s := max(self.led_after_s, self._known_after_s)) + PLANNED_S + self._planning_s:
             text = f"{after_s - known_s:.1f} s after all obey a leader {', '.join(idle)} have no plan"
-            raise Violation("a team that is led has a plan soon", text)
+            raise BrokenRule("a team that is led has a plan soon", text)
 
     def _counts_on_the_dead(self) -> bool:
         """Whether who leads has yet to notice that somebody has died, and waits for an answer."""

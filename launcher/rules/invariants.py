@@ -2,10 +2,10 @@
 
 The rules see more than any peer does: true time, all minds, all disks. They are told by what peers say and by what they
 hold to be true; none of them asks the code that they judge whether it did right. Each kind of rule is a class of its
-own: leases and obedience here, orders and motion in :mod:`tests.faults.rules.order_rules`, trees in
-:mod:`tests.faults.rules.tree_rules`, bodies in :mod:`tests.faults.rules.body_rules`, lost robots in
-:mod:`tests.faults.rules.lost_rules`, what peers know of the agent in :mod:`tests.faults.rules.set_rules`; how soon a
-team recovers is for :mod:`tests.faults.rules.recovery_rules`.
+own: leases and obedience here, orders and motion in :mod:`launcher.rules.order_rules`, trees in
+:mod:`launcher.rules.tree_rules`, bodies in :mod:`launcher.rules.body_rules`, lost robots in
+:mod:`launcher.rules.lost_rules`, what peers know of the agent in :mod:`launcher.rules.set_rules`; how soon a
+team recovers is for :mod:`launcher.rules.recovery_rules`.
 """
 
 from __future__ import annotations
@@ -18,6 +18,13 @@ from agents.mission import Mission
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.shell import PeerShell
 from agents.team.allegiance import Allegiance
+from launcher.rules.body_rules import BodyRules
+from launcher.rules.kept_memory import count_kept
+from launcher.rules.lost_rules import LostRules
+from launcher.rules.order_rules import MotionRules, OrderRules
+from launcher.rules.set_rules import SetRules
+from launcher.rules.tree_rules import TreeRules
+from launcher.rules.violation import BrokenRule
 from launcher.scenario_file.fault_timetable import Kill, Timetable
 from launcher.simulation import SimulatedTeam
 from launcher.simulation.simulated_peer import SimulatedPeer, holds_lease, read_shared
@@ -25,13 +32,6 @@ from protocol.buses.bus import Received
 from protocol.buses.inbox import Inbox
 from protocol.keys import route
 from protocol.messages import Envelope, Term
-from tests.faults.rules.body_rules import BodyRules
-from tests.faults.rules.kept_memory import count_kept
-from tests.faults.rules.lost_rules import LostRules
-from tests.faults.rules.order_rules import MotionRules, OrderRules
-from tests.faults.rules.set_rules import SetRules
-from tests.faults.rules.tree_rules import TreeRules
-from tests.faults.rules.violation import Violation
 
 COUNT_S: Final = 12.5
 """How often it is counted what they keep."""
@@ -49,7 +49,7 @@ JUDGED_KINDS: Final = frozenset({"deployment", "topology", "auction", "confirmat
 
 
 class Rules(Protocol):
-    """Some rules. What they find they raise as a :class:`~tests.faults.rules.violation.Violation`."""
+    """Some rules. What they find they raise as a :class:`~launcher.rules.violation.BrokenRule`."""
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
         """Judge what a peer says, at the moment at which it decides to."""
@@ -78,7 +78,7 @@ class Invariants:
         if not mission.announces:
             self._rules += (SetRules(mission, team),)
         self._looks = [rules.look for rules in self._rules]
-        self._found: Violation | None = None
+        self._found: BrokenRule | None = None
         for peer in team.peers.values():
             peer.said, peer.watch = self._hear, self._look
         BodyRules(mission, team)
@@ -91,10 +91,10 @@ class Invariants:
         message = read_shared(Received(key, payload))
         try:
             if isinstance(message, str):
-                raise Violation("what is said can be read", f"what {peer.name} says under {key} is {message}")
+                raise BrokenRule("what is said can be read", f"what {peer.name} says under {key} is {message}")
             for rules in self._rules:
                 rules.hear(peer, message.envelope)
-        except Violation as violation:
+        except BrokenRule as violation:
             self._found = violation
 
     def _look(self, peer: SimulatedPeer) -> None:
@@ -102,7 +102,7 @@ class Invariants:
             raise self._found
         shell = peer.shell
         if shell is not None and shell.faults:
-            raise Violation("roles fail on nothing", f"{peer.name} failed on an event: see its log")
+            raise BrokenRule("roles fail on nothing", f"{peer.name} failed on an event: see its log")
         for look in self._looks:
             look(peer)
 
@@ -112,7 +112,7 @@ class Invariants:
             parts += [(kind, peer.part(kind)) for kind in (Allegiance, SharedEstimate)]
             for kind, kept in parts:
                 if kept is not None and (count := count_kept(kept)) > MOST_KEPT[kind]:
-                    raise Violation("memory is bounded", f"{kind.__name__} of {peer.name} keeps {count} things")
+                    raise BrokenRule("memory is bounded", f"{kind.__name__} of {peer.name} keeps {count} things")
         self._team.time.call_at(self._team.time.now_s + COUNT_S, self._look_at_memory)
 
 
@@ -160,21 +160,21 @@ class OfficeRules:
             if other is peer or other.allegiance is None:
                 continue
             if leads and holds_lease(other):
-                raise Violation("one leads", f"{peer.name} and {other.name} hold leases")
+                raise BrokenRule("one leads", f"{peer.name} and {other.name} hold leases")
             follows = _obeyed(other)
             if leads and follows is not None and follows.leader != peer.name:
-                raise Violation("who obeys obeys who leads", f"{other.name} obeys {follows.leader}, {peer.name} leads")
+                raise BrokenRule("who obeys obeys who leads", f"{other.name} obeys {follows.leader}, {peer.name} leads")
             if obeyed is None:
                 continue
             if follows is not None and _process(follows) != _process(obeyed):
                 text = f"{peer.name} obeys {_process(obeyed)}, {other.name} obeys {_process(follows)}"
-                raise Violation("all obey the same", text)
+                raise BrokenRule("all obey the same", text)
             if holds_lease(other) and obeyed.leader != other.name:
-                raise Violation("who obeys obeys who leads", f"{peer.name} obeys {obeyed.leader}, {other.name} leads")
+                raise BrokenRule("who obeys obeys who leads", f"{peer.name} obeys {obeyed.leader}, {other.name} leads")
 
     def _begin(self, term: Term | None) -> None:
         if self._keeps_disks and self._last is not None and term is not None and term.epoch <= self._last.epoch:
-            raise Violation("epochs rise", f"epoch {term.epoch} of {term.leader} after {self._last.epoch}")
+            raise BrokenRule("epochs rise", f"epoch {term.epoch} of {term.leader} after {self._last.epoch}")
         self._last = term
 
 

@@ -10,9 +10,9 @@ from typing import Final
 from agents.bodies.robot import Robot
 from agents.driving.path_follower import distance_off
 from agents.mission import Mission
+from launcher.rules.violation import BrokenRule
 from launcher.simulation.simulated_peer import SimulatedPeer
 from protocol.messages import DeploymentOrder, Envelope, MemberWay, Point
-from tests.faults.rules.violation import Violation
 
 OFF_M: Final = 0.01
 """A lost robot with an exact body is no farther than this from where it may be according to the leader."""
@@ -51,7 +51,7 @@ class LostRules:
             place = self._peers[robot].place
             if (off_m := _distance(place, ways)) > self._off_m:
                 text = f"{peer.name} keeps clear of where {robot} may be, which is {off_m:.2f} m from there"
-                raise Violation("lost robots are where nobody else is sent", text)
+                raise BrokenRule("lost robots are where nobody else is sent", text)
 
     def _goes_back(self, robot: str) -> bool:
         body = self._peers[robot].part(Robot)
