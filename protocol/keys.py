@@ -2,6 +2,9 @@
 
 Each speaker publishes under its own prefix, so that a certificate can be tied to a key. A message for one peer only has
 that peer's name behind its kind, ``<team>/v1/<peer>/<kind>/<to>``; the other peers then need not receive it.
+
+Everything under ``<team>/v1`` is JSON. The binary frames of relaying are under ``<team>/@relay1/<peer>/hop``. No
+wildcard of zenoh matches a chunk that begins with ``@``, so a program gets frames only if it asks for them by name.
 """
 
 from __future__ import annotations
@@ -19,6 +22,9 @@ ALIVE = "alive"
 
 HOP = "hop"
 """Kind of what neighbours send each other in a team whose peers pass on messages (:mod:`protocol.relaying`)."""
+
+RELAY = "@relay1"
+"""Stands in place of :data:`VERSION` in the keys of these frames."""
 
 ADDRESSED_KINDS = frozenset({"vote", "range_reply"})
 """Kinds that are addressed to one peer. A listener on all keys receives them too."""
@@ -40,6 +46,8 @@ class Address:
     @property
     def key(self) -> str:
         """The key expression."""
+        if self.kind == HOP and not self.operator:
+            return f"{self.team}/{RELAY}/{self.speaker}/{HOP}"
         middle = f"{OPERATOR}/{self.speaker}" if self.operator else self.speaker
         return f"{self.team}/{VERSION}/{middle}/{self.kind}" + (f"/{self.to}" if self.to else "")
 
@@ -50,7 +58,7 @@ def is_name(text: str) -> bool:
 
 
 def everything(team: str) -> str:
-    """Expression that matches all publications of a team and its operators."""
+    """Expression that matches all messages of a team and its operators."""
     return f"{team}/{VERSION}/**"
 
 
@@ -63,7 +71,7 @@ def tokens(team: str) -> str:
 def parse(key: str) -> Address | None:
     """Address of a key, or None if the key does not follow this scheme."""
     chunks = key.split("/")
-    if len(chunks) == 4 and chunks[1] == VERSION and chunks[2] != OPERATOR:
+    if len(chunks) == 4 and chunks[1] == (RELAY if chunks[3] == HOP else VERSION) and chunks[2] != OPERATOR:
         return Address(chunks[0], chunks[2], chunks[3])
     if len(chunks) == 5 and chunks[1] == VERSION and chunks[2] == OPERATOR:
         return Address(chunks[0], chunks[3], chunks[4], operator=True)

@@ -2,44 +2,62 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+from typing import TYPE_CHECKING
+
 from launcher.commands.options import ScenarioName
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.terminal import busy, err, plainly, tell
 from launcher.wording import counted
 
+if TYPE_CHECKING:
+    from launcher.scenario_file.preparation import Preparation
+
 
 def check(scenario: ScenarioName) -> None:
-    """Check a scenario as `run` and `simulate` do: keys, places, drivers and their options, whether robots suffice."""
+    """Check a scenario as `run` and `simulate` do: its keys, positions, drivers, network and team size."""
     with plainly():
         file = find_scenario(scenario)
         from launcher.scenario_file.ground import read_with_map
 
         with busy("Checking ..."):
             read = read_with_map(file)
-        from launcher.live.chaos import check_live
-        from launcher.scenario_file.drivers import check_virtual
-        from launcher.scenario_file.keys import with_keys
+        from launcher.live.admission import check_network_table, on_network
         from launcher.scenario_file.preparation import prepare
 
+        check_network_table(file, read[0])
         with busy("Checking ..."):
             preparation = prepare(file, lambda text: tell(text, err), read)
         for warning in preparation.warnings:
             tell(f"Warning: {warning}", err, "yellow")
-        mission = preparation.mission
-        driven = len(mission.drivers.keys() - {mission.base_station.name})
-        with_drivers = f", {driven} of them with drivers" if driven else ""
-        tell(f"{file} is sound: {counted(len(mission.robots), 'robot')}{with_drivers}.")
-        obstacles = 0
-        try:
-            check_live(preparation.scenario.faults)
-            with_keys(file, preparation.scenario, mission)
-        except ScenarioFault as problem:
-            obstacles += 1
-            tell(f"`sightline run` cannot run it: {problem}")
-        try:
-            check_virtual(file, mission)
-        except ScenarioFault as problem:
-            obstacles += 1
-            if obstacles == 2:
-                raise
-            tell(f"`sightline simulate` cannot run it: {problem}")
+        on_network(file, preparation)
+        tell(_verdict(file, preparation))
+
+
+def _verdict(file: Path, preparation: Preparation) -> str:
+    """Which commands take the scenario: some faults need virtual time, and some drivers need real time.
+
+    Raises:
+        ScenarioFault: neither ``run`` nor ``simulate`` takes it.
+    """
+    from launcher.live.chaos import check_live
+    from launcher.scenario_file.drivers import check_virtual
+
+    mission, not_live, not_virtual = preparation.mission, "", ""
+    try:
+        check_live(preparation.scenario.faults)
+    except ScenarioFault as problem:
+        not_live = str(problem)
+    try:
+        check_virtual(file, mission)
+    except ScenarioFault as problem:
+        not_virtual = str(problem).removeprefix(f"{file}: ")
+    driven = len(mission.drivers.keys() - {mission.base_station.name})
+    team = counted(len(mission.robots), "robot") + (f", {driven} of them with drivers" if driven else "")
+    if not_live and not_virtual:
+        raise ScenarioFault(f"{file} can be neither run nor simulated: {not_live}. And {not_virtual}")
+    if not_live:
+        return f"{file} is for `sightline simulate` only: {team}. `sightline run` cannot run it: {not_live}."
+    if not_virtual:
+        return f"{file} is for `sightline run` only: {team}. `sightline simulate` cannot run it: {not_virtual}."
+    return f"{file} is sound: {team}."

@@ -35,7 +35,7 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
     """The scenario, and what it needs of machine and network. What cannot be run at all ends the command."""
     file = find_scenario(scenario)
     from launcher.hosts.finding import Finding
-    from launcher.scenario_file.keys import key_folder, with_keys
+    from launcher.scenario_file.keys import key_folder
 
     keys_fit = True
     try:
@@ -45,19 +45,20 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
         yield Finding("keys", fault, remedy)
         keys_fit = False
     from launcher.hosts.network_checks import check_network
-    from launcher.hosts.places import spread
-    from launcher.live.run import reserve_endpoints
+    from launcher.live.admission import check_network_table, on_network
     from launcher.scenario_file.preparation import prepare
 
     with busy("Checking ..."):
         preparation = prepare(file, lambda text: tell(text, err))
+    if not keys_fit:
+        return
+    check_network_table(file, preparation.scenario)
+    mission = on_network(file, preparation)
     yield Finding("scenario", f"{file} is sound")
-    network = preparation.scenario.network
-    if not network.hosts:
-        yield Finding("ports", f"{len(reserve_endpoints(file, preparation))} are free on this machine")
-    elif keys_fit:
-        mission = with_keys(file, preparation.scenario, spread(preparation.mission, network))
+    if preparation.scenario.network.hosts:
         yield from check_network(mission, preparation.environment, wait_s)
+    else:
+        yield Finding("ports", f"{len(mission.processes)} are free on this machine")
 
 
 def _tell_all(findings: Iterable[Finding]) -> int:

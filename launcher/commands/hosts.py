@@ -29,16 +29,15 @@ def prepare(
                 f'{file} names no other host: add them as [network.hosts], like robot1 = "10.0.0.11" (docs/hosts.md)'
             )
         from launcher.hosts.host_folder import packages_to_install, write_host_folders
-        from launcher.hosts.places import spread
-        from launcher.scenario_file.keys import key_folder, with_keys
+        from launcher.live.admission import check_network_table, on_network
         from launcher.scenario_file.preparation import prepare as check
 
-        key_folder(file, read[0])
+        check_network_table(file, read[0])
         with busy("Checking ..."):
             preparation = check(file, tell, read)
         for warning in preparation.warnings:
             tell(f"Warning: {warning}", style="yellow")
-        mission = with_keys(file, preparation.scenario, spread(preparation.mission, network))
+        mission = on_network(file, preparation)
         for name, peers in write_host_folders(folder, file, mission, preparation.environment).items():
             install = " and ".join(packages_to_install(mission, peers))
             todo = f"copy it to {network.hosts[peers[0]]}, "

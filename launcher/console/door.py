@@ -10,6 +10,7 @@ from __future__ import annotations
 import contextlib
 import hmac
 import os
+import re
 import secrets
 import socket
 from collections.abc import Mapping
@@ -48,7 +49,8 @@ class Door(msgspec.Struct, frozen=True, kw_only=True):
         if not slash or not hmac.compare_digest(secret.encode(), self.secret.encode()):
             return None
         named = headers.get("Host", "")  # its port may be another one: that of a tunnel
-        if named.rpartition(":")[0] not in (_in_address(self.host), "localhost"):
+        # Browsers leave the port out if it is 80 or 443.
+        if re.sub(r":[0-9]+\Z", "", named).lower() not in (_in_address(self.host), "localhost"):
             return None
         own = f"{self._scheme}://{named}"
         return inside.partition("?")[0] if headers.get("Origin", own) == own else None

@@ -8,7 +8,6 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import signal
-import socket
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -24,8 +23,9 @@ from agents.records import Mishap
 from agents.runtime import import_all
 from agents.team_identity import identity_of
 from launcher.hosts.meeting import Meeting
-from launcher.hosts.places import elsewhere, spread
+from launcher.hosts.places import elsewhere
 from launcher.kernels import load, parts_for
+from launcher.live.admission import check_network_table, on_network
 from launcher.live.all_peers import AllPeers
 from launcher.live.chaos import Chaos, LiveFault, check_live
 from launcher.live.chaos_control import KEYS, hearing_keys, listening, obey, order_of_key
@@ -43,7 +43,6 @@ from launcher.live.status import shown
 from launcher.live.supervisor import PeerProcesses, Supervisor
 from launcher.scenario_file.fault_timetable import FaultyTimetable, describe, read_timetable
 from launcher.scenario_file.ground import Ground
-from launcher.scenario_file.keys import key_folder, with_keys
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.scenario_file.run_folder import RUNS, RunFolder
 from launcher.scenario_file.scenario import Scenario, ScenarioFault
@@ -52,7 +51,7 @@ from launcher.wording import counted
 from protocol.buses.bus import Refused
 from protocol.buses.inbox import Inbox
 from protocol.buses.link_faults import LINKS, LinkTable
-from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
+from protocol.buses.zenoh_bus import ZenohBus
 
 STOPPING = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 """Each of these signals ends the run in order."""
@@ -97,30 +96,15 @@ def run(
         ScenarioFault: the scenario or the timetable cannot be run. Nothing has been started then.
         FaultyTimetable: the timetable does not fit.
     """
-    key_folder(file, read[0])
-    if read[0].network.hosts and read[0].radio.model != "ideal":
-        raise ScenarioFault(
-            f"{file}: radio.model is '{read[0].radio.model}' and network.hosts is given; radios between hosts are "
-            "real, remove one of the two"
-        )
+    check_network_table(file, read[0])
     with busy("Checking ..."):
         preparation = prepare(file, lambda text: tell(text, console), read)
         import_all()  # before mission time begins
         load(parts_for(preparation.mission.placements, announces=preparation.mission.announces))
     for warning in preparation.warnings:
         tell(f"Warning: {warning}", console, "yellow")
-    mission = preparation.mission
-    network = preparation.scenario.network
-    if network.hosts:
-        mission = spread(mission, network)
-    else:
-        listens = dict(
-            zip((entry.name for entry in mission.processes), reserve_endpoints(file, preparation), strict=True)
-        )
-        roster = tuple(structs.replace(entry, endpoint=listens.get(entry.name, "")) for entry in mission.roster)
-        mission = structs.replace(mission, roster=roster)
+    mission, network = on_network(file, preparation), preparation.scenario.network
     here = [entry.name for entry in mission.processes if entry.name not in elsewhere(mission)]
-    mission = with_keys(file, preparation.scenario, mission)
     mission = structs.replace(mission, duration_s=duration_s or mission.duration_s)
     faults = _faults(file, preparation, timetable)
     for fault in faults:
@@ -233,25 +217,6 @@ def _gather(
         forks.close()
         folder.path.rmdir()
         raise
-
-
-def reserve_endpoints(file: Path, preparation: Preparation) -> list[str]:
-    """Choose an endpoint for each peer. Raise ScenarioFault if a port is taken."""
-    count, base_port = len(preparation.mission.processes), preparation.scenario.network.base_port
-    if base_port is None:
-        return free_endpoints(count)
-    for port in range(base_port, base_port + count):
-        with socket.socket() as probe:
-            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)  # closed connections do not count
-            try:
-                probe.bind(("127.0.0.1", port))
-                probe.listen()
-            except OSError as problem:
-                raise ScenarioFault(
-                    f"{file}: network.base_port: port {port} on 127.0.0.1 is taken; choose another base_port "
-                    f"({count} ports from it on are used), or leave it out and free ones are found"
-                ) from problem
-    return [f"tcp/127.0.0.1:{port}" for port in range(base_port, base_port + count)]
 
 
 async def _accompany(

@@ -11,12 +11,14 @@ from agents.mission import Mission
 from agents.ros2.map_grid import map_grid
 from agents.ros2.mission_markers import MissionMarkers
 from agents.ros2.node import NoRosDomain, Ros2Node
+from agents.team_identity import identity_of
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import tell
 from planning.environment import Environment
 from protocol.buses.bus import Received
 from protocol.buses.inbox import Inbox
 from protocol.buses.zenoh_bus import ZenohBus
+from protocol.credentials.holders import LAUNCHER
 from protocol.messages import MalformedMessage, decode
 
 MAP: Final = "/sightline/map"
@@ -43,7 +45,9 @@ def show_in_rviz(
 
     Raises:
         ScenarioFault: there is no such interface.
+        KeyFault: the team has keys, and those of the launcher are missing or void.
     """
+    identity = identity_of(mission, LAUNCHER, time.time)
     try:
         node = Ros2Node(domain, interface)
     except NoRosDomain as problem:
@@ -55,7 +59,9 @@ def show_in_rviz(
     markers = MissionMarkers(frame, mission.robot_radius_m)
     inbox: Inbox[None] = Inbox()
     name = f"rviz_{secrets.token_hex(4)}"
-    bus = ZenohBus.open(mission.team, name, None, mission.endpoints, inbox.put, operator=True, kinds=KINDS)
+    bus = ZenohBus.open(
+        mission.team, name, None, mission.endpoints, inbox.put, operator=True, kinds=KINDS, identity=identity
+    )
     try:
         while not ended.wait(DRAWS_S):
             for event in inbox.wait(0.0):

@@ -7,9 +7,10 @@ from pathlib import Path
 
 from msgspec import structs
 
+from agents.drivers.loading import BUILT_IN
 from agents.mission import Mission
 from launcher.scenario_file.scenario import Scenario, ScenarioFault
-from protocol.credentials.holders import LAUNCHER, KeyFault, is_exposed
+from protocol.credentials.holders import LAUNCHER, KeyFault, is_exposed, why_unprotected
 
 
 def key_folder(file: Path, scenario: Scenario) -> str:
@@ -48,13 +49,30 @@ def with_keys(file: Path, scenario: Scenario, mission: Mission) -> Mission:
         mission: with endpoints, as far as they are known.
 
     Raises:
-        ScenarioFault: a peer or the launcher has no valid key, or there are none and an endpoint can be reached from
-            other machines.
+        ScenarioFault: a peer or the launcher has no valid key; the team has keys, and a link would not be
+            encrypted; or it has none, and other machines can reach an endpoint.
     """
     folder = key_folder(file, scenario)
-    if not folder:
+    if folder:
+        _check_protected(file, mission)
+    else:
         _check_hidden(file, mission)
     return structs.replace(mission, keys=folder)
+
+
+def _check_protected(file: Path, mission: Mission) -> None:
+    """Refuse a zenoh driver whose link the team's keys would not protect. The endpoints of peers are always tcp."""
+    for peer, choice in mission.drivers.items():
+        listen = str(choice.options.get("listen", ""))
+        if not listen or choice.driver not in ("zenoh", BUILT_IN["zenoh"]):
+            continue
+        if why := why_unprotected(listen):
+            raise ScenarioFault(f"{file}: options.listen of {peer}: {why}")
+        if is_exposed(listen) and choice.options.get("keys") == "":
+            raise ScenarioFault(
+                f"{file}: options.keys of {peer} is empty, so anybody who reaches {listen} could speak for its body; "
+                "leave that option out"
+            )
 
 
 def _check_hidden(file: Path, mission: Mission) -> None:

@@ -10,7 +10,8 @@
 - *Late joiners ask*: a peer that sees another's token queries that peer's keys. The answer is the other's last message
   of each standing kind, byte for byte. Answers are delivered like publications, so that old and duplicate ones are
   dropped as usual. No message is missed in between: zenoh announces our subscriptions to the other side before it
-  passes on the query. Other programs may ask in the same way at any time, ``get("<team>/v1/**")``.
+  passes on the query. Other programs may ask in the same way at any time, ``get("<team>/v1/**")``. The map
+  is not repeated, so a bus that needs it asks again every second until it has it.
 - *Peers that pass messages on* (:mod:`protocol.relaying`) subscribe to each other's frames instead, do not ask, and
   answer for all whom they have heard.
 """
@@ -58,6 +59,8 @@ MOST_ROUTES: Final = 1024
 
 MOST_REFUSALS: Final = 256
 """Most speakers and reasons whose refused publications are counted."""
+
+_FRAME: Final = zenoh.Encoding.APPLICATION_OCTET_STREAM
 
 Take: TypeAlias = Callable[[], Any]
 """Returns the next arrival from one source, or None."""
@@ -111,6 +114,8 @@ class ZenohBus:
         self._echoes: deque[tuple[str, bytes, bytes]] = deque(maxlen=MOST_WAITING)
         self._linked: set[str] = set()
         """Peers whose tokens are there."""
+        self._missing = set(LASTING_KINDS & (kinds or frozenset()))
+        """Lasting kinds that this bus is to receive, and has not yet. They are sent only once, so it keeps asking."""
         self._said: dict[str, tuple[float, bytes, bytes | None]] = {}
         """Standing key → time, payload and seal of its last publication; None: it is this peer's own."""
         self._leaving = threading.Event()
@@ -193,7 +198,7 @@ class ZenohBus:
             self._session.put(
                 key,
                 payload,
-                encoding=zenoh.Encoding.APPLICATION_JSON,
+                encoding=_FRAME if kind == keys.HOP else zenoh.Encoding.APPLICATION_JSON,
                 attachment=self._seal(key, payload) if seal is None else seal or None,
                 congestion_control=zenoh.CongestionControl.DROP,
                 priority=zenoh.Priority.INTERACTIVE_HIGH if kind == "deployment" else zenoh.Priority.DATA,
@@ -247,9 +252,14 @@ class ZenohBus:
 
     def _read(self) -> None:
         """Poll all sources until the bus is closed."""
+        asked_s = time.monotonic()
         while self._open:
             for take, handle in self._sources:
                 self._take_all(take, handle)
+            if self._missing and self._linked and time.monotonic() > asked_s + ANSWER_WITHIN_S:
+                asked_s = time.monotonic()
+                with suppress(zenoh.ZError):  # loses this query only
+                    self._query("*", self._missing)
             time.sleep(reading_period_s(len(self._linked), passes_on=self._passes_on))
 
     def _take_all(self, take: Take, handle: Callable[[Any], None]) -> None:
@@ -285,6 +295,8 @@ class ZenohBus:
                     self._refuse(key, refusal)
                 return
         self._keep_route(key)
+        if self._missing:
+            self._missing.discard(keys.route(key)[0])
         self._deliver(Received(key, payload, attachment or b"" if self._passes_on else b""))
 
     def _refuse(self, key: str, why: str) -> None:
@@ -311,7 +323,11 @@ class ZenohBus:
         """Ask a peer for its standing messages, and for lasting ones if this bus is to receive those by name."""
         kinds = self._kinds
         wanted = ["*"] if kinds is None or kinds & STANDING_KINDS else []
-        for kind in (*wanted, *sorted(LASTING_KINDS & (kinds or frozenset()))):
+        self._query(peer, [*wanted, *sorted(LASTING_KINDS & (kinds or frozenset()))])
+
+    def _query(self, peer: str, kinds: Collection[str]) -> None:
+        """Ask for the last message of each kind that a peer has sent; ``*`` stands for any peer, or any kind."""
+        for kind in kinds:
             self._session.get(
                 keys.Address(self.team, peer, kind).key,
                 zenoh.handlers.Callback(self._answers.append, indirect=False),  # no thread for each query

@@ -31,6 +31,7 @@ os.environ.setdefault("ZENOH_RUNTIME", "(rx: (worker_threads: 16))")
 
 import zenoh
 
+from protocol.credentials.holders import why_unprotected
 from protocol.messages import MAXIMUM_PAYLOAD_BYTES
 
 if TYPE_CHECKING:
@@ -65,10 +66,13 @@ def open_session(
         answers_ms: how long a dial waits for an answer.
 
     Raises:
-        BusUnavailable: an endpoint is malformed, or the port to listen on is not available.
+        BusUnavailable: an endpoint is malformed or cannot be protected by the keys, or the port
+            to listen on is not available.
     """
     for endpoint in [*connect, *([] if listen is None else [listen])]:
         _check(endpoint)
+        if identity is not None and (why := why_unprotected(endpoint)):
+            raise BusUnavailable(why)
     others = [endpoint for endpoint in connect if listen is None or listen not in connect or endpoint > listen]
     configuration = zenoh.Config()
     settings = _settings(listen, others) | {"transport/unicast/open_timeout": answers_ms}

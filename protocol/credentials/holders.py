@@ -21,6 +21,9 @@ LAUNCHER: Final = "launcher"
 
 _PEER: Final = re.compile(r"base|agent|robot[0-9]{1,3}")
 _DRIVER: Final = re.compile(r"(base|robot[0-9]{1,3})_driver")
+_SOCKET_SETTINGS: Final = frozenset({"iface", "bind", "dscp", "so_sndbuf", "so_rcvbuf"})
+"""Settings behind the ``#`` of an endpoint that leave TLS alone. Others, such as ``enable_mtls``, replace ours."""
+
 _BODY_SAYS: Final = frozenset({"pose", "range"})
 
 
@@ -80,6 +83,17 @@ def holder_named(name: str) -> Holder:
     if _PEER.fullmatch(name):
         return Holder(name, "peer")
     return Holder(name, "driver" if _DRIVER.fullmatch(name) else "operator")
+
+
+def why_unprotected(endpoint: str) -> str:
+    """Why a team with keys must not use an endpoint, and what to do; empty if TLS with its keys protects the link."""
+    scheme = endpoint.partition("/")[0]
+    if scheme not in ("tcp", "tls"):
+        return f"{endpoint} uses '{scheme}', and keys encrypt only tcp and tls links; write it as tcp/HOST:PORT"
+    for setting in filter(None, endpoint.partition("#")[2].split(";")):
+        if (name := setting.partition("=")[0]) not in _SOCKET_SETTINGS:
+            return f"{endpoint} sets '{name}', which could overrule the team's keys; leave that setting out"
+    return ""
 
 
 def is_exposed(endpoint: str) -> bool:

@@ -54,6 +54,7 @@ class Identity:
         folder = self._folder.path
         certificate, private_key = str(folder / f"{self.name}.crt"), str(folder / f"{self.name}.key")
         return {
+            "transport/link/protocols": ["tls"],  # so that zenoh itself neither dials nor accepts a plain link
             "transport/link/tls": {
                 "root_ca_certificate": str(folder / f"{AUTHORITY}.crt"),
                 "listen_certificate": certificate,
@@ -63,7 +64,7 @@ class Identity:
                 "enable_mtls": True,
                 "verify_name_on_connect": False,
                 "close_link_on_expiration": True,
-            }
+            },
         }
 
     def seal(self, key: str, payload: bytes) -> bytes:

@@ -13,6 +13,7 @@ import pytest
 
 from protocol.buses.bus import BusEvent, PeerAppeared, Received, Refused
 from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
+from protocol.buses.zenoh_settings import open_session
 from protocol.credentials.identity import Identity
 from protocol.keys import HOP, Address
 from protocol.relaying.flood import Flood
@@ -86,6 +87,9 @@ def test_a_row_of_peers_hears_one_end_at_the_other_and_no_false_word(stack: Exit
         identity=Identity(folder, "visitor", NAMES),
     )  # fmt: skip
     stack.callback(visitor.close)
+    program, samples = open_session(None, endpoints[-1:], Identity(folder, "visitor", NAMES)), []
+    stack.callback(program.close)
+    program.declare_subscriber(f"{TEAM}/**", lambda one: samples.append((str(one.encoding), one.payload.to_bytes())))
 
     for name, speaker in row.items():
         for other in set(NAMES) - {name}:
@@ -107,3 +111,5 @@ def test_a_row_of_peers_hears_one_end_at_the_other_and_no_false_word(stack: Exit
     assert not [event for event in old if isinstance(event, Received | Refused)]
     wait_for(lambda: any(event.payload == text(2) for event in watched if isinstance(event, Received)), watched)
     assert not [event for event in watched if isinstance(event, Refused)], "to hear a message twice is no offence"
+    wait_for(lambda: ("application/json", text(2)) in samples, samples)
+    assert {payload for _, payload in samples} <= {text(1), text(2)}, "a program that reads everything gets JSON alone"

@@ -30,7 +30,7 @@ from launcher.live.operator import send_goal
 from launcher.scenario_file.network_table import Network
 from protocol.buses.bus import BusEvent, PeerAppeared, Received, Refused
 from protocol.buses.questions import QuestionBus
-from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
+from protocol.buses.zenoh_bus import BusUnavailable, ZenohBus, free_endpoints
 from protocol.buses.zenoh_settings import open_session
 from protocol.credentials.holders import LAUNCHER
 from protocol.credentials.identity import Identity
@@ -64,6 +64,19 @@ def keys_in(path: Path, *names: str, days: float = 1.0) -> KeyFolder:
     for name in names:
         folder.add(name, days)
     return folder
+
+
+@pytest.mark.parametrize("scheme", ["udp", "tcp"])
+def test_the_settings_of_an_identity_let_zenoh_itself_open_no_plain_link(scheme: str, tmp_path: Path) -> None:
+    identity, (endpoint,) = Identity(keys_in(tmp_path, "ada").path, "ada", ()), free_endpoints(1)
+    config = zenoh.Config()
+    plain = {"listen/endpoints": [endpoint.replace("tcp", scheme)], "scouting/multicast/enabled": False}
+    for place, value in (identity.settings | plain).items():
+        config.insert_json5(place, json.dumps(value))
+    with pytest.raises(zenoh.ZError, match=f"Unsupported protocol: {scheme}"):
+        zenoh.open(config).close()
+    with pytest.raises(BusUnavailable, match="uses 'udp', and keys encrypt only tcp and tls"):
+        open_session(None, [endpoint.replace("tcp", "udp")], identity)
 
 
 def test_strangers_reach_nobody_and_false_members_are_named(

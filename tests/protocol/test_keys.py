@@ -41,6 +41,7 @@ def test_a_key_that_can_be_read_is_the_key_of_its_address_and_has_its_route(key:
     [
         "", "office", "office/v1/robot1", "office/v2/robot1/state", "office/v1/operator/state", "a/v1/b/c/d/e",
         "office/v1/robot1/state/base", "office/v1/robot1/vote/", "office/v1/operator/ada/vote/base",
+        "office/v1/robot1/hop", "office/@relay1/robot1/state",
     ],
 )  # fmt: skip
 def test_foreign_keys_have_no_address(key: str) -> None:

@@ -20,6 +20,11 @@ OWN = {"Host": "127.0.0.1:4711"}
         ("/s3cret/map.js?1", OWN, "map.js"),
         ("/s3cret/feed", {**OWN, "Origin": "http://127.0.0.1:4711"}, "feed"),
         ("/s3cret/feed", {"Host": "localhost:8080", "Origin": "http://localhost:8080"}, "feed"),  # through a tunnel
+        ("/s3cret/feed", {"Host": "127.0.0.1", "Origin": "http://127.0.0.1"}, "feed"),  # port 80
+        ("/s3cret/", {"Host": "localhost"}, ""),
+        ("/s3cret/", {"Host": "example.org"}, None),
+        ("/s3cret/", {"Host": "localhost:80.example.org"}, None),
+        ("/s3cret/feed", {"Host": "127.0.0.1", "Origin": "http://127.0.0.1:8080"}, None),
         ("/s3cret", OWN, None),
         ("/", OWN, None),
         ("/secret/feed", OWN, None),
@@ -36,6 +41,12 @@ OWN = {"Host": "127.0.0.1:4711"}
 )
 def test_only_the_servers_own_pages_get_in(path: str, headers: dict[str, str], inside: str | None) -> None:
     assert DOOR.admit(path, headers) == inside
+
+
+@pytest.mark.parametrize("named", ["[2001:db8::7]", "[2001:db8::7]:8443"])
+def test_an_ipv6_address_is_known_with_and_without_a_port(named: str) -> None:
+    door = Door(host="2001:db8::7", port=443, secret="x")
+    assert door.admit("/x/feed", {"Host": named, "Origin": f"https://{named}"}) == "feed"
 
 
 def test_a_console_that_is_started_again_has_the_same_address_and_keeps_it_to_itself(tmp_path: Path) -> None:

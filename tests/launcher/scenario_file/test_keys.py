@@ -84,3 +84,40 @@ def test_the_doctor_says_first_that_keys_are_missing_and_what_makes_them(tmp_pat
     assert (finding.grade, finding.what) == ("wrong", "keys")
     assert finding.text == f"network.keys: {tmp_path}/keys has no keys yet"
     assert finding.remedy == f"`sightline keys init {file}` makes them"
+
+
+@pytest.mark.parametrize(
+    ("options", "refusal"),
+    [
+        ({"listen": "udp/127.0.0.1:17502"}, "options.listen of robot1: udp/127.0.0.1:17502 uses 'udp'"),
+        ({"listen": "ws/0.0.0.0:17502"}, "uses 'ws'"),
+        ({"listen": "tcp/0.0.0.0:17502#iface=lo;enable_mtls=false"}, "sets 'enable_mtls'"),
+        ({"listen": "tcp/0.0.0.0:17502", "keys": ""}, "options.keys of robot1 is empty"),
+    ],
+)
+def test_a_team_with_keys_refuses_links_that_they_would_not_protect(
+    options: dict[str, str], refusal: str, tmp_path: Path
+) -> None:
+    file = tmp_path / "trial.toml"
+    file.write_text(SCENARIO + 'keys = "keys"\n')
+    sightline("keys", "init", file)
+    driven = structs.replace(team(), drivers={"robot1": DriverChoice(driver="zenoh", options=options)})
+    with pytest.raises(ScenarioFault, match=refusal):
+        with_keys(file, read_scenario(file), driven)
+
+
+@pytest.mark.parametrize(
+    ("more", "refusal"),
+    [
+        ('[network.hosts]\nrobot1 = "127.0.0.2"\n[radio]\nmodel = "sight"\n', "remove one of the two"),
+        ('keys = "keys"\n', "has no keys yet"),
+    ],
+)
+def test_check_refuses_in_the_words_of_run(more: str, refusal: str, tmp_path: Path) -> None:
+    file = tmp_path / "trial.toml"
+    file.write_text(SCENARIO + more)
+    checked, run = (CliRunner().invoke(app, [command, str(file)]) for command in ("check", "run"))
+    assert checked.exit_code == run.exit_code == 2
+    assert refusal in checked.stderr
+    assert checked.stderr == run.stderr
+    assert "sound" not in checked.stdout

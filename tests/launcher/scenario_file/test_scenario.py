@@ -378,7 +378,7 @@ def test_packaged_scenarios_are_sound(name: str) -> None:
 
 
 def test_a_taken_port_is_named(write: Write) -> None:
-    from launcher.live.run import reserve_endpoints
+    from launcher.live.admission import reserve_endpoints
 
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
