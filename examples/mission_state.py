@@ -27,7 +27,7 @@ with zenoh.open(config) as session:
     while True:
         body = json.loads(said.get().payload.to_string())["body"]
         if body["kind"] == "estimate" and body["center"]:
-            person = "within {area_m2:.1f} m² around {center}, heard {age_s:.1f} s ago".format(**body)
+            person = "in a region of {area_m2:.1f} m² around {center}, heard {age_s:.1f} s ago".format(**body)
         elif body["kind"] == "chain":
             print(f"\r{body['leader'] or 'nobody'} leads; {body['text']}; person {person}\033[K", end="", flush=True)
         elif body["kind"] == "alarm":

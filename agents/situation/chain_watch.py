@@ -49,6 +49,10 @@ class ChainWatch:
         """How long the chain has held, been broken, or been unknown."""
         return now_s - self._since[WHOLE][1] if WHOLE in self._since else 0.0
 
+    def forget(self) -> None:
+        """Count all times anew from the next look: this peer has not watched, and may have missed a break."""
+        self._since = {}
+
     def look(
         self,
         edges: Sequence[NamedEdge],

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from typing import Final
 
 from agents.mission import Mission
@@ -13,13 +14,16 @@ from agents.situation.chain_watch import ChainWatch
 from agents.situation.situation_words import describe_time
 from agents.wording import count_relays, describe_place
 from protocol.election.roster import Roster
-from protocol.messages import DeploymentOrder, Point
+from protocol.messages import DeploymentOrder, Instruction, Point
 
 UNHEARD_S: Final = 5.0
 """An agent that has not been heard of for longer is worth an alarm."""
 
 BESIDE_M: Final = 1.5
 """An agent that is this near to a robot that does not get on is in its way."""
+
+MOST_NAMED: Final = 3
+"""An alarm counts robots instead of naming them if there are more."""
 
 THERE_M: Final = 0.5
 """A robot that is this near to its place is there."""
@@ -51,24 +55,24 @@ def chain_concerns(
     if chain.silent:
         remedy = "see whether it has power; the team does without it if it can"
         concerns.append(Concern("router_silent", f"nobody is heard over {', '.join(chain.silent)}", remedy))
+    instructions = () if plan is None else plan.instructions
     if not chain.joined:
         remedy = "see whether the base station is on, and in reach of the network; the robots go on without it"
         concerns.append(Concern("chain_broken", f"the chain is {text}", remedy))
     elif chain.holds is False and last is not None:
         near = min(chain.joined, key=lambda name: math.dist(places[name], last.center))
         remedy = f"ask {agent} to wait, or to go towards {near} at {describe_place(places[near])}, which is in contact"
-        concerns.append(Concern("chain_broken", f"the chain is {text}", remedy))
+        concerns.append(_under_orders(Concern("chain_broken", f"the chain is {text}", remedy), instructions))
     searches = plan is not None and plan.why is not None and plan.why.searches
     if last is None or last.age_s > UNHEARD_S:
         known = "yet" if last is None else f"for {describe_time(last.age_s)}"
         where = "" if last is None else f"; it was near {describe_place(last.center)}"
         remedy = f"ask {agent} by other means where it is, and see whether its radio is on"
-        if searches:
+        if searches and Instruction(what="hold") not in instructions:
             remedy += "; robots are searching meanwhile"
         patience_s = UNHEARD_S if last is None else 0.0
-        concerns.append(
-            Concern("agent_unheard", f"nobody has heard of {agent} {known}{where}", remedy, patience_s=patience_s)
-        )
+        unheard = Concern("agent_unheard", f"nobody has heard of {agent} {known}{where}", remedy, patience_s=patience_s)
+        concerns.append(_under_orders(unheard, instructions))
     if plan is None or plan.decision == 0 or plan.serves or searches:
         return concerns
     needed, there = plan.relays_needed, len(plan.relays)
@@ -78,8 +82,24 @@ def chain_concerns(
         if needed > there:
             text = f"{agent} is {count_relays(needed)} away from the base station, and the team has {there}"
             remedy += ", or send more robots"
-        concerns.append(Concern("out_of_reach", text, remedy))
+        concerns.append(_under_orders(Concern("out_of_reach", text, remedy), instructions))
     return concerns
+
+
+def _under_orders(concern: Concern, instructions: Sequence[Instruction]) -> Concern:
+    """Add to a loss of contact which orders of an operator keep robots from following the agent, if any do."""
+    for_all = {one.what for one in instructions if one.robot is None}
+    robots = sorted({one.robot for one in instructions if one.robot is not None})
+    if "hold" in for_all:
+        cause, remedy = "the robots cannot follow, because an operator has ordered them to hold", "the team"
+    elif "meet" in for_all:
+        cause, remedy = "the robots do not follow, because an operator has sent them to a meeting place", "the team"
+    elif robots:
+        remedy = ", ".join(robots) if len(robots) <= MOST_NAMED else f"{len(robots)} robots"
+        cause = f"an operator's order keeps {remedy} from helping"
+    else:
+        return concern
+    return replace(concern, text=f"{concern.text}; {cause}", remedy=f"order {remedy} to go on, or {concern.remedy}")
 
 
 def way_concerns(

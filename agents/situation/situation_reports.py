@@ -48,6 +48,9 @@ LEADERLESS_S: Final = 1.5
 BEGIN_S: Final = 5.0
 """A peer's first alarms come so long after its start: the others start, too."""
 
+BLIND_S: Final = 2.0
+"""A peer that has not looked at the chain for so long, because it hung, no longer knows since when the chain holds."""
+
 MILLIMETRES: Final = 3
 """Decimals of coordinates; more would only make messages longer."""
 
@@ -100,7 +103,7 @@ class SituationReports:
         self._chain = ChainWatch(environment, self._base.name, self._agent, link_watch)
         self._alarms, self._standstill = AlarmBook(), Standstill()
         self._looking, self._speaking, self._listening = (Rhythm(time_s, 0.0) for time_s in (LOOK_S, SPEAK_S, LISTEN_S))
-        self._begun_s, self._begun = now_s, False
+        self._begun_s, self._begun, self._looked_s = now_s, False, now_s
         self._last: Point | None = None
         """Middle of the agent's region when the agent was last ranged or heard; the region only grows afterwards."""
         self._heard_s = -math.inf
@@ -114,6 +117,9 @@ class SituationReports:
         if not self._begun and self._allegiance.name == self._base.name:
             effects.append(Publish(describe_map(self._environment)))
         self._begun = True
+        if now_s > self._looked_s + max(BLIND_S, 2.0 / self._mission.control_hz):
+            self._chain.forget()
+        self._looked_s = now_s
         latest, places = self._orders.latest, self._places()
         edges = () if latest is None else latest.edges
         changed = self._chain.look(

@@ -1,31 +1,25 @@
-"""The team as a listener sees it: who is up, what each peer does, and whether the chain holds.
+"""The team as a listener sees it: who is up, what each peer does, and whether the person is in contact.
 
 :class:`TeamView` is pure: it takes events and the time, and returns a :class:`Status`.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import math
 from dataclasses import dataclass, field
 
-import numpy as np
-from numpy.typing import NDArray
-
 from agents.mission import Mission
-from agents.team.routers import known_routers
-from planning.environment import Environment
-from planning.environment.connectivity import chain_connected
 from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.election import LEASE_S
 from protocol.keys import parse
 from protocol.messages import (
+    ChainReport,
     DeploymentOrder,
     Envelope,
     EstimateReport,
     Heartbeat,
     Intent,
     MalformedMessage,
-    Placement,
     Point,
     State,
     VoteRequest,
@@ -35,7 +29,10 @@ from protocol.messages import (
 SILENT_AFTER_S = 2.0
 """A peer that is silent for longer counts as down, even if its token is there."""
 
-HEARD_KINDS = frozenset({"heartbeat", "state", "intent", "vote_request", "deployment", "estimate"})
+REPORT_LASTS_S = 4.0
+"""The chain is reported twice a second, and an election takes a second or two. An older report may be false by now."""
+
+HEARD_KINDS = frozenset({"heartbeat", "state", "intent", "vote_request", "deployment", "estimate", "chain"})
 """What a listener has to hear."""
 
 
@@ -54,6 +51,24 @@ class PeerStatus:
 
 
 @dataclass(frozen=True, slots=True)
+class Contact:
+    """Whether the person is joined to the base station."""
+
+    holds: bool | None
+    """None: the team cannot tell, or has not reported it lately."""
+    since_s: float
+    """Mission time from which on that has been so."""
+
+
+@dataclass(frozen=True, slots=True)
+class Whereabouts:
+    """A disc that contains the team's whole estimate of where the person is. Metres, map frame."""
+
+    center: Point
+    radius_m: float
+
+
+@dataclass(frozen=True, slots=True)
 class Status:
     """The team at one moment."""
 
@@ -64,15 +79,10 @@ class Status:
     """The leader's latest order."""
     leader: str | None
     """Who has led within the last lease."""
-    estimate: EstimateReport | None
-    """Where an agent that announces nothing may be, as the team says; None: it knows nothing yet."""
-    agent_visible: bool | None
-    """Whether the base station or a robot that is up sees the agent; None if nobody knows."""
-    chain_connected: bool
-    """Whether robots and routers that see each other join the agent to the base station, by true line of sight between
-    reported positions. For an agent that announces nothing: whether the base station is joined to all relays."""
-    links: int
-    """Number of pairs of peers that see each other."""
+    whereabouts: Whereabouts | None
+    """Of a person who does not announce a position; None: the team has not found the person yet."""
+    contact: Contact | None
+    """None before the team's first report."""
 
     @property
     def up(self) -> int:
@@ -102,11 +112,14 @@ class TeamView:
     """What has been heard of a team."""
 
     mission: Mission
-    environment: Environment
-    estimate: EstimateReport | None = None
     goal: Point | None = None
     deployment: DeploymentOrder | None = None
     _known: dict[str, _Known] = field(default_factory=dict)
+    _estimate: tuple[EstimateReport, float] | None = None
+    """The latest estimate, and when it was heard."""
+    _chain: tuple[ChainReport, float] | None = None
+    """The latest report of the chain, and when it was heard."""
+    _contact: Contact | None = None
     _read: dict[str, bytes] = field(default_factory=dict)
     """Key → what came last under it: where peers pass on what they hear, the same comes from several."""
     _latest_term: tuple[int, str] = (-1, "")
@@ -158,8 +171,11 @@ class TeamView:
             case VoteRequest(epoch=epoch, warrant=warrant) if warrant is not None:
                 self._note_leader(epoch, envelope.sender, now_s)
             case EstimateReport() as estimate:
-                if self.estimate is None or estimate.epoch >= self.estimate.epoch:
-                    self.estimate = estimate
+                if _replaces(estimate, self._estimate, now_s):
+                    self._estimate = estimate, now_s
+            case ChainReport() as chain:
+                if _replaces(chain, self._chain, now_s):
+                    self._note_contact(chain, now_s)
             case DeploymentOrder() as deployment:
                 self._note_leader(deployment.authority.epoch, envelope.sender, now_s)
                 if self.deployment is None or _later(deployment, self.deployment):
@@ -170,40 +186,37 @@ class TeamView:
         return self._latest_term[1] if now_s - self._led_at_s < LEASE_S else None
 
     def status(self, now_s: float) -> Status:
-        """The team now. O(n²) lines of sight for n peers."""
+        """The team now."""
         peers = tuple(self._peer(entry.name, now_s) for entry in self.mission.processes)
-        placed = [(peer.name, peer.position) for peer in peers if peer.up and peer.position is not None]
-        names = [name for name, _ in placed]
-        seen = np.zeros((0, 0), dtype=bool)
-        if placed:
-            places = [*(position for _, position in placed), *known_routers(self.mission, self.deployment).values()]
-            seen = self.environment.visibility_matrix(np.array(places))
-        among = seen[: len(placed), : len(placed)]
-        base, agent = self.mission.base_station.name, self.mission.tracked_agent.name
-        visible: bool | None = False
-        connected = False
-        if not self.mission.announces:
-            visible = None
-            chain = [base, *(placement.robot for placement in self._relays())]
-            connected = all(name in names for name in chain) and _joined(seen, [names.index(name) for name in chain])
-        elif agent in names:
-            j = names.index(agent)
-            visible = bool(among[j].sum() > 1)
-            connected = base in names and chain_connected(seen, names.index(base), j)
-        return Status(
-            peers=peers,
-            goal=self.goal,
-            deployment=self.deployment,
-            leader=self.leader(now_s),
-            estimate=self.estimate if self.estimate is not None and self.estimate.center is not None else None,
-            agent_visible=visible,
-            chain_connected=connected,
-            links=int((among.sum() - len(placed)) // 2),
-        )
+        base = next(peer for peer in peers if peer.name == self.mission.base_station.name)
+        if self._contact is not None and self._chain is not None:
+            holds = self._chain[0].holds if now_s < self._chain[1] + REPORT_LASTS_S else None
+            if base.mode == "lost" and not base.up:  # the team takes longer to notice and report that
+                holds = False
+            if holds is not self._contact.holds:
+                self._contact = Contact(holds, now_s)
+        return Status(peers, self.goal, self.deployment, self.leader(now_s), self._whereabouts(now_s), self._contact)
 
-    def _relays(self) -> tuple[Placement, ...]:
-        placements = self.deployment.placements if self.deployment else ()
-        return tuple(placement for placement in placements if not placement.spare)
+    def _note_contact(self, chain: ChainReport, now_s: float) -> None:
+        """Take in a report. Contact counts from when it is shown again: a new leader may have missed the break."""
+        said_s, before = max(0.0, now_s - chain.since_s), self._contact
+        self._chain = chain, now_s
+        if before is None:
+            self._contact = Contact(chain.holds, said_s)
+        elif chain.holds and before.holds and said_s > before.since_s + SILENT_AFTER_S:
+            self._contact = Contact(True, said_s)  # there was a break whose reports were lost
+        elif before.holds and not chain.holds:
+            self._contact = Contact(chain.holds, max(said_s, before.since_s))
+
+    def _whereabouts(self, now_s: float) -> Whereabouts | None:
+        """The farthest corner of the region gives the radius, which grows by what the person can have walked since."""
+        if self._estimate is None or self.mission.announces:
+            return None
+        estimate, heard_s = self._estimate
+        if (center := estimate.center) is None:
+            return None
+        farthest_m = max((math.dist(center, corner) for ring in estimate.outline for corner in ring), default=0.0)
+        return Whereabouts(center, farthest_m + self.mission.agent_speed_m_s * (now_s - heard_s))
 
     def _note_leader(self, epoch: int, leader: str, now_s: float) -> None:
         """A leader has spoken. Leaders of earlier terms do not count."""
@@ -217,9 +230,11 @@ class TeamView:
         return PeerStatus(name, up, mode, known.position, known.obeying)
 
 
-def _joined(seen: NDArray[np.bool_], chosen: Sequence[int]) -> bool:
-    """Whether all chosen rows are one network, over any others."""
-    return all(chain_connected(seen, chosen[0], other) for other in chosen[1:])
+def _replaces(
+    report: ChainReport | EstimateReport, before: tuple[ChainReport | EstimateReport, float] | None, now_s: float
+) -> bool:
+    """Whether a report counts. One of an earlier epoch does only when the later speaker has fallen silent."""
+    return before is None or report.epoch >= before[0].epoch or now_s > before[1] + SILENT_AFTER_S
 
 
 def _later(new: DeploymentOrder, old: DeploymentOrder) -> bool:

@@ -127,7 +127,7 @@ def run(
     names = [entry.name for entry in mission.roster]
     bodies = BodyPlaces(folder.path / BODIES, mission.bodies, create=True)
     links = LinkTable(folder.path / LINKS, names, create=True)
-    view = TeamView(mission, preparation.environment)
+    view = TeamView(mission)
     clock = MissionClock(folder.path, mission.epoch_unix_s)
     journal = Journal(mission, folder.path, console, clock.now_s)
     supervisor = Supervisor(

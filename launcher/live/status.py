@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import math
 from collections.abc import Callable, Iterator
 
 from rich.console import Console
@@ -17,8 +18,13 @@ from launcher.wording import counted
 from protocol.messages import Point
 
 LINE_S = 5.0
-"""Period of status lines without a terminal. A chain that breaks or holds again is reported at once, and who is gone or
-back."""
+"""Period of status lines without a terminal. A change of contact, or of who is up, is printed at once."""
+
+_CONTACT = {
+    True: ("IN CONTACT", "bold green"),
+    False: ("NO CONTACT", "bold red"),
+    None: ("CONTACT UNKNOWN", "bold yellow"),
+}
 
 _COLOURS = {
     "moving": "cyan",
@@ -39,11 +45,11 @@ def shown(mission: Mission, console: Console) -> Iterator[Callable[[Status, floa
         with Live(console=console, auto_refresh=False, transient=True) as live:
             yield lambda status, now_s: live.update(draw(status, mission, now_s), refresh=True)
         return
-    said: tuple[float, tuple[bool, int]] = (-LINE_S, (False, 0))
+    said: tuple[float, tuple[str, int]] = (-LINE_S, ("", 0))
 
     def say(status: Status, now_s: float) -> None:
         nonlocal said
-        state = status.chain_connected, status.up
+        state = _contact(status).plain, status.up
         if now_s >= said[0] + LINE_S or state != said[1]:
             said = (now_s, state)
             tell(describe(status, mission, now_s), console)
@@ -52,34 +58,24 @@ def shown(mission: Mission, console: Console) -> Iterator[Callable[[Status, floa
 
 
 def describe(status: Status, mission: Mission, now_s: float) -> str:
-    """The team as one line."""
-    up = f"{now_s:6.1f} s  {status.up}/{len(status.peers)} up"
+    """The team as one line, which begins with whether the person is in contact."""
+    parts = [f"{status.up}/{len(status.peers)} up"]
     if status.deployment is None:
-        return f"{up}, starting"
-    chain = f"{_chain(status)} {'connected' if status.chain_connected else 'broken'}"
-    leads = f", {_leads(status, mission)}"
-    sight = "" if status.chain_connected else ", agent visible" if status.agent_visible else ", agent out of sight"
-    if status.agent_visible is None:
-        sight = f", agent {_whereabouts(status)}"
-    goal = f", agent to {_place(status.goal)}" if status.goal else ""
-    strays = ", ".join(peer.name for peer in status.peers if peer.up and peer.mode == "lost")
-    leads += f", {strays} without a place (logs/ says why)" if strays else ""
-    return f"{up}{leads}, {chain}{sight}, {_relays(status)}, {counted(status.links, 'line')} of sight{goal}"
+        parts.append("starting")
+    else:
+        parts += [_leads(status, mission), counted(status.relays, "relay"), f"person {_person(status, mission)}"]
+    if strays := ", ".join(peer.name for peer in status.peers if peer.up and peer.mode == "lost"):
+        parts.append(f"{strays} without a position (logs/ says why)")
+    return f"{_contact(status).plain} · now {now_s:.1f} s · {', '.join(parts)}"
 
 
 def draw(status: Status, mission: Mission, now_s: float) -> Table:
     """The team as a table."""
     length = f" of {mission.duration_s:g} s" if mission.duration_s is not None else " s, Ctrl-C ends the run"
-    chain = Text(f"{_chain(status)} broken", "bold red")
-    if status.chain_connected:
-        chain = Text(f"{_chain(status)} connected", "bold green")
-    sight = Text("agent visible", "green") if status.agent_visible else Text("agent out of sight", "red")
-    if status.agent_visible is None:
-        sight = Text(f"agent {_whereabouts(status)}")
     leads = Text(_leads(status, mission), "" if _leader(status) else "bold red")
-    words = [Text("starting", "dim")] if status.deployment is None else [leads, chain, sight]
+    leads = Text("starting", "dim") if status.deployment is None else leads
     table = Table(
-        title=Text(" · ").join([Text(f"{mission.team}  {now_s:.0f}{length}"), *words]),
+        title=Text(" · ").join([_contact(status), Text(f"{mission.team} at {now_s:.0f}{length}"), leads]),
         title_justify="left",
         caption=Text(_deployment(status)),
         caption_justify="left",
@@ -87,15 +83,13 @@ def draw(status: Status, mission: Mission, now_s: float) -> Table:
         pad_edge=False,
         expand=True,  # else title and caption wrap at the columns' width
     )
-    for heading in ("peer", "does", "place", "task"):
+    for heading in ("peer", "does", "position", "task"):
         table.add_column(heading, min_width=10)
     spare = (
         {placement.robot: placement.spare for placement in status.deployment.placements} if status.deployment else {}
     )
     for peer, entry in zip(status.peers, mission.processes, strict=True):
-        walk = f"walks to {_place(status.goal)}" if status.goal else "has no goal"
-        walk = walk if mission.announces else _whereabouts(status)
-        task = {"base_station": "base station", "tracked_agent": walk}.get(entry.role, "")
+        task = {"base_station": "base station", "tracked_agent": _person(status, mission)}.get(entry.role, "")
         if entry.role == "robot" and peer.name in spare:
             task = "spare" if spare[peer.name] else "relay"
         if peer.mode == "lost":
@@ -111,9 +105,12 @@ def _deployment(status: Status) -> str:
     return f"deployment {deployment.decision}: {deployment.reason}"
 
 
-def _chain(status: Status) -> str:
-    """What can be checked: the chain to the agent, or to the relays if nobody knows who sees the agent."""
-    return "chain to the relays" if status.agent_visible is None else "chain"
+def _contact(status: Status) -> Text:
+    """Whether the person is in contact, and since which mission time."""
+    if status.contact is None:
+        return Text("NO CONTACT yet", "bold yellow")
+    words, style = _CONTACT[status.contact.holds]
+    return Text(f"{words} since {status.contact.since_s:.1f} s", style)
 
 
 def _leader(status: Status) -> str | None:
@@ -132,14 +129,13 @@ def _leads(status: Status, mission: Mission) -> str:
     return f"nobody leads ({there} of {len(voters.voters)} voters up, {voters.majority} needed)"
 
 
-def _relays(status: Status) -> str:
-    return counted(status.relays, "relay")
-
-
-def _whereabouts(status: Status) -> str:
-    """What is known about an agent that announces nothing."""
-    estimate = status.estimate
-    return "not heard of yet" if estimate is None else f"within {estimate.area_m2:.1f} m² at {_place(estimate.center)}"
+def _person(status: Status, mission: Mission) -> str:
+    """What is known of the person: the announced goal, or a distance that is rounded up so that it stays a bound."""
+    if mission.announces:
+        return f"walks to ({_place(status.goal)})" if status.goal else "has no goal"
+    if (known := status.whereabouts) is None:
+        return "not found yet"
+    return f"within {math.ceil(10.0 * known.radius_m) / 10.0:.1f} m of ({_place(known.center)})"
 
 
 def _place(point: Point | None) -> str:

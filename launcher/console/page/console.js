@@ -200,7 +200,7 @@ export class OperatorConsole {
     if (source === "live" && latest && silent_ms > SILENT_MS) {
       return judgeUnheard(latest, "No news from the team", `Nothing heard for ${lasting(silent_ms / 1000)}.`);
     }
-    return judge(latest);
+    return judge(latest, latest ? this.history.steady_s(latest) : 0);
   }
 
   /** @param {string} text */

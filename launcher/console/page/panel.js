@@ -54,13 +54,13 @@ function breakable(name) {
  * @param {Moment} moment
  * @param {number} led_s for how long the present leader has led
  */
-export function showFacts(list, { chain, estimate, peers, relays }, led_s) {
+export function showFacts(list, { chain, estimate, within_m, peers, relays }, led_s) {
   const robots = [...peers.values()].filter((peer) => peer.role === "robot");
   const there = robots.filter(isThere);
   const used = there.filter((robot) => relays.has(robot.name)).length;
   const age_s = estimate?.age_s ?? null;
   const heard = age_s === null ? "not heard yet" : age_s < 2 ? "heard just now" : `last heard ${lasting(age_s)} ago`;
-  const size = estimate?.center ? (estimate.area_m2 ? `known to ${within(estimate.area_m2)}` : "known") : "unknown";
+  const size = within_m === null ? "unknown" : `known to ${within(within_m)}`;
   const leader = chain?.leader;
   const gone = leader && peers.get(leader)?.up === false;
   const led = gone ? "not heard; the others elect a new one" : leader ? `for ${lasting(led_s)}` : "the team elects one";

@@ -128,7 +128,7 @@ export class Strip {
 
   /** @param {CanvasRenderingContext2D} context @param {History} history @param {Palette} colours */
   #drawPlace(context, history, colours) {
-    const radii = this.#runs(history, ({ estimate }) => estimate && Math.sqrt(estimate.area_m2 / Math.PI));
+    const radii = this.#runs(history, ({ within_m }) => within_m);
     context.fillStyle = colours.person;
     for (const { value, from_s, to_s } of radii) {
       const height = value === null ? 0 : 2 + 18 * Math.min(1, value / FULL_M);

@@ -1,5 +1,7 @@
 /** What the team has said, as one moment after the other. */
 
+import { distance_m } from "./words.js";
+
 /** @import {Alarms, Chain, Deployment, Envelope, Estimate, Mission, MessagesFrame, Moment, Peer, Point} from "./types.js" */
 
 /** Somebody who speaks for the team with an earlier epoch counts only after such a silence. */
@@ -34,10 +36,12 @@ export class Team {
   #time_s = 0;
   /** @type {ReadonlyMap<string, Point>} */
   #routers;
+  #person_m_s;
 
   /** @param {Mission} mission */
   constructor(mission) {
     this.#routers = new Map(Object.entries(mission.routers));
+    this.#person_m_s = mission.agent_speed_m_s;
     for (const { name, role, start } of mission.roster) {
       const place = role === "tracked_agent" ? null : start;
       this.#peers.set(name, { name, role, up: false, lost: false, mode: null, place, heading_rad: null, path: [] });
@@ -77,6 +81,7 @@ export class Team {
       chain: untold_s !== null && untold_s < OLD_S ? (this.#chain?.body ?? null) : null,
       untold_s,
       estimate: this.#aged(),
+      within_m: this.#within_m(),
       alarms: this.#alarms?.body.alarms ?? [],
       over: this.#alarms?.body.over ?? [],
       truth: this.#truth,
@@ -88,6 +93,17 @@ export class Team {
     if (!this.#estimate) return null;
     const { body, time_s } = this.#estimate;
     return { ...body, age_s: body.age_s === null ? null : body.age_s + this.#time_s - time_s };
+  }
+
+  /** The distance to the farthest corner of the person's region, and what the person can have walked since. */
+  #within_m() {
+    if (!this.#estimate) return null;
+    const { center, outline, age_s } = this.#estimate.body;
+    if (!center) return null;
+    const farthest_m = outline.flat().reduce((most_m, corner) => Math.max(most_m, distance_m(center, corner)), 0);
+    // The team lets a region grow until it reports it. An announced position stays a point.
+    const walked_s = this.#time_s - this.#estimate.time_s + (outline.length ? 0 : (age_s ?? 0));
+    return farthest_m + this.#person_m_s * walked_s;
   }
 
   /** @param {Envelope} envelope */

@@ -10,6 +10,7 @@ export interface Mission {
   routers: { [name: string]: Point };
   robot_radius_m: number;
   agent_radius_m: number;
+  agent_speed_m_s: number;
   duration_s: number | null;
   epoch_unix_s?: number;
 }
@@ -189,6 +190,8 @@ export interface Moment {
   /** How long nobody has said anything of the chain; null: nobody ever has. */
   untold_s: number | null;
   estimate: Estimate | null;
+  /** The person is at most this far from the estimate's centre; null: nothing is known. */
+  within_m: number | null;
   alarms: Alarm[];
   over: Alarm[];
   truth: Point | null;

@@ -8,9 +8,10 @@ import { clock, lasting, sentence } from "./words.js";
 
 /**
  * @param {Moment | null} moment
+ * @param {number} steady_s for how long contact has been as it is
  * @returns {Verdict}
  */
-export function judge(moment) {
+export function judge(moment, steady_s) {
   const chain = moment?.chain;
   if (!moment || !chain) {
     const untold_s = moment?.untold_s ?? null;
@@ -23,7 +24,7 @@ export function judge(moment) {
           remedy: "See whether the base station and most robots are on, and in reach of the network.",
         };
   }
-  const since = lasting(chain.since_s);
+  const since = lasting(steady_s);
   const unheard = moment.alarms.find((alarm) => alarm.cause === "agent_unheard");
   if (unheard) {
     const remedy = sentence(unheard.remedy);
@@ -40,7 +41,8 @@ export function judge(moment) {
       detail: `For ${since}, nobody can tell whether it holds.`,
     };
   }
-  const detail = `${whereBroken(moment, chain)}, for ${since}.`;
+  const held = chain.instructions.some(({ what, robot }) => what === "hold" && robot === null);
+  const detail = `${whereBroken(moment, chain)}, for ${since}.${held ? " An operator has ordered the robots to hold." : ""}`;
   const alarm = moment.alarms.find(({ cause }) => cause === "chain_broken");
   return alarm
     ? { standing: "broken", title: "Contact is broken", detail, remedy: sentence(alarm.remedy) }
@@ -55,7 +57,7 @@ export function judge(moment) {
  * @returns {Verdict}
  */
 export function judgeUnheard(moment, title, why) {
-  const last = moment?.chain ? ` At ${clock(moment.time_s)}: ${judge(moment).title.toLowerCase()}.` : "";
+  const last = moment?.chain ? ` At ${clock(moment.time_s)}: ${judge(moment, 0).title.toLowerCase()}.` : "";
   return { standing: "unsure", title, detail: `${why}${last}` };
 }
 

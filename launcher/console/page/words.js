@@ -36,12 +36,11 @@ export function place([x, y]) {
 }
 
 /**
- * How far the person can be from the middle of a region of this size.
- * @param {number} area_m2
+ * A distance that is a bound; it is rounded up so that it stays one.
+ * @param {number} bound_m
  */
-export function within(area_m2) {
-  const radius_m = Math.sqrt(area_m2 / Math.PI);
-  return radius_m < 10 ? `${Math.max(0.1, radius_m).toFixed(1)} m` : `${Math.round(radius_m)} m`;
+export function within(bound_m) {
+  return bound_m < 10 ? `${Math.max(0.1, Math.ceil(10 * bound_m) / 10).toFixed(1)} m` : `${Math.ceil(bound_m)} m`;
 }
 
 /**

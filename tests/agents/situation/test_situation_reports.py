@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -13,7 +14,8 @@ import pytest
 from agents.composition import Casting
 from agents.mission import Mission, Scripted
 from agents.situation.situation_reports import LOOK_S, SPEAK_S
-from launcher.scenario_file.fault_timetable import LEADER, Kill, Timetable
+from launcher.live.observer import TeamView
+from launcher.scenario_file.fault_timetable import LEADER, Kill, Pause, Timetable
 from launcher.simulation.simulation import SimulatedTeam
 from planning.environment import Environment
 from planning.environment.connectivity import chain_connected
@@ -61,7 +63,7 @@ class Listener:
         return [entry for entry in self.said if isinstance(entry[2], kind)]
 
 
-def listen(mission: Mission, until_s: float, faults: Iterable[Kill] = ()) -> Listener:
+def listen(mission: Mission, until_s: float, faults: Iterable[Kill | Pause] = ()) -> Listener:
     team = SimulatedTeam(mission, Casting(mission, TURNS), lambda *_: None, faults=Timetable(faults=tuple(faults)))
     listener = Listener(team)
     team.network.attach("visitor", listener.hear, operator=True)
@@ -165,3 +167,36 @@ def test_who_stands_in_the_way_of_a_team_that_is_to_meet_elsewhere_is_told() -> 
     assert alarm.cause == "agent_in_way"
     assert alarm.text.endswith("does not get past agent near (2.9, 0.4) m")
     assert alarm.remedy == "ask agent to make room"
+
+
+def test_alarms_name_the_hold_that_keeps_robots_back_and_the_region_bounds_the_distance() -> None:
+    mission = make_mission(
+        BASE, (1.5, 9.0), [(0.7, 11.0)], agent_speed_m_s=2.0, seed=1, announces=False,
+        behaviour=Scripted(goals=(AROUND,), start_after_s=2.0),
+    )  # fmt: skip
+    team = SimulatedTeam(mission, Casting(mission, TURNS), lambda *_: None)
+    listener, view = Listener(team), TeamView(mission)
+    bus = team.network.attach("visitor", listener.hear, operator=True)
+    team.network.attach("terminal", lambda event: view.handle(event, team.time.now_s), operator=True)
+    team.time.run_until(1.9)
+    hold = OperatorOrder(correlation="a", what="hold")
+    key = Address("team", "visitor", "order", operator=True).key
+    bus.publish(key, encode(Envelope(sender="visitor", incarnation=0, sequence=0, sent_at_s=0.0, body=hold)))
+    for tenth in range(20, 130):
+        team.time.run_until(tenth / 10)
+        status = view.status(tenth / 10)
+        assert status.whereabouts is not None
+        assert math.dist(status.whereabouts.center, team.peers["agent"].place) <= status.whereabouts.radius_m
+    assert status.contact is not None and status.contact.holds is False
+    alarms = listener.all_said(AlarmReport)[-1][2].alarms
+    assert {alarm.cause for alarm in alarms} >= {"chain_broken", "agent_unheard"}
+    for alarm in alarms:
+        assert alarm.text.endswith("because an operator has ordered them to hold")
+        assert alarm.remedy.startswith("order the team to go on")
+
+
+def test_a_peer_that_hung_does_not_vouch_for_that_time() -> None:
+    mission = make_mission(BASE, (1.5, 9.0), [(0.7, 11.0)], seed=1)
+    listener = listen(mission, 9.0, [Pause(who="base", at_s=2.0, for_s=4.0), Pause(who="robot1", at_s=2.0, for_s=4.0)])
+    at_s, _, chain, _ = listener.all_said(ChainReport)[-1]
+    assert chain.holds and 1.0 < chain.since_s <= at_s - 6.0

@@ -9,15 +9,15 @@ from msgspec import structs
 from rich.console import Console
 
 from agents.mission import Mission
-from launcher.live.observer import SILENT_AFTER_S, TeamView
+from launcher.live.observer import REPORT_LASTS_S, SILENT_AFTER_S, TeamView
 from launcher.live.status import describe, draw
-from planning.environment import Environment
 from protocol.buses.bus import PeerAppeared, PeerVanished, Received
 from protocol.election import LEASE_S
 from protocol.keys import Address
 from protocol.messages import (
     AnyBody,
     Authority,
+    ChainReport,
     DeploymentOrder,
     Envelope,
     EstimateReport,
@@ -30,9 +30,6 @@ from protocol.messages import (
     encode,
     kind_of,
 )
-
-# Two rooms of 4 m by 4 m beside each other; a wall with a door at the top between them.
-ROOMS = Environment([(0, 0), (4, 0), (4, 3), (5, 3), (5, 0), (9, 0), (9, 4), (0, 4)], name="rooms")
 
 
 def said(name: str, body: AnyBody, sequence: int = 0, incarnation: int = 0, key_of: str | None = None) -> Received:
@@ -70,46 +67,41 @@ def deployment(sequence: int, epoch: int = 1) -> DeploymentOrder:
 
 @pytest.fixture
 def view(mission: Mission) -> TeamView:
-    view = TeamView(mission, ROOMS)
+    view = TeamView(mission)
     for entry in mission.roster:
         view.handle(PeerAppeared(entry.name), 0.0)
     return view
 
 
-def test_the_chain_is_judged_by_true_line_of_sight_between_what_is_up(view: TeamView) -> None:
-    view.handle(said("base", state((1.0, 1.0))), 1.0)
-    view.handle(said("agent", intent((8.0, 1.0), goal=(8.0, 2.0))), 1.0)
-    status = view.status(1.0)
-    assert (status.up, status.links) == (2, 0)
-    assert not status.agent_visible
-    assert not status.chain_connected
-    assert status.goal == (8.0, 2.0)
-
-    view.handle(said("robot1", state((8.5, 2.0))), 1.0)
-    status = view.status(1.0)
-    assert status.agent_visible
-    assert not status.chain_connected
-
-    view.handle(said("robot2", state((4.5, 3.5))), 1.0)
-    status = view.status(1.0)
-    assert status.chain_connected
-    assert status.links == 4
-
-    view.handle(PeerVanished("robot2"), 1.1)
-    status = view.status(1.1)
-    assert not status.chain_connected
-    assert [peer.mode for peer in status.peers] == ["moving", "moving", "moving", "lost"]
+def chain(holds: bool | None, since_s: float, epoch: int = 1) -> ChainReport:
+    return ChainReport(epoch=epoch, leader=None, holds=holds, since_s=since_s, links=(), text="")
 
 
-def test_a_robot_that_does_not_know_where_it_is_sees_nobody_and_is_named(view: TeamView, mission: Mission) -> None:
-    view.handle(said("base", state((1.0, 1.0))), 1.0)
+def test_the_line_begins_with_contact_and_since_when(view: TeamView, mission: Mission) -> None:
+    def begins(now_s: float, report: ChainReport | None = None, speaker: str = "base") -> str:
+        view.handle(said("base", state((1.0, 1.0)), round(20 * now_s)), now_s)
+        if report is not None:
+            view.handle(said(speaker, report, round(20 * now_s) + 1), now_s)
+        return describe(view.status(now_s), mission, now_s).partition(" · ")[0]
+
+    assert begins(0.5) == "NO CONTACT yet"
+    assert begins(2.0, chain(True, 1.0)) == "IN CONTACT since 1.0 s"
+    assert begins(3.0, chain(False, 0.2)) == "NO CONTACT since 2.8 s"
+    assert begins(4.0, chain(True, 3.0, epoch=2), "robot1") == "IN CONTACT since 4.0 s", "robot1 missed the break"
+    assert begins(5.0, chain(False, 2.2)) == "IN CONTACT since 4.0 s", "base does not know yet who leads"
+    assert begins(7.5, chain(True, 0.5, epoch=2), "robot1") == "IN CONTACT since 7.0 s", "reports of a break were lost"
+    assert begins(8.0 + REPORT_LASTS_S) == "CONTACT UNKNOWN since 12.0 s"
+    assert begins(13.0, chain(True, 6.0, epoch=2), "robot1") == "IN CONTACT since 13.0 s"
+    view.handle(PeerVanished("base"), 13.1)
+    assert describe(view.status(13.2), mission, 13.2).startswith("NO CONTACT since 13.2 s · now 13.2 s")
+
+
+def test_a_robot_that_does_not_know_where_it_is_is_named(view: TeamView, mission: Mission) -> None:
     view.handle(said("base", deployment(1), 1), 1.0)
-    view.handle(said("robot1", state((1.0, 2.0))), 1.0)
-    assert view.status(1.0).links == 1
     view.handle(said("robot1", structs.replace(state((1.0, 2.0)), lost=True), 1), 1.1)
     status = view.status(1.1)
-    assert (status.links, status.up, status.peers[2].mode) == (0, 2, "lost")
-    assert "robot1 without a place (logs/ says why)" in describe(status, mission, 1.1)
+    assert (status.up, status.peers[2].mode) == (2, "lost")
+    assert "robot1 without a position (logs/ says why)" in describe(status, mission, 1.1)
 
 
 def test_whoever_is_silent_is_not_up_whatever_the_token_says(view: TeamView) -> None:
@@ -146,26 +138,19 @@ def test_who_leads_is_who_speaks_in_office_in_the_highest_epoch_and_not_for_long
 
 def test_an_independent_agent_is_where_the_team_says(mission: Mission) -> None:
     mission = structs.replace(mission, announces=False)
-    view = TeamView(mission, ROOMS)
+    view = TeamView(mission)
     view.handle(said("base", state((1.0, 1.0))), 1.0)
     view.handle(said("base", EstimateReport(epoch=1, agent="agent"), sequence=1), 1.0)
-    status = view.status(1.0)
-    assert (status.agent_visible, status.estimate) == (None, None)
-    known = EstimateReport(epoch=1, agent="agent", center=(2.0, 1.0), area_m2=0.54)
-    view.handle(said("base", known, sequence=2), 1.0)
+    view.handle(said("base", deployment(1), sequence=2), 1.0)
+    assert describe(view.status(1.0), mission, 1.0).endswith("person not found yet")
+    corridor = ((1.0, 0.9), (5.0, 0.9), (5.0, 1.1), (1.0, 1.1))
+    known = EstimateReport(epoch=1, agent="agent", center=(2.0, 1.0), area_m2=0.8, outline=(corridor,))
+    view.handle(said("base", known, sequence=3), 1.0)
     view.handle(said("robot1", EstimateReport(epoch=0, agent="agent", center=(9.0, 1.0)), sequence=1), 1.0)
-    assert view.status(1.1).estimate == known, "robot1 does not know yet who leads"
-    view.handle(said("base", deployment(1), sequence=3), 1.1)
-    assert not view.status(1.1).chain_connected, "nothing has been heard of the relay"
-    view.handle(said("robot1", state((1.0, 3.5)), sequence=2), 1.1)
-    status = view.status(1.1)
-    assert status.chain_connected
-    assert ", chain to the relays connected, agent within 0.5 m² at 2.0, 1.0" in describe(status, mission, 1.1), (
-        "nobody knows of the agent"
-    )
-    console = Console(width=120, record=True, file=io.StringIO())
-    console.print(draw(status, mission, 1.1))
-    assert "m² at" in console.export_text()
+    assert describe(view.status(1.0), mission, 1.0).endswith("person within 3.1 m of (2.0, 1.0)")
+    later = view.status(3.0).whereabouts
+    assert later is not None
+    assert later.radius_m == pytest.approx(3.0 + 2.0 * mission.agent_speed_m_s, abs=0.01)
 
 
 def test_what_is_malformed_or_under_a_foreign_key_is_not_believed(view: TeamView) -> None:
@@ -190,19 +175,20 @@ def test_the_display_says_it_in_a_line_and_in_a_table(view: TeamView, mission: M
     view.handle(said("base", state((1.0, 1.0))), 0.0)
     view.handle(said("agent", intent((2.0, 1.0), goal=(8.0, 2.0))), 0.0)
     view.handle(said("base", deployment(1), sequence=1), 0.0)
+    view.handle(said("base", chain(True, 0.0), sequence=2), 0.0)
     status = view.status(0.0)
     assert describe(status, mission, 12.34) == (
-        "  12.3 s  2/4 up, base leads, chain connected, 1 relay, 1 line of sight, agent to 8.0, 2.0"
+        "IN CONTACT since 0.0 s · now 12.3 s · 2/4 up, base leads, 1 relay, person walks to (8.0, 2.0)"
     )
     console = Console(width=100, record=True, file=io.StringIO())
     console.print(draw(status, mission, 1.0))
     text = console.export_text()
-    for word in ("chain connected", "robot1", "relay", "spare", "base station", "walks to 8.0, 2.0", "the agent left"):
+    for word in ("IN CONTACT", "robot1", "relay", "spare", "base station", "walks to (8.0, 2.0)", "the agent left"):
         assert word in text
     view.handle(PeerVanished("base"), 0.1)
     assert view.leader(0.1) == "base", "its lease runs"
-    nobody = "nobody leads (0 of 3 voters up, 2 needed), chain broken"
+    nobody = "nobody leads (0 of 3 voters up, 2 needed)"
     assert nobody in describe(view.status(0.1), mission, 0.1)
     for robot in ("robot1", "robot2"):
         view.handle(said(robot, state((1.0, 2.0))), 0.1)
-    assert ", nobody leads, chain broken" in describe(view.status(0.1), mission, 0.1), "they will elect one of them"
+    assert ", nobody leads, 1 relay" in describe(view.status(0.1), mission, 0.1), "they will elect one of them"

@@ -16,7 +16,7 @@ const ROBOT_PX = 9;
 
 /** A region that is older, or larger, is not a place any more. */
 const FRESH_S = 2;
-const PLACE_M2 = 12;
+const PLACE_M = 3;
 
 /**
  * What is drawn besides the moment.
@@ -64,12 +64,12 @@ export function drawScene(context, view, colours, moment, extras) {
  * The person as the team knows it.
  * @param {Moment} moment
  */
-export function personOf({ estimate, peers }) {
+export function personOf({ estimate, within_m, peers }) {
   const peer = [...peers.values()].find((one) => one.role === "tracked_agent");
   const name = peer?.name ?? estimate?.agent;
   const place = peer?.place ?? estimate?.center;
   if (!name || !place) return null;
-  const fresh = (estimate?.age_s ?? 0) < FRESH_S && (estimate?.area_m2 ?? 0) < PLACE_M2;
+  const fresh = (estimate?.age_s ?? 0) < FRESH_S && (within_m ?? 0) < PLACE_M;
   return { name, place, fresh };
 }
 
@@ -202,7 +202,7 @@ function drawPeers(context, colours, moment, extras, { signs, screen, radius }, 
     drawPerson(context, at, colours, person.fresh);
     const age_s = moment.estimate?.age_s ?? 0;
     const old = age_s >= FRESH_S ? ` · ${lasting(age_s)} ago` : "";
-    const size = person.fresh ? "" : ` · within ${within(moment.estimate?.area_m2 ?? 0)}`;
+    const size = person.fresh ? "" : ` · within ${within(moment.within_m ?? 0)}`;
     const text = `${shortened(person.name, 18)}${size}${old}`;
     labels.unshift({ text, at, gap: 18, colour: colours.person, weight: 700, needed: true });
   }

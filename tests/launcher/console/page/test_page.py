@@ -154,8 +154,8 @@ STANDINGS = """async () => {
     const { judge } = await import(new URL("verdict.js", document.baseURI).href);
     const told = (holds, sees, up, untold_s = 0) => {
         const peers = new Map([["base", { role: "base_station", up }], ["ann", { role: "tracked_agent" }]]);
-        const chain = { holds, since_s: 7, links: [{ ends: ["base", "ann"], sees }] };
-        return judge({ peers, routers: new Map(), alarms: [], untold_s, chain: untold_s ? null : chain });
+        const chain = { holds, since_s: 7, links: [{ ends: ["base", "ann"], sees }], instructions: [] };
+        return judge({ peers, routers: new Map(), alarms: [], untold_s, chain: untold_s ? null : chain }, 7);
     };
     const all = [told(true, true, true), told(true, false, true), told(false, null, false), told(true, true, true, 9)];
     return all.map(({ standing, detail }) => [standing, detail]);
@@ -173,6 +173,30 @@ def test_the_person_is_in_contact_only_while_somebody_says_so_and_the_base_stati
             ["shaky", "The base station is not heard, for 7 s."],
             ["unsure", "For 9 s, nobody has said whether it holds."],
         ]
+
+
+REPORTS = """async () => {
+    const part = (file) => import(new URL(file, document.baseURI).href);
+    const [{ Team }, { History }, { within }] = await Promise.all(["team.js", "history.js", "words.js"].map(part));
+    const team = new Team({ roster: [{ name: "base" }], routers: {}, agent_speed_m_s: 1.5 });
+    const history = new History();
+    const say = (time_s, ...bodies) => {
+        team.take({ time_s, messages: bodies.map((body) => ({ sender: "base", body: { epoch: 1, ...body } })) });
+        history.add(team.moment());
+        return team.moment();
+    };
+    for (let time_s = 0; time_s <= 27; time_s++) say(time_s, { kind: "chain", holds: time_s !== 22, since_s: time_s });
+    const corridor = [[-2, -0.5], [13.62, -0.5], [13.62, 0.5], [-2, 0.5]];
+    const now = say(27, { kind: "estimate", center: [0, 0], area_m2: 15.62, outline: [corridor], age_s: 9 });
+    return [history.steady_s(now), within(now.within_m), within(say(29).within_m), within(2.01)];
+}"""
+
+
+def test_times_and_distances_on_the_page_promise_no_more_than_is_known(page: Page, tmp_path: Path) -> None:
+    """The last speaker has missed the break at 22 s. The region is a corridor: a disc of its area has 2.2 m."""
+    with serving(Broken(), tmp_path / "address") as door:
+        page.goto(door.address)
+        assert page.evaluate(REPORTS) == [5, "14 m", "17 m", "2.1 m"]
 
 
 CROWD = """async () => {
