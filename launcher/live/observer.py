@@ -61,7 +61,7 @@ class Contact:
 
 
 @dataclass(frozen=True, slots=True)
-class Whereabouts:
+class PersonDisc:
     """A disc that contains the team's whole estimate of where the person is. Metres, map frame."""
 
     center: Point
@@ -79,7 +79,7 @@ class Status:
     """The leader's latest order."""
     leader: str | None
     """Who has led within the last lease."""
-    whereabouts: Whereabouts | None
+    whereabouts: PersonDisc | None
     """Of a person who does not announce a position; None: the team has not found the person yet."""
     contact: Contact | None
     """None before the team's first report."""
@@ -208,7 +208,7 @@ class TeamView:
         elif before.holds and not chain.holds:
             self._contact = Contact(chain.holds, max(said_s, before.since_s))
 
-    def _whereabouts(self, now_s: float) -> Whereabouts | None:
+    def _whereabouts(self, now_s: float) -> PersonDisc | None:
         """The farthest corner of the region gives the radius, which grows by what the person can have walked since."""
         if self._estimate is None or self.mission.announces:
             return None
@@ -216,7 +216,7 @@ class TeamView:
         if (center := estimate.center) is None:
             return None
         farthest_m = max((math.dist(center, corner) for ring in estimate.outline for corner in ring), default=0.0)
-        return Whereabouts(center, farthest_m + self.mission.agent_speed_m_s * (now_s - heard_s))
+        return PersonDisc(center, farthest_m + self.mission.agent_speed_m_s * (now_s - heard_s))
 
     def _note_leader(self, epoch: int, leader: str, now_s: float) -> None:
         """A leader has spoken. Leaders of earlier terms do not count."""

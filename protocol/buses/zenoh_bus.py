@@ -18,8 +18,6 @@
 
 from __future__ import annotations
 
-import secrets
-import socket
 import threading
 import time
 import traceback
@@ -32,7 +30,7 @@ import zenoh
 
 from protocol import keys
 from protocol.buses.bus import Deliver, PeerAppeared, PeerVanished, Received, Refused
-from protocol.buses.zenoh_settings import ANSWERS_MS, BusUnavailable, open_session
+from protocol.buses.zenoh_settings import ANSWERS_MS, BusUnavailable, free_endpoints, open_session
 from protocol.credentials.holders import REPLAYED
 from protocol.messages import LASTING_KINDS, MAXIMUM_PAYLOAD_BYTES, OPERATORS_KINDS, STANDING_KINDS, STANDS_FOR_S
 
@@ -381,28 +379,3 @@ def _expressions(team: str, name: str, kinds: Collection[str] | None) -> list[st
         ).key
         for kind in sorted(kinds)
     ]
-
-
-def free_endpoints(count: int) -> list[str]:
-    """Distinct endpoints on 127.0.0.1 whose ports are free now.
-
-    All ports are below 32768, outside of the range that the system uses for outgoing connections: so nobody takes the
-    port of a peer that is down for a while.
-
-    Raises:
-        BusUnavailable: there are not enough.
-    """
-    chance = secrets.SystemRandom()  # so that two launchers that start together try different ports
-    endpoints: list[str] = []
-    for port in chance.sample(range(20000, 32768), 12768):
-        if len(endpoints) == count:
-            break
-        with socket.socket(socket.AF_INET, socket.SOCK_STREAM) as probe:
-            try:
-                probe.bind(("127.0.0.1", port))
-            except OSError:
-                continue
-        endpoints.append(f"tcp/127.0.0.1:{port}")
-    if len(endpoints) < count:
-        raise BusUnavailable(f"only {len(endpoints)} of {count} ports are free on 127.0.0.1: end some other programs")
-    return endpoints

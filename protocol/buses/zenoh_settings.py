@@ -24,6 +24,7 @@ import json
 import os
 import re
 import secrets
+import socket
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, Final
 
@@ -86,6 +87,31 @@ def open_session(
         return zenoh.open(configuration)
     except zenoh.ZError as problem:
         raise BusUnavailable(_explanation(listen, others, str(problem))) from problem
+
+
+def free_endpoints(count: int) -> list[str]:
+    """Distinct endpoints on 127.0.0.1 whose ports are free now.
+
+    All ports are below 32768, outside of the range that the system uses for outgoing connections: so nobody takes the
+    port of a peer that is down for a while.
+
+    Raises:
+        BusUnavailable: there are not enough.
+    """
+    chance = secrets.SystemRandom()  # so that two launchers that start together try different ports
+    endpoints: list[str] = []
+    for port in chance.sample(range(20000, 32768), 12768):
+        if len(endpoints) == count:
+            break
+        with socket.socket(socket.AF_INET, socket.SOCK_STREAM) as probe:
+            try:
+                probe.bind(("127.0.0.1", port))
+            except OSError:
+                continue
+        endpoints.append(f"tcp/127.0.0.1:{port}")
+    if len(endpoints) < count:
+        raise BusUnavailable(f"only {len(endpoints)} of {count} ports are free on 127.0.0.1: end some other programs")
+    return endpoints
 
 
 def _settings(listen: str | None, others: Sequence[str]) -> dict[str, Any]:
