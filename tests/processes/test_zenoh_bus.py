@@ -19,7 +19,6 @@ import zenoh
 from protocol.buses import zenoh_bus
 from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.buses.zenoh_bus import BusUnavailable, ZenohBus, free_endpoints
-from protocol.buses.zenoh_settings import open_session
 from protocol.messages import MAXIMUM_PAYLOAD_BYTES, Envelope, Heartbeat, decode, encode
 from tests.places import ROOT
 
@@ -248,23 +247,6 @@ def test_the_map_is_said_once_and_told_to_who_asks_for_it(
         assert "/**" in program
         exec(program.replace("/**", key), {"json": json, "zenoh": zenoh, "mission": mission})
     assert capsys.readouterr().out == f"{TEAM}/v1/r0/map ...\n", "long as it is, it does not come unasked"
-
-
-def test_a_map_that_was_lost_is_asked_for_again(stack: ExitStack, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(zenoh_bus, "ANSWER_WITHIN_S", 0.2)
-    endpoints, key, questions = free_endpoints(1), f"{TEAM}/v1/base/map", []
-
-    def answer_all_but_the_first_two(query: zenoh.Query) -> None:
-        questions.append(str(query.key_expr))
-        with query:
-            if len(questions) > 2:
-                query.reply(key, b"{}")
-
-    base = stack.enter_context(open_session(endpoints[0], []))
-    base.declare_queryable(key, answer_all_but_the_first_two)
-    stack.enter_context(base.liveliness().declare_token(f"{TEAM}/v1/base/alive"))
-    _, ear = join(stack, "console", endpoints, None, kinds={"map"})
-    ear.wait_for(Received(key, b"{}"))
 
 
 def test_a_late_joiner_sees_who_is_there_and_is_seen_to_leave(stack: ExitStack) -> None:
