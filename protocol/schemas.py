@@ -93,10 +93,10 @@ PAGE: Final = """\
 
 `make docs` writes this page from `protocol/messages/`: change it there.
 
-Every peer is a zenoh peer and publishes JSON (encoding `application/json`) under its own keys. To listen in or to
-send a goal you need zenoh and a JSON reader; [examples](../../examples/README.md) do both. Connect to each
-peer that you want to hear: `runs/<name>/mission.json` lists their endpoints. One suffices where peers [pass messages
-on](../relaying.md).
+Every peer is a zenoh peer. All that it publishes under `<team>/{version}` is JSON (encoding `application/json`).
+To listen or to send a goal you need zenoh and a JSON reader; [examples](../../examples/README.md) do both.
+Connect to each peer that you want to hear: `runs/<name>/mission.json` lists their endpoints. One connection suffices
+if the peers [relay messages](../relaying.md).
 
 How does the mission stand? [estimate](#estimate), [chain](#chain) and [alarm](#alarm) say it without the map; the other
 messages are those by which the team works.

@@ -12,7 +12,7 @@ links concerns all peers. Faults of one kind on one link or peer do not add up: 
 
 Simulated teams (:mod:`launcher.simulation`) know all kinds; live teams know all but delay, duplicate, corrupt, disk and
 clock.
-``docs/faults.md`` shows an example of each kind.
+``docs/faults.md`` lists the keys of each kind.
 """
 
 from __future__ import annotations

@@ -5,6 +5,11 @@ which only orders bear, its introduction, and its tags (:mod:`protocol.credentia
 suffice. The signature is Ed25519 over ``sightline/1``, a zero byte, the time (8 bytes, big-endian), the length of the
 key expression (2 bytes), the key expression, and the payload. The payload names the sender's incarnation and counts its
 messages.
+
+An introduction is nil, or an array of the time at which the signer's process began (microseconds), its exchange key
+(X25519, 32 bytes), and the Ed25519 signature over ``sightline/introduction/1``, a zero byte, that time (8 bytes,
+big-endian) and that key. A tag has 16 bytes: 4 of its listener's exchange key, and 12 of a keyed hash of what the
+signature is over.
 """
 
 from __future__ import annotations
