@@ -1,59 +1,139 @@
-"""Has Nav2's controller follow the way that Sightline has released, and stop when an order runs out.
+"""Has Nav2's controller follow the path that Sightline has released, at its speed, and stop when the order runs out.
 
-Run it beside Nav2, in its ROS 2 environment. The scenario says `command = "path"` for this robot (docs/ros2.md).
+Run it beside Nav2, in Nav2's namespace. The scenario says `command = "path"` for this robot (docs/ros2.md).
 
-    python3 ros2_follow_path.py robot2 --ros-args -r follow_path:=/robot2/follow_path
+    python3 ros2_follow_path.py robot2 --ros-args -r __ns:=/robot2 -p controller_id:=FollowPath
+
+It uses only those fields of FollowPath that every release since Humble has.
 """
 
-import contextlib
+import argparse
+import signal
 import sys
 import time
+from functools import partial
 
 import rclpy
+from action_msgs.msg import GoalStatus
 from nav2_msgs.action import FollowPath
+from nav2_msgs.msg import SpeedLimit
 from nav_msgs.msg import Path
 from rclpy.action import ActionClient
-from rclpy.executors import ExternalShutdownException
 from rclpy.node import Node
+from rclpy.signals import SignalHandlerOptions
+from rclpy.utilities import remove_ros_args
+from std_msgs.msg import Float64
 
-SILENT_S = 0.5
+SILENT_S = 0.5  # the robot stops when Sightline has been silent for so long
+RETRY_S = 1.0  # time until a goal that has failed is sent again
+NO_LIMIT = 0.0  # as Nav2 reads a speed limit of zero
 
 
 class Follower(Node):
-    """Nav2 gets each new way as a goal, which replaces the one before. It never chooses a way of its own."""
+    """Nav2 gets each new path as a goal, which replaces the goal before. It never plans a path of its own."""
 
     def __init__(self, robot):
-        super().__init__(f"sightline_{robot}")
+        super().__init__(f"sightline_follower_{robot}")
+        self.controller = self.declare_parameter("controller_id", "FollowPath").value
+        self.goal_checker = self.declare_parameter("goal_checker_id", "").value
         self.nav2 = ActionClient(self, FollowPath, "follow_path")
-        self.way, self.heard_s, self.goal = Path(), time.monotonic(), None
-        self.create_subscription(Path, f"/{robot}/way", self.hear, 1)
-        self.create_timer(0.1, self.watch)
+        self.limits = self.create_publisher(SpeedLimit, "speed_limit", 1)
+        self.path, self.speed_m_s, self.heard_s = Path(), None, 0.0
+        self.due_s = None  # when the path is to be sent; None: Nav2 has it, or there is none
+        self.number = 0  # of the goal that counts; Nav2 reports a replaced goal as aborted
+        self.goals = {}  # those that Nav2 has not ended, by number; None until it has accepted them
+        self.create_subscription(Path, f"/{robot}/way", self.hear_path, 1)
+        self.create_subscription(Float64, f"/{robot}/way/speed", self.hear_speed, 1)
+        self.create_timer(0.05, self.tick)
 
-    def hear(self, way):
+    def hear_speed(self, speed):
+        """Pass the speed on each time: the MPPI controller forgets its limit when it resets."""
+        if speed.data > 0.0:
+            self.speed_m_s = speed.data
+            self.limits.publish(SpeedLimit(speed_limit=speed.data))
+
+    def hear_path(self, path):
         self.heard_s = time.monotonic()
-        if way == self.way or not self.nav2.server_is_ready():
+        if not path.poses:
+            self.stand()
+        elif path != self.path:
+            self.path, self.due_s = path, self.heard_s
+            self.tick()
+
+    def tick(self):
+        now_s = time.monotonic()
+        if now_s > self.heard_s + SILENT_S:
+            self.stand()
+        if not self.nav2.server_is_ready():
+            action = self.resolve_topic_name("follow_path")
+            advice = "start Nav2, or give its namespace with --ros-args -r __ns:=/NAME"
+            self.get_logger().warning(f"No action {action}: {advice}", skip_first=True, throttle_duration_sec=5.0)
+            self.goals.clear()  # a server that restarts knows none of them
+            self.due_s = now_s if self.path.poses else None
+        elif self.due_s is not None and now_s >= self.due_s and self.speed_m_s is not None:
+            self.send()
+        elif not (self.path.poses or self.goals) and self.speed_m_s is not None:
+            self.speed_m_s = None
+            self.limits.publish(SpeedLimit(speed_limit=NO_LIMIT))
+
+    def send(self):
+        self.number, self.due_s = self.number + 1, None
+        self.goals[self.number] = None
+        goal = FollowPath.Goal(path=self.path, controller_id=self.controller, goal_checker_id=self.goal_checker)
+        self.nav2.send_goal_async(goal).add_done_callback(partial(self.answered, self.number))
+
+    def answered(self, number, answer):
+        goal = answer.result()
+        if not goal.accepted:
+            self.goals.pop(number, None)
+            self.failed(number, "rejected the goal; is its controller server active?")
             return
-        self.way = way
-        if way.poses:
-            self.nav2.send_goal_async(FollowPath.Goal(path=way)).add_done_callback(self.accepted)
-        else:
-            self.stand()
+        self.goals[number] = goal
+        goal.get_result_async().add_done_callback(partial(self.ended, number))
+        if not self.path.poses:  # the robot was told to stand meanwhile
+            goal.cancel_goal_async()
 
-    def accepted(self, answer):
-        self.goal = answer.result()
-        if not self.way.poses:  # it was to stand meanwhile
-            self.stand()
+    def ended(self, number, answer):
+        self.goals.pop(number, None)
+        if answer.result().status != GoalStatus.STATUS_SUCCEEDED:
+            result = answer.result().result  # Humble gives no reason
+            reason = getattr(result, "error_msg", "") or getattr(result, "error_code", "") or "see its log"
+            self.failed(number, f"gave up the path with the controller '{self.controller}' ({reason})")
 
-    def watch(self):
-        if self.way.poses and time.monotonic() > self.heard_s + SILENT_S:
-            self.way = Path()
-            self.stand()
+    def failed(self, number, what):
+        if number == self.number and self.path.poses and self.due_s is None:
+            self.get_logger().warning(f"Nav2 {what}; trying again in {RETRY_S} s")
+            self.due_s = time.monotonic() + RETRY_S
 
     def stand(self):
-        if self.goal is not None:
-            self.goal.cancel_goal_async()
+        if self.path.poses:
+            self.path, self.due_s = Path(), None
+            for goal in filter(None, self.goals.values()):
+                goal.cancel_goal_async()
 
 
-rclpy.init()
-with contextlib.suppress(KeyboardInterrupt, ExternalShutdownException):
-    rclpy.spin(Follower(sys.argv[1]))
+def main():
+    """Follow until Ctrl-C or SIGTERM. Nav2 would drive on without this node, so its goal is cancelled first."""
+    parser = argparse.ArgumentParser(description="Hands Sightline's paths to Nav2's action FollowPath.")
+    parser.add_argument("robot", help="its name in the scenario, such as robot2")
+    robot = parser.parse_args(remove_ros_args(sys.argv)[1:]).robot
+    signals = []
+    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        signal.signal(number, lambda came, _: signals.append(came))
+    rclpy.init(signal_handler_options=SignalHandlerOptions.NO)
+    follower = Follower(robot)
+    try:
+        while not signals:
+            rclpy.spin_once(follower, timeout_sec=0.1)
+    finally:
+        for subscription in tuple(follower.subscriptions):
+            follower.destroy_subscription(subscription)
+        follower.stand()
+        until_s = time.monotonic() + 2.0
+        while (follower.goals or follower.speed_m_s is not None) and time.monotonic() < until_s:
+            rclpy.spin_once(follower, timeout_sec=0.1)
+        rclpy.shutdown()
+
+
+if __name__ == "__main__":
+    main()

@@ -73,8 +73,8 @@ MAY_USE = {
     # Beside its folders, launcher has the command line and how it words things.
     "launcher": "maps launcher launcher/commands launcher/scenario_file planning/map_files protocol/messages",
     "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
-    "launcher/hosts": "launcher launcher/scenario_file agents agents/drivers agents/policies planning/environment"
-    " protocol/buses protocol/credentials protocol/messages",
+    "launcher/hosts": "launcher launcher/scenario_file agents agents/drivers agents/policies agents/ros2"
+    " planning/environment protocol/buses protocol/credentials protocol/messages",
     "launcher/live": "launcher launcher/scenario_file launcher/hosts agents agents/* planning/environment"
     " planning/radio protocol protocol/*",
     "launcher/console": "launcher launcher/live launcher/review launcher/scenario_file launcher/simulation agents"
@@ -106,7 +106,12 @@ FOR_TYPES_ONLY = {"planning/certificate": "planning/environment", "agents/planne
 """Named for the type checker alone, and not loaded."""
 
 GATES = {
-    "zenoh": ["protocol/buses/questions.py", "protocol/buses/zenoh_bus.py", "protocol/buses/zenoh_settings.py"],
+    "zenoh": [
+        "protocol/buses/questions.py",
+        "protocol/buses/zenoh_bus.py",
+        "protocol/buses/zenoh_settings.py",
+        "agents/ros2/zenoh_node.py",
+    ],
     "rerun": ["agents/recording/", "launcher/review/recordings.py"],
     "rerun_bindings": ["agents/recording/"],
     "cyclonedds": ["agents/ros2/"],

@@ -55,6 +55,9 @@ def build(choice: DriverChoice, robot: str, keys: str = "") -> Driver:
 def check(choice: DriverChoice, robot: str, needed: Sequence[str] = NEEDED) -> DriverClass:
     """Return the class of a driver if it takes a robot's name and the options. It is not built: that may start things.
 
+    A class may define a static method ``check_options``, which takes the arguments of the class, starts nothing, and
+    raises ValueError for values that cannot be. It is called here, so they are refused before a mission starts.
+
     Args:
         choice: the class and its options.
         robot: whose driver it is.
@@ -66,8 +69,10 @@ def check(choice: DriverChoice, robot: str, needed: Sequence[str] = NEEDED) -> D
     made = load(choice, needed)
     if missing := getattr(made, "__abstractmethods__", None):
         raise UnfitPlugIn(f"has no method {min(missing)}; {SOCKET.page}")
+    own = vars(made).get("check_options")  # not an inherited one: a subclass may take other options
+    check_options = own.__func__ if isinstance(own, staticmethod) else None
     try:
-        signature = inspect.signature(made)
+        signature = inspect.signature(check_options or made)
     except ValueError:  # a class of an extension may not say it
         return made
     try:
@@ -75,6 +80,11 @@ def check(choice: DriverChoice, robot: str, needed: Sequence[str] = NEEDED) -> D
     except TypeError as problem:
         takes = ", ".join([*signature.parameters][1:]) or "none"
         raise UnfitPlugIn(f"does not fit its options: {problem}; it takes {takes}") from problem
+    if check_options is not None:
+        try:
+            check_options(robot, **choice.options)
+        except ValueError as problem:
+            raise UnfitPlugIn(f"cannot be used for {robot}: {problem}") from problem
     return made
 
 

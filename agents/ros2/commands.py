@@ -1,4 +1,4 @@
-"""How a robot is told to move: by velocities, or by the way itself."""
+"""The commands that move a ROS 2 robot: velocities, or a path with its speed."""
 
 from __future__ import annotations
 
@@ -12,107 +12,141 @@ from agents.driver import Pose
 from agents.drivers.limits import WheelLimits
 from agents.drivers.steering import REST, Wheels, foresee, steer
 from agents.ros2.messages import message
-from agents.ros2.node import Ros2Node
+from agents.ros2.transport import Node
+from agents.ros2.twists import CommandHeader, TwistPublisher
 from protocol.messages import Point
 
 TICK_S: Final = 0.05
 """Time between two commands, as Nav2 has it."""
 
 SPACING_M: Final = 0.1
-"""Distance between two poses of a way: controllers of Nav2 go from pose to pose."""
+"""Distance between two poses of a path: Nav2's controllers go from pose to pose."""
 
 SAID_AGAIN: Final = 4
-"""Ticks until a way is said again."""
+"""Ticks until a path is published again."""
+
+RENEWED_M: Final = 1.0
+"""A path starts anew at the robot after this distance. An aborted goal can then be sent again: Nav2 looks for the robot
+only near the start of a path, by default within half the width of the local costmap."""
 
 
 class Commands(Protocol):
-    """Says commands to a robot."""
+    """Publishes commands to a robot."""
 
     def tick(self, pose: Pose, way: Sequence[Point], speed_m_s: float) -> None:
-        """Have it follow a way. Called each :data:`TICK_S`.
+        """Have the robot follow a path. Called each :data:`TICK_S`.
 
         Args:
             pose: where the robot is.
-            way: from where it was told to go on; metres, frame of the map.
+            way: the path, from where the robot was when it got the order; metres, frame of the map.
             speed_m_s: its greatest speed.
         """
 
     def stand(self) -> None:
-        """Have it stand. Called each :data:`TICK_S`, too."""
+        """Have the robot stand. Called each :data:`TICK_S`, too."""
+
+    def unheard(self) -> str:
+        """Why no node receives these commands, with a remedy; empty if a node does."""
 
 
 class VelocityCommands:
-    """Steers the robot, which is told how fast to drive and to turn.
+    """Steers the robot along the path, and publishes its forward speed and turning rate.
 
     Args:
-        node: of its ROS domain.
-        topic: where to.
-        stamped: whether as ``geometry_msgs/TwistStamped`` instead of ``geometry_msgs/Twist``.
+        node: in the robot's ROS domain.
+        topic: of the commands.
+        stamped: True for ``TwistStamped``, False for ``Twist``, None for the type that is subscribed.
         latency_s: time from a command until a pose shows what it does.
-        limits: of the body.
+        limits: of the robot.
+        header: gives stamp and frame; None: the stamps are zero.
     """
 
-    def __init__(self, node: Ros2Node, topic: str, stamped: bool, latency_s: float, limits: WheelLimits) -> None:
-        self._stamped, self._limits = stamped, limits
+    def __init__(
+        self,
+        node: Node,
+        topic: str,
+        stamped: bool | None,
+        latency_s: float,
+        limits: WheelLimits,
+        header: CommandHeader | None = None,
+    ) -> None:
+        self._limits = limits
         self._wheels, self._decided = REST, deque([REST] * max(1, round(latency_s / TICK_S)))
         """What the wheels do, by what they were told; and what has yet to take effect."""
-        self._publisher = node.publisher(topic, "geometry_msgs/TwistStamped" if stamped else "geometry_msgs/Twist")
+        self._twists = TwistPublisher(node, topic, stamped, header or CommandHeader())
 
     def tick(self, pose: Pose, way: Sequence[Point], speed_m_s: float) -> None:
-        """Say the velocity that leads along the way."""
+        """Publish the velocity that leads along the path."""
         known = (pose.x_m, pose.y_m), pose.heading_rad or 0.0
         place, heading_rad, _ = foresee(*known, self._wheels, self._decided, TICK_S, self._limits)
-        self._say(steer(way, place, heading_rad, speed_m_s, self._limits))
+        self._publish(steer(way, place, heading_rad, speed_m_s, self._limits))
 
     def stand(self) -> None:
-        """Say a velocity of zero."""
-        self._say(REST)
+        """Publish a velocity of zero."""
+        self._publish(REST)
 
-    def _say(self, wanted: Wheels) -> None:
+    def unheard(self) -> str:
+        """Why no node receives the velocities; empty if a node does."""
+        return self._twists.unheard()
+
+    def _publish(self, wanted: Wheels) -> None:
         self._decided.append(wanted)
         self._wheels = self._wheels.approach(self._decided.popleft(), TICK_S, self._limits)
-        twist: dict[str, Any] = {"linear": {"x": wanted.speed_m_s}, "angular": {"z": wanted.turning_rad_s}}
-        if self._stamped:  # without a time: clocks may differ, and receivers then take their own
-            self._publisher.write(message("geometry_msgs/TwistStamped", twist=twist))
-        else:
-            self._publisher.write(message("geometry_msgs/Twist", **twist))
+        self._twists.publish(wanted.speed_m_s, wanted.turning_rad_s)
 
 
 class WayCommands:
-    """Says the way as ``nav_msgs/Path``, again and again while it may be driven; an empty one: stand.
+    """Publishes the path as ``nav_msgs/Path``, again and again while it may be driven. An empty path means: stand.
 
     Args:
-        node: of the robot's ROS domain.
-        topic: where to.
+        node: in the robot's ROS domain.
+        topic: of the path.
         frame: that of the map.
+        speed_topic: of the greatest speed in m/s, a ``std_msgs/Float64`` before each path; empty: none.
     """
 
-    def __init__(self, node: Ros2Node, topic: str, frame: str) -> None:
-        self._frame, self._publisher = frame, node.publisher(topic, "nav_msgs/Path")
+    def __init__(self, node: Node, topic: str, frame: str, speed_topic: str = "") -> None:
+        self._node, self._topic, self._frame = node, topic, frame
+        self._paths = node.publisher(topic, "nav_msgs/Path")
+        self._speeds = node.publisher(speed_topic, "std_msgs/Float64") if speed_topic else None
         self._way: tuple[Point, ...] = ()
+        self._began: Point = (0.0, 0.0)
+        """Where the robot was when the path was first published."""
         self._message: Any = None
-        self._ticks = 0
+        self._speed_m_s, self._ticks = 0.0, 0
 
-    def tick(self, _pose: Pose, way: Sequence[Point], _speed_m_s: float) -> None:
-        """Say the way. It stays the same to the letter while the robot gets on."""
-        if not self._way or tuple(way[1:]) != self._way[len(self._way) - len(way) + 1 :]:
-            self._say(tuple(way))
+    def tick(self, pose: Pose, way: Sequence[Point], speed_m_s: float) -> None:
+        """Publish the path. The message stays the same for :data:`RENEWED_M`, as each new one is a new goal."""
+        here = pose.x_m, pose.y_m
+        is_same = self._way and tuple(way[1:]) == self._way[len(self._way) - len(way) + 1 :]
+        if not is_same or math.dist(here, self._began) > RENEWED_M:
+            self._began = here
+            self._replace(tuple(way))
+        self._speed_m_s = speed_m_s
         self._repeat()
 
     def stand(self) -> None:
-        """Say an empty way."""
+        """Publish an empty path."""
         if self._way or self._message is None:
-            self._say(())
+            self._replace(())
         self._repeat()
 
-    def _say(self, way: tuple[Point, ...]) -> None:
+    def unheard(self) -> str:
+        """Why no node receives the paths; empty if a node does."""
+        if "nav_msgs/Path" in self._node.subscribed_types(self._topic):
+            return ""
+        return f"no node subscribes to {self._topic} as nav_msgs/Path; start ros2_follow_path.py beside Nav2"
+
+    def _replace(self, way: tuple[Point, ...]) -> None:
         self._way, self._ticks = way, 0
         poses = [{"header": {"frame_id": self._frame}, "pose": pose} for pose in _poses(way)]
         self._message = message("nav_msgs/Path", header={"frame_id": self._frame}, poses=poses)
 
     def _repeat(self) -> None:
         if self._ticks % SAID_AGAIN == 0:
-            self._publisher.write(self._message)
+            if self._way and self._speeds is not None:
+                self._speeds.write(message("std_msgs/Float64", data=self._speed_m_s))
+            self._paths.write(self._message)
         self._ticks += 1
 
 

@@ -1,21 +1,18 @@
-"""The ROS 2 messages that Sightline speaks, as DDS carries them.
-
-ROS knows no annotations of DDS, so all types are final and travel as plain CDR. ``geometry_msgs/Twist`` is the DDS type
-``geometry_msgs::msg::dds_::Twist_``.
-"""
+"""The ROS 2 message types that Sightline uses: their fields, their names on the wire, and their Python classes."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from dataclasses import make_dataclass
 from functools import cache
-from typing import Any, Final
-
-from cyclonedds.idl import make_idl_struct, types
+from importlib.util import find_spec
+from typing import Any, Final, NamedTuple
 
 DEFINITIONS: Final[Mapping[str, str]] = {
     "builtin_interfaces/Time": "int32 sec, uint32 nanosec",
     "builtin_interfaces/Duration": "int32 sec, uint32 nanosec",
     "std_msgs/Header": "builtin_interfaces/Time stamp, string frame_id",
+    "std_msgs/Float64": "float64 data",
     "std_msgs/ColorRGBA": "float32 r, float32 g, float32 b, float32 a",
     "geometry_msgs/Point": "float64 x, float64 y, float64 z",
     "geometry_msgs/Vector3": "float64 x, float64 y, float64 z",
@@ -46,24 +43,48 @@ DEFINITIONS: Final[Mapping[str, str]] = {
 }
 """Fields of each message, as in the files of ros2/common_interfaces."""
 
-_PLAIN: Final[Mapping[str, Any]] = {
-    "bool": bool,
-    "string": str,
-    "int8": types.int8,
-    "uint8": types.uint8,
-    "int32": types.int32,
-    "uint32": types.uint32,
-    "float32": types.float32,
-    "float64": types.float64,
-}
+
+class Field(NamedTuple):
+    """One field of a message type."""
+
+    name: str
+    element: str
+    """A primitive type such as ``float64``, or a key of :data:`DEFINITIONS`."""
+    length: int | None
+    """Length of an array; 0 for a sequence of any length; None for a single value."""
+
+
+@cache
+def fields(name: str) -> Sequence[Field]:
+    """The fields of a message type such as ``geometry_msgs/Twist``, in their order on the wire."""
+    found = []
+    for definition in DEFINITIONS[name].split(","):
+        kind, field = definition.split()
+        element, bracket, length = kind.partition("[")
+        found.append(Field(field, element, int(length[:-1] or 0) if bracket else None))
+    return tuple(found)
+
+
+def wire_name(name: str) -> str:
+    """The name of a type in DDS and rmw_zenoh: ``geometry_msgs::msg::dds_::Twist_`` for ``geometry_msgs/Twist``."""
+    package, _, short = name.partition("/")
+    return f"{package}::msg::dds_::{short}_"
+
+
+def ros_name(on_wire: str) -> str:
+    """The inverse of :func:`wire_name`."""
+    return on_wire.replace("::msg::dds_::", "/").removesuffix("_")
 
 
 @cache
 def message_type(name: str) -> type[Any]:
-    """The type of a message such as ``geometry_msgs/Twist``."""
-    package, _, short = name.partition("/")
-    fields = {field: _field_type(kind) for kind, field in _fields(name)}
-    made: type[Any] = make_idl_struct(f"{short}_", f"{package}::msg::dds_::{short}_", fields)
+    """The dataclass of a message type. Where Cyclone DDS is installed, the class is also a type of that library."""
+    short = f"{name.partition('/')[2]}_"
+    if find_spec("cyclonedds") is None:  # rmw_zenoh needs no DDS
+        return make_dataclass(short, [field.name for field in fields(name)])
+    from cyclonedds.idl import make_idl_struct
+
+    made: type[Any] = make_idl_struct(short, wire_name(name), {field.name: _idl_type(field) for field in fields(name)})
     return made
 
 
@@ -74,30 +95,26 @@ def message(name: str, **values: Any) -> Any:
         name: such as ``geometry_msgs/Twist``.
         values: of its fields; of a field that is a message itself, a mapping or that message.
     """
-    filled = {field: _value(kind, values.pop(field, None)) for kind, field in _fields(name)}
+    filled = {field.name: _value(field.element, field.length, values.pop(field.name, None)) for field in fields(name)}
     return message_type(name)(**filled, **values)
 
 
-@cache
-def _fields(name: str) -> list[tuple[str, str]]:
-    """Kind and name of each field."""
-    pairs = (definition.split() for definition in DEFINITIONS[name].split(","))
-    return [(kind, field) for kind, field in pairs]
+def _idl_type(field: Field) -> Any:
+    from cyclonedds.idl import types
 
-
-def _field_type(kind: str) -> Any:
-    element, bracket, length = kind.partition("[")
-    inner = _PLAIN.get(element) or message_type(element)
-    if not bracket:
+    if field.element in DEFINITIONS:
+        inner = message_type(field.element)
+    else:
+        inner = {"bool": bool, "string": str}.get(field.element) or getattr(types, field.element)
+    if field.length is None:
         return inner
-    return types.array[inner, int(length[:-1])] if length != "]" else types.sequence[inner]
+    return types.array[inner, field.length] if field.length else types.sequence[inner]
 
 
-def _value(kind: str, value: Any) -> Any:
-    element, bracket, length = kind.partition("[")
-    if bracket:
-        items = [0] * int(length[:-1] or 0) if value is None else value
-        return items if element in _PLAIN else [_value(element, item) for item in items]
-    if element in _PLAIN:
-        return value if value is not None else _PLAIN[element]() if element in ("bool", "string") else 0
+def _value(element: str, length: int | None, value: Any) -> Any:
+    if length is not None:
+        items = [0] * length if value is None else value
+        return [_value(element, None, item) for item in items] if element in DEFINITIONS else items
+    if element not in DEFINITIONS:
+        return {"bool": False, "string": ""}.get(element, 0) if value is None else value
     return message(element, **(value or {})) if value is None or isinstance(value, Mapping) else value

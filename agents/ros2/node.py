@@ -1,4 +1,4 @@
-"""Takes part in a ROS 2 domain, over DDS as ROS itself: no ROS installation is needed."""
+"""A ROS 2 node over DDS, by Eclipse Cyclone DDS. It needs no ROS installation."""
 
 from __future__ import annotations
 
@@ -6,7 +6,8 @@ import os
 from typing import Any, Final
 from xml.sax.saxutils import quoteattr
 
-from cyclonedds.core import DDSException
+from cyclonedds.builtin import BuiltinDataReader, BuiltinTopicDcpsSubscription
+from cyclonedds.core import DDSException, InstanceState
 from cyclonedds.domain import Domain, DomainParticipant
 from cyclonedds.pub import DataWriter
 from cyclonedds.qos import Policy, Qos
@@ -14,9 +15,8 @@ from cyclonedds.sub import DataReader
 from cyclonedds.topic import Topic
 from cyclonedds.util import duration
 
-from agents.ros2.messages import message_type
-
-LOOPBACK: Final = "127.0.0.1"
+from agents.ros2.messages import message_type, ros_name
+from agents.ros2.transport import LOOPBACK, NoRosDomain, Publisher, domain_number
 
 TYPES_BY_NAME: Final = (
     "<Compatibility><IgnoreTypeInformation>1.15,1.16</IgnoreTypeInformation></Compatibility>"  # eProsima, Eclipse
@@ -27,12 +27,8 @@ _domains: dict[int, Domain] = {}
 """Those of this process, which has one configuration for each."""
 
 
-class NoRosDomain(RuntimeError):
-    """A ROS domain cannot be joined; the text says why, with a remedy."""
-
-
 class Subscription:
-    """Hears the latest message of a topic."""
+    """Receives the latest message of a topic."""
 
     def __init__(self, reader: DataReader[Any]) -> None:
         self._reader = reader
@@ -44,7 +40,7 @@ class Subscription:
 
 
 class Ros2Node:
-    """See the module.
+    """A :class:`agents.ros2.transport.Node` for robots whose middleware is DDS, the default of ROS 2.
 
     Args:
         domain: ``ROS_DOMAIN_ID`` of the others; None: what that variable says here, or 0.
@@ -56,7 +52,7 @@ class Ros2Node:
     """
 
     def __init__(self, domain: int | None = None, interface: str = LOOPBACK) -> None:
-        number = int(os.environ.get("ROS_DOMAIN_ID") or 0) if domain is None else domain
+        number = domain_number(domain)
         try:
             if number not in _domains:
                 _domains[number] = Domain(number, _configuration(interface))
@@ -65,26 +61,40 @@ class Ros2Node:
             theirs = os.environ.get("CYCLONEDDS_URI")
             remedy = "mend CYCLONEDDS_URI" if theirs else "give the address of an interface that `ip address` shows"
             raise NoRosDomain(f"ROS domain {number} cannot be joined at {interface}; {remedy}") from problem
+        self._discovery = BuiltinDataReader(self._participant, BuiltinTopicDcpsSubscription)
+        self._readers: dict[Any, tuple[str, str]] = {}
+        """Topic and type of each subscription in the domain, by its key."""
 
-    def publisher(self, topic: str, kind: str, *, latched: bool = False) -> DataWriter[Any]:
-        """What writes messages of a kind such as ``geometry_msgs/Twist`` to a topic such as ``/robot2/cmd_vel``.
+    def publisher(self, topic: str, kind: str, *, latched: bool = False) -> Publisher:
+        """Create a reliable publisher, as ROS subscriptions ask for by default."""
+        writer: Publisher = DataWriter(self._participant, self._topic(topic, kind), _reliable(latched))
+        return writer
 
-        Args:
-            topic: its name, in full.
-            kind: of its messages.
-            latched: whether latecomers get the last message, too.
-        """
-        durability = Policy.Durability.TransientLocal if latched else Policy.Durability.Volatile
-        # Reliable, as subscriptions of ROS ask for by default.
-        wanted = Qos(Policy.Reliability.Reliable(duration(milliseconds=50)), Policy.History.KeepLast(1), durability)
-        return DataWriter(self._participant, Topic(self._participant, f"rt{topic}", message_type(kind)), wanted)
+    def subscription(self, topic: str, kind: str, *, latched: bool = False) -> Subscription:
+        """Create a subscription. It is best-effort, which matches every publisher, unless it is latched."""
+        wanted = _reliable(latched) if latched else Qos(Policy.Reliability.BestEffort, Policy.History.KeepLast(1))
+        return Subscription(DataReader(self._participant, self._topic(topic, kind), wanted))
 
-    def subscription(self, topic: str, kind: str) -> Subscription:
-        """What hears messages of a kind on a topic, however they are published."""
-        wanted = Qos(Policy.Reliability.BestEffort, Policy.History.KeepLast(1))
-        return Subscription(
-            DataReader(self._participant, Topic(self._participant, f"rt{topic}", message_type(kind)), wanted)
-        )
+    def subscribed_types(self, topic: str) -> set[str]:
+        """The message types with which nodes subscribe to a topic now."""
+        while changes := self._discovery.take(64):
+            for reader in changes:
+                if reader.sample_info.instance_state != InstanceState.Alive:
+                    self._readers.pop(reader.key, None)
+                elif reader.sample_info.valid_data:
+                    self._readers[reader.key] = reader.topic_name, ros_name(reader.type_name)
+        return {kind for name, kind in self._readers.values() if name == f"rt{topic}"}
+
+    def close(self) -> None:
+        """Do nothing: Cyclone DDS leaves the domain when the node and its publishers are garbage collected."""
+
+    def _topic(self, topic: str, kind: str) -> Any:
+        return Topic(self._participant, f"rt{topic}", message_type(kind))
+
+
+def _reliable(latched: bool) -> Any:
+    durability = Policy.Durability.TransientLocal if latched else Policy.Durability.Volatile
+    return Qos(Policy.Reliability.Reliable(duration(milliseconds=50)), Policy.History.KeepLast(1), durability)
 
 
 def _configuration(interface: str) -> str:

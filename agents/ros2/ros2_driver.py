@@ -1,4 +1,4 @@
-"""A driver for robots that speak ROS 2: poses in, commands out, along the released way alone."""
+"""The driver for ROS 2 robots: it receives poses and publishes commands, along the released path alone."""
 
 from __future__ import annotations
 
@@ -11,67 +11,43 @@ from agents.driver import Driver, Pose
 from agents.drivers.limits import WheelLimits
 from agents.ros2.body_place import BodyPlace
 from agents.ros2.commands import TICK_S, Commands, VelocityCommands, WayCommands
-from agents.ros2.node import LOOPBACK, Ros2Node, Subscription
+from agents.ros2.options import Ros2Options
+from agents.ros2.transport import Receiver, open_node
+from agents.ros2.twists import CommandHeader
 from protocol.messages import Point
 
 SILENT_S: Final = 0.5
 """Older poses say nothing about where the body is now."""
 
-TOPICS: Final = {"twist": "cmd_vel", "twist_stamped": "cmd_vel", "path": "way"}
-"""Kinds of commands, and where they go if nothing else is said."""
+DISCOVERY_S: Final = 3.0
+"""Time for discovery, before it counts as a fault that no node subscribes to the commands."""
+
+TOPICS: Final = Ros2Options.TOPICS
+"""Kinds of commands, and their default topics."""
 
 
 class Ros2Driver(Driver):
-    """See the module. Topics that do not begin with a slash are below the robot's name, such as ``/robot2/odom``.
-
-    Args:
-        name: of the robot.
-        odometry: topic of ``nav_msgs/Odometry``; empty: none.
-        localisation: topic of ``geometry_msgs/PoseWithCovarianceStamped``; empty: none, the odometry is in the map.
-        command: ``twist`` for ``geometry_msgs/Twist``, ``twist_stamped`` for ``geometry_msgs/TwistStamped``,
-            ``path`` for ``nav_msgs/Path``.
-        command_topic: where to; if not given, ``cmd_vel``, or ``way`` for paths.
-        frame: that of the map.
-        latency_s: time from a command until a pose shows what it does.
-        acceleration_m_s2: what the body can do, and brake.
-        turning_rad_s: its greatest turning rate.
-        domain: ``ROS_DOMAIN_ID`` of the robot; if not given, this process's own, or 0.
-        interface: address of the network interface to the robot.
+    """Drives a ROS 2 robot, over DDS or rmw_zenoh. It takes the arguments of :class:`Ros2Options`.
 
     Raises:
-        ValueError: there is no such kind of command, or neither odometry nor localisation.
-        NoRosDomain: there is no such network interface.
+        ValueError: an option cannot be.
+        NoRosDomain: there is no such network interface, or no zenoh router answers.
     """
 
-    def __init__(
-        self,
-        name: str,
-        odometry: str = "odom",
-        localisation: str = "",
-        command: str = "twist",
-        command_topic: str = "",
-        frame: str = "map",
-        latency_s: float = 0.15,
-        acceleration_m_s2: float = 1.0,
-        turning_rad_s: float = 1.0,
-        domain: int | None = None,
-        interface: str = LOOPBACK,
-    ) -> None:
-        if command not in TOPICS:
-            raise ValueError(f"command = '{command}' is none of {', '.join(TOPICS)}")
-        if not (odometry or localisation):
-            raise ValueError("neither odometry nor localisation has a topic; name one")
-        odometry, localisation, command_topic = (
-            topic if topic.startswith("/") or not topic else f"/{name}/{topic}"
-            for topic in (odometry, localisation, command_topic or TOPICS[command])
-        )
-        self._place = BodyPlace(frame, odometry, localisation)
+    check_options = staticmethod(Ros2Options)
+
+    def __init__(self, name: str, *values: Any, **named: Any) -> None:
+        options = Ros2Options(name, *values, **named)
+        odometry, localisation = options.resolve(options.odometry), options.resolve(options.localisation)
+        self._place = BodyPlace(options.frame, odometry, localisation)
+        self._header, self._header_topic = CommandHeader(), odometry or localisation
         self._lock = threading.Lock()
         self._way: tuple[Point, ...] = ()
         self._speed_m_s, self._until_s = 0.0, 0.0
         self._wrong: dict[str, str] = {}
-        """What is wrong with the last message of a topic, heard or said."""
-        node = Ros2Node(domain, interface)
+        """What is wrong with the last message of a topic, received or published."""
+        self._node = node = open_node(options.domain, options.interface, options.zenoh_router, f"sightline_{name}")
+        self._discovered_s = time.monotonic() + DISCOVERY_S
         self._heard = [
             (topic, node.subscription(topic, kind), hear)
             for topic, kind, hear in (
@@ -81,11 +57,12 @@ class Ros2Driver(Driver):
             if topic
         ]
         self._commands: Commands
-        if command == "path":
-            self._commands = WayCommands(node, command_topic, frame)
+        topic = options.commands_to
+        if options.command == "path":
+            self._commands = WayCommands(node, topic, options.frame, f"{topic}/speed")
         else:
-            limits = WheelLimits(acceleration_m_s2, turning_rad_s, 4.0 * turning_rad_s)
-            self._commands = VelocityCommands(node, command_topic, command == "twist_stamped", latency_s, limits)
+            limits = WheelLimits(options.acceleration_m_s2, options.turning_rad_s, 4.0 * options.turning_rad_s)
+            self._commands = VelocityCommands(node, topic, options.stamped, options.latency_s, limits, self._header)
         self._ended = threading.Event()
         threading.Thread(target=self._live, name=f"ROS 2 of {name}", daemon=True).start()
 
@@ -112,21 +89,31 @@ class Ros2Driver(Driver):
         """Have the robot stand."""
         with self._lock:
             self._way = ()
-            self._commands.stand()
+            if not self._ended.is_set():
+                self._commands.stand()
+
+    def blocked(self) -> str:
+        """Why no node receives the commands, with a remedy; empty if a node does."""
+        with self._lock:
+            return "" if self._ended.is_set() or time.monotonic() < self._discovered_s else self._commands.unheard()
 
     def close(self) -> None:
-        """Stop, and say nothing more."""
-        self._ended.set()
-        self.stop()
+        """Stop the robot, and publish nothing more."""
+        with self._lock:
+            if not self._ended.is_set():
+                self._ended.set()
+                self._commands.stand()
+                self._node.close()
 
     def _live(self) -> None:
         """Hear poses and say commands, until the driver is closed."""
         while not self._ended.wait(TICK_S):
             with self._lock:
+                if self._ended.is_set():
+                    return
                 for topic, subscription, hear in self._heard:
-                    self._try(topic, self._hear, subscription, hear)
-                if not self._ended.is_set():
-                    self._try("commands", self._tick, time.monotonic())
+                    self._try(topic, self._hear, topic, subscription, hear)
+                self._try("commands", self._tick, time.monotonic())
 
     def _try(self, topic: str, function: Callable[..., bool], *arguments: Any) -> None:
         """Note what is wrong, and when it is over. The peer is told when it asks for the pose."""
@@ -136,10 +123,12 @@ class Ros2Driver(Driver):
         except Exception as problem:  # whatever others say, this thread lives on
             self._wrong[topic], self._way = str(problem) or type(problem).__name__, ()
 
-    def _hear(self, subscription: Subscription, hear: Callable[[Any, float], None]) -> bool:
+    def _hear(self, topic: str, subscription: Receiver, hear: Callable[[Any, float], None]) -> bool:
         """Take in the latest message; returns whether there was one."""
         said = subscription.take()
         if said is not None:
+            if topic == self._header_topic:
+                self._header.follow(said, time.monotonic())
             hear(said, time.monotonic())
         return said is not None
 

@@ -8,7 +8,6 @@ from typing import Annotated
 
 import typer
 
-from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import plainly
 
 
@@ -21,18 +20,18 @@ def rviz(
         str, typer.Option(metavar="ADDRESS", help="Address of the network interface to RViz.")
     ] = "127.0.0.1",
     frame: Annotated[str, typer.Option(help="Name of the map's frame.")] = "map",
+    zenoh_router: Annotated[
+        str, typer.Option(metavar="ENDPOINT", help="If RViz uses rmw_zenoh: its router, such as tcp/127.0.0.1:7447.")
+    ] = "",
 ) -> None:
     """Show the map, the chain and the agent of a running mission in RViz, the viewer of ROS 2."""
     with plainly():
+        from launcher.live.rviz import show_in_rviz
         from launcher.scenario_file.run_folder import RunFolder
         from planning.environment import Environment
 
-        try:
-            from launcher.live.rviz import show_in_rviz
-        except ModuleNotFoundError as problem:
-            raise ScenarioFault("this needs the module cyclonedds; pip install 'cyclonedds>=11.0.1'") from problem
         folder = RunFolder.find(run)
         mission = folder.read_mission()
         environment = Environment.load(folder.path / mission.map_path)
         with contextlib.suppress(KeyboardInterrupt):
-            show_in_rviz(mission, environment, domain, interface, frame, threading.Event())
+            show_in_rviz(mission, environment, domain, interface, frame, threading.Event(), zenoh_router)

@@ -8,9 +8,10 @@ import time
 from typing import Final
 
 from agents.mission import Mission
+from agents.plug_ins import EXTRAS
 from agents.ros2.map_grid import map_grid
 from agents.ros2.mission_markers import MissionMarkers
-from agents.ros2.node import NoRosDomain, Ros2Node
+from agents.ros2.transport import NoRosDomain, open_node
 from agents.team_identity import identity_of
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import tell
@@ -31,7 +32,13 @@ KINDS: Final = ("state", "intent", "estimate", "chain")
 
 
 def show_in_rviz(
-    mission: Mission, environment: Environment, domain: int | None, interface: str, frame: str, ended: threading.Event
+    mission: Mission,
+    environment: Environment,
+    domain: int | None,
+    interface: str,
+    frame: str,
+    ended: threading.Event,
+    zenoh_router: str = "",
 ) -> None:
     """Say on ROS topics how the mission stands, until it is enough.
 
@@ -42,14 +49,17 @@ def show_in_rviz(
         interface: address of the network interface to RViz.
         frame: name of the map's frame.
         ended: set when it is enough.
+        zenoh_router: endpoint of the router if RViz uses rmw_zenoh; empty: it uses DDS.
 
     Raises:
-        ScenarioFault: there is no such interface.
+        ScenarioFault: there is no such interface or router, or DDS is not installed.
         KeyFault: the team has keys, and those of the launcher are missing or void.
     """
     identity = identity_of(mission, LAUNCHER, time.time)
     try:
-        node = Ros2Node(domain, interface)
+        node = open_node(domain, interface, zenoh_router, "sightline_rviz")
+    except ModuleNotFoundError as problem:
+        raise ScenarioFault(f"this needs the module cyclonedds; {EXTRAS['cyclonedds']}") from problem
     except NoRosDomain as problem:
         raise ScenarioFault(str(problem)) from problem
     latched = node.publisher(MAP, "nav_msgs/OccupancyGrid", latched=True)
@@ -73,3 +83,4 @@ def show_in_rviz(
             pictures.write(markers.draw(time.monotonic()))
     finally:
         bus.close()
+        node.close()

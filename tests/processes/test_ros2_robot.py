@@ -18,7 +18,7 @@ pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
 
 from agents.driver import Pose
 from agents.driving.path_follower import distance_off
-from agents.ros2.messages import message
+from agents.ros2.messages import message, message_type
 from agents.ros2.node import NoRosDomain, Ros2Node
 from agents.ros2.ros2_driver import Ros2Driver
 from tests.places import ROOT
@@ -130,3 +130,21 @@ def test_what_cannot_be_is_refused_with_a_remedy() -> None:
         Ros2Driver("robot2", odometry="")
     with pytest.raises(NoRosDomain, match=r"cannot be joined at 192\.0\.2\.1; give the address of an interface"):
         Ros2Node(domain=DOMAIN + 100, interface="192.0.2.1")
+
+
+def test_the_type_of_commands_follows_the_base_that_is_there() -> None:
+    with contextlib.closing(Ros2Driver("robot4")) as robot:
+        node = Ros2Node()
+        for kind in ("geometry_msgs/TwistStamped", "geometry_msgs/Twist"):
+            wait_for(lambda: not node.subscribed_types("/robot4/cmd_vel"))
+            assert wait_for(robot.blocked).startswith("no node subscribes to /robot4/cmd_vel; ")
+            commands = node.subscription("/robot4/cmd_vel", kind)
+            assert isinstance(wait_for(commands.take), message_type(kind))
+            assert not robot.blocked()
+            del commands
+
+
+def test_a_latched_message_reaches_a_later_subscription() -> None:
+    publisher = Ros2Node().publisher("/latched", "std_msgs/Float64", latched=True)
+    publisher.write(message("std_msgs/Float64", data=1.5))
+    assert wait_for(Ros2Node().subscription("/latched", "std_msgs/Float64", latched=True).take).data == 1.5

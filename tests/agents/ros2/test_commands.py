@@ -9,11 +9,10 @@ from typing import Any
 
 import pytest
 
-pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
-
 from agents.driver import Pose
 from agents.driving.path_follower import distance_off
-from agents.ros2.commands import SAID_AGAIN, SPACING_M, WayCommands
+from agents.ros2.commands import RENEWED_M, SAID_AGAIN, SPACING_M, WayCommands
+from tests.agents.ros2.stand_ins import FakeNode
 
 WAY = [(0.0, 0.0), (1.0, 0.0), (1.0, 0.0), (1.0, 0.75), (3.0, 2.0)]
 
@@ -46,3 +45,28 @@ def test_a_way_stays_the_same_until_it_leads_elsewhere() -> None:
     assert places(said[-1]) == []
     commands.tick(here, [(1.0, 0.6), *WAY[3:], (4.0, 2.0)], 1.0)
     assert places(said[-1])[-1] == (4.0, 2.0)
+
+
+def test_the_speed_comes_before_each_path_and_never_as_zero() -> None:
+    """Nav2 reads a speed limit of zero as no limit."""
+    node = FakeNode()
+    commands = WayCommands(node, "/way", "map", "/way/speed")
+    for speed_m_s in (0.3, 0.1):
+        for _ in range(SAID_AGAIN):
+            commands.tick(Pose(0.0, 0.0), WAY, speed_m_s)
+    commands.stand()
+    assert [topic for topic, _, _ in node.published] == ["/way/speed", "/way", "/way/speed", "/way", "/way"]
+    assert [said.data for topic, _, said in node.published if topic == "/way/speed"] == [0.3, 0.1]
+    assert "no node subscribes to /way" in commands.unheard()
+    node.types.add("nav_msgs/Path")
+    assert not commands.unheard()
+
+
+def test_a_long_path_always_starts_near_the_robot() -> None:
+    node = FakeNode()
+    commands = WayCommands(node, "/way", "map")
+    for step in range(100):
+        here = (0.06 * step, 0.0)
+        commands.tick(Pose(*here), [here, (9.0, 0.0)], 1.0)
+        assert math.dist(here, places(node.published[-1][2])[0]) <= RENEWED_M
+    assert len({places(path)[0] for _, _, path in node.published}) == 6

@@ -12,7 +12,9 @@ pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
 
 from rosbags.typesys import Stores, get_typestore
 
+from agents.ros2 import cdr
 from agents.ros2.messages import DEFINITIONS, message, message_type
+from agents.ros2.rmw_zenoh import type_hash
 
 STORES = {"humble": Stores.ROS2_HUMBLE, "kilted": Stores.ROS2_KILTED}
 
@@ -79,3 +81,32 @@ def test_what_is_not_given_is_zero() -> None:
     assert message_type("nav_msgs/Odometry").deserialize(said.serialize()) == said
     with pytest.raises(TypeError, match="speed"):
         message("geometry_msgs/Twist", speed=1.0)
+
+
+def test_cdr_without_dds_is_that_of_ros(ros: Any) -> None:
+    for name in DEFINITIONS:
+        full = name.replace("/", "/msg/")
+        for seed in range(3):
+            theirs = draw(ros, name, Random(seed))
+            data = bytes(ros.serialize_cdr(theirs, full))
+            assert plain(cdr.decode(name, data)) == plain(theirs)
+            assert plain(cdr.decode(name, bytes(ros.serialize_cdr(theirs, full, little_endian=False)))) == plain(theirs)
+            assert cdr.encode(name, cdr.decode(name, data + b"\0\0\0")) == data, "padding at the end does no harm"
+
+
+def test_type_hashes_are_those_of_ros(ros: Any) -> None:
+    for name in DEFINITIONS:
+        assert type_hash(name) == ros.hash_rihs01(name.replace("/", "/msg/"))
+
+
+def test_bytes_that_are_no_message_are_refused() -> None:
+    data = cdr.encode("nav_msgs/Path", message("nav_msgs/Path", header={"frame_id": "map"}, poses=[{}]))
+    endless = data[:20] + b"\xff\xff\xff\xff" + data[24:]
+    for wrong in (
+        *(data[:end] for end in range(len(data))),
+        endless,
+        b'{"x": 1}',
+        data.replace(b"map", b"\xff\xff\xff"),
+    ):
+        with pytest.raises(ValueError, match="is no nav_msgs/Path"):
+            cdr.decode("nav_msgs/Path", wrong)

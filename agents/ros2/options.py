@@ -1,0 +1,109 @@
+"""The options of the ROS 2 driver, checked before anything starts."""
+
+from __future__ import annotations
+
+import math
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+from importlib import import_module
+from typing import ClassVar, Final
+
+from agents.plug_ins import EXTRAS
+from agents.ros2.transport import LOOPBACK
+
+LAST_DOMAIN: Final = 232
+"""The ports of greater domains do not exist in DDS."""
+
+_TOPIC: Final = re.compile(r"/?\w+(/\w+)*", re.ASCII)
+_ENDPOINT: Final = re.compile(r"[a-z]+/[^/?#\s]+:[0-9]{1,5}([?#].*)?")
+
+
+@dataclass(frozen=True)
+class Ros2Options:
+    """How one robot is reached. Topics that do not begin with a slash are below its name, such as ``/robot2/odom``.
+
+    Args:
+        name: of the robot.
+        odometry: topic of ``nav_msgs/Odometry``; empty: none.
+        localisation: topic of ``geometry_msgs/PoseWithCovarianceStamped``; empty: none, the odometry is in the map.
+        command: ``twist`` for ``geometry_msgs/Twist``, ``twist_stamped`` for ``geometry_msgs/TwistStamped``, ``auto``
+            for that of the two which is subscribed, ``path`` for ``nav_msgs/Path``.
+        command_topic: if not given, ``cmd_vel``, or ``way`` for paths.
+        frame: that of the map.
+        latency_s: time from a command until a pose shows what it does.
+        acceleration_m_s2: what the robot can do, and brake.
+        turning_rad_s: its greatest turning rate.
+        domain: ``ROS_DOMAIN_ID`` of the robot; if not given, this process's own, or 0.
+        interface: for DDS, the address of the network interface to the robot.
+        zenoh_router: for rmw_zenoh, the endpoint of the robot's router; empty: the robot uses DDS.
+
+    Raises:
+        ValueError: a value cannot be, or DDS is needed and not installed. The text has a remedy.
+    """
+
+    TOPICS: ClassVar[Mapping[str, str]] = {
+        "twist": "cmd_vel",
+        "twist_stamped": "cmd_vel",
+        "path": "way",
+        "auto": "cmd_vel",
+    }
+    """Kinds of commands, and their default topics."""
+
+    name: str
+    odometry: str = "odom"
+    localisation: str = ""
+    command: str = "auto"
+    command_topic: str = ""
+    frame: str = "map"
+    latency_s: float = 0.15
+    acceleration_m_s2: float = 1.0
+    turning_rad_s: float = 1.0
+    domain: int | None = None
+    interface: str = LOOPBACK
+    zenoh_router: str = ""
+
+    def __post_init__(self) -> None:
+        for key in ("odometry", "localisation", "command", "command_topic", "frame", "interface", "zenoh_router"):
+            if not isinstance(value := getattr(self, key), str):
+                raise ValueError(f"{key} = {value!r} is no text; write it in quotes")
+        if self.command not in self.TOPICS:
+            raise ValueError(f"command = '{self.command}' is none of {', '.join(self.TOPICS)}; choose one of them")
+        if not (self.odometry or self.localisation):
+            raise ValueError("neither odometry nor localisation has a topic; name one")
+        for key in ("odometry", "localisation", "command_topic"):
+            if (topic := getattr(self, key)) and not _TOPIC.fullmatch(topic):
+                raise ValueError(f"{key} = '{topic}' is no ROS topic; write it as `ros2 topic list` shows it")
+        for key in ("latency_s", "acceleration_m_s2", "turning_rad_s"):
+            value = getattr(self, key)
+            is_number = isinstance(value, int | float) and 0.0 <= value < math.inf
+            if not is_number or (value == 0.0 and key != "latency_s"):
+                raise ValueError(f"{key} = {value!r} cannot be; give a positive number")
+        if self.domain is not None and not (type(self.domain) is int and 0 <= self.domain <= LAST_DOMAIN):
+            raise ValueError(f"domain = {self.domain!r} cannot be; give a whole number from 0 to {LAST_DOMAIN}")
+        self._check_transport()
+
+    def resolve(self, topic: str) -> str:
+        """The full name of a topic; empty if the topic is."""
+        return topic if topic.startswith("/") or not topic else f"/{self.name}/{topic}"
+
+    @property
+    def commands_to(self) -> str:
+        """The full name of the commands' topic."""
+        return self.resolve(self.command_topic or self.TOPICS[self.command])
+
+    @property
+    def stamped(self) -> bool | None:
+        """Whether velocities are ``TwistStamped``; None if the subscribers decide."""
+        return None if self.command == "auto" else self.command == "twist_stamped"
+
+    def _check_transport(self) -> None:
+        if not self.zenoh_router:
+            try:
+                import_module("agents.ros2.node")  # slow, so it is done before the peers are forked
+            except ModuleNotFoundError as problem:
+                raise ValueError(f"DDS needs the module cyclonedds; {EXTRAS['cyclonedds']}") from problem
+        elif not _ENDPOINT.fullmatch(self.zenoh_router):
+            raise ValueError(f"zenoh_router = '{self.zenoh_router}' is no endpoint; write it as tcp/127.0.0.1:7447")
+        elif self.interface != LOOPBACK:
+            raise ValueError("interface is for DDS, and zenoh_router is for rmw_zenoh; remove one of the two")

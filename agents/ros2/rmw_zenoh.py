@@ -1,0 +1,116 @@
+"""How rmw_zenoh maps ROS 2 onto zenoh: key expressions, liveliness tokens, attachments and type hashes.
+
+Sources: ``docs/design.md`` and ``liveliness_utils.cpp`` of github.com/ros2/rmw_zenoh, and REP 2016 for type hashes.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import struct
+from dataclasses import dataclass
+from functools import cache
+from typing import Any, Final
+
+from agents.ros2.messages import DEFINITIONS, fields, ros_name, wire_name
+
+PUBLISHER: Final = "MP"
+SUBSCRIPTION: Final = "MS"
+
+NO_HASH: Final = "TypeHashNotSupported"
+"""ROS 2 Humble has no type hashes, and writes this in their place."""
+
+_TYPE_IDS: Final = {
+    "int8": 2, "uint8": 3, "int32": 6, "uint32": 7, "float32": 10, "float64": 11, "bool": 15, "string": 17,
+}  # fmt: skip
+"""The constants of ``type_description_interfaces/FieldType``, as are the next three."""
+_NESTED: Final = 1
+_ARRAY: Final = 48
+_SEQUENCE: Final = 144
+
+
+@dataclass(frozen=True)
+class NodeId:
+    """A node in the ROS graph. It is the only node of its zenoh session, and has no namespace and no enclave."""
+
+    domain: int
+    session: str
+    name: str
+
+    def token(self) -> str:
+        """The liveliness token of the node itself."""
+        return self._token(0, "NN")
+
+    def endpoint_token(self, number: int, role: str, topic: str, kind: str, hashed: str, latched: bool) -> str:
+        """The liveliness token of a publisher or subscription that is reliable and keeps one message.
+
+        Args:
+            number: of the endpoint within the node, from 1.
+            role: :data:`PUBLISHER` or :data:`SUBSCRIPTION`.
+            topic: its full name.
+            kind: its type, such as ``geometry_msgs/Twist``.
+            hashed: the hash of that type, or :data:`NO_HASH`.
+            latched: whether its durability is transient-local.
+        """
+        # reliability : durability : history, depth : deadline : lifespan : liveliness, with defaults left out
+        qos = f":{'1' if latched else ''}:,1:,:,:,,"
+        return f"{self._token(number, role)}/{_mangled(topic)}/{wire_name(kind)}/{hashed}/{qos}"
+
+    def _token(self, number: int, role: str) -> str:
+        return f"@ros2_lv/{self.domain}/{self.session}/0/{number}/{role}/%/%/{self.name}"
+
+
+def topic_key(domain: int, topic: str, kind: str, hashed: str) -> str:
+    """The key expression on which the messages of a topic travel."""
+    return f"{domain}{topic}/{wire_name(kind)}/{hashed}"
+
+
+def tokens_on(domain: int, topic: str, role: str) -> str:
+    """The key expression that matches the tokens of all publishers, or of all subscriptions, of a topic."""
+    return f"@ros2_lv/{domain}/*/*/*/{role}/*/*/*/{_mangled(topic)}/*/*/*/**"
+
+
+def type_in(token: str) -> tuple[str, str]:
+    """The type, such as ``geometry_msgs/Twist``, and its hash, in a token that :func:`tokens_on` matches."""
+    on_wire, hashed = token.split("/")[10:12]
+    return ros_name(on_wire), hashed
+
+
+def attachment(sequence: int, unix_ns: int, token: str) -> bytes:
+    """The 33 bytes that go with each message: its number from 1, its time, and the GID of its publisher.
+
+    rmw_zenoh counts lost messages by GID, so a GID has to be unique. Like rmw_zenoh, this takes a hash of the
+    publisher's token, but BLAKE2 in place of XXH3.
+    """
+    return struct.pack("<qqB", sequence, unix_ns, 16) + hashlib.blake2b(token.encode(), digest_size=16).digest()
+
+
+@cache
+def type_hash(kind: str) -> str:
+    """The RIHS01 hash of a type such as ``geometry_msgs/Twist``: SHA-256 of its description in JSON."""
+    nested = [_description(name) for name in sorted(_nested_types(kind))]
+    text = json.dumps({"type_description": _description(kind), "referenced_type_descriptions": nested})
+    return f"RIHS01_{hashlib.sha256(text.encode()).hexdigest()}"
+
+
+def _mangled(name: str) -> str:
+    return name.replace("/", "%")
+
+
+def _nested_types(kind: str) -> set[str]:
+    direct = {field.element for field in fields(kind)} & DEFINITIONS.keys()
+    return direct.union(*map(_nested_types, direct))
+
+
+def _description(kind: str) -> dict[str, Any]:
+    described = []
+    for name, element, length in fields(kind):
+        container = 0 if length is None else _ARRAY if length else _SEQUENCE
+        field_type = {
+            "type_id": _TYPE_IDS.get(element, _NESTED) + container,
+            "capacity": length or 0,
+            "string_capacity": 0,
+            "nested_type_name": element.replace("/", "/msg/") if element in DEFINITIONS else "",
+        }
+        described.append({"name": name, "type": field_type})
+    return {"type_name": kind.replace("/", "/msg/"), "fields": described}

@@ -1,0 +1,79 @@
+"""Publishes velocities in the type that the robot subscribes to, with stamps of the robot's own clock."""
+
+from __future__ import annotations
+
+import time
+from typing import Any, Final
+
+from agents.ros2.messages import message
+from agents.ros2.transport import Node, Publisher
+
+TWIST: Final = "geometry_msgs/Twist"
+TWIST_STAMPED: Final = "geometry_msgs/TwistStamped"
+
+BASE_FRAME: Final = "base_link"
+"""The frame of a robot's base by REP 105, for robots whose odometry names none."""
+
+_NS: Final = 1_000_000_000
+
+
+class CommandHeader:
+    """Stamp and frame for commands, taken from the robot's latest odometry.
+
+    ros2_control's ``diff_drive_controller`` drops a command whose stamp is older than its timeout, and replaces only a
+    stamp of exactly zero. Nav2's velocity smoother may add some milliseconds to a stamp, so a zero does not survive it.
+    The time of this machine would fail if the clocks differ, and in a simulator. So the stamp is that of the odometry
+    plus the time since the odometry arrived.
+    """
+
+    def __init__(self) -> None:
+        self._stamp_ns, self._received_s, self._frame = 0, 0.0, BASE_FRAME
+
+    def follow(self, pose: Any, now_s: float) -> None:
+        """Take in a ``nav_msgs/Odometry`` or another stamped pose, which arrived at ``now_s`` (monotonic clock)."""
+        self._stamp_ns, self._received_s = pose.header.stamp.sec * _NS + pose.header.stamp.nanosec, now_s
+        self._frame = getattr(pose, "child_frame_id", "") or BASE_FRAME
+
+    def at(self, now_s: float) -> dict[str, Any]:
+        """The fields of a ``std_msgs/Header``. The stamp is zero while the robot's time is unknown."""
+        stamp_ns = self._stamp_ns and self._stamp_ns + round((now_s - self._received_s) * _NS)
+        return {"stamp": {"sec": stamp_ns // _NS, "nanosec": stamp_ns % _NS}, "frame_id": self._frame}
+
+
+class TwistPublisher:
+    """Publishes ``Twist`` or ``TwistStamped`` on one topic.
+
+    Args:
+        node: in the robot's ROS domain.
+        topic: its full name.
+        stamped: True for ``TwistStamped``, False for ``Twist``. None: each of the two from the moment that a node
+            subscribes to it. If nodes disagree, both are published, since any of them may be the base.
+        header: gives stamp and frame.
+    """
+
+    def __init__(self, node: Node, topic: str, stamped: bool | None, header: CommandHeader) -> None:
+        self._node, self._topic, self._header = node, topic, header
+        self._kinds = {TWIST, TWIST_STAMPED} if stamped is None else {TWIST_STAMPED if stamped else TWIST}
+        self._publishers: dict[str, Publisher] = {}
+        if stamped is not None:
+            self._publishers = {kind: node.publisher(topic, kind) for kind in self._kinds}
+
+    def publish(self, speed_m_s: float, turning_rad_s: float) -> None:
+        """Publish a forward speed and a counter-clockwise turning rate."""
+        for kind in (self._node.subscribed_types(self._topic) & self._kinds) - self._publishers.keys():
+            self._publishers[kind] = self._node.publisher(self._topic, kind)
+        twist: dict[str, Any] = {"linear": {"x": speed_m_s}, "angular": {"z": turning_rad_s}}
+        for kind, publisher in self._publishers.items():
+            values = twist if kind == TWIST else {"header": self._header.at(time.monotonic()), "twist": twist}
+            publisher.write(message(kind, **values))
+
+    def unheard(self) -> str:
+        """Why no node receives the velocities, with a remedy; empty if a node does."""
+        subscribed = self._node.subscribed_types(self._topic)
+        if subscribed & self._kinds:
+            return ""
+        if not subscribed:
+            return f"no node subscribes to {self._topic}; start the robot's base, or name its topic as command_topic"
+        remedy = "remove the option command" if subscribed & {TWIST, TWIST_STAMPED} else "name another command_topic"
+        wanted, offered = " and ".join(sorted(subscribed)), " or ".join(sorted(self._kinds))
+        return f"{self._topic} is subscribed as {wanted}, not as {offered}; {remedy}"

@@ -1,0 +1,75 @@
+"""ROS 2 nodes without a middleware."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable
+from types import SimpleNamespace
+from typing import Any
+
+from agents.ros2.messages import message
+from agents.ros2.twists import TWIST
+
+
+class FakeNode:
+    """Keeps what is published. ``types`` are those with which other nodes subscribe to every topic."""
+
+    def __init__(self, *types: str) -> None:
+        self.types = set(types)
+        self.published: list[tuple[str, str, Any]] = []
+
+    def publisher(self, topic: str, kind: str) -> Any:
+        return SimpleNamespace(write=lambda message: self.receive(topic, kind, message))
+
+    def receive(self, topic: str, kind: str, message: Any) -> None:
+        self.published.append((topic, kind, message))
+
+    def subscribed_types(self, _topic: str) -> set[str]:
+        return set(self.types)
+
+    def close(self) -> None:
+        self.types.clear()
+
+
+class Base(FakeNode):
+    """A node, a base with odometry at 20 Hz, and the clock. ``meanwhile`` happens 0.3 s after the base starts."""
+
+    def __init__(self, timeout_s: float = math.inf, meanwhile: Callable[[Base], Any] = lambda _: None) -> None:
+        super().__init__(TWIST)
+        self.timeout_s, self.meanwhile = timeout_s, meanwhile
+        self.now_s, self.x_m, self.odometry_s, self.happens_s = 100.0, 0.0, 0.0, math.inf
+        self.share, self.drift_m_s = 1.0, 0.0
+        self.commands = [(0.0, 0.0)]
+
+    def monotonic(self) -> float:
+        return self.now_s
+
+    def sleep(self, for_s: float) -> None:
+        told_s, speed_m_s = self.commands[-1]
+        self.x_m += for_s * (self.share * speed_m_s * (self.now_s < told_s + self.timeout_s) + self.drift_m_s)
+        self.now_s += for_s
+        if self.now_s >= self.happens_s:
+            self.happens_s = math.inf
+            self.meanwhile(self)
+
+    def receive(self, _topic: str, _kind: str, message: Any) -> None:
+        assert message.angular.z == 0.0
+        self.commands.append((self.now_s, message.linear.x))
+        if message.linear.x:
+            self.happens_s = self.now_s + 0.3
+
+    def subscription(self, _topic: str, _kind: str) -> Base:
+        return self
+
+    def take(self) -> Any:
+        if self.now_s < self.odometry_s + 0.05:
+            return None
+        self.odometry_s = self.now_s
+        return message("nav_msgs/Odometry", pose={"pose": {"position": {"x": self.x_m}}})
+
+    def silence_s(self) -> float:
+        """Time from the only command that moves until the next, after which all are zero."""
+        ((index, (told_s, speed_m_s)),) = [entry for entry in enumerate(self.commands) if entry[1][1]]
+        assert speed_m_s == 0.05
+        assert len(self.commands) > index + 10, "zero is repeated"
+        return self.commands[index + 1][0] - told_s
