@@ -17,16 +17,33 @@ if TYPE_CHECKING:
 
 def doctor(
     scenario: Annotated[str | None, typer.Argument(help=SCENARIOS)] = None,
-    wait_s: Annotated[float, typer.Option("--wait", help="Seconds to wait for other hosts to join, 0 to 600.")] = 10.0,
+    wait_s: Annotated[
+        float,
+        typer.Option("--wait", help="Seconds to wait for other hosts, or for the robot of --stop-test; 0 to 600."),
+    ] = 10.0,
+    stop_test: Annotated[
+        str | None,
+        typer.Option(
+            metavar="ROBOT",
+            help="Find out whether this ROS 2 robot stops by itself. MOVES IT forwards, at 0.05 m/s for up to 1 s.",
+        ),
+    ] = None,
 ) -> None:
     """Look for what keeps a team from running: a line for each thing, with what to do if it is wrong."""
     with plainly():
         check_option("--wait", wait_s, 0, 600, "seconds")
-        from launcher.hosts.machine_checks import check_machine
+        if stop_test is not None:
+            if scenario is None:
+                raise ScenarioFault("--stop-test needs the scenario that names the robot's topics; give its file")
+            from launcher.hosts.robot_checks import check_stopping
 
-        wrong = _tell_all(check_machine())
-        if scenario is not None:
-            wrong += _tell_all(check_scenario(scenario, wait_s))
+            wrong = _tell_all(check_stopping(find_scenario(scenario), stop_test, wait_s))
+        else:
+            from launcher.hosts.machine_checks import check_machine
+
+            wrong = _tell_all(check_machine())
+            if scenario is not None:
+                wrong += _tell_all(check_scenario(scenario, wait_s))
         if wrong:
             raise typer.Exit(1)
 

@@ -1,0 +1,176 @@
+"""Finds out whether a robot's base stops by itself when commands stay away, by moving it a few centimetres.
+
+The base gets one command to creep forwards, then nothing for a second, then zeros. Its odometry shows whether it stood
+before the zeros came.
+"""
+
+from __future__ import annotations
+
+import math
+import signal
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import Final, NamedTuple
+
+from agents.ros2.commands import TICK_S
+from agents.ros2.options import Ros2Options
+from agents.ros2.transport import Node
+from agents.ros2.twists import CommandHeader, TwistPublisher
+
+SPEED_M_S: Final = 0.05
+
+SILENCE_S: Final = 1.0
+"""Time from the command until the first zero."""
+
+ZEROS_S: Final = 1.0
+"""Zeros are published for so long before the command, while the base discovers the publisher, and after the silence."""
+
+MOVED_M: Final = 0.005
+"""A base that gets less far has not obeyed the command."""
+
+STANDS_M_S: Final = 0.01
+WINDOW_S: Final = 0.2
+"""A base stands if it has been slower than :data:`STANDS_M_S` over this time."""
+
+LOOKS_S: Final = 0.01
+
+SIGNALS: Final = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT, signal.SIGTSTP)
+"""These would end or suspend the process while the base moves."""
+
+
+class Inconclusive(RuntimeError):
+    """The test cannot tell whether the base stops by itself. The text says why, and after a semicolon what to do."""
+
+
+class Stopping(NamedTuple):
+    """What the base did."""
+
+    moved_m: float
+    """Distance from the start to the end of the silence."""
+    after_s: float | None
+    """Time from the command until the base stood; None if it still moved when the silence ended."""
+    stands_now: bool
+    """Whether the odometry shows a standstill after the zeros."""
+
+
+class _Sample(NamedTuple):
+    arrived_s: float
+    stamp_s: float
+    position: tuple[float, float]
+
+
+def try_stopping(node: Node, options: Ros2Options, wait_s: float) -> Stopping:
+    """Run the test, in the main thread. A signal ends the silence at once, and takes effect after the zeros.
+
+    Args:
+        node: in the robot's ROS domain.
+        options: of a robot with odometry that is commanded by velocities.
+        wait_s: longest wait for its odometry, and for a subscriber of the commands.
+
+    Raises:
+        Inconclusive: the robot is not there, moves already, or does not obey; or its odometry fails.
+    """
+    base = _Base(node, options)
+    base.wait_until_there(wait_s)
+    before = base.watch(ZEROS_S, zeros=True)
+    if (speed_m_s := _last_speed_m_s(before)) is None:
+        raise Inconclusive(f"{base.odometry} is too slow for the test; publish it at 10 Hz or more")
+    if not speed_m_s < STANDS_M_S:
+        raise Inconclusive(f"the robot does not stand, by {base.odometry}; end all other programs that command it")
+    with _deferred_signals() as received:
+        try:
+            began_s = time.monotonic()
+            base.twists.publish(SPEED_M_S, 0.0)
+            silence = base.watch(SILENCE_S, zeros=False, unless=received)
+        finally:
+            base.stop()
+    if received:
+        raise Inconclusive("the test was interrupted; run it again")
+    speed_m_s, final_m_s = _last_speed_m_s(silence), _last_speed_m_s(base.watch(3.0 * WINDOW_S, zeros=True))
+    if speed_m_s is None or silence[-1].arrived_s < began_s + SILENCE_S - WINDOW_S:
+        raise Inconclusive(f"{base.odometry} failed during the test; see that the robot stands, and run it again")
+    end = silence[-1].position
+    moved_m = math.dist(before[-1].position, end)
+    if moved_m < MOVED_M:
+        remedy = "switch its motors on, release its emergency stop, and end all other programs that command it"
+        raise Inconclusive(f"the robot did not move on a command on {options.commands_to}; {remedy}")
+    stood = next(sample for sample in silence if math.dist(sample.position, end) <= STANDS_M_S * WINDOW_S)
+    after_s = stood.arrived_s - began_s if speed_m_s < STANDS_M_S else None
+    return Stopping(moved_m, after_s, final_m_s is not None and final_m_s < STANDS_M_S)
+
+
+class _Base:
+    """The odometry and the commands of a robot."""
+
+    def __init__(self, node: Node, options: Ros2Options) -> None:
+        self.odometry, self._header = options.resolve(options.odometry), CommandHeader()
+        self.twists = TwistPublisher(node, options.commands_to, options.stamped, self._header)
+        self._subscription = node.subscription(self.odometry, "nav_msgs/Odometry")
+
+    def wait_until_there(self, wait_s: float) -> None:
+        until_s = time.monotonic() + wait_s
+        while not (heard := self.watch(WINDOW_S, zeros=False)) or self.twists.unheard():
+            if time.monotonic() < until_s:
+                continue
+            if not heard:
+                remedy = "start the robot, and check the options odometry, domain, and interface or zenoh_router"
+                raise Inconclusive(f"nothing is heard on {self.odometry}; {remedy}")
+            if unheard := self.twists.unheard():
+                raise Inconclusive(unheard)
+
+    def watch(self, for_s: float, *, zeros: bool, unless: Sequence[int] = ()) -> list[_Sample]:
+        """The odometry of the next ``for_s``, or until ``unless`` has an entry."""
+        samples, zero_s, until_s = [], -math.inf, time.monotonic() + for_s
+        while (now_s := time.monotonic()) < until_s and not unless:
+            if (sample := self._take(now_s)) is not None:
+                samples.append(sample)
+            if zeros and now_s >= zero_s + TICK_S:
+                self.twists.publish(0.0, 0.0)
+                zero_s = now_s
+            time.sleep(LOOKS_S)
+        return samples
+
+    def stop(self) -> None:
+        """Publish zeros. It reads nothing, so that bad odometry cannot keep it from that."""
+        for _ in range(round(ZEROS_S / TICK_S)):
+            self.twists.publish(0.0, 0.0)
+            time.sleep(TICK_S)
+
+    def _take(self, now_s: float) -> _Sample | None:
+        try:
+            odometry = self._subscription.take()
+        except ValueError as problem:
+            raise Inconclusive(f"on {self.odometry}, {problem}; mend the node that publishes it") from problem
+        if odometry is None:
+            return None
+        stamp, position = odometry.header.stamp, odometry.pose.pose.position
+        if not math.isfinite(position.x + position.y):
+            raise Inconclusive(f"a position on {self.odometry} is no number; mend the node that publishes it")
+        self._header.follow(odometry, now_s)
+        return _Sample(now_s, stamp.sec + 1e-9 * stamp.nanosec, (position.x, position.y))
+
+
+def _last_speed_m_s(samples: Sequence[_Sample]) -> float | None:
+    """Mean speed over the last :data:`WINDOW_S`; None if the samples do not tell."""
+    earlier = [sample for sample in samples if sample.arrived_s <= samples[-1].arrived_s - WINDOW_S]
+    if not earlier:
+        return None
+    first, last = earlier[-1], samples[-1]
+    # By the robot's clock, if it gives one: a simulator may be slow, and a network may deliver in bursts.
+    passed_s = last.stamp_s - first.stamp_s if last.stamp_s else last.arrived_s - first.arrived_s
+    return math.dist(first.position, last.position) / passed_s if passed_s > 0.0 else None
+
+
+@contextmanager
+def _deferred_signals() -> Iterator[list[int]]:
+    """Collect :data:`SIGNALS` while the block runs, and raise them afterwards."""
+    received: list[int] = []
+    handlers = {number: signal.signal(number, lambda came, _: received.append(came)) for number in SIGNALS}
+    try:
+        yield received
+    finally:
+        for number, handler in handlers.items():
+            signal.signal(number, handler)
+        for came in received:
+            signal.raise_signal(came)

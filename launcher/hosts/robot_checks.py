@@ -1,0 +1,78 @@
+"""Looks at a ROS 2 robot of a scenario: does its base stop by itself when commands stay away?"""
+
+from __future__ import annotations
+
+import socket
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
+
+from agents.drivers.loading import BUILT_IN
+from agents.ros2.options import Ros2Options
+from agents.ros2.stopping import SILENCE_S, SPEED_M_S, Inconclusive, try_stopping
+from agents.ros2.transport import NoRosDomain, open_node
+from launcher.hosts.finding import Finding
+from launcher.scenario_file.drivers import checked_drivers
+from launcher.scenario_file.scenario import BASE, ScenarioFault, read_scenario
+
+
+def check_stopping(file: Path, robot: str, wait_s: float) -> Iterator[Finding]:
+    """Move a robot by a few centimetres, and tell whether it stops by itself.
+
+    Args:
+        file: the scenario.
+        robot: its name there.
+        wait_s: longest wait for the robot's topics.
+
+    Raises:
+        ScenarioFault: the scenario has no such ROS 2 robot, or the test cannot be made with it on this machine.
+    """
+    options = _options_of(file, robot)
+    plan = f"will be told on {options.commands_to} to creep forwards, at {SPEED_M_S} m/s for up to {SILENCE_S:g} s"
+    yield Finding(robot, plan, careful=True)
+    try:
+        with closing(open_node(options.domain, options.interface, options.zenoh_router, "sightline_doctor")) as node:
+            stopping = try_stopping(node, options, wait_s)
+    except (NoRosDomain, Inconclusive) as problem:
+        why, _, remedy = str(problem).partition("; ")
+        yield Finding(robot, f"is not known to stop by itself, as {why}", remedy)
+        return
+    moved = f"{100.0 * stopping.moved_m:.1f} cm"
+    if stopping.after_s is None:
+        remedy = "set the timeouts of its base and of any velocity smoother to 0.5 s, or run examples/ros2_watchdog.py"
+        yield Finding(robot, f"still drove {SILENCE_S:g} s after the last command, {moved} from its start", remedy)
+    else:
+        yield Finding(robot, f"stopped by itself {stopping.after_s:.1f} s after the last command, within {moved}")
+    if not stopping.stands_now:
+        yield Finding(robot, "was told to stop, and its odometry does not show that it stands", "stop it by hand, now")
+
+
+def _options_of(file: Path, robot: str) -> Ros2Options:
+    scenario = read_scenario(file)
+    drivers = checked_drivers(file, scenario)
+    robots = [name for name, choice in drivers.items() if choice.driver in ("ros2", BUILT_IN["ros2"]) and name != BASE]
+    if robot not in robots:
+        remedy = f"name {' or '.join(robots)}" if robots else 'give a robot driver = "ros2"'
+        raise ScenarioFault(f"{file}: --stop-test {robot} names no ROS 2 robot; {remedy}")
+    # On this machine, the same topics may be those of another robot.
+    if (host := scenario.network.hosts.get(robot)) is not None and not _is_here(host):
+        raise ScenarioFault(f"{file}: the peer of {robot} runs on {host}; run this command there")
+    options = Ros2Options(robot, **drivers[robot].options)
+    if options.command == "path":
+        raise ScenarioFault(
+            f"{file}: {robot} is commanded by paths, and the test needs velocities; for the test, remove the option "
+            "command, and give the topic of its base as command_topic"
+        )
+    if not options.odometry:
+        raise ScenarioFault(f"{file}: the test needs the odometry of {robot}; name its topic by the option odometry")
+    return options
+
+
+def _is_here(address: str) -> bool:
+    """Whether an address belongs to this machine. Nothing is sent."""
+    try:
+        with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, socket.SOCK_DGRAM) as probe:
+            probe.bind((address, 0))
+    except OSError:
+        return False
+    return True
