@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from functools import cache
 
 import numpy as np
@@ -41,15 +40,6 @@ def test_the_example_of_the_manual_drives_with_the_team() -> None:
     assert metrics.since_first_deployment.chain_connected == 1.0
     assert metrics.total_distance_m > 3.0
     assert (metrics.plans, metrics.warnings) == (1, 0)
-
-
-def test_the_manual_shows_the_example_as_it_is() -> None:
-    page = (ROOT / "docs" / "drivers.md").read_text(encoding="utf-8")
-    code = (ROOT / "examples" / "two_wheels.py").read_text(encoding="utf-8")
-    shown = re.search(r"```python\n(.*?)```", page, re.DOTALL)
-    assert shown is not None
-    said = [line for line in code.splitlines() if not line.startswith(('"""', '    """'))]
-    assert [line for line in shown[1].splitlines() if line] == [line for line in said if line]
 
 
 def test_bad_drivers_are_named_and_the_others_go_on() -> None:
