@@ -3,6 +3,7 @@
 A building has levels. Each has vertices, and walls and doors between them, in pixels of a drawing whose y runs down; a
 measurement says how long a pixel is. The map has the frame that Open-RMF gives to robots: metres, x to the right and y
 up from the drawing's upper left corner. Other levels lie in the frame of the first, by the fiducials that they share.
+Holes in the floor and the shafts of lifts are no floor.
 """
 
 from __future__ import annotations
@@ -13,9 +14,11 @@ from pathlib import Path
 from typing import Any, Final
 
 import numpy as np
+import shapely
 
 from planning.arrays import Floats
 from planning.environment.environment import Environment
+from planning.map_files.choices import Choices
 from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.text_file import UnreadableMap
 from planning.map_files.wall_lines import floor_between
@@ -63,15 +66,16 @@ def read_building(path: Path, keys: dict[Any, Any], level: str | None, containin
     Args:
         path: the file, for faults and the map's name.
         keys: its content.
-        level: its name; None: the only one.
+        level: its name, and ``part=largest``; None: the only one.
         containing: (2,) metres: take the part of the floor that holds this point, else the largest.
 
     Raises:
-        UnreadableMap: the level is missing or incomplete, or it has to be named.
+        UnreadableMap: the level is missing or incomplete, or it has to be named, or little of its floor is connected.
     """
+    choices = Choices(path, level)
     try:
         levels = {str(name): content for name, content in keys["levels"].items()}
-        name = _choose_level(path, list(levels), level)
+        name = _choose_level(path, list(levels), choices.name)
         reference = levels[str(keys.get("reference_level_name", next(iter(levels))))]
         content = levels[name]
         system = keys.get("coordinate_system", _PIXELS)
@@ -86,6 +90,13 @@ def read_building(path: Path, keys: dict[Any, Any], level: str | None, containin
         walls = [corners[edge[:2]] for edge in content.get("walls") or []]
         doors = [corners[edge[:2]] for edge in content.get("doors") or []]
         floors = [corners[floor["vertices"]] for floor in content.get("floors") or []]
+        holes = [corners[hole["vertices"]] for hole in content.get("holes") or []]
+        holes = [shapely.make_valid(shapely.Polygon(hole)) for hole in holes if len(hole) > 2]
+        shafts = {
+            str(called): _find_shaft(path, lift, levels, reference, system)
+            for called, lift in (keys.get("lifts") or {}).items()
+            if _passes(lift, levels, name)
+        }
     except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError) as fault:
         if isinstance(fault, UnreadableMap):
             raise
@@ -97,20 +108,47 @@ def read_building(path: Path, keys: dict[Any, Any], level: str | None, containin
         raise UnreadableMap(f"{path}: level {name} has no walls: draw them, or name another level")
     try:
         space = floor_between(walls, WALL_THICKNESS_M, doors, floors)
+        space = shapely.difference(space, shapely.union_all([*holes, *shafts.values()]))
         part = find_part(space, containing, least_width_m=0.3)
     except NoSpace:
         raise UnreadableMap(f"{path}: the walls of level {name} enclose nothing: add its floors") from None
     said = f"level {name}: walls {WALL_THICKNESS_M:g} m thick, doors open, no furniture"
     if part.share < 0.995:
         said += f"; {part.share:.0%} of the floor, the rest lies behind walls"
+    area_m2 = shapely.Polygon(part.outer, part.holes).area
+    choices.question_part(area_m2, area_m2 / part.share, containing, "add the doors that are missing")
+    no_floor = [f"{len(holes)} hole{'s' * (len(holes) > 1)} in the floor"] if holes else []
+    no_floor += [f"the shaft{'s' * (len(shafts) > 1)} of {', '.join(shafts)}"] if shafts else []
     building = path.name.partition(".")[0]
     return Environment(
         part.outer,
         part.holes,
         building if len(levels) == 1 else f"{building} {name}",
         source=f"Open-RMF building {path.name}, level {name}",
-        assumptions=(said,),
+        assumptions=(said, f"no floor: {' and '.join(no_floor)}") if no_floor else (said,),
     )
+
+
+def _passes(lift: dict[str, Any], levels: dict[str, Any], name: str) -> bool:
+    """Whether the shaft of a lift reaches a level. Without a lowest or a highest floor it goes on in that direction."""
+    heights = {called: float(level.get("elevation", 0.0)) for called, level in levels.items()}
+    lowest = heights.get(str(lift.get("lowest_floor")), -np.inf)
+    return lowest <= heights[name] <= heights.get(str(lift.get("highest_floor")), np.inf)
+
+
+def _find_shaft(
+    path: Path, lift: dict[str, Any], levels: dict[str, Any], reference: dict[str, Any], system: str
+) -> shapely.Polygon:
+    """The cabin of a lift with its walls, metres. Its centre is a point of the drawing of its own reference floor."""
+    centre = complex(float(lift["x"]), float(lift["y"]))
+    turn = complex(np.exp(1j * float(lift.get("yaw", 0.0))))
+    if system == _PIXELS:
+        name = str(lift.get("reference_floor_name"))
+        frame = _find_frame(path, name, levels.get(name, reference), reference)
+        centre, turn = frame.turn * centre.conjugate() + frame.shift, turn * frame.turn / abs(frame.turn)
+    half = complex(float(lift["width"]), float(lift["depth"])) / 2 + WALL_THICKNESS_M * (1 + 1j)
+    corners = centre + turn * np.array([half, -half.conjugate(), -half, half.conjugate()])
+    return shapely.Polygon(np.stack([corners.real, corners.imag], axis=1))
 
 
 def _choose_level(path: Path, names: list[str], wanted: str | None) -> str:

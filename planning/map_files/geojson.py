@@ -1,4 +1,4 @@
-"""Finds the polygons in GeoJSON (RFC 7946), and what the Indoor Mapping Data Format (IMDF, OGC 20-094) says of them.
+"""Finds the features in GeoJSON (RFC 7946), with their levels and what they mean for a floor.
 
 Names of types and members count in any letter case, as people type them, and programs export them in capitals.
 """
@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any, Final
 
+from planning.map_files.feature_roles import FeatureRole, find_levels, find_role, find_width
 from planning.map_files.floor_polygon import FloorPolygon
 
 _LEVEL_KEYS: Final = ("level_id", "level", "floor", "ordinal", "storey")
@@ -29,6 +30,8 @@ _TYPES: Final = {
 _FORMS: Final = {
     "Polygon": "[[[x, y], ...]], a list of rings",
     "MultiPolygon": "[[[[x, y], ...]]], a list of polygons, which are lists of rings",
+    "Point": "[x, y]",
+    "MultiPoint": "[[x, y], ...], a list of points",
     "LineString": "[[x, y], ...], a list of points",
     "MultiLineString": "[[[x, y], ...]], a list of lines",
 }
@@ -51,6 +54,12 @@ class FloorFeature:
     """Empty if the feature does not say."""
     polygons: tuple[FloorPolygon, ...]
     lines: tuple[list[list[float]], ...]
+    role: FeatureRole = FeatureRole.FLOOR
+    levels: tuple[str, ...] = ()
+    """All levels that it lies on: OpenStreetMap has ``0;1`` and ``0-2``."""
+    doors: tuple[list[float], ...] = ()
+    """Its points, if it is an opening."""
+    width_m: float | None = None
 
 
 def find_features(node: Any, name: str) -> list[FloorFeature]:
@@ -78,42 +87,57 @@ def _walk(node: Any, name: str, place: str) -> Iterator[FloorFeature]:
             yield from _walk(feature, text_of(has.get("name")) or name, f"feature {number}")
         return
     properties = members(has.get("properties")) if kind == "Feature" else {}
+    properties = members(properties.get("tags")) | properties  # where some exports of OpenStreetMap have them
     geometry = has.get("geometry") if kind == "Feature" else node
     name = text_of(properties.get("name")) or name
     level = next((properties[key] for key in _LEVEL_KEYS if properties.get(key) is not None), "")
-    polygons, lines = [], []
-    for is_line, coordinates in _geometries(geometry, place):
-        if is_line:
-            lines.append(coordinates[0])
-        elif coordinates and coordinates[0]:
-            polygons.append(FloorPolygon(name, coordinates[0], tuple(ring for ring in coordinates[1:] if ring)))
+    feature_type = str(has.get("feature_type") or properties.get("feature_type") or "").lower()
+    role = find_role(feature_type, properties)
+    polygons, lines, doors = [], [], []
+    for form, coordinates in _geometries(geometry, place, role is FeatureRole.OPENING):
+        if not coordinates or not coordinates[0]:
+            continue
+        first = coordinates[0]
+        if form == "Point":
+            doors += first
+        elif form == "Polygon" or (
+            role in (FeatureRole.ROOM, FeatureRole.AREA) and len(first) > 3 and first[0] == first[-1]
+        ):
+            polygons.append(FloorPolygon(name, first, tuple(ring for ring in coordinates[1:] if ring)))
+        else:
+            lines.append(first)
     yield FloorFeature(
         id=str(has.get("id", "")),
         name=name,
-        kind=str(has.get("feature_type") or properties.get("feature_type") or "").lower(),
+        kind=feature_type,
         category=str(properties.get("category") or "").lower(),
         level=str(level),
         polygons=tuple(polygons),
         lines=tuple(lines),
+        role=role,
+        levels=find_levels(level, properties),
+        doors=tuple(doors),
+        width_m=find_width(properties),
     )
 
 
-def _geometries(node: Any, place: str) -> Iterator[tuple[bool, list[list[list[float]]]]]:
-    """All lines and polygons of a geometry: whether it is a line, and its points or rings; skips points."""
+def _geometries(node: Any, place: str, with_points: bool) -> Iterator[tuple[str, list[list[list[float]]]]]:
+    """Each Point, LineString and Polygon of a geometry, with its coordinates as a list of rings."""
     if node is None:
         return
     has = members(node)
     kind = _type_of(has, place)
+    form = kind.removeprefix("Multi")
     if kind == "GeometryCollection":
         for geometry in _list_of(has, "geometries", place):
-            yield from _geometries(geometry, place)
-    elif kind in _FORMS:
+            yield from _geometries(geometry, place, with_points)
+    elif kind in _FORMS and (with_points or form != "Point"):
         parts = _list_of(has, "coordinates", place)
-        is_line = kind.endswith("LineString")
         try:
             for part in parts if kind.startswith("Multi") else [parts]:
+                rings = part if form == "Polygon" else [part] if form == "LineString" else [[part]]
                 # A third coordinate is a height, which a floor plan does not need.
-                yield is_line, [[position[:2] for position in ring] for ring in ([part] if is_line else part)]
+                yield form, [[position[:2] for position in ring] for ring in rings]
         except (TypeError, KeyError):
             whose = "its coordinates" if place == "it" else f"the coordinates of {place}"
             raise BadGeoJson(f"{whose} are no {kind}: write {_FORMS[kind]}") from None

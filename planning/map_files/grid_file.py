@@ -25,6 +25,12 @@ OCCUPIED_ABOVE: Final = 0.65
 FREE_BELOW: Final = 0.196
 """The usual thresholds. With this one, grey 205 is unexplored."""
 
+SPECK_AREA_M2: Final = 0.01
+"""Area up to which a group of occupied or unknown cells counts as noise, unless the file says another."""
+
+TURNED: Final = "turned by the yaw of 'origin'"
+"""How the assumption about a grid with a yaw begins."""
+
 _LOADER: Final = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 """The one that is compiled takes a fifth of the time; not every installation has it."""
 _DEEPEST: Final = 100
@@ -60,6 +66,7 @@ class GridFile:
         image: the file of its image.
         resolution_m: length of a cell's side.
         rule: what the image's shades mean.
+        speck_area_m2: groups of cells up to this area are noise. Our own key, which other readers of grids skip.
         assumptions: what was taken for granted, each in one line.
     """
 
@@ -75,6 +82,10 @@ class GridFile:
         self._corner, yaw = self._read_origin()
         self._turn = np.array([[math.cos(yaw), -math.sin(yaw)], [math.sin(yaw), math.cos(yaw)]])
         self.rule = self._read_rule()
+        self._keys.setdefault("speck_area_m2", SPECK_AREA_M2)
+        self.speck_area_m2 = self._number("speck_area_m2", "square metres, e.g. 0.01")
+        if self.speck_area_m2 < 0:
+            raise self._refusal("speck_area_m2", "0 or more square metres")
         self.image = self._find_image()
 
     def to_map(self, lattice: NDArray[np.int64]) -> Floats:
@@ -100,6 +111,10 @@ class GridFile:
         if math.isnan(yaw):
             self.assumptions.append("the yaw of 'origin' is no number: taken as 0")
             yaw = 0.0
+        if abs(math.remainder(yaw, math.tau)) > 1e-4:
+            self.assumptions.append(
+                f"{TURNED}, {math.degrees(yaw):.4g}°; Nav2 ignores the yaw, so write 0 there for robots that use it"
+            )
         return np.array([x, y], dtype=float), yaw
 
     def _read_rule(self) -> ShadeRule:

@@ -13,6 +13,7 @@ import numpy as np
 
 from planning.arrays import Floats
 from planning.environment.polygon_validation import InvalidEnvironment
+from planning.map_files.choices import Choices
 from planning.map_files.grid_file import read_yaml
 from planning.map_files.polygon_file import FORMATS, read_polygon_file
 from planning.map_files.text_file import check_corners, check_size, read_text, split_level
@@ -46,13 +47,13 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
         if not _LEVELS.search(text):
             from planning.map_files.occupancy_grid import load_occupancy_grid
 
-            return load_occupancy_grid(file, containing, tolerance_m)
+            return load_occupancy_grid(file, containing, tolerance_m, Choices(file, level))
         from planning.map_files.building_file import check_items, read_building
 
         check_items(file, text)
         return read_building(file, read_yaml(file), level, containing)
     if file.suffix.lower() == ".dxf":
-        from planning.map_files.dxf_file import read_dxf
+        from planning.map_files.cad.dxf_file import read_dxf
 
         return read_dxf(file, level, containing)
     polygon = read_polygon_file(file, containing, level)

@@ -4,7 +4,8 @@ Cells are free by the rules of map_server. One component of free cells, connecte
 holes. Four changes are made, in this order:
 
 - *Specks* become free. A speck is a group of occupied or unknown cells, connected by sides or corners, surrounded by
-  free ones, of at most `SPECK_AREA_M2` (10 cm by 10 cm). A grid with cells above 0.1 m has none.
+  free ones, of at most `SPECK_AREA_M2` (10 cm by 10 cm) or the file's ``speck_area_m2``. Those on the floor are counted
+  in an assumption, for they may be posts.
 - *Crannies* are filled: slits between boards, the inside of pallets, cracks in a wall, and all other places that a disc
   with the tolerance as its radius cannot get near. This may also close a passage narrower than twice the tolerance; the
   space behind it is then another component.
@@ -33,19 +34,22 @@ import shapely
 from numpy.typing import ArrayLike
 
 from planning.arrays import Bools, Floats
+from planning.map_files.choices import Choices
 from planning.map_files.grid_corners import count_cell_corners, count_sure_corners
-from planning.map_files.grid_file import BadGrid, GridFile
+from planning.map_files.grid_file import SPECK_AREA_M2, BadGrid, GridFile
 from planning.map_files.grid_image import GridCells, count_values, read_cells
 from planning.map_files.space_parts import find_part
 
 if TYPE_CHECKING:
     from planning.environment import Environment
 
-SPECK_AREA_M2 = 0.01
-"""Area up to which a group of occupied or unknown cells counts as noise."""
+__all__ = ["SPECK_AREA_M2", "BadGrid", "load_occupancy_grid"]
 
 WHOLE_FLOOR = 0.9
 """What is less than this share of the free cells is said to be a part: scans always have some cells behind glass."""
+
+_MARGIN = 0.8
+"""A floor is the margin of a page if it has more than this share of the image's border, and less of its free cells."""
 
 TOLERANCE_CELLS = 2
 """Default distance from walls within which the outline may be simplified, in cells."""
@@ -69,7 +73,10 @@ class _Part:
 
 
 def load_occupancy_grid(
-    path: str | Path, containing: ArrayLike | None = None, tolerance_m: float | None = None
+    path: str | Path,
+    containing: ArrayLike | None = None,
+    tolerance_m: float | None = None,
+    choices: Choices | None = None,
 ) -> Environment:
     """Environment of a ROS occupancy grid, in metres in the grid's map frame, named after the file.
 
@@ -82,6 +89,8 @@ def load_occupancy_grid(
             never cuts off the point's cell.
         tolerance_m: distance from walls within which the outline may be simplified; at least one cell, two by default.
             A greater tolerance gives fewer corners and fewer cells to plan on. Keep it below the robots' radius.
+        choices: what the user chose behind the file's name. With it, a floor is questioned that is a small part of the
+            free cells, or the margin of a printed plan.
 
     Raises:
         BadGrid: the grid cannot be read or used.
@@ -101,7 +110,7 @@ def load_occupancy_grid(
     from planning.environment import Environment  # compiled code takes a second, and grids that are too large need none
     from planning.map_files.grid_outline import outline
 
-    free = _without_specks(cells.free, SPECK_AREA_M2 / grid.resolution_m**2)
+    free = _without_specks(cells.free, grid.speck_area_m2 / grid.resolution_m**2)
     if not free.any():
         raise BadGrid(f"{path}: the grid has no free cell: check 'negate', 'free_thresh' and 'mode' against the image")
     cell = None if containing is None else _cell_at(grid, containing, free)
@@ -117,6 +126,13 @@ def load_occupancy_grid(
             "choose a point on open floor, or give a smaller tolerance"
         )
     share = np.count_nonzero(floor.cells) / np.count_nonzero(free)
+    if choices is not None and containing is None and not choices.accepts_part:
+        _question(grid, choices, floor.cells, free)
+    if specks := scipy.ndimage.label(floor.cells & ~cells.free, structure=np.ones((3, 3)))[1]:
+        grid.assumptions.append(
+            f"taken for noise: {specks:,} speck{'s' * (specks > 1)} of at most {grid.speck_area_m2:g} m² on the floor; "
+            "to keep posts and legs, write 'speck_area_m2: 0' into the .yaml"
+        )
     if share < WHOLE_FLOOR:
         grid.assumptions.append(f"{share:.0%} of the free cells; the others are not joined to these, or in crannies")
     rings = [grid.to_map(ring) for ring in outline(floor.cells, floor.depth, tolerance)]
@@ -128,6 +144,19 @@ def load_occupancy_grid(
         assumptions=grid.assumptions,
         unwalled=_bound_unwalled(grid, cells, floor, rings, tolerance),
     )
+
+
+def _question(grid: GridFile, choices: Choices, floor: Bools, free: Bools) -> None:
+    """Raise UnreadableMap if the floor (h, w) is a small part of the free cells (h, w), or the margin around them."""
+    floor_m2, free_m2 = (np.count_nonzero(cells) * grid.resolution_m**2 for cells in (floor, free))
+    border = np.concatenate([floor[0], floor[-1], floor[:, 0], floor[:, -1]])
+    if border.mean() > _MARGIN and floor_m2 < _MARGIN * free_m2:
+        raise BadGrid(
+            f"{grid.path}: the largest free area is the margin of the image, and the rooms within it are shut: if "
+            f"this is a printed plan, name the picture itself, as in {grid.image.name}#resolution="
+            f"{grid.resolution_m:g}, or take the margin with {choices.spell(part='largest')}"
+        )
+    choices.question_part(floor_m2, free_m2, None, "open the doors in the image")
 
 
 def _check_corners(grid: GridFile, free: Bools, tolerance: float, containing: ArrayLike | None) -> None:
@@ -146,7 +175,7 @@ def _check_corners(grid: GridFile, free: Bools, tolerance: float, containing: Ar
         if not (0 <= row < free.shape[0] and 0 <= column < free.shape[1]):
             return
         cell = row, column
-    speck = SPECK_AREA_M2 / grid.resolution_m**2
+    speck = grid.speck_area_m2 / grid.resolution_m**2
     if count_sure_corners(free, tolerance, speck, cell, MOST_SURE_CORNERS) > MOST_SURE_CORNERS:
         raise BadGrid(
             f"{grid.path}: its walls have over {MOST_SURE_CORNERS:,} corners, more than are read: "

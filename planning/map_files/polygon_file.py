@@ -17,11 +17,13 @@ import numpy as np
 
 from planning.arrays import Floats
 from planning.environment.polygon_validation import InvalidEnvironment, read_ring, signed_area
+from planning.map_files.choices import Choices
+from planning.map_files.feature_roles import FeatureRole
 from planning.map_files.floor_polygon import FloorPolygon
 from planning.map_files.geojson import BadGeoJson, FloorFeature, find_features, members, text_of
 from planning.map_files.own_json import read_own_map
 from planning.map_files.reference_systems import Conversion, UnsuitableSystem, find_conversion, name_system
-from planning.map_files.rooms import choose_rooms, join_rooms
+from planning.map_files.rooms import ADD_DOORS, LevelDrawing, choose_level, make_floor
 from planning.map_files.text_file import MOST_CORNERS, DecodedText, UnreadableMap, check_points, read_text
 from planning.map_files.well_known_text import BadText, is_well_known_text, parse
 from planning.map_files.zipped_file import find_units, size_of
@@ -31,6 +33,9 @@ FORMATS = (
     "occupancy grid or a building"
 )
 """What is a map, for whoever named another file."""
+
+_BESIDE_UNITS = ("opening", "level", "fixture", "kiosk")
+"""The other files of IMDF that matter for a floor."""
 
 _OF_GEOJSON = frozenset({"type", "features", "geometry", "geometries", "coordinates"})
 """Members that only GeoJSON has."""
@@ -43,22 +48,24 @@ def read_polygon_file(path: Path, containing: Floats | None = None, level: str |
         path: ``.json``, ``.geojson`` or ``.wkt``; the content decides on the format, not the suffix. Or an archive of
             IMDF, zipped or as a folder.
         containing: (2,) metres: of several polygons, take the one that holds this point, else the largest.
-        level: name of a level, in a file that has several.
+        level: name of a level, in a file that has several; ``inner=...`` and ``part=largest`` may follow.
 
     Returns:
         Rings in metres, unchecked.
 
     Raises:
-        UnreadableMap: the file is absent or unreadable, of another format, or in units that no one can convert.
+        UnreadableMap: the file is absent or unreadable, of another format, or in units that no one can convert; or
+            little of its floor is connected.
         InvalidEnvironment: of several polygons, one has no rings of points.
     """
+    choices = Choices(path, level, "inner")
     units = find_units(path)
     text = read_text(units or path, FORMATS)
     try:
         if units is None:
-            polygon = _find_polygon(path, text, containing, level)
+            polygon = _find_polygon(path, text, containing, choices)
         else:
-            polygon = _read_geojson(units, _parse_json(units, text), containing, level, path)
+            polygon = _read_geojson(units, _parse_json(units, text), containing, choices)
     except RecursionError:
         raise UnreadableMap(f"{path}: its lists are nested too deeply for a map: rings are lists of points") from None
     if text.is_guess:
@@ -67,7 +74,7 @@ def read_polygon_file(path: Path, containing: Floats | None = None, level: str |
     return polygon
 
 
-def _find_polygon(path: Path, text: DecodedText, containing: Floats | None, level: str | None) -> FloorPolygon:
+def _find_polygon(path: Path, text: DecodedText, containing: Floats | None, choices: Choices) -> FloorPolygon:
     if path.suffix.lower() == ".wkt" or is_well_known_text(text.content):
         check_points(path, text.content, ",")
         try:
@@ -76,55 +83,81 @@ def _find_polygon(path: Path, text: DecodedText, containing: Floats | None, leve
             raise UnreadableMap(f"{path}: {error}") from None
         polygons = [FloorPolygon(path.stem, rings[0], tuple(rings[1:])) for rings in found.polygons if rings]
         system = " ".join(f"SRID {number}" for number in found.reference_systems if number)
-        return _choose_polygon(path, _convert(polygons, _find_conversion(path, polygons, system)), containing)
+        polygons = _convert(polygons, _find_conversion(path, polygons, system))
+        drawing = LevelDrawing(polygons=[(FeatureRole.FLOOR, polygon) for polygon in polygons])
+        return _make_floor(path, drawing, path.stem, containing, choices, "the others are apart")
     content = _parse_json(path, text)
     if not isinstance(content, dict):
         raise UnreadableMap(
             f'{path}: the file holds no JSON object: expected {{"outer": [[x, y], ...], ...}} or GeoJSON'
         )
     if members(content).keys().isdisjoint({"outer"}) and not members(content).keys().isdisjoint(_OF_GEOJSON):
-        return _read_geojson(path, content, containing, level)
+        return _read_geojson(path, content, containing, choices)
     return read_own_map(path, content)
 
 
-def _read_geojson(
-    path: Path, content: Any, containing: Floats | None, level: str | None, archive: Path | None = None
-) -> FloorPolygon:
-    """Of the polygons of a level, what is joined, or else one.
-
-    ``archive`` is what the user named, if ``path`` lies in it.
-    """
+def _read_geojson(path: Path, content: Any, containing: Floats | None, choices: Choices) -> FloorPolygon:
+    """The floor of a level. ``path`` is the file that the user named, or lies in it if that is an archive."""
     features = _find_features(path, content)
     has = members(content)
-    beside = [path.with_name(f"{kind}.geojson") for kind in ("opening", "level")] if path.stem == "unit" else []
-    for file in beside:
-        if size_of(file) is not None:
+    for kind in _BESIDE_UNITS if path.stem == "unit" else ():
+        if size_of(file := path.with_name(f"{kind}.geojson")) is not None:
             features += _find_features(file, _parse_json(file, read_text(file, FORMATS)))
     names = {it.id: it.name for it in features if it.kind == "level"}
-    rooms = choose_rooms(archive or path, features, names, level)
-    levels = {it.level for it in rooms}
-    openings = [line for it in features if it.kind == "opening" and it.level in levels for line in it.lines]
-    polygons = [polygon for it in rooms for polygon in it.polygons]
+    features = choose_level(choices.path, features, names, choices.name)
+    polygons = [polygon for it in features for polygon in it.polygons]
     conversion = _find_conversion(path, polygons, name_system(has.get("crs")))
-    polygons = _convert(polygons, conversion)
-    apart = "nothing joins the others to it, such as features of the kind opening"
-    if len(polygons) > 1 and _count_corners(polygons) <= MOST_CORNERS:  # more are no floor, but a town
-        lines = [np.array(line, dtype=np.float64) for line in openings]
-        if conversion is not None:
-            lines = [conversion.to_metres(line) for line in lines]
+
+    def in_metres(feature: FloorFeature, points: list[list[float]]) -> Floats:
         try:
-            joined = join_rooms(polygons, lines, containing)
+            array = np.array(points, dtype=np.float64).reshape(len(points), 2)
+        except (TypeError, ValueError, OverflowError):
+            array = np.full((1, 2), np.nan)
+        if not np.isfinite(array).all():
+            raise UnreadableMap(
+                f"{path}: a door or a wall of '{feature.name}' has a point that is no [x, y]: correct it"
+            )
+        return array if conversion is None else conversion.to_metres(array)
+
+    lines = [(it, line) for it in features for line in it.lines if len(line) > 1]
+    roles = [it.role for it in features for _ in it.polygons]
+    drawing = LevelDrawing(
+        polygons=list(zip(roles, _convert(polygons, conversion), strict=True)),
+        openings=[in_metres(it, line) for it, line in lines if it.role is FeatureRole.OPENING],
+        doors=[(in_metres(it, [point])[0], it.width_m) for it in features for point in it.doors],
+        walls=[in_metres(it, line) for it, line in lines if it.role is FeatureRole.SOLID],
+        other_lines=sum(it.role not in (FeatureRole.OPENING, FeatureRole.SOLID) for it, _ in lines),
+    )
+    name = choices.name or text_of(has.get("name")) or path.stem
+    if path != choices.path:
+        name = f"{choices.path.stem} {choices.name or ''}".strip()
+    apart = "nothing joins the others to it, such as features of the kind opening"
+    return _make_floor(path, drawing, name, containing, choices, apart)
+
+
+def _make_floor(
+    path: Path, drawing: LevelDrawing, name: str, containing: Floats | None, choices: Choices, apart: str
+) -> FloorPolygon:
+    """Of the polygons of a level, what is joined, or else one; ``apart`` says why the others are then left out."""
+    polygons = [polygon for _, polygon in drawing.polygons]
+    said: list[str] = []
+    if (len(polygons) > 1 or (polygons and drawing.walls)) and _count_corners(
+        polygons
+    ) <= MOST_CORNERS:  # more are a town
+        try:
+            joined, polygons, said = make_floor(drawing, containing, choices)
         except InvalidEnvironment as error:
-            if lines:
-                raise InvalidEnvironment(f"{path}: {error}") from None
-            joined = None  # the others are maps by themselves
-            apart = f"none are joined, as one is faulty: {error}"
-        if joined is not None:
-            name = level or text_of(has.get("name")) or path.stem
-            if archive is not None:
-                name = f"{archive.stem} {level or ''}".strip()
-            return replace(joined, name=name, assumptions=(*polygons[0].assumptions, *joined.assumptions))
-    return _choose_polygon(path, polygons, containing, apart)
+            raise InvalidEnvironment(f"{path}: {error}") from None
+    else:
+        joined = None
+    if drawing.other_lines:
+        lines = f"{drawing.other_lines:,} line{'s' * (drawing.other_lines > 1)}"
+        said.append(f'left out: {lines}; a line is a wall if it has the property "type": "wall"')
+    if joined is not None:
+        converted = drawing.polygons[0][1].assumptions
+        return replace(joined, name=name, assumptions=(*converted, *joined.assumptions, *said))
+    chosen = _choose_polygon(path, polygons, containing, choices, apart)
+    return replace(chosen, assumptions=(*chosen.assumptions, *said))
 
 
 def _count_corners(polygons: Sequence[FloorPolygon]) -> int:
@@ -182,7 +215,7 @@ def _convert(polygons: list[FloorPolygon], conversion: Conversion | None) -> lis
 
 
 def _choose_polygon(
-    path: Path, candidates: Sequence[FloorPolygon], containing: Floats | None, apart: str = "the others are apart"
+    path: Path, candidates: Sequence[FloorPolygon], containing: Floats | None, choices: Choices, apart: str
 ) -> FloorPolygon:
     """The polygon that holds the point, or the largest; ``apart`` says why the others are left out."""
     if not candidates:
@@ -190,7 +223,8 @@ def _choose_polygon(
     if len(candidates) == 1:
         return candidates[0]
     measured = [(_measure(path, candidate, containing), candidate) for candidate in candidates]
-    chosen = max(measured, key=lambda pair: pair[0])[1]
+    (_, area_m2), chosen = max(measured, key=lambda pair: pair[0])
+    choices.question_part(area_m2, sum(area for (_, area), _ in measured), containing, ADD_DOORS)
     return replace(chosen, assumptions=(*chosen.assumptions, f"1 of {len(candidates)} polygons; {apart}"))
 
 

@@ -1,48 +1,75 @@
-"""Makes one floor of the rooms that a GeoJSON file has as one polygon each.
+"""Makes one floor of the rooms that a file has as one polygon each.
 
-Openings are lines: features of kind ``opening``, in the same file or, as in archives of IMDF, in ``opening.geojson``
-beside it. Without any, the polygons tell: if most touch along no more than a door's width, walls are gaps between them,
-and what touches is open. If rooms share whole sides, these are walls.
+Openings are lines or points, in the same file or, as in archives of IMDF, in ``opening.geojson`` beside it. Without
+any, the polygons tell: if most touch along no more than a door's width, walls are gaps between them, and what touches
+is open. If rooms share whole sides, these are walls. Polygons that lie within another one, such as the shops within the
+outline of a mall, are obstacles on its floor.
 """
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
+from dataclasses import dataclass
 from pathlib import Path
-from typing import Final
+from typing import Final, TypeAlias
 
 import numpy as np
 import shapely
 from numpy.typing import NDArray
 
-from planning.arrays import Floats
-from planning.environment.polygon_validation import read_simple_rings
+from planning.arrays import Bools, Floats
+from planning.environment.polygon_validation import InvalidEnvironment, read_simple_rings
+from planning.map_files.choices import Choices
+from planning.map_files.feature_roles import FeatureRole
 from planning.map_files.floor_polygon import FloorPolygon
 from planning.map_files.geojson import FloorFeature
 from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.text_file import UnreadableMap
+from planning.map_files.wall_lines import close_gaps, thicken, widen
+
+Shapes: TypeAlias = NDArray[np.object_]
 
 WALL_THICKNESS_M: Final = 0.1
 """Of walls between rooms that have a side in common."""
 WIDEST_DOOR_M: Final = 2.5
+DOOR_M: Final = 0.9
+"""Width of a door that is a point, unless the file says it."""
+ADD_DOORS: Final = 'add the doors as lines or points with the property "type": "door"'
+"""What joins rooms."""
+
+_COVERED: Final = "obstacles cover all its floor: draw the floor as a polygon"
+
 _THICKEST_WALL_M: Final = 0.6
 """Openings lead through walls up to this thickness."""
 _TOUCHING_M: Final = 0.01
 _OPEN_SIDES: Final = 0.25
 """Greatest share of long contacts in a file whose walls are gaps: halls that are drawn in two parts."""
-
-_NO_FLOOR: Final = frozenset(
-    {"brick", "column", "concrete", "drywall", "glass", "structure", "wood", "opentobelow"}
-    | {"elevator", "escalator", "stairs", "steps"}
-)
-"""Categories of units in IMDF that robots cannot drive on."""
+_WITHIN: Final = 0.9
+"""A polygon lies within a larger one that covers this share of it."""
+_LEAST_LEFT: Final = 0.03
+"""If a smaller share of an outline is left between the polygons within it, these are its rooms."""
 
 
-def choose_rooms(
+@dataclass(frozen=True, slots=True)
+class LevelDrawing:
+    """What a file draws on one level, in metres."""
+
+    polygons: Sequence[tuple[FeatureRole, FloorPolygon]]
+    openings: Sequence[Floats] = ()
+    """Lines, each (n, 2)."""
+    doors: Sequence[tuple[Floats, float | None]] = ()
+    """Points (2,), each with its width if that is known."""
+    walls: Sequence[Floats] = ()
+    """Lines, each (n, 2)."""
+    other_lines: int = 0
+    """Number of lines of unknown meaning."""
+
+
+def choose_level(
     path: Path, features: Sequence[FloorFeature], names: dict[str, str], level: str | None
 ) -> list[FloorFeature]:
-    """The features of one level on which one can walk; all that have polygons, if the file knows no levels.
+    """The features of one level that matter for its floor; those that name no level lie on each.
 
     Args:
         path: the file, for faults.
@@ -53,73 +80,225 @@ def choose_rooms(
     Raises:
         UnreadableMap: the level is unknown, or has to be named.
     """
-    rooms = [it for it in features if it.polygons]
-    if any(it.kind == "unit" for it in rooms):
-        rooms = [it for it in rooms if it.kind == "unit" and it.category not in _NO_FLOOR]
-    ids = dict.fromkeys(it.level for it in rooms if it.level)
+    if any(it.kind == "unit" and it.polygons for it in features):
+        features = [it for it in features if it.kind == "unit" or it.role in (FeatureRole.OPENING, FeatureRole.SOLID)]
+    elif any(it.role in (FeatureRole.ROOM, FeatureRole.AREA) and it.polygons for it in features):
+        features = [it for it in features if it.role not in (FeatureRole.OUTLINE, FeatureRole.OTHER)]
+    floors = [it for it in features if it.polygons and it.role is not FeatureRole.SOLID]
+    ids = dict.fromkeys(id_ for it in floors for id_ in it.levels)
     called = Counter(names.get(id_, id_) for id_ in ids)
     # Levels of two buildings may have one name.
     present = {id_ if called[names.get(id_, id_)] > 1 else names.get(id_, id_): id_ for id_ in ids}
     if level is None and len(present) < 2:
-        return rooms
-    if level not in present and level not in present.values():
+        wanted = next(iter(ids), None)
+    elif level in present or level in ids:
+        wanted = present.get(str(level), level)
+    else:
         fault = "it has several levels" if level is None else f"it has no level '{level}'"
         known = ", ".join(sorted(present)) or "none, so leave out what is behind #"
         raise UnreadableMap(f"{path}: {fault}: name one of {known}, as in {path.name}#{min(present, default='')}")
-    wanted = present.get(str(level), level)
-    return [it for it in rooms if it.level in (wanted, "")]
+    return [it for it in features if wanted is None or not it.levels or wanted in it.levels]
 
 
-def join_rooms(
-    rooms: Sequence[FloorPolygon], openings: Sequence[Floats], containing: Floats | None
-) -> FloorPolygon | None:
-    """The floor that joined rooms make; None if no two are joined, or the point lies in none of them.
+@np.errstate(invalid="ignore")  # raised within buffers whose result is right
+def make_floor(
+    drawing: LevelDrawing, containing: Floats | None, choices: Choices
+) -> tuple[FloorPolygon | None, list[FloorPolygon], list[str]]:
+    """The floor that the polygons of a level make together.
 
     Args:
-        rooms: rings in metres; at least one.
-        openings: lines, each (n, 2) metres.
+        drawing: with at least one polygon.
         containing: (2,) metres: take the part with this point, else the largest.
+        choices: ``inner`` says what polygons within another one are: ``obstacles``, ``rooms``, or ``floor``.
+
+    Returns:
+        The floor, or None if the polygons are maps by themselves; the polygons that are floor; and lines about what
+        was left out.
 
     Raises:
-        InvalidEnvironment: a ring is no simple one.
+        InvalidEnvironment: a ring of the largest polygon is no simple one.
+        UnreadableMap: little of the floor is connected.
 
     Complexity: O(n log n) for n corners, as rooms touch few others.
     """
-    rings = [read_simple_rings((room.outer, *room.holes)) for room in rooms]
-    shapes = _without_pillars(np.array([shapely.Polygon(outer, holes) for outer, *holes in rings]))
+    roles = np.array([role for role, _ in drawing.polygons], dtype=np.object_)
+    polygons = [polygon for _, polygon in drawing.polygons]
+    shapes = np.array([_shape_of(polygon) for polygon in polygons], dtype=np.object_)
+    is_solid = roles == FeatureRole.SOLID
+    is_solid &= not is_solid.all()  # a file of nothing else calls its floor so
+    is_floor, said = ~is_solid, []
+    if no_floor := int(is_solid.sum()) + len(drawing.walls):
+        said.append(f"no floor: {no_floor} feature{'s' * (no_floor > 1)} such as walls, columns, stairs and lifts")
+    openings = [*drawing.openings, *_along_walls(drawing.doors, shapes[is_floor], drawing.walls)]
+    is_tagged = bool(((roles == FeatureRole.ROOM) | (roles == FeatureRole.AREA)).any())
+    is_reshaped = False
+    if not is_tagged:
+        is_reshaped = _sort_inner(shapes, is_floor, is_solid, bool(openings), choices, said)
+    _leave_out_faulty(polygons, shapes, is_floor, said)
+    floors = [polygon for polygon, chosen in zip(polygons, is_floor, strict=True) if chosen]
+    is_floor &= ~shapely.is_empty(shapes)
+    is_floor[is_floor] &= ~_are_pillars(shapes[is_floor])
+    walls = thicken(drawing.walls, WALL_THICKNESS_M / 2)
+    if not is_floor.any():
+        raise InvalidEnvironment(_COVERED)
+    space: shapely.Geometry | None
+    if is_tagged:
+        space, how = _join_tagged(shapes[is_floor], roles[is_floor] == FeatureRole.ROOM, walls, openings)
+    else:
+        space, how = _join(shapes[is_floor], walls, openings)
+    if space is None or (containing is not None and not shapely.intersects_xy(space, *containing)):
+        if not is_reshaped and not no_floor:
+            return None, floors, said
+        if space is None:
+            space, how = _choose_room(shapes[is_floor], containing, choices)
+            space = shapely.difference(space, walls)
+    try:
+        part = find_part(shapely.difference(space, shapely.union_all(shapes[is_solid])), containing)
+    except NoSpace:
+        raise InvalidEnvironment(_COVERED) from None
+    area_m2 = shapely.Polygon(part.outer, part.holes).area
+    choices.question_part(area_m2, area_m2 / part.share, containing, ADD_DOORS)
+    if part.share < 0.995:
+        how = [*how, f"{part.share:.0%} of the floor, the rest is not joined to it"]
+    return FloorPolygon("", part.outer, part.holes, assumptions=("; ".join(how),) if how else ()), floors, said
+
+
+def _shape_of(polygon: FloorPolygon) -> shapely.Geometry:
+    """What a polygon covers, also if its rings cross."""
+    shape = shapely.Polygon(np.asarray(polygon.outer), [np.asarray(hole) for hole in polygon.holes])
+    return shape if shape.is_valid else shapely.make_valid(shape, method="structure", keep_collapsed=False)
+
+
+def _leave_out_faulty(polygons: Sequence[FloorPolygon], shapes: Shapes, is_floor: Bools, said: list[str]) -> None:
+    """Clear ``is_floor`` for polygons whose rings are not simple, and say so; raise if the largest is such a one."""
+    largest = np.argmax(np.where(is_floor, shapely.area(shapes), -1.0))
+    faults = []
+    for index in np.flatnonzero(is_floor).tolist():
+        try:
+            read_simple_rings((polygons[index].outer, *polygons[index].holes))
+        except InvalidEnvironment as fault:
+            if index == largest:
+                raise
+            is_floor[index] = False
+            faults.append(f"left out: the polygon '{polygons[index].name}', as this one is faulty: {fault}")
+    if faults:
+        more = f"; and {len(faults) - 1} more" if faults[1:] else ""
+        said.append(faults[0] + more)
+
+
+def _sort_inner(
+    shapes: Shapes, is_floor: Bools, is_solid: Bools, has_doors: bool, choices: Choices, said: list[str]
+) -> bool:
+    """Decide what the polygons within another one are. Changes the arrays, and says whether any outline was cut."""
+    chosen = choices.word("inner", "obstacles", "rooms", "floor")
+    inner, outer = shapely.STRtree(shapes).query(shapes, predicate="intersects")
+    areas_m2 = shapely.area(shapes)
+    may_hold = is_floor[inner] & is_floor[outer] & (areas_m2[inner] < 0.999 * areas_m2[outer])  # not a copy
+    inner, outer = inner[may_hold], outer[may_hold]
+    holds = shapely.area(shapely.intersection(shapes[inner], shapes[outer])) >= _WITHIN * areas_m2[inner]
+    is_cut, counts = False, Counter[str]()
+    for outline in sorted(set(outer[holds].tolist()), key=lambda index: -areas_m2[index]):
+        within = inner[holds & (outer == outline)]
+        within = within[is_floor[within]]
+        if not is_floor[outline] or not len(within):
+            continue
+        # What is left between rooms that are drawn to the faces of their walls is these walls.
+        left = shapely.difference(shapes[outline], shapely.union_all(shapes[within]))
+        left = shapely.intersection(left, widen(widen(left, -_THICKEST_WALL_M / 2), _THICKEST_WALL_M / 2))
+        left = shapely.union_all([it for it in shapely.get_parts(left) if it.area > 0.0])
+        is_full = left.area < _LEAST_LEFT * areas_m2[outline]
+        # A shop may fill a wing of a mall: where a larger outline has obstacles, this one has, too.
+        kind = chosen or ("rooms" if (is_full or has_doors) and "obstacles" not in counts else "obstacles")
+        counts[kind] += len(within)
+        if kind == "floor":
+            is_floor[within] = False
+        elif kind == "rooms" and (is_full or not has_doors):
+            is_floor[outline] = False
+        else:
+            shapes[outline], is_cut = left, True
+            is_floor[within] = kind == "rooms"
+            is_solid[within] = kind == "obstacles"
+    for kind, count in counts.items():
+        others = " or ".join(choices.spell(inner=word) for word in ("obstacles", "rooms", "floor") if word != kind)
+        said.append(f"taken for {kind}: {count} polygon{'s' * (count > 1)} within another one; else say {others}")
+    return is_cut
+
+
+def _are_pillars(shapes: Shapes) -> Bools:
+    """Which polygons fill a hole of another."""
+    filled = [shapely.Polygon(it.exterior) if isinstance(it, shapely.Polygon) else it for it in shapes]
+    inner, around = shapely.STRtree(filled).query(shapes, predicate="covered_by")
+    common_m2 = shapely.area(shapely.intersection(shapes[inner], shapes[around]))
+    fills = (inner != around) & (common_m2 < 0.5 * shapely.area(shapes[inner]))
+    return np.isin(np.arange(len(shapes)), inner[fills])
+
+
+def _along_walls(doors: Sequence[tuple[Floats, float | None]], shapes: Shapes, walls: Sequence[Floats]) -> list[Floats]:
+    """Doors that are points as lines (2, 2) along the nearest wall; without those that are far from any."""
+    if not doors:
+        return []
+    rings = [*map(shapely.get_coordinates, shapely.get_rings(shapely.get_parts(shapes))), *walls]
+    sides = np.concatenate([np.stack([ring[:-1], ring[1:]], axis=1) for ring in rings])
+    sides = sides[(sides[:, 0] != sides[:, 1]).any(axis=1)]
+    found, nearest = shapely.STRtree(np.asarray(shapely.linestrings(sides))).query_nearest(
+        shapely.points([point for point, _ in doors]), max_distance=_THICKEST_WALL_M / 2, all_matches=False
+    )
+    lines = []
+    for door, (first, last) in zip(found, sides[nearest], strict=True):
+        point, width_m = doors[door]
+        half = (last - first) * (width_m or DOOR_M) / 2 / np.hypot(*(last - first))
+        lines.append(np.array([point - half, point + half]))
+    return lines
+
+
+def _join(
+    shapes: Shapes, walls: shapely.Geometry, openings: Sequence[Floats]
+) -> tuple[shapely.Geometry | None, list[str]]:
+    """The space of polygons of which only their contacts tell whether they have walls; None if they are apart."""
     first, second = shapely.STRtree(shapes).query(shapes, predicate="dwithin", distance=_TOUCHING_M)
     first, second = first[first < second], second[first < second]
     contacts = shapely.length(
         shapely.intersection(shapely.boundary(shapes[first]), shapely.buffer(shapes[second], _TOUCHING_M))
     )
-    if len(openings):
-        if contacts.max(initial=0.0) > WIDEST_DOOR_M:
-            shapes = shapely.buffer(shapes, -WALL_THICKNESS_M / 2, join_style="mitre")
-        lines = [shapely.LineString(line) for line in openings]
-        doors = shapely.buffer(lines, _THICKEST_WALL_M / 2, cap_style="flat")
-        space = shapely.union_all([*shapes, *doors])
-        said = f"{len(rooms)} rooms, joined through {len(openings)} opening{'s' * (len(openings) > 1)}"
-    elif len(contacts) and np.mean(contacts > WIDEST_DOOR_M + 4 * _TOUCHING_M) <= _OPEN_SIDES:
-        grown = shapely.union_all(shapely.buffer(shapes, _TOUCHING_M / 2, join_style="mitre"))
-        space = shapely.buffer(grown, -_TOUCHING_M / 2, join_style="mitre")
-        said = f"{len(rooms)} polygons, joined where they touch"
-    else:
-        return None
-    if containing is not None and not shapely.intersects_xy(space, *containing):
-        return None
-    try:
-        part = find_part(space, containing)
-    except NoSpace:
-        return None
-    if part.share < 0.995:
-        said += f"; {part.share:.0%} of the floor, the rest is not joined to it"
-    return FloorPolygon("", part.outer, part.holes, assumptions=(said,))
+    if openings:
+        has_common_walls = contacts.max(initial=0.0) > WIDEST_DOOR_M
+        rooms = shapely.buffer(shapes, -WALL_THICKNESS_M / 2, join_style="mitre") if has_common_walls else shapes
+        return _open_doors(shapely.difference(shapely.union_all(rooms), walls), len(shapes), openings)
+    if len(contacts) and np.mean(contacts > WIDEST_DOOR_M + 4 * _TOUCHING_M) <= _OPEN_SIDES:
+        return shapely.difference(_merge(shapes), walls), [f"{len(shapes)} polygons, joined where they touch"]
+    return None, []
 
 
-def _without_pillars(shapes: NDArray[np.object_]) -> NDArray[np.object_]:
-    """Polygons less those that fill a hole of another."""
-    filled = [shapely.Polygon(shape.exterior) for shape in shapes]
-    inner, around = shapely.STRtree(filled).query(shapes, predicate="covered_by")
-    common_m2 = shapely.area(shapely.intersection(shapes[inner], shapes[around]))
-    fills = (inner != around) & (common_m2 < 0.5 * shapely.area(shapes[inner]))
-    return np.delete(shapes, np.unique(inner[fills]))
+def _join_tagged(
+    shapes: Shapes, is_room: Bools, walls: shapely.Geometry, openings: Sequence[Floats]
+) -> tuple[shapely.Geometry, list[str]]:
+    """The space of polygons as OpenStreetMap has them: rooms have walls, corridors and areas have none."""
+    around = shapely.buffer(shapely.boundary(shapes[is_room]), WALL_THICKNESS_M / 2, join_style="mitre")
+    space = shapely.difference(_merge(shapes), shapely.union_all([walls, *around]))
+    if openings:
+        return _open_doors(space, len(shapes), openings)
+    return space, [f"{len(shapes)} polygons; corridors and areas are joined where they touch, rooms have no doors"]
+
+
+def _merge(shapes: Shapes) -> shapely.Geometry:
+    """The union of polygons, without the cracks that rounded coordinates leave between them."""
+    grown = shapely.union_all(shapely.buffer(shapes, _TOUCHING_M / 2, join_style="mitre"))
+    return shapely.buffer(grown, -_TOUCHING_M / 2, join_style="mitre")
+
+
+def _open_doors(space: shapely.Geometry, rooms: int, openings: Sequence[Floats]) -> tuple[shapely.Geometry, list[str]]:
+    """The space with its doorways. An opening with floor on one side only, as towards stairs, adds none."""
+    lines = [shapely.LineString(line) for line in openings]
+    doors = shapely.union_all(shapely.buffer(lines, _THICKEST_WALL_M / 2, cap_style="flat"))
+    doorways = shapely.get_parts(shapely.intersection(doors, close_gaps(space, _THICKEST_WALL_M / 2)))
+    said = f"{rooms} room{'s' * (rooms > 1)}, joined through {len(openings)} opening{'s' * (len(openings) > 1)}"
+    return shapely.union_all([space, *doorways[shapely.area(doorways) > 0.0]]), [said]
+
+
+def _choose_room(shapes: Shapes, containing: Floats | None, choices: Choices) -> tuple[shapely.Geometry, list[str]]:
+    """Of polygons that are apart, the one that holds a point, or the largest."""
+    holds = np.zeros(len(shapes), dtype=np.bool_) if containing is None else shapely.intersects_xy(shapes, *containing)
+    areas_m2 = shapely.area(shapes)
+    chosen = np.lexsort((areas_m2, holds))[-1]
+    choices.question_part(areas_m2[chosen], areas_m2.sum(), containing, ADD_DOORS)
+    return shapes[chosen], [f"1 of {len(shapes)} polygons; nothing joins the others to it"] if len(shapes) > 1 else []

@@ -16,8 +16,6 @@ def floor_between(
     thickness_m: float,
     doors: Sequence[Floats] = (),
     floors: Sequence[Floats] = (),
-    gap_m: float = 0.0,
-    opening_m: float = 0.0,
 ) -> shapely.Geometry:
     """The space between walls; rooms without a door are parts of their own.
 
@@ -26,30 +24,27 @@ def floor_between(
         thickness_m: of each wall, half of it on either side of its line.
         doors: ends of each door, (2, 2) metres. They are open, also where a wall is drawn through them.
         floors: polygons, each (n, 2) metres, that bound the space. Without any, the outer walls do.
-        gap_m: narrower gaps between walls are closed.
-        opening_m: narrower openings in the outer walls bound the space.
 
     Complexity: one overlay, O(n log n) for n corners as a rule.
     """
     half_m = thickness_m / 2
-    solid = _thicken(walls, half_m)
-    solid = _close(solid, gap_m / 2)
+    solid = thicken(walls, half_m)
     # Thicker than the walls: doors need not run exactly along them.
     openings = shapely.union_all(
         shapely.buffer([shapely.LineString(ends) for ends in doors], 1.5 * half_m, cap_style="flat")
     )
     if len(floors):
         drawn = shapely.union_all(shapely.make_valid([shapely.Polygon(floor) for floor in floors]))
-        bounds = _close(drawn, half_m)  # slits between floors are none
+        bounds = close_gaps(drawn, half_m)  # slits between floors are none
     else:
-        closed = shapely.get_parts(_close(shapely.union(solid, openings), opening_m / 2))
+        closed = shapely.get_parts(shapely.union(solid, openings))
         bounds = shapely.union_all(shapely.polygons(shapely.get_exterior_ring(closed)))
-    left = _widen(shapely.difference(solid, openings), -0.5 * half_m)
-    without_splinters = _widen(left, 0.5 * half_m)
+    left = widen(shapely.difference(solid, openings), -0.5 * half_m)
+    without_splinters = widen(left, 0.5 * half_m)
     return shapely.difference(bounds, without_splinters)
 
 
-def _thicken(walls: Sequence[Floats], half_m: float) -> shapely.Geometry:
+def thicken(walls: Sequence[Floats], half_m: float) -> shapely.Geometry:
     """Walls as polygons. Lines that continue each other are joined first: their corners are then mitred."""
     lines = np.array([shapely.LineString(wall) for wall in walls], dtype=np.object_)
     lines = shapely.remove_repeated_points(lines[shapely.length(lines) > 0])
@@ -58,14 +53,12 @@ def _thicken(walls: Sequence[Floats], half_m: float) -> shapely.Geometry:
     return shapely.union_all(rounded)
 
 
-def _close(shape: shapely.Geometry, reach_m: float) -> shapely.Geometry:
+def close_gaps(shape: shapely.Geometry, reach_m: float) -> shapely.Geometry:
     """Fill what no disc of this radius gets into."""
-    if reach_m == 0.0:
-        return shape
-    return shapely.union(shape, _widen(_widen(shape, reach_m), -reach_m))
+    return shapely.union(shape, widen(widen(shape, reach_m), -reach_m))
 
 
-def _widen(shape: shapely.Geometry, distance_m: float) -> shapely.Geometry:
+def widen(shape: shapely.Geometry, distance_m: float) -> shapely.Geometry:
     """The shape with its border moved outwards, and its corners kept.
 
     Part by part, for the time grows with the square of what is widened at once.

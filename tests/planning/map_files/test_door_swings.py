@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 
 from planning.arrays import Floats
-from planning.map_files.door_swings import without_swings
+from planning.map_files.cad.door_swings import without_swings
 
 
 def arc(radius_m: float, first: float = 0.0, last: float = 90.0) -> Floats:

@@ -60,7 +60,10 @@ def test_a_plan_in_any_unit_becomes_its_rooms(tmp_path: Path, unit: int, per_m: 
     assert environment.polygon.symmetric_difference(ROOMS).area < 0.3  # lines are 1 cm thick
     assert environment.line_of_sight((1, 4.5), (11, 4.5))
     assert not environment.line_of_sight((1, 6), (11, 6))
-    assert environment.assumptions == (f"walls: layer A-WALL, in {name}; gaps below 0.3 m closed",)
+    assert environment.assumptions == (
+        f"walls: layer A-WALL, in {name}; gaps below 0.3 m closed",
+        "left out: layer FURNITURE; name the layers to take, as in hall.dxf#A-WALL,OTHER",
+    )
 
 
 @pytest.mark.parametrize(("per_m", "name"), [(1000.0, "millimetres"), (1.0, "metres")])

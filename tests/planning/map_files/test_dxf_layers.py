@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from planning.map_files.dxf_layers import choose_layers
+from planning.map_files.cad.dxf_layers import choose_layers
 
 OTHERS = ["0", "A-FURN", "A-FLOR-STRS", "Dimensions", "Möbel", "STRUCTURE", "system", "wc_sanitaer"]
 

@@ -14,7 +14,7 @@ from PIL import Image
 
 from planning.environment import Environment
 from planning.map_files import building_file, grid_image, occupancy_grid, text_file
-from planning.map_files.dxf_text import check_text
+from planning.map_files.cad.dxf_text import check_text
 from planning.map_files.grid_file import GridFile
 from planning.map_files.text_file import UnreadableMap
 from tests.planning.map_files.grids import write_grid

@@ -140,7 +140,7 @@ def test_an_archive_of_imdf_has_openings_and_levels_in_files_of_their_own(tmp_pa
         Environment.load(file)
     for level in ("Ground floor", "aaaa"):
         environment = Environment.load(f"{file}#{level}")
-        assert environment.area == pytest.approx(4.9 * 7.9 + 6.9 * 7.9 + 0.1, abs=1e-3)
+        assert environment.area == pytest.approx(4.9 * 7.9 + 6.9 * 7.9 + 0.1 - 1.0, abs=1e-3)
     assert Environment.load(f"{file}#1").area == 64
     with pytest.raises(UnreadableMap, match="it has no level '2': name one of 1, Ground floor"):
         Environment.load(f"{file}#2")

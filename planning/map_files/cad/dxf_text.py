@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
 
-from planning.map_files.dxf_layers import choose_layers
+from planning.map_files.cad.dxf_layers import choose_layers
 from planning.map_files.text_file import UnreadableMap, check_corners, is_dxf, read_content
 
 TOO_MANY: Final = "name fewer layers, or simplify the plan"

@@ -17,6 +17,26 @@ _WALLS: Final = re.compile(
 )
 """Words for walls, in small letters without accents, as many offices write them."""
 
+_COLUMNS_AND_GLASS: Final = re.compile(
+    r"(?<![a-z])(?:cols?|glaz|glas|glass|ramen)(?![a-z])|column|pillar|glazing|window|stutze|stuetze|saule|saeule"
+    r"|pfeiler|fenster|verglas|poteau|colonn|fenetre|vitrage|pilar|pilastr|ventana|finestr|janela|kolom"
+    r"|(?<![a-z])(?:slupy?|okn[ao])(?![a-z])|колонн|окн[ао]|柱|窗|窓|기둥"
+)
+"""Words for what else stands in everybody's way."""
+
+_AXES: Final = re.compile(r"grid|axis|axes|achse|raster|(?<![a-z])(?:ejes?|tags?)(?![a-z])|оси|轴|軸")
+"""Words for the lines that columns are set out on."""
+
+_HOLES: Final = re.compile(
+    r"stair|strs|trepp|escal|lift|elev|evtr|aufzug|shaft|schacht|void|atrium|rail|hral|gelander|лестн|楼梯|階段"
+)
+"""Words for what may be a hole in the floor."""
+
+_HARMLESS: Final = re.compile(
+    r"furn|mobel|moebel|mobil|meubl|equip|eqpm|fixt|ceil|clng|light|elec|hatch|patt|tile|note|area|roof|мебел|家具"
+)
+"""Words for what is drawn on a floor and is no wall."""
+
 _NO_WALLS: Final = re.compile(
     r"door|opening|(?<![a-z])tur(?:en)?(?![a-z])|tuer|offnung|(?<![a-z])port[ea]s?(?![a-z])|puerta|deur|drzwi|dvere"
     r"|двер|門|门|ドア|문|(?<![a-z])(?:head|dims?|text|iden|anno)(?![a-z])"
@@ -60,6 +80,33 @@ def choose_layers(path: Path, present: Sequence[str], wanted: Sequence[str]) -> 
             f"are {some}"
         )
     return chosen
+
+
+def columns_and_glass(present: Sequence[str]) -> list[str]:
+    """The layers that are named after columns, glass or windows."""
+    plain = {name: _without_accents(name) for name in present}
+    return [
+        name
+        for name, words in plain.items()
+        if _COLUMNS_AND_GLASS.search(words) and not _NO_WALLS.search(words) and not _AXES.search(words)
+    ]
+
+
+def is_named_after_walls(layer: str) -> bool:
+    """Whether the name of a layer has a word for walls."""
+    return _WALLS.search(_without_accents(layer)) is not None
+
+
+def may_have_walls(layer: str) -> bool:
+    """Whether the name of a layer leaves open what is drawn on it."""
+    return not any(words.search(_without_accents(layer)) for words in (_NO_WALLS, _AXES, _HARMLESS, _HOLES))
+
+
+def name_layers(layers: Sequence[str]) -> str:
+    """Some layers in a line: first those that may be holes in the floor, then those that may have walls."""
+    ordered = sorted(layers, key=lambda name: (not _HOLES.search(_without_accents(name)), not may_have_walls(name)))
+    more = f" and {len(ordered) - 12} more" if len(ordered) > 12 else ""
+    return f"layer{'s' * (len(ordered) > 1)} {', '.join(ordered[:12])}{more}"
 
 
 def _without_accents(name: str) -> str:

@@ -1,0 +1,1 @@
+"""How does a CAD plan become a map?"""

@@ -1,0 +1,271 @@
+"""Reads floor plans of CAD programs in DXF.
+
+Walls are what is drawn on layers whose names say so, or on those that the user names: ``plan.dxf#A-WALL,A-GLAZ``. CAD
+draws the faces of a wall, often with small slits between them; so whatever is narrower than `GAP_M` is filled. Many
+drawings name a unit that they are not in: ``plan.dxf#unit=cm`` overrules it. Whatever else the drawing has is named as
+left out.
+"""
+
+from __future__ import annotations
+
+import logging
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from itertools import islice
+from pathlib import Path, PureWindowsPath
+from typing import Any, Final
+
+import numpy as np
+import shapely
+
+from planning.arrays import Floats
+from planning.environment.environment import Environment
+from planning.map_files.cad.door_swings import without_swings
+from planning.map_files.cad.dxf_layers import (
+    choose_layers,
+    columns_and_glass,
+    is_named_after_walls,
+    may_have_walls,
+    name_layers,
+)
+from planning.map_files.cad.dxf_lines import BadCoordinate, DrawnLines
+from planning.map_files.cad.dxf_text import TOO_MANY, check_text
+from planning.map_files.choices import Choices
+from planning.map_files.outer_walls import describe_openings, enclose
+from planning.map_files.space_parts import NoSpace, find_part
+from planning.map_files.text_file import MOST_CORNERS, UnreadableMap, check_corners
+from planning.map_files.wall_lines import close_gaps, thicken
+
+GAP_M: Final = 0.3
+"""Slits between walls, and between the two faces of a wall, are narrower; doors are wider."""
+
+_DAMAGE: Final = (ArithmeticError, AttributeError, LookupError, TypeError, ValueError)
+"""What the library raises on damaged entities, besides its own errors."""
+
+_MOST: Final = 0.5
+"""In a wrong unit, doors are too wide to end a floor, or what is enclosed is the inside of walls."""
+
+_WIDEST_GATE_M: Final = 7.0
+"""A wider opening in the outer walls may be a door in a wrong unit."""
+
+_EMPTY: Final = 1.15
+"""A floor is an empty hall if its walls are at most so much longer than its convex hull."""
+
+_LINE_M: Final = 0.01
+"""How thick a line is taken to be."""
+_ARC_M: Final = 0.01
+"""Greatest distance of an arc from the polyline that replaces it."""
+
+_METRES_PER_UNIT: Final = {1: 0.0254, 2: 0.3048, 4: 0.001, 5: 0.01, 6: 1.0, 7: 1000.0, 10: 0.9144, 14: 0.1, 21: 0.3048}
+"""By the number that a drawing has in $INSUNITS: inch, foot, mm, cm, m, km, yard, dm, US survey foot."""
+_NAMES: Final = {
+    0.0254: "inches", 0.3048: "feet", 0.001: "millimetres", 0.01: "centimetres", 1.0: "metres", 1000.0: "kilometres",
+    0.9144: "yards", 0.1: "decimetres",
+}  # fmt: skip
+
+_UNITS: Final = {"mm": 0.001, "cm": 0.01, "m": 1.0, "in": 0.0254, "ft": 0.3048}
+"""By the name that users give them."""
+
+_SMALLEST_M: Final = 5.0
+_LARGEST_M: Final = 1000.0
+"""Of a building. A plan of another size may be in another unit than it names, so the user is asked."""
+_LARGEST_UNNAMED_M: Final = 200.0
+"""A drawing without a unit that would be larger in metres is taken to be in millimetres."""
+
+
+def read_dxf(path: Path, wanted: str | None, containing: Floats | None) -> Environment:
+    """The floor between the walls of a plan.
+
+    Args:
+        path: the file.
+        wanted: names of the layers with walls, ``unit=...`` and ``part=largest``, with commas between them; None: the
+            layers whose names say so, and the unit of the drawing.
+        containing: (2,) metres: take the part of the floor that holds this point, else the largest.
+
+    Raises:
+        UnreadableMap: it is no DXF, no layer has walls, they enclose nothing, or the floor is far smaller or emptier
+            than the drawing.
+    """
+    choices = Choices(path, wanted, "unit")
+    unit = choices.word("unit", *_UNITS)
+    layers = [entry.strip() for entry in (choices.name or "").split(",") if entry.strip()]
+    check_text(path, layers)
+    drawing = _open(path)
+    unit_m = _UNITS[unit] if unit else _METRES_PER_UNIT.get(drawing.units)
+    drawn = _read_drawn(path, drawing)
+    chosen = _choose(path, drawn, layers)
+    walls = _read_walls(path, drawn, chosen, _ARC_M / (unit_m or 0.001))
+    said = f"walls: layer{'s' * (len(chosen) > 1)} {', '.join(chosen)}"
+    size = float(np.ptp(np.concatenate(walls), axis=0).max())
+    if unit_m is None:
+        unit_m = 0.001 if size > _LARGEST_UNNAMED_M else 1.0
+        if unit_m == 1.0:  # curves were taken as coarsely as for millimetres
+            walls = _read_walls(path, drawn, chosen, _ARC_M)
+        said += f", taken as in {_NAMES[unit_m]}, as it names no unit"
+    else:
+        said += f", in {_NAMES[unit_m]}"
+    if not unit and not _SMALLEST_M <= unit_m * size <= _LARGEST_M:
+        likely = [name for name, metres in _UNITS.items() if _SMALLEST_M <= metres * size <= _LARGEST_UNNAMED_M]
+        raise UnreadableMap(
+            f"{path}: in {_NAMES[unit_m]} it is {unit_m * size:,.3f} m wide: say in which unit it is drawn, as in "
+            f"{path.name}#unit={(likely or ['m'])[0]}, with one of {', '.join(_UNITS)}"
+        )
+    lines = without_swings([unit_m * wall for wall in walls])
+    try:
+        solid = close_gaps(thicken(lines, _LINE_M / 2), GAP_M / 2)
+        footprint, openings = enclose(solid)
+        space = shapely.difference(footprint, solid)
+        check_corners(path, int(shapely.get_num_coordinates(space)), TOO_MANY)
+        part = find_part(space, containing, least_width_m=GAP_M)
+    except NoSpace:
+        raise UnreadableMap(
+            f"{path}: the walls on {', '.join(chosen)} enclose no floor, {unit_m * size:,.3f} m wide: name another "
+            f"unit or other layers, as in {path.name}#{chosen[0]},unit=cm{_name_missing(drawn)}"
+        ) from None
+    said += f"; gaps below {GAP_M:g} m closed"
+    if swings := len(walls) - len(lines):
+        said += f"; {swings} door swing{'s' * (swings > 1)} left out"
+    if part.share < 0.995:
+        said += f"; {part.share:.0%} of the floor, the rest lies behind walls"
+    if not unit and (part.share < _MOST or any(it.width_m > _WIDEST_GATE_M for it in openings)):
+        said += f"; that is as drawn, or the unit is wrong: name it, as in {path.name}#unit=mm"
+    floor = shapely.Polygon(part.outer, part.holes)
+    remedy = f"see whether doors are drawn shut on {name_layers(chosen)}, and whether it is in {_NAMES[unit_m]}"
+    choices.question_part(floor.area, floor.area / part.share, containing, remedy)
+    if not layers:
+        _question_empty(path, drawn, chosen, floor, unit_m)
+    assumptions = (said, *describe_openings(openings), *_describe_left_out(path, drawn, chosen))
+    return Environment(part.outer, part.holes, path.stem, source=f"DXF plan {path.name}", assumptions=assumptions)
+
+
+def _choose(path: Path, drawn: DrawnLines, named: list[str]) -> list[str]:
+    """The layers that the user names, or else those of walls, columns and glass."""
+    try:
+        chosen = choose_layers(path, drawn.layers, named)
+    except UnreadableMap as fault:
+        raise UnreadableMap(f"{fault}{_name_missing(drawn)}") from None
+    return chosen if named else list(dict.fromkeys([*chosen, *columns_and_glass(drawn.layers)]))
+
+
+def _read_walls(path: Path, drawn: DrawnLines, layers: list[str], distance: float) -> list[Floats]:
+    """The lines (n, 2) on some layers, with curves within a distance; both in units of the drawing."""
+    walls = _read_lines(path, drawn, layers, distance)
+    if not walls:
+        raise UnreadableMap(f"{path}: there is no whole line on {', '.join(layers)}: name other layers")
+    # To make floor of walls takes long, and it will have as many corners as they have sides, or more.
+    check_corners(path, sum(len(wall) - 1 for wall in walls), TOO_MANY)
+    return walls
+
+
+def _read_lines(path: Path, drawn: DrawnLines, layers: list[str], distance: float) -> list[Floats]:
+    """As :func:`_read_walls`, unchecked. Blocks within blocks can stand for billions of lines, so it stops early."""
+    with _damage_named(path):
+        return list(islice((line for layer in layers for line in drawn.on(layer, distance)), 2 * MOST_CORNERS))
+
+
+@contextmanager
+def _damage_named(path: Path) -> Iterator[None]:
+    """Turn what the library raises on a damaged drawing into a sentence."""
+    import ezdxf
+
+    try:
+        yield
+    except UnreadableMap:
+        raise
+    except BadCoordinate as fault:
+        raise UnreadableMap(f"{path}: {fault}: delete it, or draw it again") from None
+    except (ezdxf.DXFError, RecursionError, *_DAMAGE) as fault:
+        raise UnreadableMap(f"{path}: this DXF is damaged ({_in_a_line(fault)}): save the plan again") from None
+
+
+def _question_empty(path: Path, drawn: DrawnLines, chosen: list[str], floor: shapely.Polygon, unit_m: float) -> None:
+    """Raise UnreadableMap if the floor is an empty hall, and a layer of unknown meaning draws rooms in it."""
+    if floor.exterior.length > _EMPTY * floor.convex_hull.length:
+        return
+    inside = shapely.buffer(floor, -GAP_M)
+    for layer in drawn.layers:
+        if layer in chosen or not may_have_walls(layer):
+            continue
+        lines = [shapely.LineString(unit_m * line) for line in _read_lines(path, drawn, [layer], _ARC_M / unit_m)]
+        length_m = float(shapely.length(shapely.intersection(lines, inside)).sum())
+        if length_m > floor.length / 2:
+            taken = f"{path.name}#{','.join(chosen)}"
+            raise UnreadableMap(
+                f"{path}: the walls on {name_layers(chosen)} make an empty hall, and layer {layer} has {length_m:,.0f} "
+                f"m of lines in it: say {taken},{layer} if these are walls, or {taken} if not"
+            )
+
+
+def _describe_left_out(path: Path, drawn: DrawnLines, chosen: list[str]) -> list[str]:
+    """Lines about all that could be a wall or a hole in the floor, and was not taken."""
+    said = [
+        f"left out: the external reference {named} is missing: save it as {_file_of(path, named).name} beside the plan"
+        for named in sorted(drawn.missing)
+    ]
+    if unread := sorted({kind for layer, kind in drawn.unread if layer in chosen or may_have_walls(layer)}):
+        said.append(
+            f"left out: entities of the kind {', '.join(unread)}, which have no lines; explode any that are walls"
+        )
+    if hidden := sorted(filter(is_named_after_walls, drawn.hidden)):
+        said.append(f"left out, as off or frozen: {name_layers(hidden)}")
+    if others := [layer for layer in drawn.layers if layer not in chosen]:
+        said.append(f"left out: {name_layers(others)}; name the layers to take, as in {path.name}#{chosen[0]},OTHER")
+    return said
+
+
+def _name_missing(drawn: DrawnLines) -> str:
+    """The end of a refusal, if external references are missing."""
+    return "".join(
+        f"; its external reference {it} is missing: save that as DXF beside it" for it in sorted(drawn.missing)
+    )
+
+
+def _file_of(path: Path, named: str) -> Path:
+    """Where the DXF of an external reference lies if it is beside the plan. Most references name a DWG."""
+    return path.parent / (re.sub(r"(?i)\.(dwg|dxf)$", "", re.split(r"[\\/]", named)[-1]) + ".dxf")
+
+
+def _find_reference(path: Path, named: str) -> Path | None:
+    """The DXF of an external reference: where the plan says, relative to itself, or else beside it."""
+    name = _file_of(path, named).name.casefold()  # plans come from systems that ignore the letter case
+    relative = PureWindowsPath(named)
+    folders = [path.parent] if relative.anchor else [path.parent.joinpath(*relative.parts[:-1]), path.parent]
+    files = (file for folder in folders if folder.is_dir() for file in sorted(folder.iterdir()))
+    return next((file.resolve() for file in files if file.name.casefold() == name and file.is_file()), None)
+
+
+def _read_drawn(path: Path, drawing: Any) -> DrawnLines:
+    """What a drawing shows, with its external references."""
+    opened = {path.resolve(): drawing}
+
+    def open_reference(named: str) -> Any:
+        file = _find_reference(path, named)
+        if file is not None and file not in opened:
+            check_text(file, ())
+            opened[file] = _open(file)
+        return None if file is None else opened[file]
+
+    with _damage_named(path):
+        return DrawnLines(drawing, open_reference)
+
+
+def _open(path: Path) -> Any:
+    """The drawing; damaged ones as far as they can be recovered."""
+    import ezdxf
+    from ezdxf import recover
+
+    logging.getLogger("ezdxf").addHandler(logging.NullHandler())  # it reports each tag that it mends
+    try:
+        try:
+            return ezdxf.readfile(path)
+        except ezdxf.DXFError:
+            return recover.readfile(path)[0]
+    except OSError as fault:
+        raise UnreadableMap(f"{path}: this is no DXF ({fault}): save the plan as DXF again") from None
+    except (ezdxf.DXFError, *_DAMAGE) as fault:
+        raise UnreadableMap(f"{path}: this DXF cannot be read ({_in_a_line(fault)}): save the plan again") from None
+
+
+def _in_a_line(fault: Exception) -> str:
+    return " ".join(str(fault).split())

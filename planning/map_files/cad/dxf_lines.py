@@ -1,0 +1,194 @@
+"""Finds the lines, curves and filled shapes that a CAD drawing shows, by layer.
+
+Blocks follow the rules of CAD programs. A part on layer 0 lies on the layer of the nearest reference that has another
+one. A reference on a frozen layer hides its whole block; a layer that is only off hides what lies on it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from typing import Any, Final
+
+import numpy as np
+import shapely
+
+from planning.arrays import Floats
+
+_SHAPES: Final = frozenset(
+    "3DFACE ARC CIRCLE ELLIPSE HATCH HELIX LINE LWPOLYLINE POLYLINE SOLID SPLINE TRACE".split()  # noqa: SIM905
+)
+"""Kinds of entities that are drawn,"""
+_REMARKS: Final = frozenset(
+    "ATTDEF ARC_DIMENSION DIMENSION LARGE_RADIAL_DIMENSION LEADER MTEXT MULTILEADER POINT RAY TEXT TOLERANCE VIEWPORT "  # noqa: SIM905
+    "WIPEOUT XLINE".split()
+)
+"""and some of those that only say something of them."""
+
+
+_FARTHEST: Final = 1e13
+"""Greatest coordinate: 10 million kilometres in millimetres."""
+
+
+class BadCoordinate(ValueError):
+    """A line that leads nowhere. The text says on which layer."""
+
+
+class DrawnLines:
+    """What a drawing shows, by layer; corners are computed for the layers that are asked for.
+
+    Most of a plan is furniture, and to place each piece of it would take most of the time.
+
+    Args:
+        drawing: a document of ezdxf.
+        open_reference: gives the document of an external reference by its path, the same one each time; None if it is
+            missing.
+
+    Attributes:
+        missing: paths of the external references that are shown and could not be opened.
+        unread: (layer, kind) of the entities that have no lines to read, such as solids and images.
+        hidden: the layers that have shapes, and are off or frozen.
+    """
+
+    def __init__(self, drawing: Any, open_reference: Callable[[str], Any] = lambda _: None) -> None:
+        self.missing: set[str] = set()
+        self.unread: set[tuple[str, str]] = set()
+        self.hidden: set[str] = set()
+        self._open_reference = open_reference
+        self._off = {_spell(it.dxf.name).casefold() for it in drawing.layers if it.is_off() or it.is_frozen()}
+        self._frozen = {_spell(it.dxf.name).casefold() for it in drawing.layers if it.is_frozen()}
+        self._blocks: dict[tuple[Any, str], dict[str, list[Any]]] = {}
+        self._entities = self._sort(drawing.modelspace(), "0")
+
+    @property
+    def layers(self) -> list[str]:
+        """Those that have some."""
+        return sorted(self._entities)
+
+    def on(self, layer: str, distance: float) -> Iterator[Floats]:
+        """Corners (n, 2) of the lines on a layer, and of curves within a distance; in units of the drawing.
+
+        Raises:
+            BadCoordinate: one of them is no number, or a huge one.
+        """
+        for kind, corners in _place(self._entities[layer], distance):
+            if not (np.abs(corners) < _FARTHEST).all():  # nor NaN
+                raise BadCoordinate(f"a {kind} on layer {layer} has a coordinate that is no place")
+            yield corners
+
+    def _sort(self, block: Any, outer_layer: str) -> dict[str, list[Any]]:
+        """The visible entities of a block by layer. A reference stands there as (reference, origin, entities)."""
+        key = block.block_record, outer_layer
+        if key in self._blocks:
+            return self._blocks[key]
+        self._blocks[key] = {}  # of a block that contains itself
+        found: dict[str, list[Any]] = {}
+        for entity in block:
+            kind = entity.dxftype()
+            if kind in _REMARKS:
+                continue
+            if not entity.dxf.is_supported("layer"):  # an object of another program, such as AEC_WALL
+                self.unread.add((_spell(entity.graphic_properties().get("layer", outer_layer)), kind))
+                continue
+            if _is_hidden(entity):
+                continue
+            layer = outer_layer if entity.dxf.layer == "0" else _spell(entity.dxf.layer)
+            if layer.casefold() in (self._frozen if kind == "INSERT" else self._off):
+                self.hidden.add(layer)
+            elif kind == "INSERT":
+                origin, inner = self._follow(entity, layer)
+                for name, entities in inner.items():
+                    found.setdefault(name, []).append((entity, origin, entities))
+            elif shapes := _shapes_of(entity):
+                found.setdefault(layer, []).extend(shapes)
+            else:
+                self.unread.add((layer, kind))
+        self._blocks[key] = found
+        return found
+
+    def _follow(self, reference: Any, layer: str) -> tuple[tuple[float, float], dict[str, list[Any]]]:
+        """The origin of what a reference stands for, if that is another file, and its entities by layer."""
+        block = reference.block()
+        if block is None:
+            return (0.0, 0.0), {}
+        if not (block.block.is_xref or block.block.is_xref_overlay) or len(block):
+            return (0.0, 0.0), self._sort(block, layer)
+        path = block.block.dxf.get("xref_path") or block.name
+        other = self._open_reference(path)
+        if other is None:
+            self.missing.add(path)
+            return (0.0, 0.0), {}
+        x, y, *_ = other.header.get("$INSBASE", (0.0, 0.0))
+        # The drawing that refers to a file has its layers as "block|layer", and may hide them.
+        off = {_spell(it.dxf.name).casefold() for it in other.layers if it.is_off() or it.is_frozen()}
+        shown = {
+            name: entities
+            for name, entities in self._sort(other.modelspace(), layer).items()
+            if name.casefold() not in off and f"{block.name}|{name}".casefold() not in self._off
+        }
+        return (x, y), shown
+
+
+def _shapes_of(entity: Any) -> list[Any]:
+    """The entity if it is a line or a shape, or else those that it consists of."""
+    from ezdxf.disassemble import recursive_decompose
+
+    kind = entity.dxftype()
+    if kind == "POLYLINE" and (entity.is_polygon_mesh or entity.is_poly_face_mesh):
+        return []
+    return [entity] if kind in _SHAPES else [it for it in recursive_decompose([entity]) if it.dxftype() in _SHAPES]
+
+
+def _place(entities: list[Any], distance: float) -> Iterator[tuple[str, Floats]]:
+    """Kind and corners (n, 2) of each line of some entities and references, in the frame of the block they lie in."""
+    for entity in entities:
+        if not isinstance(entity, tuple):
+            yield from ((entity.dxftype(), corners) for corners in _outline(entity, distance) if len(corners) > 1)
+            continue
+        reference, origin, inner = entity
+        for copy in reference.multi_insert() if reference.mcount > 1 else (reference,):
+            matrix = np.array(list(copy.matrix44().rows()))
+            scale = float(np.abs(matrix[:2, :2]).max()) or 1.0
+            for kind, corners in _place(inner, distance / scale):
+                yield kind, (corners - origin) @ matrix[:2, :2] + matrix[3, :2]
+
+
+def _outline(part: Any, distance: float) -> list[Floats]:
+    """Corners (n, 2) of the line, or of each border, that an entity is drawn as."""
+    from ezdxf.path import from_hatch, make_path
+
+    kind = part.dxftype()
+    if kind == "LINE":  # the most by far
+        return [np.array([(p.x, p.y) for p in (part.dxf.start, part.dxf.end)], dtype=np.float64)]
+    try:
+        paths = list(from_hatch(part)) if kind == "HATCH" else [make_path(part)]
+    except (TypeError, ValueError):  # a curve without enough points
+        return []
+    lines = [np.array([(p.x, p.y) for p in path.flattening(distance)], dtype=np.float64) for path in paths]
+    width = _width(part) if kind in {"LWPOLYLINE", "POLYLINE"} else 0.0
+    if width == 0.0:
+        return lines
+    shape = shapely.LineString(lines[0]).buffer(width / 2, cap_style="flat", join_style="mitre")
+    return [np.array(ring.coords) for it in shapely.get_parts(shape) for ring in (it.exterior, *it.interiors)]
+
+
+def _width(polyline: Any) -> float:
+    """How broad a polyline is drawn, where it is broadest: many walls are broad lines."""
+    if not polyline.has_width:
+        return 0.0
+    if polyline.dxftype() == "LWPOLYLINE":
+        return float(polyline.dxf.const_width or max(max(start, end) for _, _, start, end, _ in polyline))
+    widths = [polyline.dxf.default_start_width, polyline.dxf.default_end_width]
+    widths += [width for vertex in polyline.vertices for width in (vertex.dxf.start_width, vertex.dxf.end_width)]
+    return float(max(widths))
+
+
+def _is_hidden(entity: Any) -> bool:
+    """Whether it is there and not shown, such as a door's other forms in a block that has several."""
+    return bool(entity.dxf.get("invisible", 0))
+
+
+def _spell(layer: str) -> str:
+    """The name of a layer; old drawings have letters beyond their code page as numbers."""
+    from ezdxf import decode_dxf_unicode
+
+    return str(decode_dxf_unicode(layer) if "\\U+" in layer else layer)

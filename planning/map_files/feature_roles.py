@@ -1,0 +1,115 @@
+"""Tells from its properties what a feature of GeoJSON means for a floor, and on which levels it lies.
+
+The words are those of the Indoor Mapping Data Format (IMDF, OGC 20-094), of OpenStreetMap's Simple Indoor Tagging, and
+those that people give to properties such as ``type``.
+"""
+
+from __future__ import annotations
+
+import re
+from enum import Enum, auto
+from typing import Any, Final
+
+
+class FeatureRole(Enum):
+    """What a feature means for a floor."""
+
+    FLOOR = auto()
+    """Floor, of which the file does not say whether it has walls."""
+    ROOM = auto()
+    """Floor with walls around it."""
+    AREA = auto()
+    """Floor without walls of its own."""
+    OUTLINE = auto()
+    """The outline of a level or a building."""
+    SOLID = auto()
+    """No floor: a wall, a column, stairs, a void."""
+    OPENING = auto()
+    """A door, as a line or a point."""
+    OTHER = auto()
+    """What IMDF says besides, such as sections and amenities."""
+
+
+_NO_FLOOR: Final = frozenset(
+    {"brick", "column", "concrete", "drywall", "glass", "structure", "wood", "opentobelow", "vegetation"}
+    | {"elevator", "escalator", "movingwalkway", "stairs", "steps"}
+)
+"""Categories of units in IMDF that robots cannot drive on."""
+
+_SOLID: Final = frozenset(
+    {"wall", "walls", "column", "pillar", "obstacle", "void", "opentobelow", "shaft", "railing", "handrail"}
+    | {"elevator", "lift", "escalator", "stairs", "staircase", "stairway", "steps"}
+)
+"""Words for the same in other files."""
+
+_KINDS: Final = ("indoor", "room", "barrier", "highway", "buildingpart", "type", "category", "kind", "class", "layer")
+"""Properties that say what a feature is."""
+
+_OF_IMDF: Final = {
+    "opening": FeatureRole.OPENING,
+    "fixture": FeatureRole.SOLID,
+    "kiosk": FeatureRole.SOLID,
+    "level": FeatureRole.OUTLINE,
+    "footprint": FeatureRole.OUTLINE,
+}
+_OTHERS_OF_IMDF: Final = frozenset({"amenity", "anchor", "detail", "geofence", "relationship", "section", "venue"})
+
+_INDOOR: Final = {
+    "room": FeatureRole.ROOM,
+    "area": FeatureRole.AREA,
+    "corridor": FeatureRole.AREA,
+    "level": FeatureRole.OUTLINE,
+}
+
+_MOST_LEVELS: Final = 200
+"""A wider range, such as 2019-4711, is a name."""
+
+
+def find_role(feature_type: str, properties: dict[str, Any]) -> FeatureRole:
+    """The role of a feature.
+
+    Args:
+        feature_type: that of IMDF, in small letters; empty in other files.
+        properties: with their names in small letters.
+    """
+    words = {key: value.strip().lower() for key, value in properties.items() if isinstance(value, str) and value}
+    if feature_type == "unit":
+        return FeatureRole.SOLID if words.get("category") in _NO_FLOOR else FeatureRole.FLOOR
+    if feature_type in _OF_IMDF:
+        return _OF_IMDF[feature_type]
+    if feature_type in _OTHERS_OF_IMDF:
+        return FeatureRole.OTHER
+    kinds = {words[key] for key in _KINDS if key in words}
+    if kinds & _SOLID or words.get("stairs", "no") != "no":
+        return FeatureRole.SOLID
+    if words.get("indoor") in _INDOOR:
+        return _INDOOR[words["indoor"]]
+    if kinds & {"door", "opening"} or words.keys() & {"door", "entrance"}:  # door=no is a doorway without a leaf
+        return FeatureRole.OPENING
+    return FeatureRole.OUTLINE if words.keys() & {"building", "building:part"} else FeatureRole.FLOOR
+
+
+def find_levels(level: Any, properties: dict[str, Any]) -> tuple[str, ...]:
+    """The levels of a feature: ``0;1``, ``0-2`` and ``-2--1`` are several, and ``repeat_on`` adds more.
+
+    Args:
+        level: the value of the property that names them; empty if there is none.
+        properties: with their names in small letters.
+    """
+    if level != properties.get("level"):  # an id, which may look like anything
+        return (str(level),) if level != "" else ()
+    levels: list[str] = []
+    for value in (level, properties.get("repeat_on")):
+        text = ";".join(map(str, value)) if isinstance(value, list) else "" if value is None else str(value)
+        for entry in filter(None, map(str.strip, text.split(";"))):
+            ends = re.fullmatch(r"(-?\d{1,4}) *- *(-?\d{1,4})", entry)
+            lowest, highest = sorted(map(int, ends.groups())) if ends else (0, _MOST_LEVELS)
+            levels += map(str, range(lowest, highest + 1)) if highest - lowest < _MOST_LEVELS else [entry]
+    return tuple(dict.fromkeys(levels))
+
+
+def find_width(properties: dict[str, Any]) -> float | None:
+    """The width of a door in metres, from ``1.2``, ``1,2 m`` or ``90 cm``; None if no such width is given."""
+    found = re.fullmatch(r"(\d+(?:[.,]\d+)?) *(m|cm)?", str(properties.get("width") or properties.get("door:width")))
+    width_m = float(found[1].replace(",", ".")) * (0.01 if found[2] == "cm" else 1.0) if found else 0.0
+    return width_m if 0.3 <= width_m <= 20.0 else None

@@ -1,0 +1,84 @@
+"""Finds what the outer walls of a building enclose, although they have doors, gates and open ends of corridors."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final
+
+import numpy as np
+import shapely
+
+from planning.map_files.wall_lines import close_gaps
+
+DOOR_M: Final = 2.5
+"""Narrower openings in the outer walls never lead outside."""
+
+_GATES_M: Final = (4.0, 6.5, 10.5, 16.0)
+"""Wider openings are closed in these steps, if what lies behind them is a part of the building."""
+
+_LEAST_ROOM_M2: Final = 2.0
+_MOST_OPEN: Final = 0.3
+"""Greatest share of a room's outline that is no wall."""
+_WIDER: Final = 1.25
+"""A hall is so much wider than its gate; a yard between two wings is as wide as its open side."""
+_TOUCHING_M: Final = 0.02
+
+
+@dataclass(frozen=True, slots=True)
+class WideOpening:
+    """An opening in the outer walls that is wider than a door; metres, map frame."""
+
+    width_m: float
+    x: float
+    y: float
+
+
+@np.errstate(invalid="ignore")  # raised within buffers whose result is right
+def enclose(solid: shapely.Geometry) -> tuple[shapely.Geometry, list[WideOpening]]:
+    """The footprint of a building, and the wide openings at which it was cut off from the outside.
+
+    The space behind a wide opening belongs to the building if it is wider than the opening, as a hall is, or if it
+    joins rooms that nothing else joins, as a corridor does. A yard between two wings does neither.
+
+    Args:
+        solid: the walls as polygons, metres.
+    """
+    footprint = _filled(close_gaps(solid, DOOR_M / 2))
+    openings: list[WideOpening] = []
+    for gate_m in _GATES_M:
+        gained = shapely.get_parts(shapely.difference(_filled(close_gaps(footprint, gate_m / 2)), footprint))
+        pockets = gained[shapely.area(gained) > _LEAST_ROOM_M2]
+        if not len(pockets):
+            continue
+        rooms = shapely.get_parts(shapely.difference(footprint, solid))
+        rooms = rooms[shapely.area(rooms) > _LEAST_ROOM_M2]
+        beside = shapely.buffer(footprint, _TOUCHING_M, join_style="mitre")
+        inner = []
+        for pocket in pockets:
+            mouths = shapely.get_parts(shapely.line_merge(shapely.difference(pocket.exterior, beside)))
+            mouths = mouths[shapely.length(mouths) > DOOR_M / 2]
+            widths_m = shapely.length(mouths) + 2 * _TOUCHING_M
+            if not len(mouths) or widths_m.sum() > _MOST_OPEN * pocket.exterior.length:
+                continue
+            is_hall = not shapely.buffer(pocket, -_WIDER * widths_m.max() / 2).is_empty
+            if is_hall or np.count_nonzero(shapely.dwithin(rooms, pocket, _TOUCHING_M)) > len(mouths):
+                inner.append(shapely.buffer(pocket, 1e-6, join_style="mitre"))  # overlays leave hairline cracks
+                middles = shapely.line_interpolate_point(mouths, 0.5, normalized=True)
+                openings += [WideOpening(float(w), it.x, it.y) for w, it in zip(widths_m, middles, strict=True)]
+        footprint = _filled(shapely.union_all([footprint, *inner]))
+    return footprint, openings
+
+
+def describe_openings(openings: list[WideOpening]) -> list[str]:
+    """A line about the openings at which the floor ends; none if there are none."""
+    if not openings:
+        return []
+    widest = sorted(openings, key=lambda it: -it.width_m)
+    named = ", ".join(f"{it.width_m:.1f} m wide at ({it.x:.1f}, {it.y:.1f})" for it in widest[:3])
+    more = f", and {len(widest) - 3} more" if len(widest) > 3 else ""
+    return [f"the floor ends at {'openings' if widest[1:] else 'an opening'} in the outer walls: {named}{more}"]
+
+
+def _filled(shape: shapely.Geometry) -> shapely.Geometry:
+    """The shape without its holes."""
+    return shapely.union_all(shapely.polygons(shapely.get_exterior_ring(shapely.get_parts(shape))))
