@@ -5,7 +5,6 @@ A scenario that cannot work raises one sentence. A risk, such as too few robots 
 
 from __future__ import annotations
 
-import math
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -38,13 +37,14 @@ from launcher.scenario_file.fault_timetable import FaultyTimetable, Timetable, c
 from launcher.scenario_file.ground import Ground, named, read_with_map
 from launcher.scenario_file.radio_table import radio_model
 from launcher.scenario_file.ranging_tables import Readings
-from launcher.scenario_file.recorded_track import STRAY_M, checked_replay, read_track
+from launcher.scenario_file.recorded_track import checked_replay
 from launcher.scenario_file.robot_tables import braking
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
 from launcher.wording import counted, text_of
 from planning.cells.forecast import forecast_cells
 from planning.cells.mutual_visibility import TooManyCells
 from planning.environment import Environment
+from planning.map_files.grid_file import TURNED
 from planning.placements.placement_points import UnfitSpacing
 from planning.trees.deployment import NoChain
 from protocol.messages import Point
@@ -116,7 +116,8 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     starts = robots.starts or _automatic_starts(ground, scenario)
     robot_discs = [(place, start, scenario.clear_radius_m) for place, start in named("robots.starts", starts).items()]
     ground.check_apart([("agent.start", agent.start, agent.radius_m), *robot_discs])
-    mission = _mission(scenario, starts, _replay(ground, scenario), drivers, policy)
+    replay = checked_replay(ground, agent, announce) if agent.track else None
+    mission = _mission(scenario, starts, replay, drivers, policy)
     _check_faults(file, scenario, mission)
     casting = Casting(mission, environment)
     if len(environment.vertices) > LARGE:
@@ -136,7 +137,11 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         raise ScenarioFault(f"{file}: robots.starts: the robots cannot set out from there: {failure}")
     if len(mission.voters.voters) % 2 == 0:
         announce(f"{mission.voters.describe_majority()}.")
-    warnings = (*_check_robots_suffice(file, scenario, planner), *_check_pace(scenario))
+    warnings = (
+        *_check_robots_suffice(file, scenario, planner),
+        *_check_pace(scenario),
+        *_check_yaw(environment, drivers),
+    )
     return Preparation(scenario, ground, mission, casting, warnings)
 
 
@@ -200,22 +205,6 @@ def _automatic_starts(ground: Ground, scenario: Scenario) -> tuple[Point, ...]:
             f"radius {radius:g} m, and robots.count is {count}; give their places as robots.starts"
         )
     return tuple((round(float(x), 6), round(float(y), 6)) for x, y in candidates[:count])
-
-
-def _replay(ground: Ground, scenario: Scenario) -> Replay | None:
-    """The track that the agent walks again, if it does."""
-    agent = scenario.agent
-    if not agent.track:
-        return None
-    track = read_track(ground.file, agent.track)
-    if math.dist(track[0, 1:], agent.start) > STRAY_M:
-        raise ScenarioFault(
-            f"{ground.file}: agent.start {text_of(agent.start)} is not where {agent.track} begins; make it "
-            f"[{track[0, 1]:g}, {track[0, 2]:g}]"
-        )
-    free = ground.room("agent.radius_m", agent.radius_m, agent.start, "agent.start")
-    barrier = "a wall" if ground.environment.unwalled is None else "a wall or unexplored space"
-    return checked_replay(ground.file, agent.track, track, free, agent.speed_m_s, agent.start_after_s, barrier)
 
 
 def _mission(
@@ -341,6 +330,17 @@ def _check_robots_suffice(file: Path, scenario: Scenario, planner: DeploymentPla
     return (
         f"some places of this map need {counted(most, 'robot')}, and there {'is' if count == 1 else 'are'} {count}: "
         "in those the chain will be broken",
+    )
+
+
+def _check_yaw(environment: Environment, drivers: dict[str, DriverChoice]) -> tuple[str, ...]:
+    """Warn if robots that run ROS 2 have the grid in another frame than the team."""
+    is_turned = any(assumption.startswith(TURNED) for assumption in environment.assumptions)
+    if not is_turned or not any("ros2" in choice.driver for choice in drivers.values()):
+        return ()
+    return (
+        "the grid's 'origin' has a yaw, which Sightline applies and Nav2 ignores, so the robots' poses will not fit "
+        "the map: write 0 as the yaw",
     )
 
 

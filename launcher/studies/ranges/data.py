@@ -22,7 +22,9 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
-from launcher.csv_columns import NAMES, BadData, Table, plain_name, read_table, require
+from launcher.csv_columns import DATA_SET, NAMES, BadData, Table, plain_name, read_table, require
+from launcher.recorded_positions import read_positions
+from launcher.wording import counted
 from planning.arrays import Floats
 
 __all__ = ["BadData", "RangeData", "read_range_data"]
@@ -48,6 +50,7 @@ class RangeData:
         places: (n, 2) float, metres: the moving node at those times, interpolated on its path.
         has_heights: whether antennas were at other heights than the beacons', and ranges were freed of it.
         guessed: units that no file says, but for metres and seconds, such as "ranges in mm".
+        changes: what was dropped, sorted or merged, in a few words each.
     """
 
     name: str
@@ -59,6 +62,7 @@ class RangeData:
     places: Floats
     has_heights: bool = False
     guessed: tuple[str, ...] = ()
+    changes: tuple[str, ...] = ()
 
     @property
     def distances(self) -> Floats:
@@ -71,15 +75,15 @@ def read_range_data(folder: Path) -> RangeData:
     """Read a data set.
 
     Raises:
-        BadData: a file is missing, is empty, has other columns, or holds text instead of a number, falling times,
+        BadData: a file is missing, is empty, has other columns, or holds text instead of a number, several people,
             or a beacon that is not in ``beacons.csv``.
     """
-    table = require(read_table(folder / "path.csv"), "t", "x", "y")
-    path = np.column_stack([table.times(), table.numbers("x"), table.numbers("y")])
+    positions = read_positions(folder / "path.csv", DATA_SET)
+    table, changes = positions.table, [f"path.csv: {change}" for change in positions.changes]
+    path = np.column_stack([table.times(), positions.places])
     heights, guessed = _heights(table), _guessed_time(table, path[:, 0], "the path")
-    if len(path) < 2 or (np.diff(path[:, 0]) <= 0).any():
-        raise BadData(f"{folder / 'path.csv'}: the times must rise, with at least two of them; sort the file by t")
-    table = require(read_table(folder / "beacons.csv"), "beacon", "x", "y")
+    table = require(read_table(folder / "beacons.csv", unnamed=[("beacon", "x", "y")]), "beacon", "x", "y")
+    changes += _describe_header(table)
     places = np.column_stack([table.numbers("x"), table.numbers("y")])
     beacon_heights = _heights(table)
     is_fast = np.median(np.hypot(*np.diff(path[:, 1:], axis=0).T) / np.diff(path[:, 0])) > FASTEST_M_S
@@ -88,7 +92,9 @@ def read_range_data(folder: Path) -> RangeData:
     places *= unit
     called = table.texts("beacon")
     beacons = dict(zip(called, places, strict=True))
-    times, names, ranges, has_unit, of_logs = _read_ranges(folder, beacons, (float(path[0, 0]), float(path[-1, 0])))
+    times, names, ranges, has_unit, of_logs = _read_ranges(
+        folder, beacons, (float(path[0, 0]), float(path[-1, 0])), changes
+    )
     guessed += [*of_logs, "places in mm"] if is_fast else of_logs
     order = np.argsort(times, kind="stable")
     order = order[(times[order] >= path[0, 0] - ROUNDING_S) & (times[order] <= path[-1, 0] + ROUNDING_S)]
@@ -96,13 +102,19 @@ def read_range_data(folder: Path) -> RangeData:
         raise BadData(f"{folder / 'ranges.csv'}: no range lies within the times of path.csv; give both the same clock")
     nodes = np.stack([np.interp(times[order], path[:, 0], path[:, axis]) for axis in (1, 2)], axis=1)
     data = RangeData(folder.resolve().name, path, beacons, times[order], names[order], ranges[order], nodes)
-    data = replace(data, guessed=tuple(dict.fromkeys(guessed)))
+    if beyond := len(times) - len(order):
+        changes.append(f"{counted(beyond, 'range')} before or after the path dropped")
+    data = replace(data, guessed=tuple(dict.fromkeys(guessed)), changes=tuple(changes))
     data = data if has_unit else _in_metres(data)
     if heights is None or beacon_heights is None:
         return data
     of_beacons = dict(zip(called, beacon_heights.tolist(), strict=True))
     above = np.interp(data.times, path[:, 0], heights) - [of_beacons[name] for name in data.names]
     return _in_plane(data, unit * above)
+
+
+def _describe_header(table: Table) -> list[str]:
+    return [] if table.has_header else [f"{table.file.name}: the columns are taken as {', '.join(table.head)}"]
 
 
 def _guessed_time(table: Table, times_s: Floats, of: str) -> list[str]:
@@ -149,13 +161,19 @@ def _in_metres(data: RangeData) -> RangeData:
 
 
 def _read_ranges(
-    folder: Path, beacons: dict[str, Floats], path_s: tuple[float, float]
+    folder: Path, beacons: dict[str, Floats], path_s: tuple[float, float], changes: list[str]
 ) -> tuple[Floats, NDArray[np.str_], Floats, bool, list[str]]:
-    """Times, beacons and ranges of all logs in a folder, whether they say the unit of ranges, and guessed units."""
+    """Times, beacons and ranges of all logs in a folder, whether they say the unit of ranges, and guessed units.
+
+    Adds to ``changes`` what it drops.
+    """
     logs = _logs(folder, beacons)
     times, names, ranges, guessed = [], [], [], []
     for written, beacon in logs:
         table = written.answered()
+        changes += _describe_header(table)
+        if silent := len(written.rows) - len(table.rows):
+            changes.append(f"{table.file.name}: {counted(silent, 'line')} without a range dropped")
         if not beacon:
             for row, name in enumerate(table.texts("beacon")):
                 if name not in beacons:
@@ -175,7 +193,8 @@ def _read_ranges(
 def _logs(folder: Path, beacons: dict[str, Floats]) -> list[tuple[Table, str]]:
     """The tables of ranges, each with the beacon that its file is named after; empty if a column names beacons."""
     if (folder / "ranges.csv").exists():
-        return [(require(_by_beacon(read_table(folder / "ranges.csv"), beacons), "t", "beacon", "range"), "")]
+        table = read_table(folder / "ranges.csv", unnamed=[("t", "beacon", "range")])
+        return [(require(_by_beacon(table, beacons), "t", "beacon", "range"), "")]
     others = [file for file in sorted(folder.glob("*.csv")) if file.name not in ("path.csv", "beacons.csv")]
     if not others:
         return [(read_table(folder / "ranges.csv"), "")]  # says what is missing

@@ -21,6 +21,7 @@ from launcher.studies.ranges.findings import (
     find_fastest,
     find_target,
 )
+from launcher.studies.ranges.misplaced_beacons import MisplacedBeacon, find_misplaced
 from planning.arrays import Floats
 
 MOST_NAMED = 5
@@ -67,7 +68,7 @@ def study_beacons(folder: Path, data: RangeData, bound_m: float | None, tell: Ca
             f"--bound {1.5 * usual:.2g} or so the sets are smaller, and those few count as corrupt"
         )
     lines += _name_rejected(folder, data, sorted({index for one in found for index in one.rejected}))
-    return _finish(folder, data, lines)
+    return _finish(folder, data, lines, find_misplaced(data))
 
 
 def study_target(
@@ -77,6 +78,7 @@ def study_target(
     folder.mkdir(parents=True, exist_ok=True)
     tell(f"{data.name}: a moving node from {_counted(data)} to {len(data.beacons)} beacons")
     found = find_target(data, speed_m_s, bound_m)
+    misplaced = find_misplaced(data)
     fastest_m_s = find_fastest(data.path)
     is_faster = fastest_m_s > found.speed_m_s
     columns = ("t_s", "x_m", "y_m", "center_x_m", "center_y_m", "error_m", "area_m2", "tight_m2")
@@ -98,7 +100,7 @@ def study_target(
         f"{found.errors_m.max():.3f} m; outside {1 - found.inside.mean():.2%} of the times, median area "
         f"{np.median(found.areas):.2f} m²",
         f"  tight set  outside {1 - found.tight_inside.mean():.2%} of the times, median area "
-        f"{np.median(found.tight_areas):.2f} m²" + ("" if is_faster else _worry(found.verdict)),
+        f"{np.median(found.tight_areas):.2f} m²" + ("" if is_faster or misplaced else _worry(found.verdict)),
     ]
     if is_faster:
         lines.append(
@@ -111,7 +113,7 @@ def study_target(
             f"{1 - found.untold_inside.mean():.2%} of the times, median area {np.median(found.untold_areas):.2f} m² "
             f"(v = {found.untold_speed_m_s:.3g} m/s)"
         )
-    if not found.tight_inside.all() and not found.verdict.too_small and not is_faster:
+    if not found.tight_inside.all() and not found.verdict.too_small and not is_faster and not misplaced:
         lines.append(
             "  The tight set lost the node, so some ranges were further off than ε or the node was faster than v; "
             "the ranges alone did not show it. Try a larger --bound or --speed"
@@ -120,9 +122,10 @@ def study_target(
         f"  beacon {name}: its ranges read {-one.offset_m:+.2f} m, and are then at most {one.bound_m:.2f} m off "
         f"(learned from {one.kept})"
         for name, one in found.readings.items()
+        if all(other.beacon != name for other in misplaced)
     ]
     lines += _name_rejected(folder, data, sorted({*found.outliers, *found.rejected}))
-    return _finish(folder, data, lines)
+    return _finish(folder, data, lines, misplaced)
 
 
 def _counted(data: RangeData) -> str:
@@ -150,7 +153,16 @@ def _worry(verdict: Verdict) -> str:
     )
 
 
-def _finish(folder: Path, data: RangeData, lines: list[str]) -> str:
+def _finish(folder: Path, data: RangeData, lines: list[str], misplaced: list[MisplacedBeacon]) -> str:
+    if misplaced:
+        lines = [
+            lines[0],
+            *(f"  {one.describe()}" for one in misplaced),
+            "  Until then, the figures below mislead",
+            *lines[1:],
+        ]
+    if data.changes:
+        lines = [*lines, f"  as read: {'; '.join(data.changes)}"]
     if data.guessed:
         lines = [*lines, f"  units guessed: {', '.join(data.guessed)}. A column's name can say its unit, as range_mm"]
     text = "\n".join(lines) + "\n"

@@ -69,6 +69,16 @@ def test_a_post_on_a_wall_or_beside_it_is_a_base_station(tmp_path: Path, base: s
     assert not [line for _, _, line in trace.logs if line.level == "error"]
 
 
+@pytest.mark.parametrize("driver", ["", ', robot1 = { driver = "ros2" }'])
+def test_a_grid_with_a_yaw_is_a_warning_with_robots_of_ros(tmp_path: Path, driver: str) -> None:
+    pytest.importorskip("cyclonedds")
+    write_grid(tmp_path, np.pad(np.full((80, 80), 254, dtype=np.uint8), 2), resolution=0.1, origin=[0, 0, 0.1])
+    file = tmp_path / "turned.toml"
+    places = "base = { position = [2.0, 2.0] }\nagent = { start = [5.0, 5.0] }"
+    file.write_text(f'map = "grid.yaml"\n{places}\nrobots = {{ count = 2{driver} }}')
+    assert any("Nav2 ignores" in warning for warning in prepare(file, lambda _: None).warnings) == bool(driver)
+
+
 def test_a_check_says_what_it_takes_for_granted_and_unexplored_space_hides_no_sight(tmp_path: Path) -> None:
     pixels = np.full((100, 120), 205, dtype=np.uint8)
     pixels[9:91, 9:101] = 0

@@ -1,0 +1,152 @@
+"""Makes a recorded track walkable: without wild positions and jitter, and clear of walls.
+
+A track is (n, 4) float: t [s], x, y [m] in the map frame, and the line of the file that the position is from.
+"""
+
+from __future__ import annotations
+
+from itertools import pairwise
+from typing import Final
+
+import numpy as np
+import shapely
+
+from planning.arrays import Floats
+from planning.environment import Environment
+from planning.paths.geodesic import GeodesicMap
+
+STRAY_M: Final = 0.01
+"""Positions are left out if the person is no farther than this from them at their time."""
+
+LONGEST: Final = 256
+"""Most positions in a row that are left out."""
+
+JITTER_M: Final = 0.5
+"""Smoothing moves no position farther."""
+
+WINDOWS_S: Final = (0.1, 0.2, 0.3, 0.5, 0.7, 1.0)
+"""Lengths of time over which a track may be smoothed. A longer one would hide how fast the person walks."""
+
+SPRINT_M_S: Final = 12.0
+"""Nobody is faster."""
+
+_CLEAR_M: Final = 1e-3
+
+
+class Blocked(ValueError):
+    """A track that leads through a wall; ``place`` is (4,) float, where it leaves free space."""
+
+    def __init__(self, place: Floats) -> None:
+        super().__init__()
+        self.place = place
+
+
+def speeds(track: Floats) -> Floats:
+    """(n - 1,) float, m/s."""
+    return np.asarray(np.hypot(*np.diff(track[:, 1:3], axis=0).T) / np.diff(track[:, 0]))
+
+
+def without_spikes(track: Floats) -> Floats:
+    """The track without single positions that it jumps to and back from, faster than anybody runs."""
+    steps_m = np.hypot(*np.diff(track[:, 1:3], axis=0).T)
+    jumps = (speeds(track) > SPRINT_M_S) & (steps_m > JITTER_M)
+    past_m = np.hypot(*(track[2:, 1:3] - track[:-2, 1:3]).T)
+    is_spike = jumps[:-1] & jumps[1:] & (past_m < steps_m[1:] / 2)
+    return np.delete(track, 1 + np.flatnonzero(is_spike), axis=0)
+
+
+def smoothed(track: Floats, speed_m_s: float) -> tuple[Floats, float]:
+    """The track, smoothed as little as keeps it within a speed, or else as much as is allowed; and the window, s.
+
+    The window is 0 if the track is as it was. Both ends stay where they are.
+    """
+    best, used_s = track, 0.0
+    interval_s = float(np.median(np.diff(track[:, 0])))
+    for window_s in WINDOWS_S:
+        if speeds(best).max() <= speed_m_s:
+            break
+        if window_s > interval_s:
+            smooth = _averaged(_averaged(track, window_s), window_s)
+            if np.hypot(*(smooth - track)[:, 1:3].T).max() <= JITTER_M:
+                best, used_s = smooth, window_s
+    return best, used_s
+
+
+def _averaged(track: Floats, window_s: float) -> Floats:
+    """The mean position over a window around each time; exact for straight pieces, so times need not be even."""
+    # Mirrored through each end, the track has its end as the mean there.
+    own = track[:, :3] - track[0, :3]
+    times, *axes = np.concatenate([-own[:0:-1], own, 2 * own[-1] - own[-2::-1]]).T
+    ends = np.clip(own[:, :1] + [-window_s / 2, window_s / 2], times[0], times[-1])
+    before = np.searchsorted(times, ends, side="right") - 1
+    result = track.copy()
+    for column, values in enumerate(axes, start=1):
+        integral = np.concatenate([[0.0], np.cumsum(np.diff(times) * (values[1:] + values[:-1]) / 2)])
+        at_ends = integral[before] + (ends - times[before]) * (values[before] + np.interp(ends, times, values)) / 2
+        result[:, column] = track[0, column] + np.diff(at_ends)[:, 0] / np.diff(ends)[:, 0]
+    return result
+
+
+def thinned(track: Floats) -> Floats:
+    """The track without positions that an even walk passes anyway. O(n) times the longest straight."""
+    kept, begin = [0], 0
+    for end in range(2, len(track)):
+        between = track[begin + 1 : end]
+        share = (between[:, 0] - track[begin, 0]) / (track[end, 0] - track[begin, 0])
+        even = track[begin, 1:3] + share[:, None] * (track[end, 1:3] - track[begin, 1:3])
+        if end - begin > LONGEST or np.hypot(*(between[:, 1:3] - even).T).max() > STRAY_M:
+            begin = end - 1
+            kept.append(begin)
+    return np.asarray(track[[*kept, len(track) - 1]])
+
+
+def clear_of_walls(track: Floats, free: Environment, reach_m: float) -> tuple[Floats, float]:
+    """The track within free space, and how far it was moved for that, metres. It may be faster than before.
+
+    Args:
+        track: begins in free space.
+        free: where the person's centre can be.
+        reach_m: how far the track may be moved.
+
+    Raises:
+        Blocked: it would have to be moved farther.
+    """
+    if np.all(free.line_of_sight(track[:-1, 1:3], track[1:, 1:3])):
+        return track, 0.0
+    moved, outside = track.copy(), ~free.contains(track[:, 1:3])
+    nearest = shapely.shortest_line(free.polygon.buffer(-_CLEAR_M), shapely.points(track[outside, 1:3]))
+    moved[outside, 1:3] = shapely.get_coordinates(nearest)[::2]
+    paths = GeodesicMap(free)
+    pieces, farthest_m = [moved[:1]], 0.0
+    for row, (before, after) in enumerate(pairwise(moved)):
+        is_straight = free.line_of_sight(before[1:3], after[1:3])
+        path = np.array([before[1:3], after[1:3]]) if is_straight else paths.path(before[1:3], after[1:3])
+        off_m = shapely.hausdorff_distance(shapely.LineString(path), shapely.LineString(track[row : row + 2, 1:3]))
+        if off_m > reach_m:
+            raise Blocked(_last_free(before, track[row + 1], free))
+        farthest_m = max(farthest_m, float(off_m))
+        walked_m = np.cumsum(np.hypot(*np.diff(path, axis=0).T))
+        share = np.ones(1) if is_straight else walked_m / walked_m[-1]
+        pieces.append(
+            np.column_stack([before[0] + share * (after[0] - before[0]), path[1:], np.full(len(share), after[3])])
+        )
+    cleared = np.concatenate(pieces)
+    return cleared[np.diff(cleared[:, 0], prepend=-np.inf) > 0.0], farthest_m
+
+
+def _last_free(before: Floats, after: Floats, free: Environment) -> Floats:
+    """(4,) float: where a straight piece of a track first leaves free space, with the line of the piece's end."""
+    near, far = 0.0, 1.0
+    for _ in range(20):
+        middle = 0.5 * (near + far)
+        if free.line_of_sight(before[1:3], (before + middle * (after - before))[1:3]):
+            near = middle
+        else:
+            far = middle
+    return np.append((before + near * (after - before))[:3], after[3])
+
+
+def within_speed(track: Floats, speed_m_s: float) -> Floats:
+    """The track with each position reached as soon after its time as a speed allows."""
+    least_s = np.concatenate([[0.0], np.cumsum(np.hypot(*np.diff(track[:, 1:3], axis=0).T))]) / speed_m_s
+    return np.column_stack([least_s + np.maximum.accumulate(track[:, 0] - least_s), track[:, 1:]])
