@@ -44,7 +44,7 @@ PLACES: Final[dict[str, tuple[Point, Point]]] = {
 
 BODIES: Final = {
     "exact": {"body": "disc"},
-    "real": {"body": "differential", "pose_error_m": 0.15, "pose_noise_m": 0.02, "pose_jump_m": 0.1},
+    "wheeled": {"body": "differential", "pose_error_m": 0.15, "pose_noise_m": 0.02, "pose_jump_m": 0.1},
 }
 """What the scenario says of each kind."""
 
@@ -158,7 +158,7 @@ HEAD: Final = "{:<14} {:<6} {:>6} {:>7} {:>7} {:>8} {:>6} {:>7} {:>9} {:>6}"
 
 def main() -> None:
     """Entry of the command."""
-    parser = argparse.ArgumentParser(prog="python -m tests.campaigns.bodies", description="Exact and real bodies.")
+    parser = argparse.ArgumentParser(prog="python -m tests.campaigns.bodies", description="Discs and wheels.")
     parser.add_argument("maps", nargs="*", default=list(PLACES), help="names or files of maps; default: %(default)s")
     parser.add_argument("--places", help="of base station and agent on maps given as files: X,Y,X,Y")
     parser.add_argument("--seeds", type=int, default=20, help="missions of each kind on each map")
