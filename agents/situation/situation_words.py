@@ -32,11 +32,11 @@ def describe_chain(
     where = ""
     if last is not None:
         where = f"; {agent} was at {describe_place(last.center)} {describe_time(last.age_s)} ago"
-    since = f"since {describe_time(since_s)}"
+    since = f"for {describe_time(since_s)}"
     if holds:
         return f"held {since}"
     if holds is None:
-        return f"held or broken, nobody can tell {since}{where}"
+        return f"held or broken, nobody can tell which, {since}{where}"
     if silent is not None:
         return f"broken {since}, as {silent} is not heard{where}"
     gaps = [

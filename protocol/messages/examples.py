@@ -255,7 +255,7 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
         ),
         last_place=(9.1, 3.4),
         last_place_s=0.11,
-        text="broken between robot2 and robot5 since 3.2 s; agent at (9.1, 3.4) m",
+        text="broken between robot2 and robot5 for 3.2 s; agent at (9.1, 3.4) m",
     ),
     AlarmReport(
         epoch=3,

@@ -45,8 +45,8 @@ def test_it_shows_an_alarm_once_and_its_end(tmp_path: Path) -> None:
 
     try:
         unknown = EstimateReport(epoch=1, agent="ann")
-        chain = ChainReport(epoch=1, leader=None, holds=True, since_s=2.0, links=(), text="held since 2.0 s")
-        say_until("nobody leads; held since 2.0 s; person not found yet", unknown, chain)
+        chain = ChainReport(epoch=1, leader=None, holds=True, since_s=2.0, links=(), text="held for 2.0 s")
+        say_until("nobody leads; held for 2.0 s; person not found yet", unknown, chain)
         known = EstimateReport(epoch=1, agent="ann", center=(3.5, 4.0), area_m2=1.24, age_s=0.2)
         alarms = AlarmReport(epoch=1, alarms=(ALARM,))
         say_until("person in a region of 1.2 m² around [3.5, 4.0], heard 0.2 s ago", known, alarms, alarms, chain)
