@@ -244,7 +244,7 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     command = Path(f"/proc/{run.launcher.pid}/cmdline").read_bytes()
     assert Path(f"/proc/{again}/cmdline").read_bytes() == command, "it is a fork"
 
-    run.says("agent to 14.0, 5.0")
+    run.says("person walks to (14.0, 5.0)")
     time.sleep(3.0)  # the agent walks, and the rest of the team with it
 
     with closing(Page(run)) as page:
