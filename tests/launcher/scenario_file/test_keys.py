@@ -121,3 +121,11 @@ def test_check_refuses_in_the_words_of_run(more: str, refusal: str, tmp_path: Pa
     assert refusal in checked.stderr
     assert checked.stderr == run.stderr
     assert "sound" not in checked.stdout
+
+
+def test_check_does_not_call_sound_what_only_one_command_takes(tmp_path: Path) -> None:
+    file, faults = tmp_path / "trial.toml", '[[faults]]\nkind = "duplicate"\nat_s = 1.0\nshare = 0.5\n'
+    file.write_text(SCENARIO + faults)
+    verdict = " ".join(sightline("check", file).split())
+    assert "is for `sightline simulate` only: 2 robots. `sightline run` cannot run it: faults[0].kind" in verdict
+    assert "is sound" not in verdict
