@@ -32,6 +32,7 @@ from launcher.commands.options import (
 from launcher.offline.placements import PlacementOptions, place, price
 from launcher.scenario_file.scenario import ScenarioFault, find_map
 from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_json, read_point
+from planning.map_files.text_file import is_plan, split_level
 
 if TYPE_CHECKING:
     from launcher.offline.team_demand import TeamAnswer
@@ -59,7 +60,8 @@ class TeamQuestion:
 
 def show(
     name: Annotated[
-        str | None, typer.Argument(metavar="MAP", help="A map that comes with Sightline, or a map file; none: a list.")
+        str | None,
+        typer.Argument(metavar="MAP", help="A map that comes with Sightline, a map file, or a picture; none: a list."),
     ] = None,
     decomposition: Decomposition = "inflection",
     max_bitangent_m: MaxBitangent = None,
@@ -82,6 +84,9 @@ def show(
     ] = None,
     picture: Picture = None,
     as_json: AsJson = False,
+    resolution_m: Annotated[
+        float | None, typer.Option("--resolution", help="For a picture of a plan: the metres along a pixel.")
+    ] = None,
 ) -> None:
     """Describe a map, count the robots that it asks for, and draw it. Without MAP: list the maps."""
     with plainly():
@@ -89,6 +94,7 @@ def show(
             _list_maps(as_json)
             return
         check_option("--tolerance", tolerance_m, 0, LARGEST_M, "metres")
+        check_option("--resolution", resolution_m, 1e-5, LARGEST_M, "metres")
         check_option("--radius", radius_m, 0, LARGEST_M, "metres")
         check_option("--patience", patience_s, 0, LONGEST_S, "seconds")
         check_option("--speed", speed_m_s, 1e-3, LARGEST_M, "m/s")
@@ -100,7 +106,25 @@ def show(
             raise ScenarioFault("speeds matter only with --base X,Y, the place of the base station: give it, too")
         options = PlacementOptions("cells", radius_m, decomposition, max_bitangent_m)
         options.check()
-        _describe(find_map(name, Path()), options, patience_s, tolerance_m, question, picture, as_json)
+        _describe(
+            _at_resolution(find_map(name, Path()), resolution_m),
+            options,
+            patience_s,
+            tolerance_m,
+            question,
+            picture,
+            as_json,
+        )
+
+
+def _at_resolution(named: Path, resolution_m: float | None) -> Path:
+    """The name of a picture with its scale behind it, as a scenario has it."""
+    if resolution_m is None:
+        return named
+    file, choices = split_level(named)
+    if not is_plan(file):
+        raise ScenarioFault(f"--resolution is for pictures, and {file.name} is none: leave it out")
+    return Path(f"{named}{'#' if choices is None else ','}resolution={resolution_m:g}")
 
 
 def _list_maps(as_json: bool) -> None:
@@ -187,6 +211,10 @@ def _describe(
     )
     if picture is not None and not (team is None or isinstance(team, LeftOut)):
         team.draw(environment, picture, facts.name)
+    elif picture is not None and is_plan(split_level(file)[0]):
+        from launcher.offline.plan_picture import draw_over_plan
+
+        draw_over_plan(environment, file, picture)
     elif picture is not None:
         from launcher.offline.picture import draw_map
 

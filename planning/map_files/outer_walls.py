@@ -8,7 +8,7 @@ from typing import Final
 import numpy as np
 import shapely
 
-from planning.map_files.wall_lines import close_gaps
+from planning.map_files.wall_lines import widen
 
 DOOR_M: Final = 2.5
 """Narrower openings in the outer walls never lead outside."""
@@ -33,7 +33,7 @@ class WideOpening:
     y: float
 
 
-@np.errstate(invalid="ignore")  # raised within buffers whose result is right
+@np.errstate(invalid="ignore", divide="ignore")  # raised within buffers whose result is right
 def enclose(solid: shapely.Geometry) -> tuple[shapely.Geometry, list[WideOpening]]:
     """The footprint of a building, and the wide openings at which it was cut off from the outside.
 
@@ -43,10 +43,10 @@ def enclose(solid: shapely.Geometry) -> tuple[shapely.Geometry, list[WideOpening
     Args:
         solid: the walls as polygons, metres.
     """
-    footprint = _filled(close_gaps(solid, DOOR_M / 2))
+    footprint = _sealed(solid, DOOR_M)
     openings: list[WideOpening] = []
     for gate_m in _GATES_M:
-        gained = shapely.get_parts(shapely.difference(_filled(close_gaps(footprint, gate_m / 2)), footprint))
+        gained = shapely.get_parts(shapely.difference(_sealed(footprint, gate_m), footprint))
         pockets = gained[shapely.area(gained) > _LEAST_ROOM_M2]
         if not len(pockets):
             continue
@@ -66,7 +66,7 @@ def enclose(solid: shapely.Geometry) -> tuple[shapely.Geometry, list[WideOpening
                 middles = shapely.line_interpolate_point(mouths, 0.5, normalized=True)
                 openings += [WideOpening(float(w), it.x, it.y) for w, it in zip(widths_m, middles, strict=True)]
         footprint = _filled(shapely.union_all([footprint, *inner]))
-    return footprint, openings
+    return widen(footprint, -1e-5), openings  # or hairlines of floor would be left along the outer faces
 
 
 def describe_openings(openings: list[WideOpening]) -> list[str]:
@@ -77,6 +77,23 @@ def describe_openings(openings: list[WideOpening]) -> list[str]:
     named = ", ".join(f"{it.width_m:.1f} m wide at ({it.x:.1f}, {it.y:.1f})" for it in widest[:3])
     more = f", and {len(widest) - 3} more" if len(widest) > 3 else ""
     return [f"the floor ends at {'openings' if widest[1:] else 'an opening'} in the outer walls: {named}{more}"]
+
+
+def _sealed(shape: shapely.Geometry, gap_m: float) -> shapely.Geometry:
+    """The shape with all that cannot be reached from outside through a gap of this width.
+
+    Square corners keep the outline straight across a door, but they fail where walls end askew. Round ones never
+    fail, but they fill each outer nook a little. So round corners only add rooms, and notches in the floor.
+    """
+    filled = _filled(shape)
+    square = _filled(shapely.union(filled, widen(_filled(widen(filled, gap_m / 2)), -gap_m / 2)))
+    rounded = shapely.buffer(_filled(shapely.buffer(square, gap_m / 2)), -gap_m / 2)
+    missed = shapely.get_parts(shapely.difference(rounded, square))
+    missed = missed[shapely.area(missed) > gap_m**2 / 100]
+    floor = shapely.buffer(shapely.difference(square, shapely.buffer(shape, _TOUCHING_M)), _TOUCHING_M / 2)
+    is_notch = shapely.length(shapely.intersection(shapely.boundary(missed), floor)) > gap_m / 4
+    missed = missed[is_notch | (shapely.area(missed) > max(_LEAST_ROOM_M2, gap_m**2 / 4))]
+    return _filled(shapely.union_all([square, *shapely.buffer(missed, 1e-6, join_style="mitre")]))
 
 
 def _filled(shape: shapely.Geometry) -> shapely.Geometry:

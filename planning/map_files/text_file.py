@@ -36,8 +36,11 @@ _SPACES: Final = frozenset(b"\t\n\f\r")
 
 _OTHER_KINDS: Final = (
     (rb"AC10\d\d|AC1\.", "a drawing in DWG: save it as DXF in the CAD program"),
-    (rb"\x89PNG|P[1-6]\s|\xff\xd8\xff|GIF8|BM....\0\0\0\0|II\*\0|MM\0\*", "an image: name the .yaml file of its grid"),
-    (rb"%PDF", "a PDF: save the plan as DXF instead, or the floor as GeoJSON"),
+    (
+        rb"\x89PNG|P[1-6]\s|\xff\xd8\xff|GIF8|BM....\0\0\0\0|II\*\0|MM\0\*",
+        "an image: name the .yaml file of its grid, or let the name of a plan end in .png or .jpg",
+    ),
+    (rb"%PDF", "a PDF: let its name end in .pdf"),
     (rb"\0\0\x27\x0a", "a shapefile: save it as GeoJSON in the GIS"),
     (rb"SQLite format 3", "a GeoPackage or another database: save the floor as GeoJSON in the GIS"),
     (rb"PK[\x03\x05]", "a zip archive without the unit.geojson of IMDF: unpack it, and name the map in it"),
@@ -102,6 +105,11 @@ def split_level(path: Path) -> tuple[Path, str | None]:
             return file, text[sign.end() :]
     name, _, level = path.name.partition("#")
     return (path.with_name(name), level) if name and level else (path, None)
+
+
+def is_plan(path: Path) -> bool:
+    """Whether a file is named as pictures and PDFs of printed plans are."""
+    return path.suffix.lower() in {".png", ".jpg", ".jpeg", ".tif", ".tiff", ".bmp", ".gif", ".webp", ".pdf"}
 
 
 def check_size(path: Path, most_bytes: int = MOST_BYTES) -> None:

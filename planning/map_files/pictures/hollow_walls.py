@@ -1,0 +1,73 @@
+"""Fills walls that are drawn as two lines, or hatched, and finds the doors that are drawn shut in the same way."""
+
+from __future__ import annotations
+
+from typing import Final
+
+import numpy as np
+from scipy import ndimage
+
+from planning.arrays import Bools
+from planning.map_files.pictures.strokes import Blots, at_least, grown
+
+THICKEST_M: Final = 0.45
+"""Paper between two lines is the inside of a wall if it is nowhere wider."""
+
+_DOORS_M: Final = (0.55, 2.4)
+_LEAST_DRAWING_M: Final = 1.5
+"""Smaller blots are letters and signs, whose loops are no walls."""
+_TALLEST_WORD_M: Final = 0.9
+_TILED_M: Final = 0.8
+_SOLID_M: Final = 0.09
+
+
+def fill_walls(ink: Bools, cell_m: float) -> tuple[Bools, Bools]:
+    """The ink (h, w) with its hollow walls filled; and the strips between solid walls, which are windows or doors."""
+    blots = Blots(ink)
+    drawing = blots.cells(blots.lengths * cell_m > _LEAST_DRAWING_M)
+    paper = Blots(~drawing, diagonal=False)
+    width = round(THICKEST_M / cell_m)
+    # Where two walls meet, the paper is wider than in either.
+    is_slim = paper.shares(~grown(drawing, width // 2)) < 0.02
+    is_slim &= paper.areas < width * 4 * paper.lengths
+    is_strip = is_slim & (paper.lengths * cell_m > _DOORS_M[0]) & (paper.lengths**2 > 3.5 * paper.areas)
+    is_small = is_slim & (paper.lengths * cell_m <= _DOORS_M[0])
+    # Small cells are hatching within a wall, but tiles or furniture where they cover a broad area.
+    is_word = (blots.spans.min(axis=1) * cell_m < _TALLEST_WORD_M) & (blots.lengths * cell_m < 2 * _DOORS_M[1])
+    is_small &= paper.shares(grown(blots.cells(is_word), 1)) == 0.0
+    small = paper.cells(is_small)
+    reach = round(_TILED_M / cell_m / 2)
+    is_small &= paper.shares(grown(~grown(~(small | drawing), reach), reach)) < 0.5
+    solid = at_least(drawing, max(3, round(_SOLID_M / cell_m)))
+    is_pane = np.zeros_like(is_strip)
+    for strip in np.flatnonzero(is_strip & (paper.lengths * cell_m < _DOORS_M[1])).tolist():
+        box, mask = paper.around(strip, 3)
+        is_pane[strip] = ndimage.label(grown(mask, 2) & solid[box], np.ones((3, 3)))[1] >= 2
+    return ink | paper.cells(is_small | (is_strip & ~is_pane)), paper.cells(is_pane)
+
+
+def with_windows(walls: Bools, panes: Bools, inside: Bools, cell_m: float) -> Bools:
+    """The walls with those strips that are not the only way into a room; all masks are (h, w).
+
+    Args:
+        walls: with gaps at the strips.
+        panes: the strips.
+        inside: the building.
+        cell_m: side of a cell.
+    """
+    if not panes.any():
+        return walls
+    reach = max(2, round(0.06 / cell_m))  # over the lines around a strip
+    panes = grown(panes, reach)
+    blots, rooms = Blots(panes), Blots(~grown(~inside, round(0.3 / cell_m)) & ~walls & ~panes, diagonal=False)
+    is_room = rooms.areas * cell_m**2 > 1.0
+    group = np.arange(len(rooms.areas))
+    is_window = np.ones(len(blots.areas), dtype=np.bool_)
+    for pane in range(1, len(is_window)):
+        box, mask = blots.around(pane, 2)
+        beside = np.unique(rooms.labels[box][grown(mask, 1)])
+        joined = np.unique(group[beside[is_room[beside]]])
+        if len(joined) > 1:
+            is_window[pane] = False
+            group[np.isin(group, joined)] = joined[0]
+    return walls | (blots.cells(is_window) & ~grown(~grown(panes | walls, 1), 2))

@@ -1,0 +1,62 @@
+"""Estimates on a coarse raster what some walls enclose, so that readings of a plan can be compared quickly."""
+
+from __future__ import annotations
+
+from typing import Final
+
+import numpy as np
+from scipy import ndimage
+
+from planning.arrays import Bools
+from planning.map_files.pictures.strokes import Blots
+
+_CELL_M: Final = 0.1
+_GATE_M: Final = 4.0
+"""Narrower openings do not lead outside."""
+_DOOR_M: Final = 1.4
+"""Narrower openings part rooms."""
+_SLIT_M: Final = 0.35
+"""Narrower openings let nobody pass."""
+
+
+class Layout:
+    """What some walls (h, w) enclose; ``cell_m`` is the side of their cells.
+
+    Attributes:
+        area_m2: of the largest building, with its walls.
+        joined: the share of its floor that is connected, from 0 to 1.
+        rooms: the number of its rooms.
+    """
+
+    def __init__(self, walls: Bools, cell_m: float) -> None:
+        self._step = step = max(1, round(_CELL_M / cell_m))
+        self._shape, coarse_m = walls.shape, step * cell_m
+        self._margin = margin = round(_GATE_M / 2 / coarse_m) + 2
+        padded = np.pad(walls, [(0, -side % step) for side in walls.shape])
+        rows = np.logical_or.reduce([padded[first::step] for first in range(step)])
+        coarse = np.pad(np.logical_or.reduce([rows[:, first::step] for first in range(step)]), margin)
+        clear_m = ndimage.distance_transform_edt(~coarse) * coarse_m
+        open_air, _ = ndimage.label(clear_m > _GATE_M / 2)
+        buildings = Blots(ndimage.distance_transform_edt(open_air != open_air[0, 0]) * coarse_m > _GATE_M / 2)
+        self._inside = buildings.cells(buildings.areas == buildings.areas.max()) & coarse.any()
+        self.area_m2 = float(np.count_nonzero(self._inside) * coarse_m**2)
+        parts = Blots(self._inside & (clear_m > _SLIT_M / 2), diagonal=False)
+        self.joined = float(parts.areas.max() / max(parts.areas.sum(), 1))
+        cores = Blots(self._inside & (clear_m > _DOOR_M / 2), diagonal=False)
+        is_room = cores.areas * coarse_m**2 > 0.5
+        self._rooms = np.where(cores.cells(is_room), cores.labels, 0)
+        self.rooms = int(is_room.sum())
+
+    def inside(self) -> Bools:
+        """(h, w) bool: the cells of the building."""
+        coarse = self._inside[self._margin :, self._margin :]
+        return coarse[np.ix_(np.arange(self._shape[0]) // self._step, np.arange(self._shape[1]) // self._step)]
+
+    def merged_since(self, before: Layout) -> float:
+        """The share of the area of rooms that had more walls before, and are now a part of a larger room."""
+        both = (before._rooms > 0) & (self._rooms > 0)
+        count = int(before._rooms.max()) + 1
+        pairs, areas = np.unique(self._rooms[both].astype(np.int64) * count + before._rooms[both], return_counts=True)
+        largest = np.zeros(int(self._rooms.max()) + 1)
+        np.maximum.at(largest, pairs // count, areas)
+        return float(1.0 - largest.sum() / max(areas.sum(), 1))

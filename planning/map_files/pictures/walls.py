@@ -1,0 +1,187 @@
+"""Tells walls from the other ink of a plan: words, door swings, furniture, signs.
+
+No one width of stroke parts them in all plans. So thinner strokes are left out step by step, and the floor tells when
+to stop: door swings have gone when the rooms are connected, and walls begin to go when rooms merge.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from itertools import pairwise
+from typing import Final
+
+import numpy as np
+from scipy import ndimage
+
+from planning.arrays import Bools
+from planning.map_files.pictures.building import LARGE_M, main_building, without_frames
+from planning.map_files.pictures.hollow_walls import fill_walls, with_windows
+from planning.map_files.pictures.ink import Ink
+from planning.map_files.pictures.layout import Layout
+from planning.map_files.pictures.strokes import Blots, at_least, grown, straight
+
+BROAD_M: Final = 0.14
+"""A stroke of this width is a wall, also if it is short or bent."""
+
+_STRAIGHT_M: Final = 0.8
+"""A thinner wall is straight over this length, and the swing of a door is not."""
+_JOINED: Final = 0.85
+"""Doors are open if this share of the floor is connected: lifts and cupboards are shut in any plan."""
+_MERGED: Final = 0.08
+"""Walls have gone if this share of the rooms has merged with others."""
+_KEPT: Final = 0.6
+"""Outer walls have gone if the building has shrunk below this share; less is lost with terraces and dimensions."""
+_FINE_M: Final = 0.08
+_LETTER_GAP_M: Final = 0.3
+_TALLEST_LETTER_M: Final = 0.6
+_COLUMN_M: Final = 0.35
+"""No letter holds a square of this side."""
+_SIGN_M: Final = 1.5
+
+
+@dataclass(frozen=True, slots=True)
+class PrintedWalls:
+    """The walls of a plan, and what was decided on the way.
+
+    Attributes:
+        cells: (h, w) bool.
+        thinnest_m: thinner strokes were left out.
+        has_frame: whether a frame was left out.
+        has_colour: whether walls may be coloured.
+        beyond_m2: area beside the building that only thinner strokes enclose.
+        is_emptied: whether the walls make a hall or two, where all the ink makes many rooms.
+        other_m2: area of a second building or storey on the sheet; 0 if there is none.
+    """
+
+    cells: Bools
+    thinnest_m: float
+    has_frame: bool
+    has_colour: bool
+    beyond_m2: float
+    is_emptied: bool
+    other_m2: float
+
+
+def find_walls(
+    ink: Ink, cell_m: float, thinnest_m: float | None = None, *, colour: bool | None = None, frame: bool = True
+) -> PrintedWalls:
+    """The walls of the largest building on a sheet.
+
+    Args:
+        ink: of the sheet.
+        cell_m: side of a cell.
+        thinnest_m: width of the thinnest wall; None: find it.
+        colour: whether walls are drawn in colour, too; None: if black ink alone makes no building with rooms.
+        frame: whether to look for a frame.
+    """
+    drawing = _Drawing(ink.black | ink.coloured if colour else _under_signs(ink, cell_m), cell_m, frame)
+    if colour is None and Blots(ink.of_main_colour).lengths.max() * cell_m > LARGE_M:
+        coloured = _Drawing(ink.black | ink.of_main_colour, cell_m, frame)
+        black, both = drawing.reading(2)[1], coloured.reading(2)[1]
+        colour = both.area_m2 > 2 * black.area_m2 or (both.rooms > 2 * black.rooms and both.joined > _JOINED)
+        drawing = coloured if colour else drawing
+    width = drawing.choose_width() if thinnest_m is None else min(max(1, round(thinnest_m / cell_m)), 25)
+    walls, layout = drawing.reading(width)
+    walls = with_windows(walls, drawing.panes & grown(layout.inside(), round(0.3 / cell_m)), layout.inside(), cell_m)
+    beyond_m2 = drawing.reading(1)[1].area_m2 - layout.area_m2
+    is_emptied = (
+        layout.rooms <= 3 and Layout((ink.black | ink.coloured) & layout.inside(), cell_m).rooms > 3 * layout.rooms + 1
+    )
+    other = Layout(drawing.large & ~grown(drawing.reading(1)[1].inside(), round(0.5 / cell_m)), cell_m)
+    other_m2 = other.area_m2 if other.rooms >= 3 and other.area_m2 > 0.2 * layout.area_m2 else 0.0
+    return PrintedWalls(walls, width * cell_m, drawing.has_frame, bool(colour), beyond_m2, is_emptied, other_m2)
+
+
+def _under_signs(ink: Ink, cell_m: float) -> Bools:
+    """The black ink, and the coloured signs that are printed over a wall, as they would leave a gap in it."""
+    signs = Blots(ink.coloured)
+    hides_wall = np.zeros(len(signs.areas), dtype=np.bool_)
+    for sign in np.flatnonzero((signs.lengths * cell_m < _SIGN_M) & (signs.areas * cell_m**2 > 0.05)).tolist():
+        box, mask = signs.around(sign, 8)
+        touching = grown(mask, 4) & at_least(ink.black[box] & ~grown(mask, 1), 3)
+        hides_wall[sign] = ndimage.label(touching, np.ones((3, 3)))[1] >= 2
+    return ink.black | grown(signs.cells(hides_wall), 1)
+
+
+def _lettering(marks: Bools, broad: Bools, cell_m: float) -> Bools:
+    """Of the small marks, the broad cells that stand close to finer marks: bold or blurred letters, and no columns."""
+    groups = Blots(grown(marks, round(_LETTER_GAP_M / 2 / cell_m)))
+    letters, count = ndimage.label(marks, np.ones((3, 3)))
+    group_of = np.zeros(count + 1, dtype=np.int64)
+    group_of[letters[marks]] = groups.labels[marks]
+    is_word = np.bincount(group_of, minlength=len(groups.areas)) >= 3
+    is_word |= groups.shares(marks & broad) < 0.8 * groups.shares(marks)
+    reach = round(_COLUMN_M / 2 / cell_m)
+    strokes = Blots(marks & broad)
+    low = strokes.cells((strokes.spans.min(axis=1) * cell_m < _TALLEST_LETTER_M) & (strokes.lengths * cell_m < _SIGN_M))
+    return marks & grown(low, 1) & groups.cells(is_word) & ~grown(~grown(~marks, reach), reach)
+
+
+class _Drawing:
+    """Some ink, and its readings with the thinnest wall at each width in cells."""
+
+    def __init__(self, ink: Bools, cell_m: float, frame: bool) -> None:
+        self._cell_m = cell_m
+        self._ink, self.has_frame = without_frames(ink, cell_m) if frame else (ink, False)
+        self._filled, self.panes = fill_walls(self._ink, cell_m)
+        self._blots = Blots(self._filled)
+        self._broadest = max(3, round(BROAD_M / cell_m))
+        self._broad = at_least(self._filled, self._broadest)
+        self.large = self._blots.cells(self._blots.lengths * cell_m > LARGE_M)
+        self._filled &= ~_lettering(self._filled & ~self.large, self._broad, cell_m)
+        self._readings: dict[int, tuple[Bools, Layout]] = {}
+
+    def reading(self, width: int) -> tuple[Bools, Layout]:
+        """The walls, and what they enclose."""
+        if width not in self._readings:
+            cell_m = self._cell_m
+            wide = at_least(self._filled, width)
+            blots = Blots(wide)
+            wide = blots.cells(self._may_be_walls(blots))
+            broad = wide & grown(self._broad, 1)
+            lines = straight(wide, wide & ~self._broad, round(_STRAIGHT_M / cell_m))
+            blots = Blots(broad | (wide & grown(lines, 1)))
+            walls = main_building(blots.cells(self._may_be_walls(blots)), self._blots, cell_m)
+            self._readings[width] = walls, Layout(walls, cell_m)
+        return self._readings[width]
+
+    def _may_be_walls(self, blots: Blots) -> Bools:
+        """Which blots are large, or pieces of a large drawing, or free-standing columns and short walls."""
+        lengths_m = blots.lengths * self._cell_m
+        is_broad = blots.shares(self._broad) > 0.7
+        is_piece = (blots.shares(self.large) > 0.5) & (lengths_m > np.where(is_broad, 0.3, 1.2))
+        is_block = is_broad & (lengths_m > 0.35) & (blots.areas > 0.65 * blots.spans.prod(axis=1))
+        is_wall = is_broad & (lengths_m > 1.0)
+        return np.asarray((lengths_m > LARGE_M) | is_piece | is_block | is_wall)
+
+    def choose_width(self) -> int:
+        """The width in cells of the thinnest wall."""
+        whole_m2 = self.reading(1)[1].area_m2
+        widths = range(1, self._broadest + 1)
+        joined: dict[int, float] = {}
+        for width in widths:
+            layout = self.reading(width)[1]
+            if layout.area_m2 < 0.4 * whole_m2:
+                break
+            joined[width] = layout.joined
+            if layout.joined >= _JOINED:
+                break
+        first = next(width for width, share in joined.items() if share >= _JOINED * max(joined.values()))
+        # The thin strokes end where the first peak of the lengths of strokes, by their width, is over.
+        areas = [np.count_nonzero(at_least(self._filled, width)) for width in range(1, self._broadest + 2)]
+        lengths = np.array([(more - less) / width for width, (more, less) in zip(widths, pairwise(areas), strict=True)])
+        peak = int(np.argmax(lengths >= 0.5 * lengths.max()))
+        valley = peak + 1
+        while valley < len(lengths) and lengths[valley - 1] > 0.15 * lengths[peak]:
+            if lengths[valley] > lengths[valley - 1] and lengths[valley - 1] < 0.5 * lengths[peak]:
+                break
+            valley += 1
+        before = self.reading(first)[1]
+        # Terraces and dimensions have fine lines. What broader ones enclose is a part of the building.
+        fine = max(first, round(_FINE_M / self._cell_m))
+        for width in range(valley, first, -1):
+            layout = self.reading(width)[1]
+            least_m2 = max(_KEPT * before.area_m2, 0.99 * self.reading(min(width, fine))[1].area_m2)
+            if layout.area_m2 >= least_m2 and layout.merged_since(before) < _MERGED:
+                return width
+        return first
