@@ -60,6 +60,8 @@ class FloorFeature:
     doors: tuple[list[float], ...] = ()
     """Its points, if it is an opening."""
     width_m: float | None = None
+    unread: int = 0
+    """Number of its geometries of a type that GeoJSON does not have, such as CurvePolygon."""
 
 
 def find_features(node: Any, name: str) -> list[FloorFeature]:
@@ -81,7 +83,7 @@ def members(node: Any) -> dict[str, Any]:
 
 def _walk(node: Any, name: str, place: str) -> Iterator[FloorFeature]:
     has = members(node)
-    kind = _type_of(has, place)
+    kind = _type_of(has, place) or ("Feature" if "geometry" in has else "")
     if kind == "FeatureCollection":
         for number, feature in enumerate(_list_of(has, "features", place), 1):
             yield from _walk(feature, text_of(has.get("name")) or name, f"feature {number}")
@@ -94,7 +96,8 @@ def _walk(node: Any, name: str, place: str) -> Iterator[FloorFeature]:
     feature_type = str(has.get("feature_type") or properties.get("feature_type") or "").lower()
     role = find_role(feature_type, properties)
     polygons, lines, doors = [], [], []
-    for form, coordinates in _geometries(geometry, place, role is FeatureRole.OPENING):
+    geometries = list(_geometries(geometry, place, role is FeatureRole.OPENING))
+    for form, coordinates in geometries:
         if not coordinates or not coordinates[0]:
             continue
         first = coordinates[0]
@@ -118,17 +121,20 @@ def _walk(node: Any, name: str, place: str) -> Iterator[FloorFeature]:
         levels=find_levels(level, properties),
         doors=tuple(doors),
         width_m=find_width(properties),
+        unread=sum(not form for form, _ in geometries),
     )
 
 
 def _geometries(node: Any, place: str, with_points: bool) -> Iterator[tuple[str, list[list[list[float]]]]]:
-    """Each Point, LineString and Polygon of a geometry, with its coordinates as a list of rings."""
+    """Each Point, LineString and Polygon of a geometry, with its coordinates as a list of rings; "" of others."""
     if node is None:
         return
     has = members(node)
     kind = _type_of(has, place)
     form = kind.removeprefix("Multi")
-    if kind == "GeometryCollection":
+    if not kind:
+        yield "", []
+    elif kind == "GeometryCollection":
         for geometry in _list_of(has, "geometries", place):
             yield from _geometries(geometry, place, with_points)
     elif kind in _FORMS and (with_points or form != "Point"):

@@ -132,7 +132,11 @@ def _read_geojson(path: Path, content: Any, containing: Floats | None, choices: 
     if path != choices.path:
         name = f"{choices.path.stem} {choices.name or ''}".strip()
     apart = "nothing joins the others to it, such as features of the kind opening"
-    return _make_floor(path, drawing, name, containing, choices, apart)
+    floor = _make_floor(path, drawing, name, containing, choices, apart)
+    if unread := sum(it.unread for it in features):
+        said = f"left out: {unread} of its geometries, whose types GeoJSON does not have; save curves as polygons"
+        return replace(floor, assumptions=(*floor.assumptions, said))
+    return floor
 
 
 def _make_floor(

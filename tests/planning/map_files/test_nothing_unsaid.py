@@ -204,6 +204,12 @@ def test_an_opening_adds_no_floor_where_there_is_none(tmp_path: Path, category: 
     assert environment.area == pytest.approx(24.8 * 9.9 + 0.1 - 2)
 
 
+def test_a_geometry_of_an_unknown_type_is_named(tmp_path: Path) -> None:
+    environment = Environment.load(write(tmp_path, room(0, 0, 5, 8) | {"type": ""}, feature("unit", "Circle", [2, 2])))
+    assert environment.area == 40
+    assert said(environment).startswith("left out: 1 of its geometries")
+
+
 def test_one_room_of_many_is_questioned(tmp_path: Path) -> None:
     file = write(tmp_path, *(room(x, 0, x + 5, 8) for x in range(0, 25, 5)))
     with pytest.raises(UnreadableMap, match=r"only 40 m² of the 200 m² that are drawn: add the doors"):
