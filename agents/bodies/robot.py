@@ -195,11 +195,13 @@ class Robot:
         place = self._follower.locate(position)
         obeys = self._obeys = self._obey(now_s, position, place)
         obeyed_s = self._allegiance.obeyed_until_s - now_s
-        settles = STANDING
+        takes_back = bool(self._orders and self._orders.motion and self._orders.motion.takes_back)
+        settles, outdated = STANDING, False
         if obeys:
             back = self._way_back
             self._leg = (back if back.leads(self._follower.progress) else self._follower).steer(position)
-            if self._stopping.stops(self._orders, now_s, sees=self._right_of_way.sees(now_s)):
+            outdated = takes_back and self._right_of_way.leads_away(self._leg, position, now_s)
+            if self._stopping.stops(self._orders, now_s, sees=self._right_of_way.sees(now_s)) or outdated:
                 self._leg = STANDING
             # The body stands when the orders end, even if this mind hangs after sending this command.
             drives_s = min(self._patience_s, max(0.0, obeyed_s))
@@ -213,12 +215,13 @@ class Robot:
         self._settle_mode(obeys, place, now_s)
         if settles != STANDING:
             self._leg = self._right_of_way.grant(settles, position, drives_s, now_s)
-        patient = bool(self._orders and self._orders.motion and self._orders.motion.takes_back)
         stands = self._leg == STANDING
-        if obeys and self._right_of_way.is_stuck(position, now_s, stands=stands, patient=patient):
+        if obeys and self._right_of_way.is_stuck(position, now_s, stands=stands, patient=takes_back):
             self._halt("gives up its way: it is in the agent's, or the agent in its own", now_s)
         held_up = obeys and stands and bool(self._right_of_way.waits or self._follower.waits_for())
-        self._stopping.hand_back(position, now_s, held_up=held_up, stands=stands and self._inertia.stands(now_s))
+        self._stopping.hand_back(
+            position, now_s, held_up=held_up, stands=stands and self._inertia.stands(now_s), outdated=outdated
+        )
         place = self._follower.locate(position)
         drive, drives_s = self._inertia.command(
             self._leg, position, drives_s, now_s, self._follower.upcoming if self._mode == "yielding" else None

@@ -61,6 +61,8 @@ class StageFollower:
         self._passed = 0
         """Waypoints passed in the present stage, without the one at which it begins."""
         self._released = -1
+        self._allowed = -1
+        """The last stage of this plan that a body with inertia has been allowed to begin."""
         self._stay: Stay | None = None
         self._travelled = TravelledWay()
         self._joined = 0
@@ -247,7 +249,7 @@ class StageFollower:
             self._joined = motion.first_stage
             self._team.begin(self._plan)
             self.retreat = None
-            self._released = -1
+            self._released, self._allowed = -1, motion.first_stage - 1
             self._place = self._settling = self._ways[self._name].waypoints[0]
         elif self._stay is not None:
             driven = piece(self._ways[self._name], self._finished - motion.first_stage)
@@ -372,7 +374,13 @@ class StageFollower:
         return self._team.waits_for(self._finished)
 
     def _may_begin(self, stage: int) -> bool:
-        return stage <= self._released and self._stay is None and self._team.may_begin(stage)
+        if stage > self._released or self._stay is not None:
+            return False
+        # A body with inertia may be too fast to stand before a stage that it was allowed. That stage stays safe, as
+        # it is for a robot that has not heard the revision since.
+        if self._tolerance.look_m and stage == self._allowed + 1 and self._team.may_begin(stage):
+            self._allowed = stage
+        return stage <= self._allowed or self._team.may_begin(stage)
 
     def _object_to_plan(self, epoch: int, motion: OrderedMotion) -> str:
         if (epoch, motion.plan) <= self._plan:

@@ -1,7 +1,8 @@
 """When a robot hands back its way (:mod:`agents.driving.handing_back`).
 
 It does after it has been held up for a while. And one that searches does as soon as it ranges the agent: else it would
-be past the door before the leader can turn it round.
+be past the door before the leader can turn it round. For the same reason a robot on wheels does when the agent
+vanishes behind it.
 """
 
 from __future__ import annotations
@@ -39,7 +40,7 @@ class StopRule:
         self._has_found = searches and (sees or self._has_found)
         return now_s < self._until_s
 
-    def hand_back(self, position: Point, now_s: float, *, held_up: bool, stands: bool) -> None:
+    def hand_back(self, position: Point, now_s: float, *, held_up: bool, stands: bool, outdated: bool = False) -> None:
         """Hand back the way if that is due. To be called at each step.
 
         Args:
@@ -47,8 +48,9 @@ class StopRule:
             now_s: the present time.
             held_up: whether the robot waits for the agent, or for another robot.
             stands: whether its body stands, and is told to.
+            outdated: whether its way leads away from an agent that it has just lost.
         """
-        if stands and (now_s < self._until_s or (held_up and now_s >= self._free_s + HELD_UP_S)):
+        if stands and (outdated or now_s < self._until_s or (held_up and now_s >= self._free_s + HELD_UP_S)):
             self._follower.hand_back(position)
             self._free_s, progress = now_s, self._follower.progress
             # A revision may have been planned before the leader knew. So it tries until nothing is left to hand back.

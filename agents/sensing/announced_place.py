@@ -12,6 +12,7 @@ from functools import lru_cache
 import shapely
 
 from agents.role import Effect, Event, Heard
+from agents.sensing.latest_ranges import Gap, Receding
 from agents.sensing.walked_region import WalkedRegion
 from protocol.messages import Intent, Point
 
@@ -26,9 +27,11 @@ class AnnouncedPlace:
     hears = frozenset({"intent"})
     next_s = math.inf
 
-    def __init__(self, agent: str) -> None:
+    def __init__(self, agent: str, pose_error_m: float = 0.0) -> None:
+        self._pose_error_m = pose_error_m
         self._agent = agent
         self._place: Point | None = None
+        self._velocity: Point = (0.0, 0.0)
         self._spoke_s = -math.inf
         """When it spoke last, by its clock."""
         self._ahead_s = math.inf
@@ -44,6 +47,7 @@ class AnnouncedPlace:
                 self._ahead_s = min(self._ahead_s, now_s - envelope.sent_at_s)
                 if envelope.sent_at_s >= self._spoke_s:
                     self._place, self._spoke_s = envelope.body.position, envelope.sent_at_s
+                    self._velocity = envelope.body.velocity
         return ()
 
     @property
@@ -69,6 +73,14 @@ class AnnouncedPlace:
     def gaps(self, now_s: float) -> tuple[()]:  # noqa: ARG002
         """Nobody ranges it."""
         return ()
+
+    def receding(self, position: Point, now_s: float) -> Receding | None:
+        """By the announced place and velocity, for a robot at a position; None before the agent has been heard."""
+        if (known := self.latest) is None or (apart_m := math.dist(known[0], position)) == 0.0:
+            return None
+        ((x, y), time_s), (u, v) = known, self._velocity
+        away_m_s = (u * (x - position[0]) + v * (y - position[1])) / apart_m
+        return Receding(Gap(apart_m - self._pose_error_m, now_s, time_s), away_m_s)
 
 
 @lru_cache(maxsize=16)

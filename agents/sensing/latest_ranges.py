@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import math
+from collections.abc import Iterable, Sequence
 from typing import Final, NamedTuple
 
 from estimation.measurements.learned_bounds import LearnedBounds
@@ -38,6 +39,35 @@ class Gap(NamedTuple):
     body_s: float
     """That time of the body, or an earlier one."""
     agent_s: float
+
+
+class Receding(NamedTuple):
+    """The latest gap between a robot and the agent, and how fast the agent was widening it."""
+
+    gap: Gap
+    away_m_s: float
+    """The agent's own speed away from the robot; below 0 if it came nearer. Measured, and no bound."""
+
+
+def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds) -> Receding:
+    """What a robot's last three ranges say, oldest first, if it drives straight at the agent.
+
+    The newest range may be an outlier, so it counts as no longer than the two before it suggest, plus its bound.
+
+    Args:
+        own: the three ranges.
+        age_s: how long before its time the robot was at the anchor of the newest.
+        radios: what is known of their errors.
+    """
+    first_m, second_m, third_m = least_m = [read_least(one, radios) for one in own]
+    newest = own[-1]
+    bound_m = (max(newest.bound_m) if isinstance(newest.bound_m, tuple) else newest.bound_m) - radios.pose_error_m
+    third_m = min(third_m, second_m + min(0.0, second_m - first_m) + bound_m)
+    away_m_s = min(
+        (third_m - before_m + math.dist(one.anchor, newest.anchor)) / max(newest.time_s - one.time_s, 1e-3)
+        for one, before_m in zip(own[:-1], least_m, strict=False)
+    )
+    return Receding(Gap(third_m, newest.time_s - age_s, newest.time_s), away_m_s)
 
 
 def read_latest(log: Iterable[TimedRange], radios: LearnedBounds, now_s: float) -> LatestRanges:

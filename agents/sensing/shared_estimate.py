@@ -21,7 +21,7 @@ from agents.mission import Mission
 from agents.records import Estimate, LogLine
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Heard, Publish, Record, Woken
-from agents.sensing.latest_ranges import Gap, LatestRanges, read_latest, read_least
+from agents.sensing.latest_ranges import Gap, LatestRanges, Receding, read_latest, read_least, read_receding
 from agents.sensing.radio_findings import findings
 from agents.sensing.range_message import (
     MOST_RANGES,
@@ -113,6 +113,8 @@ class SharedEstimate:
         self._joining, self._asks_s = True, math.inf
         """Whether it has yet to hear a digest of another peer; when to send a digest out of turn."""
         self._recording = Rhythm(RECORD_S, begun_s)
+        self.recorded: TargetSet | None = None
+        """The set as it was last recorded; readers that need no newer one save the work."""
         self._goes_on_s = math.inf
         self._own: deque[TimedRange] = deque(maxlen=REPEATED)
         self._ages_s: deque[float] = deque(maxlen=2)
@@ -148,6 +150,7 @@ class SharedEstimate:
                 is_settled = self._ranges.follow(now_s - SETTLING_S, AT_ONCE)
                 self._goes_on_s = math.inf if is_settled else now_s + BREATH_S
                 if is_settled and self._recording.due(now_s) and (target := self.target(now_s)) is not None:
+                    self.recorded = target
                     yield Record(self._describe(target, now_s))
                     yield from self._report_radios(now_s)
             case Heard(address, envelope):
@@ -230,6 +233,12 @@ class SharedEstimate:
             Gap(read_least(one, radios), one.time_s - age_s, one.time_s)
             for one, age_s in zip(last, self._ages_s, strict=True)
         )
+
+    def receding(self, position: Point, now_s: float) -> Receding | None:  # noqa: ARG002 - ranges have their anchors
+        """What this peer's last three ranges say; None unless they came in a row, and lately."""
+        if len(self._own) < REPEATED or now_s - self._own[0].time_s > 2.5 * self._unseen_s:
+            return None
+        return read_receding([*self._own], self._ages_s[-1], self._ranges.state_at(now_s).radios)
 
     def seen_by(self, now_s: float) -> frozenset[str]:
         """The peers that have not asked the agent in vain twice."""

@@ -6,7 +6,7 @@ import math
 
 import pytest
 
-from agents.driving.right_of_way import PATIENCE_S
+from agents.driving.standoff import PATIENCE_S
 from protocol.messages import Point
 from tests.agents.bodies.ordered_robot import go, intend, make_robot, order, send, state
 from tests.agents.conftest import make_mission

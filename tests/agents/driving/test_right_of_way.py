@@ -12,9 +12,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from msgspec import structs
 
+from agents.driving.agent_reach import AgentReach
 from agents.driving.path_follower import STANDING, Leg
-from agents.driving.right_of_way import PATIENCE_S, RightOfWay
-from agents.sensing.latest_ranges import Gap
+from agents.driving.right_of_way import RightOfWay
+from agents.driving.standoff import PATIENCE_S
+from agents.sensing.latest_ranges import Gap, Receding
 from agents.sensing.walked_region import WalkedRegion
 from planning.environment import Environment
 from protocol.messages import Point
@@ -38,9 +40,13 @@ class Known:
     failed: bool = False
     circled: bool = False
     own: tuple[Gap, ...] = ()
+    walking: Receding | None = None
 
     def gaps(self, now_s: float) -> tuple[Gap, ...]:  # noqa: ARG002
         return self.own
+
+    def receding(self, position: Point, now_s: float) -> Receding | None:  # noqa: ARG002
+        return self.walking
 
     def where(self, now_s: float) -> tuple[WalkedRegion, float] | None:  # noqa: ARG002
         if self.region is None:
@@ -235,11 +241,11 @@ def test_asks_for_another_plan_after_waiting_for_long(failed: bool, asks_s: list
 
 def test_an_agent_that_walks_on_needs_no_other_plan() -> None:
     """A robot follows it along a corridor and always has to wait a little."""
-    rule = make(Known(shapely.Point(0.45, 0.0)))
-    asks = []
+    known = Known(shapely.Point(0.45, 0.0))
+    rule, asks = make(known), []
     for step in range(60):
         now_s, x = 0.1 * step, 0.05 * min(step, 30)
-        rule._agent = Known(shapely.Point(x + 0.45, 0.0), now_s)  # type: ignore[assignment]
+        known.region, known.time_s = shapely.Point(x + 0.45, 0.0), now_s
         rule.grant(Leg((1.0, 0.0), 2.0), (x, 0.0), 0.5, now_s)
         if rule.is_stuck((x, 0.0), now_s, stands=True):
             asks.append(now_s)
@@ -275,7 +281,7 @@ def test_a_look_along_the_line_of_sight_grants_what_a_look_round_the_walls_does(
         return [right_of_way.grant(leg, HERE, 0.5, 0.1) for right_of_way, leg in zip(knowing, legs, strict=True)]
 
     granted = grant_all()
-    monkeypatch.setattr(RightOfWay, "_comes_in_sight", lambda *_: False)
+    monkeypatch.setattr(AgentReach, "comes_in_sight", lambda *_: False)
     assert granted == grant_all()
     shortened = sum(leg.lasts_s < 1.0 for leg in granted) / len(granted)
     assert 0.1 < shortened < 0.9, "some agents are in the way, and some are not"
