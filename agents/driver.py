@@ -12,12 +12,15 @@ from abc import abstractmethod
 from collections.abc import Sequence
 from dataclasses import dataclass
 from random import Random
-from typing import Protocol, runtime_checkable
+from typing import Final, Protocol, runtime_checkable
 
 from agents.drivers.localisation import Localisation
 from agents.records import Mishap
 from planning.environment import Environment
 from protocol.messages import Point
+
+CLEARANCE_M: Final = 1e-3
+"""Bodies may come nearer to walls than their paths do by this, so that rounding never stops them."""
 
 
 def patience_s(control_hz: float) -> float:
@@ -193,7 +196,7 @@ class DiscDriver:
         wanted = (x + u * moves_s, y + v * moves_s)
         if self._free is None or self._free.line_of_sight(self._position, wanted):
             return wanted
-        return _last_visible(self._free, self._position, wanted)
+        return last_visible(self._free, self._position, wanted)
 
     def pose(self) -> Point:
         """Where it takes its centre to be, at the time of the last :meth:`advance`."""
@@ -219,7 +222,7 @@ class DiscDriver:
         self._drives_until_s = self._now_s + for_s
 
 
-def _last_visible(free: Environment, start: Point, end: Point) -> Point:
+def last_visible(free: Environment, start: Point, end: Point) -> Point:
     """Farthest point towards a hidden ``end`` that ``start`` sees; exact to 2⁻³² of the distance."""
     near, far = 0.0, 1.0
     for _ in range(32):

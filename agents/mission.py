@@ -153,6 +153,17 @@ class PolicyChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     """As that of a :class:`DriverChoice`."""
 
 
+class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
+    """All that a planner knows of a robot's body. The fields are those of :class:`Mission`."""
+
+    radius_m: float
+    speed_m_s: float
+    pose_error_m: float = 0.0
+    tracking_error_m: float = 0.0
+    braking_s: float = 0.0
+    braking_m: float = 0.0
+
+
 class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """Everything that the peers of a team must agree on."""
 
@@ -187,14 +198,14 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     redundancy: int = 1
     """2: spares make a second way to the agent, which shares no relay with the chain."""
     search: Literal["chain", "exact", "one-edge", "fixed"] = "chain"
-    """How the leader finds chains (:mod:`agents.planner.proposals`)."""
+    """How the leader finds chains (:mod:`agents.policies.deployments.proposals`)."""
     policy: PolicyChoice | None = None
-    """Who decides where everybody stands; None: :class:`agents.planner.deployment_planner.DeploymentPlanner`."""
+    """Who decides where everybody stands; None: a built-in policy (:func:`agents.policies.loading.policy_of`)."""
     retreat_after_s: float = 10.0
     """After so long without a leader, robots go back the way that they have come (:mod:`agents.driving.retreat`)."""
     leave_chain_to_find: bool = True
     """Whether robots leave the chain to look for an agent that has been lost for long
-    (:mod:`agents.planner.search_party`)."""
+    (:mod:`agents.policies.search_party`)."""
     topology: TreeMethod = "optimum"
     """How the leader finds the trees that it proposes (:mod:`agents.tree.topology`)."""
     announces: bool = True
@@ -255,6 +266,24 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     def clear_radius_m(self) -> float:
         """Radius that is kept clear about a robot's place on its way: its disc is in there, wherever in its margin."""
         return self.robot_radius_m + self.margin_m
+
+    @property
+    def robot_traits(self) -> RobotTraits:
+        """The traits that all robots of the roster have."""
+        return RobotTraits(
+            radius_m=self.robot_radius_m,
+            speed_m_s=self.robot_speed_m_s,
+            pose_error_m=self.pose_error_m,
+            tracking_error_m=self.tracking_error_m,
+            braking_s=self.braking_s,
+            braking_m=self.braking_m,
+        )
+
+    def with_robots(self, traits: RobotTraits) -> Mission:
+        """The same mission for robots with other traits."""
+        fields = msgspec.structs.asdict(traits)
+        fields["robot_radius_m"], fields["robot_speed_m_s"] = fields.pop("radius_m"), fields.pop("speed_m_s")
+        return msgspec.structs.replace(self, **fields)
 
     @property
     def routers(self) -> dict[str, Point]:

@@ -138,6 +138,8 @@ class Planned(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
     in_sight_s: float = 0.0
     """How long after its motion begins the last relay, standing still, keeps seeing the agent wherever that goes; the
     base station if there is no relay. At most a minute."""
+    costs: dict[str, dict[str, float]] = {}
+    """Robot → name of each cost term → its cost of the chosen move; empty if the policy names no costs."""
 
 
 class Lateness(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="lateness"):
@@ -246,6 +248,8 @@ class Mishap(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     """What happened, in a few words."""
     over: bool = False
     """Whether the fault ends with this record; otherwise it begins."""
+    cut: tuple[tuple[str, str], ...] = ()
+    """Pairs of peers between which nothing passes, one way or both, while the fault lasts."""
 
 
 AnyRecord: TypeAlias = (

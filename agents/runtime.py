@@ -157,7 +157,6 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     from agents.shell import PeerShell
     from agents.team_identity import identity_of
     from agents.voter_file import VoterFile
-    from planning.environment import Environment
     from protocol.buses.inbox import Inbox
     from protocol.buses.link_faults import LINKS, LinkFilter, LinkTable
     from protocol.buses.zenoh_bus import ZenohBus
@@ -169,10 +168,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     clock = MissionClock(folder, mission.epoch_unix_s)
     now = clock.now_s
     identity = identity_of(mission, name, clock.unix_s)
-    if casting is None:
-        casting = Casting(mission, Environment.load(folder / mission.map_path))
-    else:
-        casting = casting.recast(mission)
+    casting = Casting.load(mission, folder) if casting is None else casting.recast(mission)
     voter_file = VoterFile(folder, name)
     promise = voter_file.read(team=mission.team, incarnation=incarnation) if name in mission.voters.voters else None
     role, driver = casting.cast(
@@ -294,12 +290,13 @@ def open_recorder(file: Path, mission: Mission, name: str, incarnation: int, cas
     try:
         recorder = RerunRecorder(file, team=mission.team, recording_id=mission.recording_id, peer=name)
         recorder.know(mission)
+        recorder.know_truth(mission, casting.true_floor, draws=name == mission.base_station.name and incarnation == 0)
     except (OSError, RuntimeError) as problem:  # rerun raises the latter when the disk is full
         print(f"{name} goes on without a recording, {file} cannot be written: {problem}", file=sys.stderr, flush=True)
         return NullRecorder()
 
     def draw() -> None:
-        graph = casting.planner().graph
+        graph = casting.roadmap.graph
         recorder.log_map(casting.environment, graph.outlines, graph.positions)
         recorder.log_blueprint(mission)
 

@@ -31,8 +31,10 @@ def describe_plan(plan: Plan) -> str:
         text = f"{manned} to meet the agent at {describe_place(why.agent)}"
     elif plan.serves:
         text = f"{manned} {_describe_sight(why)}{_describe_search(why)}"
+    elif is_on_its_way(plan):
+        text = f"{count_relays(plan.relays_needed)} needed: the robots are on their way, and the chain is not made yet"
     elif plan.relays_needed:
-        missing = plan.relays_needed - relays
+        missing = plan.relays_needed - len(plan.placements)
         text = f"{count_relays(plan.relays_needed)} needed and {missing} missing: the chain ends before the agent"
     else:
         place = "the agent" if why.agent is None else describe_place(why.agent)
@@ -45,6 +47,11 @@ def describe_plan(plan: Plan) -> str:
     if why is not None and why.exchanged:
         text += "; places exchanged, so that none has to overtake"
     return text[:LONGEST]
+
+
+def is_on_its_way(plan: Plan) -> bool:
+    """Whether a plan makes no chain to the agent yet, though it has enough robots for one."""
+    return not plan.serves and 0 < plan.relays_needed <= len(plan.placements)
 
 
 def _describe_sight(why: ChainReason) -> str:

@@ -51,7 +51,8 @@ def find_ways() -> None:
 
 def join_chains() -> None:
     """Measure and cut a way; find the cheapest chain, and when it holds."""
-    from planning.paths.polyline import chain_holds, distance, distances, head, length, walk
+    from planning.links.chain_holds import chain_holds
+    from planning.paths.polyline import distance, distances, head, length, walk
     from planning.trees.chain import cheapest_chain
 
     weights = _weights()
@@ -64,6 +65,7 @@ def join_chains() -> None:
 def weigh_moves() -> None:
     """Find what happens during some moves, and the efforts of chains after them."""
     from planning.environment.places_in_view import visible_places
+    from planning.links.link_model import LinkModel
     from planning.paths.geodesic import GeodesicMap
     from planning.paths.walking_on import walk_on
     from planning.readiness.effort import ChainEfforts
@@ -79,24 +81,27 @@ def weigh_moves() -> None:
     weigh_lateness(square_times(costs, first[0], first[0], ones[0], 1.0, 1.0), first, costs, costs, costs)
     tracks = drive(POINTS[0], POINTS, ones, rooms.triangles, GeodesicMap(rooms).paths)
     walk_on(tracks, POINTS.copy(), tracks, ones, first[0], ones[0], rooms.triangles, GeodesicMap(rooms).paths)
-    price_breaks(ones[0], tracks, tracks, tracks, ones[0], 1.0, rooms.triangles, rooms.triangles)
+    links = LinkModel(rooms, 10.0)
+    links.matrix(POINTS)
+    price_breaks(ones[0], tracks, tracks, tracks, ones[0], 1.0, links.tables, links.tables)
     measure_crowding(tracks, tracks, ones[0], 1.0, rooms.triangles)
     measure_hold_ups(POINTS[0], tracks[:, 1:].copy(), tracks, ones[0], 1.0, rooms.triangles)
-    drive_apart(tracks, rooms.triangles)
-    follow_chain(POINTS, visible, first[0], ones[0], 1.0)
+    drive_apart(tracks, links.tables)
+    follow_chain(POINTS, visible, visible, ones[0], 1.0)
 
 
 def value_ways() -> None:
     """Find what a robot is worth at each place and moment, and the value of its moves."""
+    from planning.links.link_model import LinkModel
     from planning.readiness import best_way, worth
 
-    triangles, n = _rooms().triangles, len(POINTS)
+    model, n = LinkModel(_rooms()).tables, len(POINTS)
     ways, links = np.tile(POINTS, (n, 1, 1)), np.ones((n, n, n), dtype=np.bool_)
-    lacking = np.array([worth.count_lacking(way, POINTS, np.zeros((n, n), np.uint8), triangles) for way in ways])
-    worth.link_member(ways, 0, links, triangles, triangles)
+    lacking = np.array([worth.count_lacking(way, POINTS, np.zeros((n, n), np.uint8), model) for way in ways])
+    worth.link_member(ways, 0, links, model, model)
     groups = worth.find_groups(links, worth.FIRST_ROBOT)
     worths, partly = worth.weigh_places(lacking, links, groups, np.ones(n, np.float32), 1.0)
-    worth.weigh_tracks(ways, partly, ways, links, groups, 1.0, triangles, triangles)
+    worth.weigh_tracks(ways, partly, ways, links, groups, 1.0, model, model)
     values, sums, _ = best_way.find_values(worths, worths, groups[0], *best_way.list_legs(np.ones((n, n))), 1.0)
     best_way.value_moves(worths, np.ones(n), 1, worths, values, sums, 1.0)
 

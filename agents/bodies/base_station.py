@@ -17,6 +17,7 @@ from agents.team.routers import known_routers
 from agents.team.self_report import SelfReport
 from agents.team.standing_orders import StandingOrders
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from protocol.messages import Mode, State
 
 
@@ -25,7 +26,7 @@ class BaseStation:
 
     Args:
         mission: roster and rates.
-        environment: the map as drawn, for the true lines of sight between the reported places.
+        environment: the link model, or a map in which every line of sight is a link.
         orders: the leader's orders.
         collection: the latest reports of the others.
         now_s: the present time.
@@ -36,12 +37,12 @@ class BaseStation:
     def __init__(
         self,
         mission: Mission,
-        environment: Environment,
+        environment: Environment | LinkModel,
         orders: StandingOrders,
         collection: LatestReports,
         now_s: float,
     ) -> None:
-        self._environment = environment
+        self._links = LinkModel.of(environment)
         self._orders, self._collection = orders, collection
         self._report = SelfReport(mission, "base_station", mission.robot_radius_m, now_s)
         self._name, self._agent = mission.base_station.name, mission.tracked_agent.name
@@ -80,7 +81,7 @@ class BaseStation:
         edges = () if latest is None else latest.edges
         routers = known_routers(self._mission, latest)
         complete = len(places) == self._expected
-        return judge_network(self._environment, self._name, self._agent, places, edges, complete, routers)
+        return judge_network(self._links, self._name, self._agent, places, edges, complete, routers)
 
     def _mode(self, now_s: float) -> Mode:
         if self._orders.latest is None:

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from random import Random
 from typing import Final
 
-from agents.driver import Ranged
+from agents.driver import Ranged, last_visible
 from agents.drivers.limits import GAIN_M_S2, LATENCY, TICK_S
 from agents.drivers.localisation import Localisation
 from agents.drivers.steering import REST, Wheels, foresee, steer
@@ -127,6 +127,7 @@ class DifferentialDriver:
         if self._free is None or self._free.line_of_sight(self._place, place):
             self._place = place
         else:
+            self._place = last_visible(self._free, self._place, place)
             self._wheels = Wheels(0.0, wheels.turning_rad_s)
         x, y = self._known[0] + step[0], self._known[1] + step[1]
         said = self._place if self._localisation is None else self._localisation.pose(self._place, now_s + TICK_S)

@@ -14,6 +14,7 @@ from typing import TypeAlias
 from agents.driving.motion_message import InvalidMotion, to_schedule
 from agents.driving.team_progress import Precedences
 from agents.mission import Mission
+from agents.mission_links import planned_reach_m
 from planning.certificate import Precedence, certify
 from planning.environment import Environment
 from planning.environment.certain_sight import certain_sight
@@ -52,6 +53,7 @@ def certificate_judge(mission: Mission, environment: Environment) -> Judge:
                 ends=motion.joined if motion.connection == "joined" and not asks_nothing else None,
                 sight=sight,
                 touching=True,
+                max_link_m=planned_reach_m(mission),
             )
         except (InvalidMotion, InvalidSchedule) as problem:
             return str(problem)
@@ -72,7 +74,7 @@ def certified_precedences(mission: Mission, environment: Environment) -> Precede
     @lru_cache(REMEMBERED)
     def precedence(motion: OrderedMotion) -> Precedence:
         joined = {"team": tuple(way.member for way in motion.ways), "joined": motion.joined, "none": ()}
-        return Precedence(to_schedule(motion), sight, joined[motion.connection])
+        return Precedence(to_schedule(motion), sight, joined[motion.connection], planned_reach_m(mission))
 
     return precedence
 

@@ -14,23 +14,24 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping
-from dataclasses import dataclass
-from typing import Any, Final, Literal
+from dataclasses import dataclass, replace
+from typing import Final, Literal
 
 from msgspec import structs
 
 from agents.leading.agent_in_way import find_obstacle, is_in_way
-from agents.leading.agent_knowledge import AgentKnowledge
 from agents.leading.dispatcher import Dispatcher, allow_for_s
 from agents.leading.earlier_plans import EarlierPlans
 from agents.leading.lost_robots import LostRobots
 from agents.leading.node_drops import NodeDrops
 from agents.leading.operator_desk import HOLD, OperatorDesk
 from agents.leading.orders import changes_topology, first_order, is_decision, renew
+from agents.leading.request_maker import RequestMaker
 from agents.leading.roll_call import RollCall
 from agents.leading.setbacks import Setbacks
 from agents.mission import Mission
-from agents.planner.planning_job import Answer, Question
+from agents.planner.result import PlanResult
+from agents.policies.request import PlanMemory, PlanRequest
 from agents.records import Advance, Decision, LogLine, Ordered, Planned
 from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, JobDone, Publish, Record
@@ -39,7 +40,7 @@ from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
 from agents.tree.surroundings import OwnBody
 from agents.tree.topology import TeamTree
-from agents.wording import describe_hemmed_in, describe_left_out, describe_plan
+from agents.wording import describe_hemmed_in, describe_left_out, describe_plan, is_on_its_way
 from protocol.election.membership import Presence
 from protocol.messages import Authority, Instruction, OrderedMotion, Plan, Point, Term
 
@@ -78,7 +79,7 @@ class LeaderTerm:
         tree: negotiates the team's tree.
         orders: takes the leader's own orders, like those of any leader; the last one tells how the team stands.
         reports: latest reports of the others.
-        agent: what this peer knows of the agent.
+        requests: gathers what this peer believes.
         body: the leader's own body, if it is a robot.
         desk: has the operators' instructions.
         now_s: the present time.
@@ -93,7 +94,7 @@ class LeaderTerm:
         tree: TeamTree,
         orders: StandingOrders,
         reports: LatestReports,
-        agent: AgentKnowledge,
+        requests: RequestMaker,
         body: OwnBody | None,
         desk: OperatorDesk,
         *,
@@ -102,7 +103,7 @@ class LeaderTerm:
     ) -> None:
         self.term = term
         self._mission, self._allegiance, self._standing = mission, allegiance, orders
-        self._agent, self._tree, self._desk = agent, tree, desk
+        self._requests, self._tree, self._desk = requests, tree, desk
         self._instructions: tuple[Instruction, ...] = ()
         """Those of the operators that the leader plans with."""
         self._complete_by_s = complete_by_s
@@ -116,9 +117,7 @@ class LeaderTerm:
         self._nodes = NodeDrops(mission, last)
         self._order = structs.replace(last, authority=self._authority, motion=None)
         """The last order given, or the next one."""
-        self._answer: Answer | None = None
-        self._notes: dict[Any, Any] = {}
-        """Of the mission's policy."""
+        self._memory = PlanMemory()
         self._plan: Plan | None = last if last.decision else None
         """The plan that stands, also if another leader made it."""
         self._pending: _Pending | None = None
@@ -178,7 +177,7 @@ class LeaderTerm:
             self._log("warning", f"{robot} does not answer: the team goes on without it")
         if self._nodes.look(self._plan, self._roll.states, now_s):
             self._urgent, self._order_at_s = True, now_s
-        goal = self._agent.goal()
+        goal = self._requests.tracker.goal()
         if changed:
             self._setbacks.forget()
         self._urgent = self._urgent or changed or goal != self._goal
@@ -207,37 +206,37 @@ class LeaderTerm:
         others = self._voters - ({self.term.leader, *self._roll.states} - self._dispatcher.newcomers)
         return len(others) < self._majority or self._allegiance.confirmed_s >= self._dispatcher.ordered_s
 
-    def ask(self, now_s: float, *, busy: bool) -> Question | None:
-        """The question to plan now; None if nothing is due, or agent and team are not known well enough.
+    def ask(self, now_s: float, *, busy: bool) -> PlanRequest | None:
+        """The request to plan now; None if nothing is due, or agent and team are not known well enough.
 
         Args:
             now_s: the present time.
             busy: whether a planning job is under way, of this term or an earlier one.
         """
-        question = self.draft(now_s, busy=busy)
-        self._planning = self._planning or question is not None
-        return question
+        request = self.draft(now_s, busy=busy)
+        self._planning = self._planning or request is not None
+        return request
 
-    def draft(self, now_s: float, *, busy: bool) -> Question | None:
-        """The question to prepare an auction with, as :meth:`ask` would give it. The team drives on meanwhile."""
+    def draft(self, now_s: float, *, busy: bool) -> PlanRequest | None:
+        """The request to prepare an auction with, as :meth:`ask` would give it. The team drives on meanwhile."""
         self._urgent = self._setbacks.due(now_s) or self._urgent
         due = (self._replanning.due(now_s) and now_s >= self._rests_until_s) or self._urgent
-        return self._question(now_s) if due and not busy else None
+        return self._request(now_s) if due and not busy else None
 
-    def ask_now(self, now_s: float) -> Question | None:
-        """The question to plan after the auction, with the positions of now."""
-        question = self._question(now_s)
-        self._planning = self._planning or question is not None
-        return question
+    def ask_now(self, now_s: float) -> PlanRequest | None:
+        """The request to plan after the auction, with the positions of now."""
+        request = self._request(now_s)
+        self._planning = self._planning or request is not None
+        return request
 
-    def _question(self, now_s: float) -> Question | None:
+    def _request(self, now_s: float) -> PlanRequest | None:
         if self._tree.collecting:  # no tree could be proposed yet
             self._urgent = True
             return None
         if self._pending is not None or not self._is_complete(now_s) or HOLD in self._instructions:
             return None
-        agent = self._agent.look(now_s)
-        expected, meets = self._desk.expect(agent, now_s)
+        person = self._requests.tracker.target(now_s)
+        expected = self._desk.expect(person, now_s)
         if expected is None:
             return None
         onset = self._dispatcher.onset(now_s)
@@ -246,54 +245,58 @@ class LeaderTerm:
             return None
         previous, in_way = self._plan, None
         self._given_up = self._given_up and self._stands
-        if self._given_up and agent is not None and agent.place is not None:
+        if self._given_up and person is not None and person.position is not None:
             radius_m = self._mission.clear_radius_m
-            in_way = find_obstacle(agent.place, [state.position for state in self._roll.states.values()], radius_m)
+            in_way = find_obstacle(person.position, [state.position for state in self._roll.states.values()], radius_m)
             if previous is not None and in_way is not None and is_in_way(previous, in_way, radius_m):
                 previous = None
-        return Question(
-            way=expected.way, target=expected.target, drift_m_s=expected.drift_m_s, seen_by=expected.seen_by,
-            deaf=expected.deaf, onset=onset, lead_s=self._dispatcher.lead_s, previous=previous,
-            heading=self._dispatcher.heading, lost=self._dispatcher.lost, in_way=in_way, sent=self._desk.sent,
-            meets=meets, routers=self._nodes.routers, asked_s=now_s, notes=self._notes,
-            heard=expected.heard, places=self._dispatcher.places,
+        return replace(
+            self._requests.make(expected, onset, self._nodes.routers, now_s),
+            lead_s=self._dispatcher.lead_s,
+            previous=previous,
+            heading=self._dispatcher.heading,
+            lost=self._dispatcher.lost,
+            in_way=in_way,
+            sent=self._desk.sent,
             tree_rests=not self._tree.may_propose(now_s, urgent=False),
-        ).after(self._answer)  # fmt: skip
+            memory=self._memory,
+        )
 
     def _is_complete(self, now_s: float) -> bool:
         gone = (self._allegiance.presence(robot) is Presence.GONE for robot in self._roll.missing)
         return now_s >= self._complete_by_s or all(gone)
 
     def take(self, done: JobDone, now_s: float) -> None:
-        """Act on the answer of a planning job: decide, or propose another tree, and order the motion."""
+        """Act on the result of a planning job: decide, or propose another tree, and order the motion."""
         self._planning = False
         self._slow_s = allow_for_s(done.duration_s)
         self._rests_until_s = now_s + 2.0 * self._slow_s
         self._complain("error", "planning failed, the last deployment stands: ", done.failure)
         if not done.failure:
-            answer: Answer = done.result
-            self._answer = answer
-            self._effects.append(Record(Planned(planning_s=done.duration_s, in_sight_s=answer.in_sight_s)))
-            self._complain("error", "no motion to the deployment: ", answer.failure)
-            self._complain("warning", "the plan is not for all: ", describe_left_out(answer.left_out))
-            self._complain("warning", "the plan is for the others: ", describe_hemmed_in(answer.hemmed_in))
-            if self._tree.is_in_force(answer.plan.edges):
-                self._decide(answer.plan, done.duration_s)
-                self._go(answer, now_s)
-                if not answer.failure:  # otherwise the motion under way may lead to a tree that was given up
+            result: PlanResult = done.result
+            self._memory = result.memory
+            costs = {robot: dict(terms) for robot, terms in result.costs.items()}
+            self._effects.append(Record(Planned(planning_s=done.duration_s, in_sight_s=result.in_sight_s, costs=costs)))
+            self._complain("error", "no motion to the deployment: ", result.failure)
+            self._complain("warning", "the plan is not for all: ", describe_left_out(result.left_out))
+            self._complain("warning", "the plan is for the others: ", describe_hemmed_in(result.hemmed_in))
+            if self._tree.is_in_force(result.plan.edges):
+                self._decide(result.plan, done.duration_s)
+                self._go(result, now_s)
+                if not result.failure:  # otherwise the motion under way may lead to a tree that was given up
                     self._dispatcher.permit(True)
-            elif not answer.failure and self._may_propose(answer, now_s):
-                self._propose(answer, done.duration_s, now_s)
+            elif not result.failure and self._may_propose(result, now_s):
+                self._propose(result, done.duration_s, now_s)
         self._heed(now_s)
 
-    def _go(self, answer: Answer, now_s: float) -> bool:
-        """Order the motion of an answer; whether the motion under way now belongs to the same plan."""
-        planned = answer.motion
+    def _go(self, result: PlanResult, now_s: float) -> bool:
+        """Order the motion of a result; whether the motion under way now belongs to the same plan."""
+        planned = result.motion
         if planned is None:
             return True
         if self._dispatcher.take(planned, now_s):
             # Such motions are revised within a second, so nobody has to see to them.
-            level: Literal["info", "warning"] = "info" if answer.hasty else "warning"
+            level: Literal["info", "warning"] = "info" if result.short_moves else "warning"
             self._complain(level, "the motion is less than wished: ", planned.reason)
         motion = self._dispatcher.motion
         return motion is not None and motion.plan == planned.motion.plan
@@ -311,16 +314,16 @@ class LeaderTerm:
         base = self._mission.base_station
         return self._tree.serves({base.name: base.start, **self._nodes.routers, **places}, now_s)
 
-    def _may_propose(self, answer: Answer, now_s: float) -> bool:
-        urgent = answer.hasty or self._stands or not self._serves(now_s)
-        return self._setbacks.may_try(answer.plan.edges, now_s) and self._tree.may_propose(now_s, urgent=urgent)
+    def _may_propose(self, result: PlanResult, now_s: float) -> bool:
+        urgent = result.short_moves or self._stands or not self._serves(now_s)
+        return self._setbacks.may_try(result.plan.edges, now_s) and self._tree.may_propose(now_s, urgent=urgent)
 
-    def _propose(self, answer: Answer, planning_s: float, now_s: float) -> None:
+    def _propose(self, result: PlanResult, planning_s: float, now_s: float) -> None:
         """Begin to negotiate another tree, and stop releasing the motion to it until it is in force."""
-        if not self._go(answer, now_s):
+        if not self._go(result, now_s):
             return
         self._dispatcher.permit(False)
-        plan, motion = answer.plan, self._dispatcher.motion
+        plan, motion = result.plan, self._dispatcher.motion
         self._pending = _Pending(plan, planning_s, _revision(motion), self._tree.base_answers)
         self._effects += self._tree.propose(plan.edges, motion, self._mission.topology, describe_plan(plan), now_s)
 
@@ -348,7 +351,7 @@ class LeaderTerm:
         before = self._plan
         self._plan = plan
         if plan.serves != (before is None or before.serves):
-            self._log("info" if plan.serves else "warning", describe_plan(plan))
+            self._log("info" if plan.serves or is_on_its_way(plan) else "warning", describe_plan(plan))
         decides = is_decision(plan, before)
         if before is not None and not decides and plan.placements == before.placements:
             return

@@ -16,21 +16,19 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from typing import Final, Protocol
 
-from agents.leading.agent_knowledge import AgentKnowledge
 from agents.leading.leader_term import GRACE_S, LeaderTerm
 from agents.leading.operator_desk import OperatorDesk
+from agents.leading.request_maker import RequestMaker
 from agents.mission import Mission
-from agents.planner.planning_job import Answer, Question
-from agents.records import LogLine
-from agents.role import Compute, Effect, Event, JobDone, Record
+from agents.planner.result import PlanResult
+from agents.policies.request import PlanRequest
+from agents.role import Compute, Effect, Event, JobDone
 from agents.team.allegiance import AT_ONCE_S, Allegiance
 from agents.team.latest_reports import LatestReports
-from agents.team.link_watch import LinkWatch, PlacePair
 from agents.team.standing_orders import StandingOrders
 from agents.tree.auction import Auctioneer
 from agents.tree.surroundings import OwnBody
 from agents.tree.topology import TeamTree
-from agents.wording import describe_place
 from protocol.messages import Point
 
 PREPARING: Final = "preparing to plan"
@@ -39,7 +37,7 @@ PLANNING: Final = "planning"
 
 
 class Planner(Protocol):
-    """The part of :class:`agents.planner.team_planner.TeamPlanner` that is used here. Pure, so that jobs can run it."""
+    """The part of :class:`agents.planner.planners.Planners` that is used here. Pure, so that jobs can run it."""
 
     def prepare(self) -> None:
         """Build or load all that planning needs."""
@@ -47,7 +45,7 @@ class Planner(Protocol):
     def object_to(self, place: Point) -> str:
         """Why no robot can be sent to a place; empty if one can."""
 
-    def plan(self, question: Question) -> Answer:
+    def plan(self, request: PlanRequest) -> PlanResult:
         """Where everybody should stand, and how everybody gets there."""
 
 
@@ -60,11 +58,10 @@ class Leadership:
         tree: negotiates the team's tree.
         orders: takes this peer's own orders.
         reports: latest reports of the others.
-        agent: what this peer knows of the agent.
+        requests: gathers what this peer believes.
         planner: plans deployments and motions.
         auctioneer: holds an auction before each plan; None: the leader plans alone.
         body: this peer's own body, if it is a robot.
-        link_watch: what has been measured of links.
         now_s: the present time.
     """
 
@@ -77,25 +74,21 @@ class Leadership:
         tree: TeamTree,
         orders: StandingOrders,
         reports: LatestReports,
-        agent: AgentKnowledge,
+        requests: RequestMaker,
         planner: Planner,
         auctioneer: Auctioneer | None,
         body: OwnBody | None,
-        link_watch: LinkWatch,
         now_s: float,
     ) -> None:
         self._mission, self._allegiance, self._tree, self._orders = mission, allegiance, tree, orders
-        self._reports, self._agent, self._planner, self._body = reports, agent, planner, body
+        self._reports, self._requests, self._planner, self._body = reports, requests, planner, body
         self._complete_by_s = now_s + GRACE_S
-        self._auctioneer, self._link_watch = auctioneer, link_watch
-        self._dead_links: tuple[PlacePair, ...] = ()
-        self._silent_routers = frozenset[str]()
-        """Those that the last plan was to do without."""
+        self._auctioneer = auctioneer
         self._desk = OperatorDesk(mission, allegiance, reports, planner.object_to)
         self._prepared = False
         self._leading: LeaderTerm | None = None
         self._asked: LeaderTerm | None = None
-        """The term whose question the planning job answers."""
+        """The term whose request the planning job answers."""
 
     @property
     def next_s(self) -> float:
@@ -124,7 +117,7 @@ class Leadership:
             self._leading = None
         elif self._leading is None or self._leading.term != term:
             self._leading = LeaderTerm(
-                self._mission, term, self._allegiance, self._tree, self._orders, self._reports, self._agent,
+                self._mission, term, self._allegiance, self._tree, self._orders, self._reports, self._requests,
                 self._body, self._desk, now_s=now_s, complete_by_s=self._complete_by_s,
             )  # fmt: skip
         leading = self._leading
@@ -135,40 +128,23 @@ class Leadership:
         effects += self._desk.handle(event, now_s)
         if leading is not None:
             leading.lead(now_s)
-            question = self._ask(leading, now_s, effects)
-            if question is not None:
+            request = self._ask(leading, now_s, effects)
+            if request is not None:
                 self._asked = leading
-                question = replace(
-                    question, dead_links=self._link_watch.places(now_s),
-                    silent_routers=self._link_watch.routers.silent(now_s),
-                )  # fmt: skip
-                effects += self._explain(question)
-                effects.append(Compute(PLANNING, self._planner.plan, (question,)))
+                effects += self._requests.explain(request.links)
+                effects.append(Compute(PLANNING, self._planner.plan, (request,)))
             effects += leading.collect()
         return effects
 
-    def _explain(self, question: Question) -> Iterable[Effect]:
-        """Log what this plan does without, and the one before did not: nobody else says why a chain moves."""
-        silent, self._silent_routers = question.silent_routers - self._silent_routers, question.silent_routers
-        for router in sorted(silent):
-            text = f"nobody is heard over {router}: plans do without it if they can"
-            yield Record(LogLine(level="warning", text=text))
-        known, self._dead_links = self._dead_links, question.dead_links
-        for one, other in question.dead_links:
-            if (one, other) not in known:
-                places = f"{describe_place(one)} and {describe_place(other)}"
-                text = f"no radio gets through in sight between {places}: plans do without that link if they can"
-                yield Record(LogLine(level="warning", text=text))
-
-    def _ask(self, leading: LeaderTerm, now_s: float, effects: list[Effect]) -> Question | None:
-        """The question to plan now. With auctions, one has to close first."""
+    def _ask(self, leading: LeaderTerm, now_s: float, effects: list[Effect]) -> PlanRequest | None:
+        """The request to plan now. With auctions, one has to close first."""
         busy = self._asked is not None
         if self._auctioneer is None:
             return leading.ask(now_s, busy=busy)
         bids = None if busy else self._auctioneer.take()
         if bids is not None:
-            question = leading.ask_now(now_s)
-            return None if question is None else replace(question, bids=bids)
+            request = leading.ask_now(now_s)
+            return None if request is None else replace(request, bids=bids)
         draft = leading.draft(now_s, busy=busy or self._auctioneer.busy)
         if draft is not None:
             effects += self._auctioneer.hold(draft)

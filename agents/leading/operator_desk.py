@@ -11,10 +11,10 @@ import math
 from collections.abc import Callable, Iterable
 from typing import Final
 
-from agents.leading.agent_knowledge import AgentPlace
 from agents.leading.dispatcher import has_heard
 from agents.mission import Mission
 from agents.role import Compute, Effect, Event, Heard, JobDone, Publish
+from agents.targets.target import Target
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
 from protocol.messages import Instruction, OperatorOrder, OrderReply, Point, Term, UnreadableOrder
@@ -55,6 +55,7 @@ class OperatorDesk:
         self.looking: tuple[Term, OperatorOrder] | None = None
         """The order whose place a job looks at, and the term in which it was given."""
         self._allegiance, self._reports = allegiance, reports
+        self._agent, self._chains = mission.tracked_agent.name, mission.redundancy
         self._robots = frozenset(robot.name for robot in mission.robots)
         self._voters, self._majority = mission.voters.voters, mission.voters.majority
         self._wanted: tuple[Term, tuple[Instruction, ...]] | None = None
@@ -83,8 +84,8 @@ class OperatorDesk:
         """Robots that are to go somewhere, and where to."""
         return {order.robot: order.place for order in self.standing if order.robot and order.place}
 
-    def expect(self, agent: AgentPlace | None, now_s: float) -> tuple[AgentPlace | None, bool]:
-        """Where to make the chain to, and whether that is a meeting place to which the agent has yet to come.
+    def expect(self, agent: Target | None, now_s: float) -> Target | None:
+        """What to make the chain to: the agent, or a meeting place to which the agent has yet to come.
 
         An agent that has come ends the meeting.
 
@@ -94,12 +95,12 @@ class OperatorDesk:
         """
         meeting = next((order for order in self.standing if order.what == "meet"), None)
         if meeting is None or meeting.place is None:
-            return agent, False
+            return agent
         if agent is not None and _is_at(agent, meeting.place, now_s):
             if (term := self._allegiance.term) is not None:
                 self._wanted = term, tuple(order for order in self.standing if order != meeting)
-            return agent, False
-        return AgentPlace((meeting.place,)), True
+            return agent
+        return Target(name=self._agent, announced_path=(meeting.place,), is_meeting_place=True, chains=self._chains)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take an order if this peer leads, and answer what can be answered."""
@@ -178,10 +179,10 @@ class OperatorDesk:
         return Publish(reply)
 
 
-def _is_at(agent: AgentPlace, place: Point, now_s: float) -> bool:
+def _is_at(agent: Target, place: Point, now_s: float) -> bool:
     """Whether the agent is surely near a place."""
-    fresh = not agent.supposed if agent.target is None else now_s < agent.target.newest_s + FRESH_S
-    return fresh and agent.place is not None and math.dist(agent.place, place) < MET_M
+    fresh = agent.is_heard if agent.region is None else now_s < agent.region.newest_s + FRESH_S
+    return fresh and agent.position is not None and math.dist(agent.position, place) < MET_M
 
 
 def instruct(standing: tuple[Instruction, ...], new: Instruction) -> tuple[Instruction, ...]:

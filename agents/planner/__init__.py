@@ -1,4 +1,4 @@
-"""Where should everybody stand, and how do they get there?
+"""How does a plan request become goals and a certified motion?
 
-The leader's planning job. Start with :mod:`agents.planner.team_planner`.
+Start with :mod:`agents.planner.team_planner`. A policy chooses the goals (:mod:`agents.policies`).
 """

@@ -16,8 +16,8 @@ Where radio ends at walls, the latter two are a last resort for a team that is o
 comes back late.
 
 A stricter demand may take longer, and the agent does not wait. So each motion gets a rollout, like the proposals of
-:mod:`agents.planner.deployment_planner`. The planner takes the first motion on which the chain to the agent holds about
-as long as if everybody could drive at once; if there is none, the one on which it holds longest.
+:mod:`agents.policies.deployments.deployment_planner`. The planner takes the first motion on which the chain to the
+agent holds about as long as if everybody could drive at once; if there is none, the one on which it holds longest.
 """
 
 from __future__ import annotations
@@ -34,12 +34,14 @@ from agents.driving.motion_level import joined_members
 from agents.driving.motion_message import put_off, to_motion
 from agents.driving.movement_authority import Onset
 from agents.mission import Mission
-from agents.planner import constants
+from agents.mission_links import planned_links
 from agents.planner.clear_onset import clear_onset, take_back
-from agents.planner.rollout import Haste, Prospect
-from agents.planner.whereabouts import Whereabouts
+from agents.planner.constants import MOTION
+from agents.policies.deployments.rollout import Prospect
+from agents.policies.whereabouts import Whereabouts
 from planning.arrays import Floats
 from planning.environment.connectivity import component_labels
+from planning.links.link_model import LinkModel
 from planning.motion import Motion as TeamMotion
 from planning.motion import plan_motion
 from planning.motion_plan import Schedule
@@ -94,6 +96,23 @@ class Candidate(NamedTuple):
     found: TeamMotion
 
 
+class Haste:
+    """Takes the place of a rollout for goals that are near: the sooner all get on, the better.
+
+    Args:
+        goals: of the k members, metres.
+        speed_m_s: of the robots.
+    """
+
+    def __init__(self, goals: Sequence[Point], speed_m_s: float) -> None:
+        self._goals, self._speed_m_s = np.array(goals), speed_m_s
+        self.times_s = np.array(MOTION.hasty_s)
+
+    def worth(self, team: Floats) -> float:
+        """Less the seconds that members at these places, (t, k, 2) metres, still have to drive: the mean over time."""
+        return -float(np.hypot(*(team - self._goals).T).sum()) / len(team) / self._speed_m_s
+
+
 class MotionPlanner:
     """Plans motions. Every answer is a function of its arguments alone.
 
@@ -105,10 +124,9 @@ class MotionPlanner:
     """
 
     def __init__(self, mission: Mission, environment: Environment, placements: PlacementGraph, judge: Judge) -> None:
-        self._constants = constants.PLANNER.motion
-        self._mission, self._environment = mission, environment
-        self._lag_s = constants.PLANNER.motion.lag * mission.braking_s
-        self._stage_s = max(self._constants.stage_s, mission.braking_s)
+        self._mission, self._links = mission, planned_links(mission, environment)
+        self._lag_s = MOTION.lag * mission.braking_s
+        self._stage_s = max(MOTION.stage_s, mission.braking_s)
         self._placements, self._judge = placements, judge
         self.geodesics = placements.geodesics
         self.base, self.agent = mission.base_station.name, mission.tracked_agent.name
@@ -119,7 +137,7 @@ class MotionPlanner:
 
     def find_late(self, onset: Onset) -> dict[str, int]:
         """Robots that have more released stages to drive than others, and how many."""
-        usual = self._constants.backlog
+        usual = MOTION.backlog
         late = {name: math.ceil(own_s / self._stage_s - usual) for name, own_s in onset.backlog_s.items()}
         return {name: stages for name, stages in late.items() if stages > 0}
 
@@ -131,6 +149,7 @@ class MotionPlanner:
         lost: Mapping[str, Floats],
         routers: Mapping[str, Point] | None = None,
         *,
+        links: LinkModel | None = None,
         searches: bool = False,
         hasty: bool = False,
     ) -> PlannedMotion:
@@ -141,7 +160,8 @@ class MotionPlanner:
             options: goals to choose from; the first is preferred.
             agent: whereabouts of the agent at the onset; None will do in haste, unless it announces its way.
             lost: lost robot → places where it may be, (m, 2) float, metres.
-            routers: relays that are no robots; None: those on the map.
+            routers: relays that are no robots; None: those of the link model.
+            links: the link model; None: that of the mission.
             searches: whether the robots look for the agent. Then they need not see each other, where radio passes
                 walls, and the one that finds it may hand back its way.
             hasty: whether the goals are near, and all that counts is to be there soon. Takes one option. Such
@@ -155,17 +175,18 @@ class MotionPlanner:
 
         Complexity: one schedule for each demand tried.
         """
-        chosen = self._constants
-        routers = self._mission.routers if routers is None else routers
-        parted_s = chosen.parted_s if self._may_lose_each_other(onset, routers) else 0.0
+        links = links or self._links
+        if routers is not None:
+            links = replace(links, routers=tuple(routers.items()))
+        parted_s = MOTION.parted_s if self._may_lose_each_other(onset, links) else 0.0
         apart = searches and parted_s == 0.0
         prospect: Haste | Prospect
         if hasty or agent is None:
             prospect = Haste([onset.places[self.base], *options[0].goals.values()], self._mission.robot_speed_m_s)
         else:
             prospect = Prospect(
-                self._environment, agent, self._mission.agent_speed_m_s,
-                np.reshape([*routers.values()], (-1, 2)), routers_see=self._mission.announces,
+                links, agent, self._mission.agent_speed_m_s,
+                np.reshape([*links.working_routers.values()], (-1, 2)), routers_see=self._mission.announces,
             )  # fmt: skip
         ways = [self._geodesics_of(onset, option) for option in options]
         driven_m = np.maximum(prospect.times_s - self._lag_s, 0.0) * self._mission.robot_speed_m_s
@@ -182,16 +203,16 @@ class MotionPlanner:
         for laxity in (3,) if apart else dict.fromkeys((strictest, 3, 1, 2)):
             for option in options:
                 joined = self._demand(onset, option, laxity)
-                effort = chosen.hasty_effort if hasty else chosen.effort if joined else chosen.last_effort
-                found = self._find(onset, option, joined, agent, lost, routers, effort)
+                effort = MOTION.hasty_effort if hasty else MOTION.effort if joined else MOTION.last_effort
+                found = self._find(onset, option, joined, agent, lost, links, effort)
                 holds_s = prospect.worth(_places(found.schedule, prospect.times_s, self._lag_s)[:, :members])
-                worth_s = holds_s - chosen.laxity_s * (laxity - strictest) - chosen.stranded_s * (not found.arrives)
+                worth_s = holds_s - MOTION.laxity_s * (laxity - strictest) - MOTION.stranded_s * (not found.arrives)
                 worth_s -= parted_s * (laxity > 1)
                 candidates.append(Candidate(worth_s, laxity, option, found))
-                if laxity == strictest and found.way == "direct" and holds_s >= hoped_s - chosen.slower_s:
+                if laxity == strictest and found.way == "direct" and holds_s >= hoped_s - MOTION.slower_s:
                     break
             best = max(candidates, key=lambda candidate: candidate.worth_s)
-            if best.found.arrives and (best.laxity < laxity or best.worth_s >= hoped_s - chosen.slower_s):
+            if best.found.arrives and (best.laxity < laxity or best.worth_s >= hoped_s - MOTION.slower_s):
                 break
         less = best.laxity > max(1, strictest) or not best.found.arrives
         reason = candidates[0].found.reason if less else ""
@@ -206,19 +227,19 @@ class MotionPlanner:
         joined: frozenset[str],
         agent: Whereabouts | None,
         lost: Mapping[str, Floats],
-        routers: Mapping[str, Point],
+        links: LinkModel,
         effort: int,
     ) -> TeamMotion:
         """The motion to an option's goals in which these members stay in one network."""
-        mission, apart_m = self._mission, self._mission.clear_radius_m + self._constants.clearance_m
+        mission, apart_m = self._mission, self._mission.clear_radius_m + MOTION.clearance_m
         standing = _standing_alone(lost, 2.0 * mission.clear_radius_m)
         starts = {self.base: onset.places[self.base], **{name: onset.places[name] for name in option.goals}, **standing}
         goals = {name: _goal(option, name, place) for name, place in starts.items()}
-        unscheduled = {name: np.array([place]) for name, place in routers.items()}
+        unscheduled = {name: np.array([place]) for name, place in links.working_routers.items()}
         if agent is not None and self.agent in joined:
-            unscheduled[self.agent] = head(agent.ways[0], self._constants.foresight_s * mission.agent_speed_m_s)
+            unscheduled[self.agent] = head(agent.ways[0], MOTION.foresight_s * mission.agent_speed_m_s)
         return plan_motion(
-            self._environment,
+            links,
             list(starts.values()),
             list(goals.values()),
             [0.0 if name == self.base else mission.clear_radius_m for name in starts],
@@ -234,11 +255,11 @@ class MotionPlanner:
             lag_s=self._lag_s,
         )
 
-    def _may_lose_each_other(self, onset: Onset, routers: Mapping[str, Point]) -> bool:
+    def _may_lose_each_other(self, onset: Onset, links: LinkModel) -> bool:
         """Whether radio ends at walls, and the team is one network now."""
         if self._mission.radio.model == "ideal":
             return False
-        sees = self._environment.visibility_matrix([*onset.places.values(), *routers.values()])
+        sees = links.matrix([*onset.places.values(), *links.working_routers.values()])
         return len(set(component_labels(sees)[: len(onset.places)])) == 1
 
     def _demand(self, onset: Onset, option: Option, laxity: int) -> frozenset[str]:
@@ -270,7 +291,7 @@ class MotionPlanner:
     ) -> PlannedMotion:
         """The motion as an order, certified for the strictest demand that the kept stages before it meet, too."""
         option, found = best.option, best.found
-        schedule = shorten(found.schedule, self._stage_s, self._constants.growth)
+        schedule = shorten(found.schedule, self._stage_s, MOTION.growth)
         new = to_motion(schedule, plan=0, revision=0, first_stage=0, released=-1, connection="none")
         stages = len(new.ways[0].stages)
         standing = (_standing_somewhere(name, way, self._mission.clear_radius_m, stages) for name, way in lost.items())

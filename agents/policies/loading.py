@@ -6,7 +6,7 @@ import difflib
 import inspect
 from typing import Final
 
-from agents.mission import FORESIGHT, PolicyChoice
+from agents.mission import FORESIGHT, Mission, PolicyChoice
 from agents.plug_ins import Socket, UnfitPlugIn
 from agents.policies.policy import Policy
 from agents.policies.site import Site
@@ -16,6 +16,21 @@ SOCKET: Final = Socket(
     "docs/planning.md says what a policy does",
     (FORESIGHT,),
 )
+
+
+OWN_POLICY: Final = "agents.foresight.foresight:Foresight"
+"""The class that the name ``foresight`` stands for."""
+
+WHOLE_DEPLOYMENTS: Final = "agents.policies.deployments.policy:WholeDeployments"
+"""The reference policy for the thesis' cells, searches and auction."""
+
+
+def policy_of(mission: Mission) -> PolicyChoice:
+    """The policy that a mission names, or the reference policy if it asks for one of the thesis' methods."""
+    if mission.policy is not None:
+        return mission.policy
+    asks_for_reference = (mission.placements, mission.search, mission.topology) != ("points", "chain", "optimum")
+    return PolicyChoice(policy=WHOLE_DEPLOYMENTS if asks_for_reference else OWN_POLICY)
 
 
 def check_policy(choice: PolicyChoice) -> type[Policy]:

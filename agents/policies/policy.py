@@ -6,11 +6,12 @@ Sightline does the rest. It makes a plan of the answer, finds motions to there, 
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Protocol
 
-from agents.planner.whereabouts import Whereabouts
+from agents.policies.request import PlanRequest
+from agents.policies.whereabouts import Whereabouts
 from planning.arrays import Floats
 from protocol.messages import Plan, Point
 
@@ -18,13 +19,28 @@ if TYPE_CHECKING:
     from agents.policies.site import Site
 
 
+class _OnDemand:
+    """A field of :class:`Situation` that takes whereabouts, or a function that is called when they are first read."""
+
+    def __get__(self, situation: Situation | None, _: object = None) -> Whereabouts:
+        if situation is None:
+            raise AttributeError("whereabouts")  # tells the dataclass that the field has no default
+        known: Whereabouts | Callable[[], Whereabouts] = vars(situation)["_whereabouts"]
+        if callable(known):
+            known = vars(situation)["_whereabouts"] = known()
+        return known
+
+    def __set__(self, situation: Situation, whereabouts: Whereabouts | Callable[[], Whereabouts]) -> None:
+        vars(situation)["_whereabouts"] = whereabouts
+
+
 @dataclass(frozen=True, eq=False)
 class Situation:
     """How the team stands. Places are metres in the frame of the map."""
 
-    whereabouts: Whereabouts
+    whereabouts: _OnDemand = _OnDemand()
     """All that is known of where the agent may be and go."""
-    robots: Mapping[str, Point]
+    robots: Mapping[str, Point]  # type: ignore[misc]  # the field before has no default, though it seems to
     """Where each robot will be when it can set out."""
     previous: Plan | None = None
     """The plan that stands; None before the first."""
@@ -32,6 +48,15 @@ class Situation:
     """Where robots may stand that take no part."""
     notes: dict[Any, Any] = field(default_factory=dict)
     """For the policy's own use: the same dictionary each time that this leader asks, and empty for another."""
+    request: PlanRequest | None = None
+    """The leader's whole request, of which the fields above are a simpler view; None in a situation made by hand."""
+
+    @property
+    def plan_request(self) -> PlanRequest:
+        """The request, for policies that need it. Raises ValueError in a situation without one."""
+        if self.request is None:
+            raise ValueError("this policy needs the leader's request: give the situation one")
+        return self.request
 
     @property
     def agent(self) -> Point:
@@ -59,6 +84,33 @@ class Posts:
     spares: Mapping[str, Point] = field(default_factory=dict)
     """Of others. Whoever is named nowhere stays where it was sent last. Spares that would stand in somebody get the
     nearest free place."""
+
+
+@dataclass(frozen=True, eq=False, kw_only=True)
+class PlannedPosts(Posts):
+    """Posts together with their plan, from a policy that names its links and reasons itself."""
+
+    plan: Plan
+    short_moves: bool = False
+    """Whether the goals are a few metres away, and the next plan will replace them. Then all that counts is haste."""
+    costs: Mapping[str, Mapping[str, float]] = field(default_factory=dict)
+    """Robot → name of each cost term → its cost of the chosen move. The recording shows them."""
+    memory: object = None
+    """Comes back in the next request, as ``memory.of_policy``."""
+
+    @classmethod
+    def of(
+        cls,
+        plan: Plan,
+        *,
+        short_moves: bool = False,
+        costs: Mapping[str, Mapping[str, float]] | None = None,
+        memory: object = None,
+    ) -> PlannedPosts:
+        """The posts of a plan."""
+        relays = {relay.robot: relay.position for relay in plan.relays}
+        spares = {one.robot: one.position for one in plan.placements if one.spare}
+        return cls(relays, spares, plan=plan, short_moves=short_moves, costs=costs or {}, memory=memory)
 
 
 class Policy(Protocol):

@@ -4,15 +4,13 @@ from __future__ import annotations
 
 import math
 import reprlib
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from itertools import chain, pairwise
-from typing import Any
 
 import numpy as np
 
-from agents.planner.whereabouts import Whereabouts
 from agents.policies.blame import FailedPolicy, locate, name_policy
-from agents.policies.policy import Policy, Posts, Situation
+from agents.policies.policy import PlannedPosts, Policy, Posts, Situation
 from agents.policies.site import Site
 from agents.wording import describe_place
 from planning.trees.deployment import NO_CHAIN
@@ -35,29 +33,27 @@ class PolicyPlanner:
         self._policy, self._site = policy, site
         self._who = f"the policy {name_policy(type(policy))}"
 
-    def plan(
-        self,
-        agent: Whereabouts,
-        robots: Mapping[str, Point],
-        previous: Plan | None,
-        obstacles: Sequence[Point],
-        notes: dict[Any, Any],
-    ) -> Plan:
-        """The policy's answer as a plan that gives each robot exactly one place. Arguments as in :class:`Situation`.
+    def plan(self, situation: Situation) -> PlannedPosts:
+        """The policy's answer with a plan that gives each robot exactly one place.
 
         Raises:
             UnfitPosts: it has another form, or names a robot that takes no part, a place where none can stand, or a
                 relay that does not see the one before.
             FailedPolicy: the policy raises an exception.
         """
-        situation = Situation(agent, robots, previous, obstacles, notes)
-        posts, site = self._ask(situation), self._site
+        posts = self._ask(situation)
+        return posts if isinstance(posts, PlannedPosts) else PlannedPosts.of(self._complete(posts, situation))
+
+    def _complete(self, posts: Posts, situation: Situation) -> Plan:
+        """The plan of posts that a policy has given without one."""
+        site = self._site
         relays = {name: self._checked(name, place, situation) for name, place in posts.relays.items()}
         row = [site.base, *relays.values()]
         for (before, place), name in zip(pairwise(row), relays, strict=True):
             if not site.joins(before, place):
+                lacks = "out of reach of" if site.environment.line_of_sight(before, place) else "out of sight of"
                 raise UnfitPosts(
-                    f"{self._who} sends {name} to {describe_place(place)}, out of sight of the one before at "
+                    f"{self._who} sends {name} to {describe_place(place)}, {lacks} the one before at "
                     f"{describe_place(before)}: choose places that see each other, as Site.chain does"
                 )
         placements = [Placement(robot=name, position=place) for name, place in relays.items()]

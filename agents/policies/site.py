@@ -7,16 +7,18 @@ from typing import TYPE_CHECKING
 import numpy as np
 from numpy.typing import ArrayLike
 
-from agents.planner.routed_chain import RoutedChain
-from agents.planner.whereabouts import Whereabouts, announce
-from agents.policies.policy import Posts, Situation
+from agents.policies.deployments.routed_chain import RoutedChain
+from agents.policies.policy import PlannedPosts, Posts, Situation
+from agents.policies.roadmap import Roadmap
+from agents.policies.search import plan_search
+from agents.policies.whereabouts import Whereabouts, announce
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from planning.placements.placement_graph import PlacementGraph
 from protocol.messages import Point
 
 if TYPE_CHECKING:
-    from agents.planner.deployment_planner import DeploymentPlanner
+    from agents.policies.deployments.deployment_planner import DeploymentPlanner
 
 
 class Site:
@@ -25,7 +27,7 @@ class Site:
     Args:
         environment: the map in which lines of sight are planned.
         base: position of the base station, metres.
-        planner: the planner of the same team.
+        planner: the planner of whole deployments for the same team, or all tables of its floor.
         robot_speed_m_s: greatest speed of the robots.
         agent_speed_m_s: greatest speed of the agent.
         apart_m: least distance between the places of two robots.
@@ -35,7 +37,7 @@ class Site:
         self,
         environment: Environment,
         base: Point,
-        planner: DeploymentPlanner,
+        planner: DeploymentPlanner | Roadmap,
         *,
         robot_speed_m_s: float,
         agent_speed_m_s: float,
@@ -43,7 +45,31 @@ class Site:
     ) -> None:
         self.environment, self.base = environment, base
         self.robot_speed_m_s, self.agent_speed_m_s, self.apart_m = robot_speed_m_s, agent_speed_m_s, apart_m
-        self._planner = planner
+        self._source = planner
+
+    @classmethod
+    def of(cls, roadmap: Roadmap) -> Site:
+        """The site of a mission."""
+        mission = roadmap.mission
+        return cls(
+            roadmap.links.sight,
+            mission.base_station.start,
+            roadmap,
+            robot_speed_m_s=mission.robot_speed_m_s,
+            agent_speed_m_s=mission.agent_speed_m_s,
+            apart_m=roadmap.apart_m,
+        )
+
+    @property
+    def roadmap(self) -> Roadmap:
+        """The mission, its world, and all tables derived from them. Raises ValueError for a site made by hand."""
+        if not isinstance(self._source, Roadmap):
+            raise ValueError("this policy needs the site of a mission: build it with Site.of")
+        return self._source
+
+    @property
+    def _planner(self) -> DeploymentPlanner:
+        return self._source.deployments if isinstance(self._source, Roadmap) else self._source
 
     @property
     def placements(self) -> PlacementGraph:
@@ -56,8 +82,8 @@ class Site:
         return self._planner.graph.geodesics
 
     def sees(self, one: Point, other: Point) -> bool:
-        """Whether there is a line of sight between two places."""
-        return bool(self.environment.line_of_sight(one, other))
+        """Whether there is a line of sight between two places that is short enough to be a link."""
+        return bool(self._planner.links.direct(one, other))
 
     def joins(self, one: Point, other: Point) -> bool:
         """Whether there is a line of sight between two places, or a way over routers."""
@@ -78,8 +104,8 @@ class Site:
     def chain(self, situation: Situation, place: Point) -> dict[str, Point] | None:
         """The cheapest relays between the base station and a place, from the base station outward.
 
-        The cost is what they drive, and a little for each link (:mod:`agents.planner.proposals`). None: these robots
-        make no such chain.
+        The cost is what they drive, and a little for each link (:mod:`agents.policies.deployments.proposals`). None:
+        these robots make no such chain.
 
         Complexity: O(2^k N²) at worst, for k robots and N placements.
         """
@@ -89,10 +115,14 @@ class Site:
         return None if not found else {relay.robot: relay.position for relay in found[0].relays}
 
     def foresight(self, situation: Situation) -> Posts:
-        """The whole deployment that Sightline itself would choose, for policies that change only a part of it."""
+        """The whole deployment that the reference planner would choose, for policies that change only a part of it."""
         plan = self._planner.plan(situation.whereabouts, situation.robots, situation.previous, situation.obstacles)
         spares = {place.robot: place.position for place in plan.placements if place.spare}
         return Posts({relay.robot: relay.position for relay in plan.relays}, spares)
+
+    def search(self, situation: Situation, *, keeps_relays: bool) -> PlannedPosts:
+        """The posts of robots that look for a person whom nobody ranges (:mod:`agents.policies.search`)."""
+        return PlannedPosts.of(plan_search(self.roadmap, situation, keeps_relays=keeps_relays))
 
     def relays_needed(self, whereabouts: Whereabouts) -> int:
         """Least number of relays for an agent that may be there; :data:`NO_CHAIN` if no chain reaches it."""

@@ -12,8 +12,8 @@ from typing import Final
 
 import numpy as np
 
-from agents.planner.constants import PLANNER
-from agents.planner.proposals import path_between
+from agents.policies.deployments.constants import DEPLOYMENTS
+from agents.policies.deployments.proposals import path_between
 from agents.policies.policy import Posts, Situation
 from agents.policies.site import Site
 from planning.arrays import Floats, Ints
@@ -32,7 +32,7 @@ class ThesisPolicy:
 
     def __init__(self, site: Site) -> None:
         self._site = site
-        self._links = PLANNER.chain.metres_per_weight * site.links.weights
+        self._links = DEPLOYMENTS.chain.metres_per_weight * site.links.weights
 
     def plan(self, situation: Situation) -> Posts:
         """The posts for the present goal, which stay the same until there is another."""
@@ -68,9 +68,9 @@ class ThesisPolicy:
         W = np.full((number + 2, number + 2), np.inf)
         W[:number, :number] = self._links
         for place, at in enumerate((self._site.base, goal), number):
-            W[place, :number] = W[:number, place] = PLANNER.chain.metres_per_weight * graph.link_weights(at)
+            W[place, :number] = W[:number, place] = DEPLOYMENTS.chain.metres_per_weight * graph.link_weights(at)
         direct = float(graph.direct_weights(self._site.base, [goal])[0])
-        W[number, number + 1] = W[number + 1, number] = PLANNER.chain.metres_per_weight * direct
+        W[number, number + 1] = W[number + 1, number] = DEPLOYMENTS.chain.metres_per_weight * direct
         np.fill_diagonal(W, 0.0)
         move = np.full((FIRST_ROBOT + len(situation.robots), number + 2), np.inf)
         move[BASE, number] = move[AGENT, number + 1] = 0.0

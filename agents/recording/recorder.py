@@ -7,7 +7,7 @@ a drawing:
 entity                  what is there
 ======================  ==============================================================================
 ``world``               mirrors the map frame (y up) into the viewer's (y down); holds all that follows
-``world/map/...``       ``free`` (picture), ``cells``, ``placements``, ``walls``, ``routers``; static
+``world/map/...``       ``free`` (picture), ``cells``, ``placements``, ``walls``, ``true_walls``, ``routers``; static
 ``world/sight``         all lines of sight between peers
 ``world/chain/...``     links of the current deployment tree: ``in_sight``, ``broken``
 ``world/radio/...``     ``links`` between peers that pass messages on; which way the words of the base station
@@ -20,6 +20,7 @@ entity                  what is there
 ``lambda2``             algebraic connectivity of the team's visibility graph
 ``planning_ms``         how long each planning job took
 ``cost``                of each decision, metres, and the least of chains such as its reason names
+``move_costs/...``      ``<robot>/<term>``: each cost term of the move that the planner chose
 ``certified``           what the motion keeps joined: nothing, the chain, the team, the team and the agent (0 to 3)
 ``in_hand``             of each robot, how many stages are released and not finished
 ``in_sight_s``          how long the last relay will see the agent wherever it goes
@@ -48,6 +49,7 @@ from numpy.typing import NDArray
 
 from agents.driving.motion_level import certified_level
 from agents.mission import Mission
+from agents.mission_links import needs_referee
 from agents.recording.map_picture import draw_map
 from agents.recording.recorder_columns import (
     Columns,
@@ -60,9 +62,9 @@ from agents.recording.recorder_columns import (
 )
 from agents.recording.recorder_estimate import draw_estimate, style_estimates
 from agents.recording.recorder_file import RecordingFile, Served
-from agents.recording.recorder_layout import lay_out_views
+from agents.recording.recorder_layout import MOVE_COSTS, lay_out_views
 from agents.recording.recorder_radio import Hops, draw_hops, style_hops
-from agents.recording.recorder_style import CELL, ROLE_COLOURS, UNKNOWN, WALL, faded, style
+from agents.recording.recorder_style import CELL, ROLE_COLOURS, TRUE_WALL, UNKNOWN, WALL, faded, style
 from agents.recording.tree_layout import lay_out
 from agents.records import (
     Advance,
@@ -137,6 +139,7 @@ class RerunRecorder:
         self._roles: dict[str, str] = {}
         self._robots: list[str] = []
         self._announces = True
+        self._has_referee = False
         self._motion: OrderedMotion | None = None
         self._last: dict[str, Track] = {}
 
@@ -192,6 +195,13 @@ class RerunRecorder:
         self._robots = [entry.name for entry in mission.robots]
         self._announces = mission.announces
 
+    def know_truth(self, mission: Mission, true_floor: Environment | None, *, draws: bool) -> None:
+        """Leave the drawing of links to the referee where peers cannot know them; draw the true walls if ``draws``."""
+        self._has_referee = needs_referee(mission, true_floor)
+        if draws and true_floor is not None:
+            rings = [np.concatenate((ring, ring[:1])) for ring in (true_floor.outer, *true_floor.holes)]
+            self._static("world/map/true_walls", rr.LineStrips2D(rings, colors=TRUE_WALL, radii=-1.0, draw_order=-6.0))
+
     def record(self, time_s: float, peer: str, record: AnyRecord) -> None:
         """Write a record and draw it."""
         if not self._file.open:
@@ -204,7 +214,7 @@ class RerunRecorder:
                 self._draw_track(now_ns, peer, record)
             case Decision():
                 self._draw_decision(now_ns, peer, record)
-            case Connectivity() if self._announces or peer == REFEREE:
+            case Connectivity() if (self._announces and not self._has_referee) or peer == REFEREE:
                 self._draw_connectivity(now_ns, record)
             case Ordered():
                 self._draw_motion(now_ns, record.motion)
@@ -213,6 +223,9 @@ class RerunRecorder:
             case Planned():
                 self._gather(now_ns, "planning_ms", scalar_columns, [1e3 * record.planning_s])
                 self._gather(now_ns, "in_sight_s", scalar_columns, [record.in_sight_s])
+                for robot, terms in record.costs.items():
+                    for term, cost in terms.items():
+                        self._gather(now_ns, f"{MOVE_COSTS}/{robot}/{term}", scalar_columns, [cost])
             case Mishap():
                 self._log(f"log/{peer}", rr.TextLog(record.text, level=rr.TextLogLevel.WARN))
             case Estimate():

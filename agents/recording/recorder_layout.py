@@ -25,6 +25,8 @@ CURVES: Final = (
 )
 """Entity and title."""
 
+MOVE_COSTS: Final = "move_costs"
+
 AREA: Final = "estimate_area"
 AGE: Final = "estimate_age"
 
@@ -38,7 +40,7 @@ ESTIMATE_CURVES: Final = (
 def lay_out_views(
     mission: Mission, bounds: tuple[float, float, float, float] | None, without: Collection[str] = ()
 ) -> rrb.Blueprint:
-    """Map and log on the left; tree, modes and curves on the right.
+    """Map, log and the costs of moves on the left; tree, modes and curves on the right.
 
     Args:
         mission: its roster, and whether the agent announces its place.
@@ -70,9 +72,14 @@ def lay_out_views(
         for entity, name in (CURVES if mission.announces else (*CURVES, *ESTIMATE_CURVES))
         if entity not in without
     ]
+    costs = [
+        rrb.TimeSeriesView(origin=f"/{MOVE_COSTS}/{robot.name}", name=f"Costs of {robot.name}")
+        for robot in mission.robots
+    ]
+    below = rrb.Tabs(log, *costs) if MOVE_COSTS not in without else log
     return rrb.Blueprint(
         rrb.Horizontal(
-            rrb.Vertical(plan, log, row_shares=[7, 2]),
+            rrb.Vertical(plan, below, row_shares=[7, 2]),
             rrb.Vertical(
                 rrb.GraphView(origin="/tree", name="Deployment tree"),
                 rrb.StateTimelineView(origin="/mode", name="Modes"),

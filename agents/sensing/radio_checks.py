@@ -1,6 +1,7 @@
 """Ranges to team members tell how wrong a radio is, for their places are known.
 
-The built-in radio measures one of them with each question to the agent. A real one reports what it likes
+The built-in radio measures one of them with each question to the agent
+(:mod:`agents.ground_truth.teammate_ranges`). A real one reports what it likes
 (:class:`agents.driver.Ranged`). Only members that stand count: the place of one that drives is old when it is heard.
 Nor does a range through unexplored space count, for nobody knows whether walls are in it.
 """
@@ -11,12 +12,10 @@ import math
 from collections.abc import Callable
 
 from agents.mission import Mission
-from agents.role import Heard, Publish, Woken
-from agents.sensing.ranging import Transponder
+from agents.mission_links import planned_reach_m
 from estimation.measurements.learned_bounds import Check
 from planning.environment import Environment
-from protocol.keys import Address
-from protocol.messages import Envelope, Point, RangeReply, RangeRequest, State
+from protocol.messages import Point, State
 
 
 class RadioChecks:
@@ -34,41 +33,26 @@ class RadioChecks:
     ) -> None:
         self._ranging, self._name = mission.ranging, name
         self._environment, self._state_of = environment, state_of
-        self._radio = Transponder(mission, environment, name)
-        self._asks = Address(mission.team, name, "range_request")
+        self._reach_m = planned_reach_m(mission)
         self._others = [peer for peer in mission.voters.voters if peer != name]
         self._turn = 0
 
-    def measure(self, position: Point) -> Check | None:
-        """Range the next team member that stands with the built-in radio; None if there is none."""
+    def next_member(self) -> tuple[str, Point] | None:
+        """Name and position of the team member whose turn it is to be ranged; None if none stands."""
         for _ in self._others:
             self._turn = (self._turn + 1) % len(self._others)
             other = self._others[self._turn]
-            place = self._place(other)
-            if place is not None:
-                range_m = self._range(position, place)
-                if range_m is None:  # only walls keep it from answering
-                    return Check(0.0, math.dist(position, place), hidden=True, answered=False)
-                return self.judge(other, position, range_m)
+            if (place := self._place(other)) is not None:
+                return other, place
         return None
 
-    def _range(self, position: Point, place: Point) -> float | None:
-        """What a radio like the agent's answers from another place; None if it does not."""
-        request = RangeRequest(position=position, correlation="check")
-        said = Envelope(sender=self._name, incarnation=0, sequence=0, sent_at_s=0.0, body=request)
-        for event in (Heard(self._asks, said), Woken(place)):
-            for effect in self._radio.handle(event, 0.0):
-                if isinstance(effect, Publish) and isinstance(effect.body, RangeReply):
-                    return effect.body.range_m
-        return None
-
-    def judge(self, other: str, anchor: Point, range_m: float) -> Check | None:
+    def judge(self, other: str, anchor: Point, range_m: float | None) -> Check | None:
         """Compare a range to a team member with the distance; None if its place is not known, or what is between.
 
         Args:
             other: its name.
             anchor: where this peer was.
-            range_m: what its radio read, metres.
+            range_m: what its radio read, metres; None: it got no answer.
         """
         place = self._place(other)
         if place is None:
@@ -77,6 +61,11 @@ class RadioChecks:
         unwalled = self._environment.unwalled
         if hidden and unwalled is not None and unwalled.line_of_sight(anchor, place):
             return None
+        if range_m is None:  # it tells that walls stop the radio, unless the distance or an unknown wall may be why
+            distance_m = math.dist(anchor, place)
+            return (
+                Check(0.0, distance_m, hidden=True, answered=False) if hidden and distance_m <= self._reach_m else None
+            )
         read_m, _ = self._ranging.corrected(self._name, range_m, 0.0, to_agent=False)
         return Check(read_m, math.dist(anchor, place), hidden)
 

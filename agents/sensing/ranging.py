@@ -1,8 +1,8 @@
 """Two-way ranging over the bus, in place of a radio: a peer's :class:`Ranger` asks, the agent answers.
 
-The asker sends its place. If no known wall is between, the agent's process answers with the distance, whose error is
-bounded; else it does not answer. It reveals nothing else about its place. :class:`Transponder` is the answering part of
-the agent's mind.
+The asker sends its place. If no wall is between and the radio reaches so far, the agent's process answers with the
+distance, whose error is bounded; else it does not answer. It reveals nothing else about its place. :class:`Transponder`
+is the answering part of the agent's mind.
 
 *Both may move* while a question and its answer travel. The range refers to the place that the asker sent, wherever it
 is by now. The agent measures at some moment between question and answer. So when the answer arrives, the agent has
@@ -27,11 +27,12 @@ from random import Random
 from typing import TYPE_CHECKING, Final
 
 from agents.mission import Mission
-from agents.rhythm import Rhythm
+from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Event, Heard, Publish, Ranged, Woken
 from agents.sensing.shared_estimate import SharedEstimate
 from estimation.measurements.learned_bounds import Check
 from planning.environment import Environment
+from planning.radio.reach import nominal_reach_m
 from protocol.messages import Point, RangeReply, RangeRequest
 
 if TYPE_CHECKING:
@@ -95,13 +96,21 @@ class Ranger:
             case Woken(position, lost) if self._is_answered and self._asking.due(now_s):
                 if lost:
                     return ()  # a range from an unknown place tells nothing
-                if self._checks is not None and (check := self._checks.measure(position)) is not None:
-                    self._simulated.append(check)
                 return (self._ask(position, now_s),)
             case Heard(address, envelope) if isinstance(envelope.body, RangeReply):
                 if address.speaker == self._agent and envelope.body.asker == self._name:
                     return self._take(envelope.body, now_s)
         return ()
+
+    def member_to_range(self, now_s: float) -> tuple[str, Point] | None:
+        """The team member that the built-in radio is to range with the question that is due; None if none is."""
+        is_due = now_s >= self.next_s - EARLY_S
+        return self._checks.next_member() if self._checks is not None and is_due else None
+
+    def take_check(self, other: str, anchor: Point, range_m: float | None) -> None:
+        """Take the built-in radio's range from ``anchor`` to a team member, metres; None: there was no answer."""
+        if self._checks is not None and (check := self._checks.judge(other, anchor, range_m)) is not None:
+            self._simulated.append(check)
 
     def _ask(self, position: Point, now_s: float) -> Effect:
         self._asked += 1
@@ -135,7 +144,7 @@ class Transponder:
 
     Args:
         mission: bound, noise and faults of the ranges, and the seed of the noise.
-        environment: the map as drawn. Its walls stop ranges, and its unexplored space does not.
+        environment: the true floor. Its walls stop ranges, and its unexplored space does not.
         owner: whose radio it is; the agent's if empty.
     """
 
@@ -144,6 +153,7 @@ class Transponder:
     def __init__(self, mission: Mission, environment: Environment, owner: str = "") -> None:
         self._ranging = mission.ranging
         self._environment = environment.unwalled or environment
+        self._reach_m = nominal_reach_m(mission.radio)
         self._noise = Random(f"{mission.seed}/{owner}/ranging" if owner else f"{mission.seed}/ranging")
         self._own_bias_m = 0.0 if owner else mission.ranging.simulated.bias_m.get(mission.tracked_agent.name, 0.0)
         self._waiting: dict[str, RangeRequest] = {}
@@ -159,12 +169,22 @@ class Transponder:
         match event:
             case Woken(position):
                 waiting, self._waiting = self._waiting, {}
-                passes_walls = self._ranging.simulated.through_walls
                 for asker, request in waiting.items():
-                    if passes_walls or self._environment.line_of_sight(request.position, position):
+                    if self._answers(request.position, position):
                         yield Publish(self._reply(asker, request, position))
             case Heard(address, envelope) if isinstance(envelope.body, RangeRequest) and not address.operator:
                 self._waiting[address.speaker] = envelope.body
+
+    def read_m(self, asker: str, anchor: Point, position: Point) -> float | None:
+        """What the radio of an asker at ``anchor`` reads of one at ``position``, metres; None: it gets no answer."""
+        if not self._answers(anchor, position):
+            return None
+        return self._reply(asker, RangeRequest(position=anchor, correlation="check"), position).range_m
+
+    def _answers(self, anchor: Point, position: Point) -> bool:
+        if math.dist(anchor, position) > self._reach_m:
+            return False
+        return self._ranging.simulated.through_walls or self._environment.line_of_sight(anchor, position)
 
     def _reply(self, asker: str, request: RangeRequest, position: Point) -> RangeReply:
         faults = self._ranging.simulated

@@ -3,7 +3,7 @@
 Both are silent. But the team knows where the agent can have walked since its last answer, and what those see who ranged
 it until then. If hardly any of that ground is hidden from all of them, they should have been answered: the radio has
 failed, and the agent may still stand in front of a robot that hears nothing. A radio that is heard through walls has
-failed wherever it falls silent.
+failed wherever it falls silent, unless its reach ends somewhere.
 
 A wall that no map has, such as a closed door, looks the same. So this is believed for some time only.
 """
@@ -17,6 +17,7 @@ from typing import Final
 import shapely
 
 from agents.mission import Mission
+from agents.mission_links import planned_reach_m
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
 from planning.environment.tiles import tile_around
@@ -50,6 +51,7 @@ class SilentRadio:
         place_of: Callable[[str], Point | None],
     ) -> None:
         self._name, self._sight, self._estimate, self._place_of = name, sight, estimate, place_of
+        self._reach_m = planned_reach_m(mission)
         self._unseen_s = 2.0 / mission.ranging.rate_hz
         self._judged_s, self._failed = -math.inf, False
 
@@ -74,15 +76,18 @@ class SilentRadio:
         state = self._estimate.ranges.state_at(now_s)
         if state.region is None:
             return False
-        if state.radios.through_walls and not state.radios.distrusted:
+        if state.radios.through_walls and not state.radios.distrusted and self._reach_m == math.inf:
             return True
         witnesses = self._estimate.seen_by(newest_s)
         places = (position if name == self._name else self._place_of(name) for name in witnesses)
         return self._hidden_m2(state.region, [place for place in places if place is not None]) < HIDDEN_M2
 
     def _hidden_m2(self, region: shapely.Geometry, places: Iterable[Point]) -> float:
-        """How much of a region is perhaps hidden from all of some places."""
+        """How much of a region is perhaps hidden from all of some places, or beyond their reach."""
         hidden = region
         for place in places:
-            hidden = shapely.intersection(hidden, self._sight.hidden(place, tile_around(region)))
+            unheard = self._sight.hidden(place, tile_around(region))
+            if self._reach_m < math.inf:
+                unheard = shapely.union(unheard, shapely.difference(region, shapely.Point(place).buffer(self._reach_m)))
+            hidden = shapely.intersection(hidden, unheard)
         return float(shapely.area(hidden))

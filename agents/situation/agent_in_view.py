@@ -13,6 +13,7 @@ from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.shared_estimate import SharedEstimate
 from planning.arrays import Bools
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from protocol.messages import Point
 
 SILENT_S: Final = 2.0
@@ -48,12 +49,12 @@ class AnnouncedInView:
     """An agent that announces where it is.
 
     Args:
-        environment: the map as drawn.
+        links: the link model, or a map in which every line of sight is a link.
         place: where it was when it spoke last.
     """
 
-    def __init__(self, environment: Environment, place: AnnouncedPlace) -> None:
-        self._environment, self._place = environment, place
+    def __init__(self, links: Environment | LinkModel, place: AnnouncedPlace) -> None:
+        self._links, self._place = LinkModel.of(links), place
 
     @property
     def heard_s(self) -> float:
@@ -70,11 +71,11 @@ class AnnouncedInView:
         return AgentRegion(place, max(0.0, now_s - spoke_s))
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:  # noqa: ARG002 - the place says it all
-        """By the line of sight to that place, unless the agent is silent."""
+        """By the link to that place, unless the agent is silent."""
         region = self.region(now_s)
         if region is None or region.age_s > SILENT_S:
             return None
-        return self._environment.line_of_sight(place, region.center)
+        return self._links.direct(place, region.center)
 
 
 class RangedInView:
@@ -82,12 +83,12 @@ class RangedInView:
 
     Args:
         mission: what the radios do.
-        environment: the map as drawn.
+        links: the link model, or a map in which every line of sight is a link.
         estimate: the shared estimate.
     """
 
-    def __init__(self, mission: Mission, environment: Environment, estimate: SharedEstimate) -> None:
-        self._environment, self._estimate = environment, estimate
+    def __init__(self, mission: Mission, links: Environment | LinkModel, estimate: SharedEstimate) -> None:
+        self._links, self._estimate = LinkModel.of(links), estimate
         self._asks = mission.agent_simulated
         self._through_walls = mission.ranging.through_walls
         """Whether radios are known to pass walls, as of when the region was last asked for."""
@@ -106,7 +107,7 @@ class RangedInView:
         return AgentRegion(target.center, max(0.0, now_s - target.newest_s), target.area_m2, target.rings)
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:
-        """By the peer's latest ranges, if walls stop its radio; otherwise by lines of sight to the whole region."""
+        """By the peer's latest ranges, if walls stop its radio; otherwise by links to the whole region."""
         if not self._through_walls:
             if peer in self._estimate.seen_by(now_s):
                 return True
@@ -115,5 +116,5 @@ class RangedInView:
         target = self._estimate.target(now_s)
         if target is None:
             return None
-        seen: Bools = np.asarray(self._environment.line_of_sight(place, target.samples))
+        seen: Bools = np.asarray(self._links.direct(place, target.samples))
         return True if seen.all() else None if seen.any() else False

@@ -13,6 +13,7 @@ import numpy as np
 from agents.team.link_watch import LinkWatch
 from planning.environment import Environment
 from planning.environment.connectivity import component_labels
+from planning.links.link_model import LinkModel
 from protocol.messages import ChainLink, NamedEdge, Point
 
 WHOLE: Final = frozenset[str]()
@@ -23,14 +24,14 @@ class ChainWatch:
     """See the module.
 
     Args:
-        environment: the map as drawn.
+        links: the link model, or a map in which every line of sight is a link.
         base: name of the base station.
         agent: name of the agent.
         link_watch: knows which links carry nothing, though their ends see each other.
     """
 
-    def __init__(self, environment: Environment, base: str, agent: str, link_watch: LinkWatch) -> None:
-        self._environment, self._base, self._agent = environment, base, agent
+    def __init__(self, links: Environment | LinkModel, base: str, agent: str, link_watch: LinkWatch) -> None:
+        self._link_model, self._base, self._agent = LinkModel.of(links), base, agent
         self._link_watch = link_watch
         self.holds: bool | None = None
         """Whether lines of sight join the agent to a base station that is heard; None: nobody can tell."""
@@ -108,13 +109,13 @@ class ChainWatch:
     def _sees(
         self, ends: NamedEdge, places: Mapping[str, Point], sees_agent: Callable[[str, Point], bool | None]
     ) -> bool | None:
-        """Whether the ends of a link see each other."""
+        """Whether the ends of a link see each other, and are within reach."""
         members = [end for end in ends if end != self._agent]
         if not members or any(end not in places for end in members):
             return None  # the former is an order of nobody's planner
         if len(members) == 1:
             return sees_agent(members[0], places[members[0]])
-        return self._environment.line_of_sight(places[members[0]], places[members[1]])
+        return self._link_model.direct(places[members[0]], places[members[1]])
 
     def _is_dead(self, ends: NamedEdge, places: Mapping[str, Point], now_s: float) -> bool:
         """Whether a link whose ends see each other carries nothing; False if it is not known where they are."""
@@ -127,7 +128,7 @@ class ChainWatch:
         if self._base not in places:
             return frozenset()
         names = [self._base, *(name for name in places if name != self._base)]
-        seen = self._environment.visibility_matrix([places[name] for name in names])
+        seen = self._link_model.matrix([places[name] for name in names])
         for one, other in np.argwhere(np.triu(seen, 1)).tolist():
             if self._is_dead((names[one], names[other]), places, now_s):
                 seen[one, other] = seen[other, one] = False

@@ -28,7 +28,7 @@ from agents.team.link_watch import LinkWatch
 from agents.team.routers import known_routers
 from agents.team.standing_orders import StandingOrders
 from agents.tree.surroundings import OwnBody
-from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from protocol.election.membership import Presence
 from protocol.messages import AlarmReport, ChainReport, EstimateReport, Point
 
@@ -68,7 +68,7 @@ class SituationReports:
 
     Args:
         mission: the roster.
-        environment: the map as drawn.
+        links: the link model on the map as drawn.
         allegiance: says who leads, and who is there.
         orders: the leader's orders.
         reports: latest reports of the others.
@@ -85,7 +85,7 @@ class SituationReports:
     def __init__(
         self,
         mission: Mission,
-        environment: Environment,
+        links: LinkModel,
         allegiance: Allegiance,
         orders: StandingOrders,
         reports: LatestReports,
@@ -95,12 +95,12 @@ class SituationReports:
         link_watch: LinkWatch,
         now_s: float,
     ) -> None:
-        self._mission, self._environment = mission, environment
+        self._mission, self._environment = mission, links.sight
         self._allegiance, self._orders, self._reports = allegiance, orders, reports
         self._agent_in_view, self._leading, self._body = agent, leading, body
         self._agent, self._base = mission.tracked_agent.name, mission.base_station
         self._robots, self._voters = tuple(robot.name for robot in mission.robots), mission.voters
-        self._chain = ChainWatch(environment, self._base.name, self._agent, link_watch)
+        self._chain = ChainWatch(links, self._base.name, self._agent, link_watch)
         self._alarms, self._standstill = AlarmBook(), Standstill()
         self._looking, self._speaking, self._listening = (Rhythm(time_s, 0.0) for time_s in (LOOK_S, SPEAK_S, LISTEN_S))
         self._begun_s, self._begun, self._looked_s = now_s, False, now_s

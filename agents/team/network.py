@@ -1,21 +1,23 @@
-"""Who sees whom in a team, by true lines of sight between the latest reported positions."""
+"""Who is linked with whom in a team, by the latest reported positions."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from functools import lru_cache
 from itertools import combinations
 
 import numpy as np
 
 from agents.records import Connectivity
+from planning.arrays import Bools
 from planning.environment import Environment
 from planning.environment.connectivity import algebraic_connectivity, component_labels
+from planning.links.link_model import LinkModel
 from protocol.messages import Point
 
 
 def judge_network(
-    environment: Environment,
+    links: Environment | LinkModel,
     base: str,
     agent: str,
     places: Mapping[str, Point],
@@ -23,10 +25,10 @@ def judge_network(
     complete: bool,
     routers: Mapping[str, Point],
 ) -> Connectivity:
-    """Judge lines of sight between the members that are heard. A member that is not heard is connected to nobody.
+    """Judge the links between the members that are heard. A member that is not heard is connected to nobody.
 
     Args:
-        environment: the map as drawn.
+        links: the link model, or a map in which every line of sight is a link.
         base: name of the base station, which has a place.
         agent: name of the agent, which may have none.
         places: member → position, metres, map frame.
@@ -37,7 +39,20 @@ def judge_network(
     Complexity: O(n² w + n³) for n members and routers, and w walls.
     """
     places = {**places, **routers}
-    seen = environment.visibility_matrix(list(places.values()))
+    seen = LinkModel.of(links).matrix(list(places.values()))
+    return describe_network(seen, base, agent, places, edges, complete, routers)
+
+
+def describe_network(
+    seen: Bools,
+    base: str,
+    agent: str,
+    places: Mapping[str, Point],
+    edges: Sequence[tuple[str, str]],
+    complete: bool,
+    routers: Collection[str],
+) -> Connectivity:
+    """As :func:`judge_network`, given which of ``places``, routers included, are linked: (n, n) bool."""
     if routers:
         label = component_labels(seen)
         useful = [name not in routers or label[row] == label[[*places].index(base)] for row, name in enumerate(places)]

@@ -1,9 +1,9 @@
 """The auction: all voters search together for the next tree, one edge away from the present one.
 
-The leader publishes an auction lot (:mod:`agents.planner.auction_lot`). Every voter searches for the best chain that
-replaces one of its own links (:meth:`agents.planner.bidding.Bidder.offers`), all at the same time and beside their
-control loops. The best offer is the chain that the leader would have found alone with the search ``"one-edge"`` (thesis
-§3.6, algorithm 7). The leader's plan uses it instead of that search.
+The leader publishes an auction lot (:mod:`agents.policies.deployments.auction_lot`). Every voter searches for the best
+chain that replaces one of its own links (:meth:`agents.policies.deployments.bidding.Bidder.offers`), all at the same
+time and beside their control loops. The best offer is the chain that the leader would have found alone with the search
+``"one-edge"`` (thesis §3.6, algorithm 7). The leader's plan uses it instead of that search.
 
 An auction closes when all have bid, and after :data:`OPEN_S` at the latest. Late bids are dropped; the next auction
 follows soon. Lots and bids are repeated, so that lost messages cost only time. The team drives on meanwhile, and the
@@ -20,8 +20,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Final, Protocol
 
-from agents.planner.auction_lot import AuctionLot, Bids, from_auction, to_auction
-from agents.planner.planning_job import Question
+from agents.policies.deployments.auction_lot import AuctionLot, Bids, from_auction, to_auction
+from agents.policies.request import PlanRequest
 from agents.records import LogLine
 from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record
 from agents.team.allegiance import AT_ONCE_S, Allegiance
@@ -39,9 +39,9 @@ AGAIN_S: Final = 0.08
 
 
 class LotPlanner(Protocol):
-    """The part of :class:`agents.planner.team_planner.TeamPlanner` that is used here. Pure, so that jobs can run it."""
+    """The part of :class:`agents.planner.planners.Planners` that is used here. Pure, so that jobs can run it."""
 
-    def auction_lot(self, question: Question) -> AuctionLot:
+    def auction_lot(self, request: PlanRequest) -> AuctionLot:
         """What to auction before the leader plans."""
 
     def bid(self, auction_lot: AuctionLot, bidder: str) -> tuple[Offer, ...]:
@@ -104,10 +104,10 @@ class Auctioneer:
         """Whether an auction is open, or its outcome waits to be taken."""
         return self._held is not None or self._bids is not None
 
-    def hold(self, question: Question) -> list[Effect]:
+    def hold(self, request: PlanRequest) -> list[Effect]:
         """Begin an auction before the leader plans; only when not :attr:`busy`."""
         self._held = _Held()
-        return [Compute(DESCRIBING, self._planner.auction_lot, (question,))]
+        return [Compute(DESCRIBING, self._planner.auction_lot, (request,))]
 
     def take(self) -> Bids | None:
         """The outcome of a closed auction, once; without offers if the auction could not be held."""

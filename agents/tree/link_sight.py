@@ -22,6 +22,7 @@ from msgspec import structs
 from agents.driving.motion_message import InvalidMotion, end_stage, to_schedule
 from planning.certificate import certify
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.motion_plan import InvalidSchedule
 from planning.paths.polyline import length, walk
 from protocol.messages import LinkView, MemberWay, NamedEdge, NewLink, OrderedMotion, Point
@@ -37,8 +38,8 @@ PIECE_M: Final = 0.5
 class Scene:
     """All that links are judged by."""
 
-    environment: Environment
-    """The map that lines of sight are planned in."""
+    environment: Environment | LinkModel
+    """The links that plans rely on, or the map that lines of sight are planned in."""
     motion: OrderedMotion | None
     """The motion under way or proposed; None: everybody stands."""
     places: Mapping[str, Point]
@@ -79,7 +80,10 @@ def _judge(scene: Scene, name: str, link: NewLink) -> LinkView:
     stage = _first_stage(scene, link.ends)
     if stage is None:
         what = "where they stand" if scene.motion is None else "where they come to a stop"
-        return LinkView(peer=other, verdict="refuses", reason=f"{name} and {other} do not see each other {what}")
+        too_far = ", or are too far apart" if LinkModel.of(scene.environment).is_limited else ""
+        return LinkView(
+            peer=other, verdict="refuses", reason=f"{name} and {other} do not see each other {what}{too_far}"
+        )
     if link.since is None or scene.motion is None:
         return LinkView(peer=other, verdict="sees")
     begins = max(link.since.stage, scene.motion.first_stage)  # finished stages are not in the motion any more
@@ -90,7 +94,7 @@ def _judge(scene: Scene, name: str, link: NewLink) -> LinkView:
 
 
 def _first_stage(scene: Scene, link: NamedEdge) -> int | None:
-    motion, environment = scene.motion, scene.environment
+    motion, links = scene.motion, LinkModel.of(scene.environment)
     moving = {}
     if motion is not None:
         # A router that is somewhere on its way is where it always is.
@@ -105,27 +109,29 @@ def _first_stage(scene: Scene, link: NamedEdge) -> int | None:
         known = {**scene.places, **{name: way.waypoints[-1] for name, way in moving.items()}}
         if any(end not in known for end in link):
             return None
-        sees = bool(environment.line_of_sight(np.array(known[link[0]]), np.array(known[link[1]])))
+        sees = links.direct(known[link[0]], known[link[1]])
         return (0 if motion is None else end_stage(motion)) if sees else None
     both = [moving[end] for end in link]
-    if not environment.is_convex and not bool(
-        environment.line_of_sight(*(np.array(way.waypoints[-1]) for way in both))
-    ):
+    if not _links_all(links) and not links.direct(both[0].waypoints[-1], both[1].waypoints[-1]):
         return None
     # If two see each other from a stage on, they do from any later one on.
     low, high = 0, len(both[0].stages) - 1
     while low < high:
         middle = (low + high) // 2
-        if _see_each_other(environment, motion, both, middle):
+        if _see_each_other(links, motion, both, middle):
             high = middle
         else:
             low = middle + 1
     return motion.first_stage + low
 
 
-def _see_each_other(environment: Environment, motion: OrderedMotion, ways: Sequence[MemberWay], first: int) -> bool:
+def _links_all(links: LinkModel) -> bool:
+    return links.sight.is_convex and not links.is_limited
+
+
+def _see_each_other(links: LinkModel, motion: OrderedMotion, ways: Sequence[MemberWay], first: int) -> bool:
     """Whether two members see each other from this stage on; ``first`` counts from the first stage in the motion."""
-    if environment.is_convex:
+    if _links_all(links):
         return True
     rest = tuple(
         # Discs do not matter here, only lines of sight.
@@ -139,7 +145,9 @@ def _see_each_other(environment: Environment, motion: OrderedMotion, ways: Seque
     )
     try:
         schedule = to_schedule(structs.replace(motion, ways=rest))
-        return certify(schedule, environment, links=[(rest[0].member, rest[1].member)]).valid
+        return certify(
+            schedule, links.sight, links=[(rest[0].member, rest[1].member)], max_link_m=links.max_length_m
+        ).valid
     except (InvalidMotion, InvalidSchedule):
         return False
 
@@ -153,6 +161,7 @@ def _first_stage_with_agent(scene: Scene, motion: OrderedMotion, relay: MemberWa
 
 
 def _sees_some(scene: Scene, place: Point) -> bool:
-    if scene.may_be is None or (scene.may_be and scene.environment.is_convex):
+    links = LinkModel.of(scene.environment)
+    if scene.may_be is None or (scene.may_be and _links_all(links)):
         return True
-    return bool(scene.may_be) and bool(np.any(scene.environment.line_of_sight(np.array(place), np.array(scene.may_be))))
+    return bool(scene.may_be) and bool(np.any(links.direct(np.array(place), np.array(scene.may_be))))

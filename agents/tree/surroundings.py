@@ -14,6 +14,7 @@ from agents.team.standing_orders import StandingOrders
 from agents.tree.link_sight import Scene, places_on
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
+from planning.links.link_model import LinkModel
 from protocol.messages import NewLink, OrderedMotion, Point, State
 
 
@@ -47,7 +48,7 @@ class Surroundings:
 
     Args:
         mission: the roster.
-        environment: the map that lines of sight are planned in.
+        environment: the links that plans rely on, or the map that lines of sight are planned in.
         name: name of this peer.
         orders: the orders that it has taken.
         others: latest reports of the others.
@@ -58,14 +59,14 @@ class Surroundings:
     def __init__(
         self,
         mission: Mission,
-        environment: Environment,
+        environment: Environment | LinkModel,
         name: str,
         orders: StandingOrders,
         others: LatestReports,
         body: OwnBody | None,
         estimate: AgentEstimate | None,
     ) -> None:
-        self.environment = environment
+        self.environment = LinkModel.of(environment)
         self.agent = mission.tracked_agent.name
         self._inexact = mission.margin_m > 0.0
         self._name, self._base = name, mission.base_station
@@ -99,7 +100,7 @@ class Surroundings:
         """The agent's places, which may be nearer to a wall than sight is planned if bodies are inexact."""
         if not self._inexact:
             return places
-        return tuple((float(x), float(y)) for x, y in pulled_inside(self.environment, places))
+        return tuple((float(x), float(y)) for x, y in pulled_inside(self.environment.sight, places))
 
     def ready_to_judge(self, links: Sequence[NewLink], now_s: float) -> tuple[Scene, tuple[NewLink, ...]]:
         """The links that this peer can judge now, since it has accepted their motion, and what to judge them by."""

@@ -25,6 +25,7 @@ from agents.tree.link_sight import Scene, judge_links, stages_in_sight
 from agents.tree.surroundings import AgentEstimate, OwnBody, Surroundings
 from agents.wording import describe_given_up
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from protocol import core
 from protocol.core import Note, Tick, TickAt
 from protocol.election.membership import Presence
@@ -75,7 +76,7 @@ class TeamTree:
 
     Args:
         mission: the roster.
-        environment: the map that lines of sight are planned in.
+        environment: the links that plans rely on, or the map that lines of sight are planned in.
         allegiance: tells whom this peer obeys, and whether it leads.
         orders: the orders that it has taken.
         others: latest reports of the others.
@@ -89,7 +90,7 @@ class TeamTree:
     def __init__(
         self,
         mission: Mission,
-        environment: Environment,
+        environment: Environment | LinkModel,
         allegiance: Allegiance,
         orders: StandingOrders,
         others: Others,

@@ -38,7 +38,9 @@ def prepare(
         for warning in preparation.warnings:
             tell(f"Warning: {warning}", style="yellow")
         mission = on_network(file, preparation)
-        for name, peers in write_host_folders(folder, file, mission, preparation.environment).items():
+        for name, peers in write_host_folders(
+            folder, file, mission, preparation.environment, preparation.casting.true_floor
+        ).items():
             install = " and ".join(packages_to_install(mission, peers))
             todo = f"copy it to {network.hosts[peers[0]]}, "
             todo += f"install {install} there as it is here, " if install else ""

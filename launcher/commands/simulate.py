@@ -60,13 +60,11 @@ def _simulate(
     from msgspec import to_builtins
     from rich.progress import MofNCompleteColumn, Progress
 
-    from launcher.review.recorded_simulation import record_simulation
-    from launcher.review.report import measure
+    from launcher.api import simulate_prepared
     from launcher.review.report_table import render
     from launcher.scenario_file.drivers import check_virtual
-    from launcher.scenario_file.fault_timetable import Timetable, read_timetable
+    from launcher.scenario_file.fault_timetable import read_timetable
     from launcher.scenario_file.preparation import prepare
-    from launcher.simulation import simulate as simulate_mission
     from launcher.simulation.mission_pool import run_seeds
     from launcher.simulation.simulation import UNTIL_TOLD_S
 
@@ -76,9 +74,7 @@ def _simulate(
     for warning in preparation.warnings:
         tell(f"Warning: {warning}", err, "yellow")
     mission, environment = preparation.mission, preparation.environment
-    faults = preparation.scenario.faults
-    if timetable is not None:
-        faults += read_timetable(timetable, [entry.name for entry in mission.processes]).faults
+    faults = None if timetable is None else read_timetable(timetable, [entry.name for entry in mission.processes])
     length_s = duration_s or mission.duration_s or UNTIL_TOLD_S
     conduct = None
     if console:
@@ -87,14 +83,15 @@ def _simulate(
         conduct = partial(show_simulation, mission, environment)
 
     def run(seed: int) -> Metrics:
-        trace = record_simulation(
-            record if seed == mission.seed else None, preparation, seed,
-            lambda recorder: simulate_mission(
-                mission, environment, recorder=recorder, duration_s=length_s, seed=seed, casting=preparation.casting,
-                faults=Timetable(faults=faults), loss=loss, conduct=conduct,
-            ),
-        )  # fmt: skip
-        return measure(trace, environment)
+        return simulate_prepared(
+            preparation,
+            seed,
+            duration_s=length_s,
+            record=record if seed == mission.seed else None,
+            more_faults=faults,
+            loss=loss,
+            conduct=conduct,
+        )
 
     begun_s = time.perf_counter()
     numbers = range(mission.seed, mission.seed + seeds)

@@ -12,7 +12,7 @@ import numpy as np
 import shapely
 
 import maps
-from agents.planner.deployment_planner import DeploymentPlanner
+from agents.policies.deployments.deployment_planner import DeploymentPlanner
 from launcher.scenario_file.ground import Ground, load_map, read_with_map
 from launcher.scenario_file.robot_tables import Robots
 from launcher.scenario_file.scenario import (

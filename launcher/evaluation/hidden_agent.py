@@ -26,10 +26,10 @@ def hide_agent(ready: Preparation, seed: int) -> tuple[Mission, float]:
         That, and the seconds that the farthest robot needs to there.
     """
     mission, agent = ready.mission, ready.mission.tracked_agent
-    walks = CompiledMap(ready.environment, radius_m=mission.agent_radius_m, containing=agent.start).geodesics
+    walks = CompiledMap(ready.casting.truth.floor, radius_m=mission.agent_radius_m, containing=agent.start).geodesics
     start = Tour(walks, seed).choose(mission.base_station.start) or agent.start
     roster = tuple(structs.replace(entry, start=start) if entry == agent else entry for entry in mission.roster)
-    drives = ready.casting.planner().graph.geodesics
+    drives = ready.casting.roadmap.graph.geodesics
     away_m = max(drives.length(drives.nearest(robot.start), drives.nearest(start)) for robot in mission.robots)
     return structs.replace(mission, roster=roster), away_m / mission.robot_speed_m_s
 

@@ -85,8 +85,8 @@ class Cell:
         longest = max(breaks, key=lambda one: one.lasted_s, default=None)
         kept, from_s = shares.chain_connected or 0.0, metrics.first_deployment_s or 0.0
         hindsight = max(kept, self.hindsight.share(trace, from_s))
-        drives = ready.casting.planner().graph.geodesics
-        at_most = share_at_most(trace, from_s, ready.environment, drives, mission.robot_speed_m_s)
+        drives = ready.casting.roadmap.graph.geodesics
+        at_most = share_at_most(trace, from_s, ready.casting.truth.floor, drives, mission.robot_speed_m_s)
         return Outcome(
             state=self.state(seed), map=self.floor.name, policy=self.policy, behaviour=self.walk.text,
             team=self.size.text, robots=metrics.robots, seed=seed, duration_s=self.duration_s,
@@ -131,7 +131,7 @@ def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration
     ready = prepare(floor.file, lambda _: None, (scenario, floor.ground))
     check_virtual(floor.file, ready.mission)
     ready.casting.team_planner()  # built here, to be shared
-    hindsight = Hindsight(ready.casting.planner().graph, robots.speed_m_s)
+    hindsight = Hindsight(ready.casting.roadmap.graph, robots.speed_m_s)
     return Cell(floor, walk, policy, size, duration_s, ready, hindsight)
 
 

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 
 from agents.drivers.loading import BUILT_IN, load
+from agents.floor_files import save_floors
 from agents.mission import Mission, read_mission, write_mission
 from agents.policies.loading import SOCKET, check_policy
 from launcher.hosts.driver_files import driver_files, installed_package
@@ -30,7 +31,7 @@ KEYS: Final = "keys"
 
 
 def write_host_folders(
-    folder: Path, scenario: Path, mission: Mission, environment: Environment
+    folder: Path, scenario: Path, mission: Mission, environment: Environment, true_floor: Environment | None = None
 ) -> Mapping[str, Sequence[str]]:
     """Write a folder for each host that joins. What else is in them stays.
 
@@ -39,6 +40,7 @@ def write_host_folders(
         scenario: its file.
         mission: with endpoints on several hosts.
         environment: the map.
+        true_floor: the floor of the simulated bodies, if it differs from the map.
 
     Returns:
         Name of each folder → peers that run there.
@@ -55,7 +57,7 @@ def write_host_folders(
             home = folder / names[0]
             home.mkdir(parents=True, exist_ok=True)
             (home / "scenario.toml").write_bytes(scenario.read_bytes())
-            environment.save(home / mission.map_path)
+            save_floors(home, mission, environment, true_floor)
             own = _take_plug_ins(mission, names, home / DRIVERS)
             if mission.keys:
                 KeyFolder(Path(mission.keys)).hand_out(names, home / KEYS)

@@ -31,6 +31,7 @@ from launcher.scenario_file.fault_timetable import (
     Slow,
     Stuck,
     concerns,
+    cut_pairs,
     describe,
     pace_of,
 )
@@ -169,7 +170,7 @@ class Chaos:
 
     def _tell(self, fault: Fault, text: str, *, over: bool = False) -> None:
         who = (fault.who,) if isinstance(fault, PeerFault) else tuple(_touched(fault, self._names))
-        self._note(Mishap(kind=fault.kind, who=who, over=over, text=text))
+        self._note(Mishap(kind=fault.kind, who=who, over=over, text=text, cut=cut_pairs(fault, self._names)))
 
     def _write_pace(self, who: str) -> None:
         paces = [pace_of(fault) for fault in self._hampered if fault.who == who]

@@ -10,6 +10,7 @@ from rich.console import Console
 
 from agents.body_places import BODIES, BodyPlaces
 from agents.composition import Casting
+from agents.floor_files import load_floors
 from agents.led_clock import LED_CLOCK, LedClock
 from agents.mission import Mission
 from agents.mission_clock import MissionClock, since_start_s
@@ -19,7 +20,6 @@ from launcher.live.fork_server import ForkServer
 from launcher.live.journal import OBSERVER, Journal
 from launcher.live.supervisor import Supervisor
 from launcher.scenario_file.run_folder import RECORDINGS, RUNS, RunFolder
-from planning.environment import Environment
 from protocol.buses.link_faults import LINKS, LinkTable
 
 
@@ -63,7 +63,7 @@ class GuestTeam:
         again = files.mission_file.is_file() and files.read_mission().recording_id == self._mission.recording_id
         if not again:
             files = RunFolder.create(files.path.name, mission.team)
-            files.write(home / "scenario.toml", self._mission, Environment.load(home / mission.map_path))
+            files.write(home / "scenario.toml", self._mission, *load_floors(home, mission))
         roster = [entry.name for entry in mission.roster]
         self._bodies = BodyPlaces(self.folder / BODIES, mission.bodies, create=not again)
         self._links = LinkTable(self.folder / LINKS, roster, create=True)

@@ -76,14 +76,13 @@ def join_team(folder: Path, names: Sequence[str], console: Console) -> int:
     parts = parts_for(mission.placements, announces=mission.announces)
     warm_up(lambda text: tell(text, console), parts)
     with busy("Preparing ..."):
-        environment = Environment.load(home / mission.map_path)
-        casting = Casting(mission, environment)
+        casting = Casting.load(mission, home)
         rehearse_planning(mission, casting)
         import_all()
         load(parts)
     forks = ForkServer(casting)  # before there are threads
     try:
-        return asyncio.run(_Guest(home, mission, environment, names, console).take_part(forks, casting))
+        return asyncio.run(_Guest(home, mission, casting.environment, names, console).take_part(forks, casting))
     finally:
         forks.close()
 

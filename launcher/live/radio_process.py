@@ -25,7 +25,7 @@ from launcher.hosts.places import address_of, endpoint
 from launcher.live.forwarded_links import ForwardedLink
 from launcher.live.processes import leave_launcher
 from planning.environment import Environment
-from planning.radio.coverage import Coverage
+from planning.radio.coverage import LIVE_SHARE, Coverage
 
 NAME: Final = "sightline-radio"
 """Name of the process in ``ps``; the kernel keeps 15 characters."""
@@ -38,9 +38,6 @@ LOOK_S: Final = 0.05
 
 SPARE_FILES: Final = 256
 """What a launcher keeps open besides a port and two connections for each pair of peers."""
-
-ENOUGH: Final = 0.5
-"""Share of packets from which on a link is up."""
 
 
 class RadioProcess:
@@ -71,7 +68,7 @@ class RadioProcess:
         """Fork the process.
 
         Args:
-            environment: the map as drawn.
+            environment: the true floor.
             mission: as written for the peers.
             folder: of the run, with the places of the bodies.
         """
@@ -118,5 +115,5 @@ async def _carry(
         coverage = coverage.among([place for node in nodes if (place := bodies.get(node)) is not None])
         starts, ends = ([places[pair[side]] for pair in doors] for side in (0, 1))
         for link, share in zip(links, coverage.shares(starts, ends), strict=True):
-            link.set_up(bool(share >= ENOUGH))
+            link.set_up(bool(share >= LIVE_SHARE))
         await asyncio.sleep(LOOK_S)

@@ -117,7 +117,7 @@ def run(
     meeting, forks = _gather(mission, preparation, folder, console) if network.hosts else (None, None)
     radio = None if mission.radio.model == "ideal" else RadioProcess(mission)  # it listens, so nothing is refused now
     mission = structs.replace(mission if radio is None else radio.mission, epoch_unix_s=time.time())
-    folder.write(file, mission, preparation.environment)
+    folder.write(file, mission, preparation.environment, preparation.casting.true_floor)
     team = f"base station, {'agent, ' if mission.agent_simulated else ''}{counted(len(mission.robots), 'robot')}"
     tell(
         f"Starting {len(here)} process{'es' * (len(here) != 1)} ({team}) for {folder.path}; Ctrl-C stops them.",
@@ -139,7 +139,7 @@ def run(
         begin(meeting, mission, folder.path.name, clock, links, bodies)
     stop = asyncio.Event()
     if radio is not None:
-        radio.start(preparation.environment, mission, folder.path)
+        radio.start(preparation.true_floor, mission, folder.path)
     _launch(supervisor, stop)
     tell("Processes: " + ", ".join(f"{peer.name} {peer.pid}" for peer in supervisor.peers.values()), console)
     peers = supervisor if meeting is None else AllPeers(supervisor, meeting)

@@ -22,8 +22,8 @@ from launcher.review.contacts import STANDING_M_S
 from planning.arrays import Bools, Floats
 
 if TYPE_CHECKING:
+    from launcher.review.true_links import TrueLinks
     from launcher.trace.mission_trace import Trail
-    from planning.environment import Environment
 
 BEFORE_S: Final = 3.0
 """It is told how long the robot that came too late had stood in so many seconds before."""
@@ -36,7 +36,7 @@ LEAST_S: Final = 0.15
 
 
 class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
-    """A time in which no line of sight joined the agent to the base station, over any robots."""
+    """A time in which no links joined the agent to the base station, over any robots."""
 
     at_s: float
     lasted_s: float
@@ -52,6 +52,8 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     """How long it had stood in the 3 s before the break."""
     believed: TeamBelief | None = None
     """What the team went by; None if it knew nothing."""
+    in_sight: bool = False
+    """Whether the two still saw each other, and their link carried nothing."""
 
 
 def find_breaks(
@@ -61,7 +63,7 @@ def find_breaks(
     sights: Bools,
     times_s: Floats,
     lengths_s: Floats,
-    environment: Environment,
+    links: TrueLinks,
 ) -> Iterator[ChainBreak]:
     """Find the breaks after the chain was made first.
 
@@ -72,7 +74,7 @@ def find_breaks(
         sights: (t, n, n) bool: who saw whom.
         times_s: (t,) float, mission time of each row.
         lengths_s: (t,) float: seconds that each row stands for.
-        environment: the map as drawn.
+        links: which links truly held.
 
     Complexity: O(t n²), and a polygon of what is seen for each peer and some moments of each break.
     """
@@ -89,9 +91,9 @@ def find_breaks(
         now = last + 1
         way = ways_from(base, sights[last])[agent]
         a, b = next((a, b) for a, b in pairwise(way) if not sights[now, a, b])
-        moved = _who_moved(places[last], places[now], a, b, environment) if there[now, [a, b]].all() else ()
+        moved = _who_moved(places[last], places[now], a, b, links) if there[now, [a, b]].all() else ()
         rows = np.unique(np.linspace(now, after - 1, MOMENTS).round().astype(int))
-        found = (_find_late(trails, there[row], places[row], sights[row], base, agent, environment) for row in rows)
+        found = (_find_late(trails, there[row], places[row], sights[row], base, agent, links) for row in rows)
         late = max(filter(None, found), key=lambda one: one[1], default=None)
         stood_s = None
         if late is not None:
@@ -104,6 +106,7 @@ def find_breaks(
             late="" if late is None else trails[late[0]].peer,
             short_m=None if late is None else late[1],
             stood_s=stood_s,
+            in_sight=bool(moved) and bool(links.floor.line_of_sight(places[now, a], places[now, b])),
         )
 
 
@@ -122,9 +125,9 @@ def ways_from(member: int, sees: Bools) -> dict[int, tuple[int, ...]]:
     return ways
 
 
-def _who_moved(before: Floats, now: Floats, a: int, b: int, environment: Environment) -> tuple[int, ...]:
+def _who_moved(before: Floats, now: Floats, a: int, b: int, links: TrueLinks) -> tuple[int, ...]:
     """Who of two went out of the other's sight."""
-    alone = [one for one, other in ((a, b), (b, a)) if not environment.line_of_sight(now[one], before[other])]
+    alone = [one for one, other in ((a, b), (b, a)) if not links.direct(now[[one]], before[[other]])[0]]
     return (alone[0],) if len(alone) == 1 else (a, b)
 
 
@@ -135,19 +138,17 @@ def _find_late(
     sees: Bools,
     base: int,
     agent: int,
-    environment: Environment,
+    links: TrueLinks,
 ) -> tuple[int, float] | None:
     """The robot nearest to a place where it would have joined the agent, and its distance; None if one would not do."""
-    from planning.environment.visible_region import visible_region
-
     if not there[[base, agent]].all():
         return None
-    from_agent = visible_region(environment, _point(places[agent]))
+    from_agent = _linked_region(links, places[agent])
     best: tuple[int, float] | None = None
     for member, way in ways_from(base, sees).items():
         if not there[member]:
             continue
-        both = shapely.intersection(from_agent, visible_region(environment, _point(places[member])))
+        both = shapely.intersection(from_agent, _linked_region(links, places[member]))
         for robot, trail in enumerate(trails):
             if trail.role != "robot" or not there[robot] or robot in way or both.is_empty:
                 continue
@@ -157,8 +158,12 @@ def _find_late(
     return best
 
 
-def _point(place: Floats) -> tuple[float, float]:
-    return float(place[0]), float(place[1])
+def _linked_region(links: TrueLinks, place: Floats) -> shapely.Geometry:
+    """All that is in sight of a place and within reach."""
+    from planning.environment.visible_region import visible_region
+
+    seen = visible_region(links.floor, (float(place[0]), float(place[1])))
+    return seen if links.reach_m == np.inf else shapely.intersection(seen, shapely.Point(place).buffer(links.reach_m))
 
 
 def _stood_s(places: Floats, times_s: Floats, lengths_s: Floats) -> float:
@@ -173,6 +178,8 @@ def describe_break(one: ChainBreak) -> str:
     a, b = one.link
     if not one.moved:
         text = f"{a} or {b} was gone"
+    elif one.in_sight:
+        text = f"{a} and {b} saw each other, but their link carried nothing"
     elif len(one.moved) == 2:
         text = f"{a} and {b} lost sight of each other"
     else:

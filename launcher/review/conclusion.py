@@ -11,7 +11,9 @@ from tempfile import TemporaryDirectory
 from msgspec import json, structs
 
 from agents.driving.certificate_judge import certificate_judge
+from agents.floor_files import load_floors
 from agents.mission import Mission
+from agents.mission_links import needs_referee
 from agents.recording.recorder import REFEREE, RerunRecorder
 from launcher.review.radio_hops import record_hops
 from launcher.review.recordings import merge, read_records
@@ -42,7 +44,7 @@ def conclude(folder: RunFolder) -> Metrics:
     """
     merge(folder.path, folder.recording)
     mission, environment, trace = _read(folder, folder.recording)
-    if not mission.announces or trace.hearings:
+    if needs_referee(mission, trace.true_floor) or trace.hearings:
         _add_findings(folder, mission, environment, trace)
         merge(folder.path, folder.recording)
     metrics = _measure(mission, environment, trace)
@@ -85,8 +87,8 @@ def recorded(folder: RunFolder) -> Iterator[Path]:
 
 def _read(folder: RunFolder, recording: Path) -> tuple[Mission, Environment, MissionTrace]:
     mission = folder.read_mission()
-    environment = Environment.load(folder.path / mission.map_path)
-    return mission, environment, MissionTrace.of(read_records(recording), mission)
+    environment, true_floor = load_floors(folder.path, mission)
+    return mission, environment, MissionTrace.of(read_records(recording), mission, true_floor=true_floor)
 
 
 def _add_findings(folder: RunFolder, mission: Mission, environment: Environment, trace: MissionTrace) -> None:
@@ -94,7 +96,7 @@ def _add_findings(folder: RunFolder, mission: Mission, environment: Environment,
     file = folder.path / RECORDINGS / f"{REFEREE}.rrd"
     recorder = RerunRecorder(file, team=mission.team, recording_id=mission.recording_id, peer=REFEREE)
     recorder.know(mission)
-    if not mission.announces:
+    if needs_referee(mission, trace.true_floor):
         record_verdicts(trace, environment, recorder)
     record_hops(trace, recorder)
     recorder.close()

@@ -10,6 +10,7 @@ from launcher.review.report import Metrics, Shares
 from launcher.review.report_estimate import EstimateFigures
 from launcher.review.report_lateness import LatenessFigures
 from launcher.review.report_trees import describe_trees
+from launcher.review.wall_contacts import WallContact
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.wording import counted
@@ -36,7 +37,7 @@ OVERLOADED = (
 
 
 def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
-    """How long who was connected by true line of sight."""
+    """How long who was connected by links that truly held."""
     since = metrics.since_first_deployment
     return [
         (title, _percent(metrics.whole_run, key), "-" if since is None else _percent(since, key))
@@ -92,6 +93,7 @@ def tell_figures(metrics: Metrics, log: str = "in the recording and in logs/") -
         ("overlapping robots", _describe_contacts(metrics.overlaps)),
         ("robots that drove into the agent", _describe_contacts(metrics.robot_drove)),
         ("robots that the agent walked into", _describe_contacts(metrics.agent_walked)),
+        *_describe_wall_contacts(metrics.wall_contacts),
         ("log", f"{metrics.warnings} warnings, {metrics.errors} errors, {log}"),
         *(("error", text) for text in metrics.first_errors),
         *(("warning", text) for text in metrics.first_warnings),
@@ -239,6 +241,19 @@ def _describe_contacts(contacts: tuple[Overlap, ...] | None) -> str:
     seconds = sum(contact.seconds for contact in contacts)
     times = counted(sum(contact.episodes for contact in contacts), "time")
     return f"{times}, {seconds:.1f} s in all, {counted(len(contacts), 'pair')}"
+
+
+def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None) -> list[tuple[str, str]]:
+    """A row if the mission had a true floor."""
+    if contacts is None:
+        return []
+    text = "never"
+    if contacts:
+        first = min(contacts, key=lambda contact: contact.first_s)
+        times, (x, y) = counted(sum(contact.episodes for contact in contacts), "time"), first.first_position
+        seconds = sum(contact.seconds for contact in contacts)
+        text = f"{times}, {seconds:.1f} s in all; first {first.robot} at {first.first_s:.1f} s, at ({x:.1f}, {y:.1f}) m"
+    return [("robots that hit a wall", text)]
 
 
 def _metres(length_m: float | None) -> str:

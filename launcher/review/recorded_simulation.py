@@ -6,6 +6,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from agents.mission_links import needs_referee
 from launcher.review.radio_hops import record_hops
 from launcher.review.referee import record_verdicts
 
@@ -30,13 +31,14 @@ def record_simulation(
         return live(None)
     from agents.recording.recorder import RerunRecorder
 
-    mission, environment, graph = preparation.mission, preparation.environment, preparation.casting.planner().graph
+    mission, environment, graph = preparation.mission, preparation.environment, preparation.casting.roadmap.graph
     recorder = RerunRecorder(file, team=mission.team, recording_id=f"{mission.team}-{seed}", peer="simulation")
     try:
         recorder.log_map(environment, graph.outlines, graph.positions)
         recorder.log_blueprint(mission)
+        recorder.know_truth(mission, preparation.casting.true_floor, draws=True)
         trace = live(recorder)
-        if not mission.announces:
+        if needs_referee(mission, trace.true_floor):
             record_verdicts(trace, environment, recorder)
         record_hops(trace, recorder)
     finally:

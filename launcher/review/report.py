@@ -5,6 +5,7 @@ Simulations and runs are measured alike, from a :class:`~launcher.trace.mission_
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator, Sequence
 from itertools import islice, pairwise
 from typing import Final
@@ -21,7 +22,9 @@ from launcher.review.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.report_estimate import EstimateFigures, failures_of, measure_estimates
 from launcher.review.report_lateness import LatenessFigures, measure_lateness
 from launcher.review.report_trees import SettledProposal, settled_proposals
-from launcher.review.true_sight import find_sights, outlives
+from launcher.review.true_links import TrueLinks
+from launcher.review.two_ways import outlives
+from launcher.review.wall_contacts import WallContact, find_wall_contacts
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.mission_trace import MissionTrace, Trail
@@ -34,7 +37,7 @@ MOST_ERRORS: Final = 5
 
 
 class Shares(msgspec.Struct, frozen=True, kw_only=True):
-    """Shares of ``seconds``, from 0 to 1, by true line of sight between true positions.
+    """Shares of ``seconds``, from 0 to 1, by the links that truly held (:mod:`launcher.review.true_links`).
 
     None: unknown, as the agent is a person without a program.
     """
@@ -136,6 +139,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Those that began while the robot moved towards the agent. There should be none."""
     agent_walked: tuple[Overlap, ...] | None
     """The others."""
+    wall_contacts: tuple[WallContact, ...] | None = None
+    """Robots that walls of the true floor stopped. None: the scenario names no true floor."""
     estimate: EstimateFigures | None
     """None if the agent announces its place."""
     reigns: tuple[TermInterval, ...]
@@ -167,20 +172,16 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
 
     Args:
         trace: with one base station and one agent.
-        environment: the map as drawn.
+        environment: the team's map. A trace that has a true floor is judged on that.
 
     Complexity: O(periods · peers² · (walls + peers)).
     """
     edges_s = np.append(np.arange(0.0, trace.duration_s, 1.0 / trace.control_hz), trace.duration_s)
     middles_s, lengths_s = 0.5 * (edges_s[1:] + edges_s[:-1]), np.diff(edges_s)
     there, places = sample(trace, middles_s)
-    trails, everywhere, standing = (*trace.trails, *trace.routers), places, there
-    if trace.routers:
-        routers = np.concatenate([router.positions for router in trace.routers])
-        everywhere = np.concatenate((places, np.broadcast_to(routers, (len(places), *routers.shape))), axis=1)
-        since_s = np.concatenate([router.times_s for router in trace.routers])
-        standing = np.column_stack((there, middles_s[:, None] >= since_s))
-    sights = find_sights(everywhere, standing, environment)
+    trails, (standing, everywhere) = (*trace.trails, *trace.routers), add_routers(trace, there, places, middles_s)
+    links = TrueLinks(trace, environment)
+    sights = links.over_time(everywhere, standing, middles_s)
     judged = _judge(trace, sights)
     first_s = trace.decisions[0][0] if trace.decisions else None
     deployments = [decision.deployment for _, decision in trace.decisions]
@@ -208,7 +209,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         chain_made_s=float(edges_s[judged[:, 1].argmax()]) if trace.agent_known and judged[:, 1].any() else None,
         chain_breaks=tuple(
             structs.replace(one, believed=belief_at(trace, one.at_s))
-            for one in find_breaks(trails, standing, everywhere, sights, middles_s, lengths_s, environment)
+            for one in find_breaks(trails, standing, everywhere, sights, middles_s, lengths_s, links)
         )
         if trace.agent_known
         else None,
@@ -246,6 +247,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         agent_contacts=tuple(contact for contact in contacts if contact not in overlaps) if trace.agent_known else None,
         robot_drove=told_apart.robot_drove if trace.agent_known else None,
         agent_walked=told_apart.agent_walked if trace.agent_known else None,
+        wall_contacts=find_wall_contacts(trace),
         estimate=estimate,
         reigns=trace.leader_terms.led,
         takeovers=trace.leader_terms.takeovers,
@@ -299,6 +301,16 @@ def sample(trace: MissionTrace, times_s: Floats) -> tuple[Bools, Floats]:
     """Which peers were present, (t, n) bool, and where, (t, n, 2) metres; absent peers' positions mean nothing."""
     there = np.column_stack([_presence(trail, times_s, trace.control_hz) for trail in trace.trails])
     return there, np.stack([_places(trail, times_s) for trail in trace.trails], axis=1)
+
+
+def add_routers(trace: MissionTrace, there: Bools, places: Floats, times_s: Floats) -> tuple[Bools, Floats]:
+    """The results of :func:`sample` with a further column for each router."""
+    if not trace.routers:
+        return there, places
+    routers = np.concatenate([router.positions for router in trace.routers])
+    since_s = np.concatenate([router.times_s for router in trace.routers])
+    everywhere = np.concatenate((places, np.broadcast_to(routers, (len(places), *routers.shape))), axis=1)
+    return np.column_stack((there, times_s[:, None] >= since_s)), everywhere
 
 
 def _presence(trail: Trail, times_s: Floats, control_hz: float) -> Bools:
@@ -360,8 +372,8 @@ def _certified(trace: MissionTrace) -> CertifiedShares | None:
     lengths_s = np.diff(begins_s)
     levels = np.array([certified_level(ordered.motion, trace.agent) for _, ordered in trace.motions])
     judged = np.column_stack([levels >= level for level in (AGENT, TEAM, CHAIN)])
-    seconds = float(lengths_s.sum())
-    agent, whole, chain = (judged.T @ lengths_s / seconds).tolist() if seconds > 0.0 else (0.0, 0.0, 0.0)
+    seconds = math.fsum(lengths_s)  # exact sums, so that rounding cannot make a stricter share the greater one
+    agent, whole, chain = (math.fsum(lengths_s[held]) / seconds if seconds > 0.0 else 0.0 for held in judged.T)
     return CertifiedShares(seconds=seconds, agent=agent, team=whole, chain=chain)
 
 

@@ -230,6 +230,17 @@ def pace_of(fault: BodyFault) -> float:
     return fault.pace if isinstance(fault, Slow) else 0.0
 
 
+def cut_pairs(fault: Fault, names: Collection[str]) -> tuple[tuple[str, str], ...]:
+    """The pairs among these peers between which a fault lets nothing pass, one way or both."""
+    if isinstance(fault, Partition):
+        speakers, hearers = set(fault.group), set(names) - set(fault.group)
+    elif isinstance(fault, Cut) or (isinstance(fault, Loss) and fault.share == 1.0):
+        speakers, hearers = set(fault.speakers or names), set(fault.hearers or names)
+    else:
+        return ()
+    return tuple(sorted({(min(a, b), max(a, b)) for a in speakers for b in hearers if a != b}))
+
+
 def describe(fault: Fault) -> str:
     """What goes wrong, in a few words, without its time."""
     for_s = "" if fault.for_s is None else f" for {fault.for_s:g} s"

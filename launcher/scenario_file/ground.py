@@ -25,10 +25,10 @@ MOST_CORNERS = 4000
 
 
 class Ground:
-    """A map, and the scenario or map file whose places are checked on it."""
+    """A map, and the scenario or map file whose places are checked on it. Faults begin with ``which``."""
 
-    def __init__(self, file: Path, environment: Environment) -> None:
-        self.file = file
+    def __init__(self, file: Path, environment: Environment, which: str = "") -> None:
+        self.file, self._which = file, which
         self.environment = environment
         self._rooms: dict[tuple[float, Point], Environment] = {}
 
@@ -45,10 +45,14 @@ class Ground:
             unwalled = self.environment.unwalled
             if unwalled is not None and unwalled.contains([point])[0]:
                 what = "in unexplored space, which is no floor"
-        raise ScenarioFault(f"{self.file}: {place} {text_of(point)} is {what}; {self._remedy(point, radius_m)}")
+        raise ScenarioFault(
+            f"{self.file}: {self._which}{place} {text_of(point)} is {what}; {self._remedy(point, radius_m)}"
+        )
 
     @classmethod
-    def around(cls, file: Path, map_file: Path, place: str, point: Point, tolerance_m: float | None = None) -> Ground:
+    def around(
+        cls, file: Path, map_file: Path, place: str, point: Point, tolerance_m: float | None = None, which: str = ""
+    ) -> Ground:
         """Load the map, or the part of it that holds a point of the file.
 
         Args:
@@ -57,16 +61,17 @@ class Ground:
             place: what the file calls the point.
             point: metres, map frame.
             tolerance_m: see :func:`load_map`.
+            which: names the map in faults, if the file has several.
 
         Raises:
             ScenarioFault: the point is in a wall or off the map.
             ValueError: the map cannot be read.
         """
         try:
-            ground = cls(file, load_map(file, map_file, point, tolerance_m))
+            ground = cls(file, load_map(file, map_file, point, tolerance_m), which)
         except BadGrid:
             # An occupancy grid is a map only around free floor. Any other fault of the grid is raised again here.
-            ground = cls(file, load_map(file, map_file, None, tolerance_m))
+            ground = cls(file, load_map(file, map_file, None, tolerance_m), which)
         ground.check_inside(place, point)
         return ground
 
@@ -97,8 +102,8 @@ class Ground:
         for place, point in places.items():
             if not free.contains([point])[0]:
                 raise ScenarioFault(
-                    f"{self.file}: {place} {text_of(point)} cannot be reached from {origin_place} {text_of(origin)} "
-                    f"with a radius of {radius_m:g} m; move it, or make {key} smaller"
+                    f"{self.file}: {self._which}{place} {text_of(point)} cannot be reached from {origin_place} "
+                    f"{text_of(origin)} with a radius of {radius_m:g} m; move it, or make {key} smaller"
                 )
 
     def room(self, key: str, radius_m: float, origin: Point, origin_place: str) -> Environment:
@@ -115,7 +120,7 @@ class Ground:
             room = CompiledMap(self.environment, radius_m=radius_m, containing=origin).free
         except NothingLeft as problem:
             raise ScenarioFault(
-                f"{self.file}: {key} = {radius_m:g} leaves no room at {origin_place} {text_of(origin)}; "
+                f"{self.file}: {self._which}{key} = {radius_m:g} leaves no room at {origin_place} {text_of(origin)}; "
                 + (self._too_small(radius_m) or "make it smaller, or move to where there is more room")
             ) from problem
         self._rooms[radius_m, origin] = room
@@ -166,12 +171,17 @@ def load_map(file: Path, map_file: Path, containing: Point | None, tolerance_m: 
         ScenarioFault: a tolerance is given for a map that is not a grid.
         ValueError: the map cannot be read.
     """
-    if tolerance_m is not None and split_level(map_file)[0].suffix.lower() not in {".yaml", ".yml"}:
+    if tolerance_m is not None and not is_grid(map_file):
         raise ScenarioFault(
             f"{file}: a tolerance of {tolerance_m:g} m is given, and {map_file.name} is no occupancy grid (.yaml); "
             "leave it out"
         )
     return read_map(map_file, None if containing is None else np.array(containing, dtype=np.float64), tolerance_m)
+
+
+def is_grid(map_file: Path) -> bool:
+    """Whether a map file is an occupancy grid."""
+    return split_level(map_file)[0].suffix.lower() in {".yaml", ".yml"}
 
 
 def named(place: str, points: tuple[Point, ...]) -> dict[str, Point]:

@@ -28,11 +28,13 @@ from agents.mission import (
     Touring,
     Wandering,
 )
-from agents.planner.deployment_planner import MOST_TO_PLAN_ON, DeploymentPlanner, remedy_for
-from agents.planner.planning_job import Question
+from agents.policies.deployments.deployment_planner import MOST_TO_PLAN_ON, remedy_for
+from agents.policies.request import PlanRequest
 from agents.sensing.rehearsal import rehearse
+from agents.targets.target import Target
 from launcher.kernels import parts_for, warm_up
 from launcher.scenario_file.drivers import blaming_policy, checked_drivers, checked_policy
+from launcher.scenario_file.enough_robots import check_reach, check_robots_suffice
 from launcher.scenario_file.fault_timetable import FaultyTimetable, Timetable, checked
 from launcher.scenario_file.ground import Ground, named, read_with_map
 from launcher.scenario_file.radio_table import radio_model
@@ -40,13 +42,13 @@ from launcher.scenario_file.ranging_tables import Readings
 from launcher.scenario_file.recorded_track import checked_replay
 from launcher.scenario_file.robot_tables import braking
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
-from launcher.wording import counted, text_of
+from launcher.scenario_file.true_floor import check_starts, read_true_floor
+from launcher.wording import counted
 from planning.cells.forecast import forecast_cells
 from planning.cells.mutual_visibility import TooManyCells
 from planning.environment import Environment
 from planning.map_files.grid_file import TURNED
 from planning.placements.placement_points import UnfitSpacing
-from planning.trees.deployment import NoChain
 from protocol.messages import Point
 
 AGENT = "agent"
@@ -80,8 +82,13 @@ class Preparation:
 
     @property
     def environment(self) -> Environment:
-        """The map as drawn."""
+        """The team's map."""
         return self.ground.environment
+
+    @property
+    def true_floor(self) -> Environment:
+        """The floor as it truly is: ``[world] map``, or else the team's map."""
+        return self.casting.truth.floor
 
 
 def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, Ground] | None = None) -> Preparation:
@@ -109,24 +116,30 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     for place, router in named("radio.routers", scenario.radio.routers).items():
         ground.check_inside(place, router, margin_m, "the robots' margin")
     walk = {"agent.start": agent.start} | named("agent.goals", agent.goals)
-    ground.check_walk("agent.radius_m", walk, agent.radius_m, agent.start, "agent.start")
+    truth = read_true_floor(file, scenario)
+    # The person walks on the true floor, and the team has to be able to plan for where the person starts and goes.
+    for floor in filter(None, (ground, truth)):
+        floor.check_walk("agent.radius_m", walk, agent.radius_m, agent.start, "agent.start")
     if robots.starts:
         places = named("robots.starts", robots.starts)
         ground.check_walk(RADIUS, places, scenario.clear_radius_m, scenario.base.position, "base.position")
     starts = robots.starts or _automatic_starts(ground, scenario)
+    if truth is not None:
+        check_starts(truth, scenario, starts)
     robot_discs = [(place, start, scenario.clear_radius_m) for place, start in named("robots.starts", starts).items()]
     ground.check_apart([("agent.start", agent.start, agent.radius_m), *robot_discs])
-    replay = checked_replay(ground, agent, announce) if agent.track else None
+    replay = checked_replay(truth or ground, agent, announce) if agent.track else None
     mission = _mission(scenario, starts, replay, drivers, policy)
     _check_faults(file, scenario, mission)
-    casting = Casting(mission, environment)
+    check_reach(file, mission)
+    casting = Casting(mission, environment, true_floor=None if truth is None else truth.environment)
     if len(environment.vertices) > LARGE:
         slowly = ", for minutes the first time" if len(environment.reflex_vertices) > VERY_LARGE else ""
         announce(f"Preparing the planner for a map of {len(environment.vertices)} vertices{slowly} ...")
     if mission.placements == "cells":
         _check_cells(file, mission, casting.certain_sight)
     try:
-        planner = casting.planner()
+        warnings = check_robots_suffice(file, scenario, casting.roadmap)
     except TooManyCells as problem:
         raise ScenarioFault(f"{file}: map: {problem}") from problem
     except UnfitSpacing as problem:
@@ -137,11 +150,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         raise ScenarioFault(f"{file}: robots.starts: the robots cannot set out from there: {failure}")
     if len(mission.voters.voters) % 2 == 0:
         announce(f"{mission.voters.describe_majority()}.")
-    warnings = (
-        *_check_robots_suffice(file, scenario, planner),
-        *_check_pace(scenario),
-        *_check_yaw(environment, drivers),
-    )
+    warnings += (*_check_pace(scenario), *_check_yaw(environment, drivers))
     return Preparation(scenario, ground, mission, casting, warnings)
 
 
@@ -161,10 +170,15 @@ def rehearse_planning(mission: Mission, casting: Casting) -> str:
     places = {entry.name: entry.start for entry in (mission.base_station, *mission.robots)}
     if not mission.announces:
         rehearse(casting.sight, list(places.values()), mission.tracked_agent.start)
-    question = Question(
-        way=(mission.tracked_agent.start,), onset=Onset(0, 0, 0, places), lead_s=0.0, previous=None, heading={}
+    roadmap, person = casting.roadmap, mission.tracked_agent
+    request = PlanRequest(
+        world=roadmap.world,
+        links=roadmap.links,
+        targets=(Target(name=person.name, announced_path=(person.start,), chains=mission.redundancy),),
+        robots={robot.name: mission.robot_traits for robot in mission.robots},
+        onset=Onset(0, 0, 0, places),
     )
-    return casting.team_planner().plan(question).failure
+    return casting.team_planner().plan(request).failure
 
 
 def _check_cells(file: Path, mission: Mission, environment: Environment) -> None:
@@ -261,7 +275,7 @@ def _mission(
         seed=scenario.seed,
         announces=scenario.announces,
         agent_simulated=agent.simulated,
-        ranging=_ranging(scenario),
+        ranging=_ranging(scenario, is_built_in=not drivers),
         radio=radio_model(scenario.radio),
         epoch_unix_s=0.0,
         pose_error_m=scenario.robots.pose_bound_m,
@@ -277,8 +291,11 @@ def _mission(
     )
 
 
-def _ranging(scenario: Scenario) -> RangingModel:
-    """What the team is told of its radios, and what these really do."""
+def _ranging(scenario: Scenario, *, is_built_in: bool) -> RangingModel:
+    """What the team is told of its radios, and what these really do.
+
+    Built-in ranges travel as messages. So a team that is told that its radio ends at walls knows that ranges do.
+    """
     told, radio = scenario.ranging, scenario.ranging.simulated
 
     def by_peer(said: Readings, usual: float) -> dict[str, float]:
@@ -292,7 +309,7 @@ def _ranging(scenario: Scenario) -> RangingModel:
         noise_m=next(noise_m for noise_m in noises if noise_m is not None),
         clock_bound_s=told.clock_bound_s,
         through_walls=told.through_walls,
-        needs_sight=told.needs_sight,
+        needs_sight=told.needs_sight or (is_built_in and scenario.radio.model == "sight" and not told.through_walls),
         outliers=told.outliers,
         bias_m=by_peer(told.bias_m, 0.0),
         scale=by_peer(told.scale, 1.0),
@@ -304,32 +321,6 @@ def _ranging(scenario: Scenario) -> RangingModel:
             outliers=radio.outliers,
             outlier_m=radio.outlier_m,
         ),
-    )
-
-
-def _check_robots_suffice(file: Path, scenario: Scenario, planner: DeploymentPlanner) -> tuple[str, ...]:
-    """Warn about far places. Raise if the first deployment or a goal needs more robots than there are."""
-    count = scenario.robot_count
-    most_relays = count * (1 + scenario.robots.nodes)
-    for place, point in ({"agent.start": scenario.agent.start} | named("agent.goals", scenario.agent.goals)).items():
-        try:
-            needed = planner.relays_needed(point)
-        except NoChain as problem:
-            raise ScenarioFault(
-                f"{file}: {place} {text_of(point)} cannot be joined to base.position by any chain of robots; "
-                "move it, or make robots.radius_m smaller"
-            ) from problem
-        if needed > most_relays:
-            raise ScenarioFault(
-                f"{file}: {place} {text_of(point)} needs {counted(needed, 'robot')} between base and agent, and "
-                f"there {'is' if count == 1 else 'are'} {count}; make robots.count at least {needed}, or move it"
-            )
-    most = planner.most_relays_needed()
-    if most <= most_relays:
-        return ()
-    return (
-        f"some places of this map need {counted(most, 'robot')}, and there {'is' if count == 1 else 'are'} {count}: "
-        "in those the chain will be broken",
     )
 
 

@@ -17,7 +17,7 @@ MOST_ROUTERS: Final = 20
 
 
 class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[radio]``: what air and walls do to messages. Everything but model and routers is for ``path-loss``."""
+    """``[radio]``: what air and walls do to messages. The keys in GHz, dBm and dB are for ``path-loss``."""
 
     model: Literal["ideal", "sight", "path-loss"] = USUAL.model
     frequency_ghz: Annotated[float, Meta(ge=2.4, le=7.2)] = USUAL.frequency_ghz
@@ -27,6 +27,8 @@ class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     shadowing_db: Annotated[float, Meta(ge=0, le=20)] = USUAL.shadowing_db
     routers: tuple[Point, ...] = ()
     """Places of routers, which are relays from the start."""
+    max_link_m: Annotated[float, Meta(ge=0.5, le=1e5)] | None = None
+    """Greatest length of a link, and of a range. With ``path-loss`` the radio's own reach counts, too."""
 
 
 def radio_model(table: Radio) -> RadioModel:

@@ -4,6 +4,7 @@
 ``scenario.toml``  the scenario as it was given
 ``mission.json``   the mission that every peer read (:class:`agents.mission.Mission`)
 ``map.json``       the map, whatever its format was, as polygons in metres
+``world.json``     the true floor in the same form, if the scenario names one
 ``versions.json``  of everything that took part
 ``recordings/``    one rerun file per process: ``<peer>.<incarnation>.rrd``
 ``logs/``          what the processes said, a file per peer
@@ -35,6 +36,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from agents.floor_files import save_floors
 from agents.mission import Mission, read_mission, write_mission
 from launcher.scenario_file.scenario import ScenarioFault
 
@@ -122,7 +124,9 @@ class RunFolder:
             f"{run or RUNS / LATEST} is no run: name a folder that holds a mission.json, such as {RUNS / LATEST}"
         )
 
-    def write(self, scenario_file: Path, mission: Mission, environment: Environment) -> None:
+    def write(
+        self, scenario_file: Path, mission: Mission, environment: Environment, true_floor: Environment | None = None
+    ) -> None:
         """Write what the peers read and what documents the run; point ``latest`` to it.
 
         Raises:
@@ -132,7 +136,7 @@ class RunFolder:
         versions |= {"platform": platform.platform()} | {library: version(library) for library in _LIBRARIES}
         try:
             (self.path / "scenario.toml").write_bytes(scenario_file.read_bytes())
-            environment.save(self.path / mission.map_path)
+            save_floors(self.path, mission, environment, true_floor)
             write_mission(self.mission_file, mission)
             (self.path / "versions.json").write_text(json.dumps(versions, indent=1) + "\n", encoding="utf-8")
         except OSError as problem:

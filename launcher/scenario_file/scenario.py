@@ -86,6 +86,13 @@ class Rates(_Table, frozen=True, kw_only=True):
     heartbeat_hz: Rate = 2.0
 
 
+class TrueWorld(_Table, frozen=True, kw_only=True):
+    """``[world]``: what is true in a simulation, whatever the team believes."""
+
+    map: str | None = None
+    """The true floor, named as the team's map is, and in the same frame. If not given, the team's map is true."""
+
+
 class Scenario(_Table, frozen=True, kw_only=True):
     """The whole file."""
 
@@ -101,6 +108,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
     duration_s: Duration | None = None
     """If not given, the run lasts until Ctrl-C."""
     seed: Annotated[int, Meta(ge=0, le=2**53)] = 0
+    world: TrueWorld = TrueWorld()
     rates: Rates = Rates()
     planning: Planning = Planning()
     ranging: Ranging = Ranging()

@@ -31,6 +31,7 @@ from launcher.scenario_file.fault_timetable import (
     Stuck,
     Timetable,
     concerns,
+    cut_pairs,
     describe,
     pace_of,
 )
@@ -183,8 +184,8 @@ class FaultInjection:
                 self._network.hide_token(speaker, hearer)
 
     def _tell(self, fault: Fault, *, over: bool) -> None:
-        text = describe(fault)
-        self._note(Mishap(kind=fault.kind, who=_whom(fault), text=f"over: {text}" if over else text, over=over))
+        text = f"over: {describe(fault)}" if over else describe(fault)
+        self._note(Mishap(kind=fault.kind, who=_whom(fault), text=text, over=over, cut=cut_pairs(fault, self._peers)))
 
 
 def _worsen(wrong: LinkFaults, fault: Fault) -> LinkFaults:

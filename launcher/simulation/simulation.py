@@ -72,7 +72,7 @@ class SimulatedTeam:
             lambda mishap: record(time.now_s, WORLD, mishap),
         )
         if mission.radio.model != "ideal":
-            coverage = Coverage(mission.radio, casting.environment, mission.seed)
+            coverage = Coverage(mission.radio, casting.truth.floor, mission.seed)
             SimulatedRadio(time, self.network, self.peers, coverage)
         # Control loops of real processes are out of phase. Here the seed decides by how much.
         chance = np.random.default_rng([mission.seed, len(self.peers)])
@@ -111,7 +111,8 @@ def simulate(
         seed: instead of the mission's. Equal seeds give equal traces, to the last bit.
         loss: probability that a peer misses a message.
         faults: checked against the roster (:func:`launcher.scenario_file.fault_timetable.checked`).
-        casting: of a mission that differs only in seed and duration; saves building another.
+        casting: of a mission that differs only in seed and duration; saves building another, and
+            has the true floor if that differs from the map.
         conduct: lets time go on until the given end, or until somebody has seen enough, and returns when that was;
             None: all at once.
 
@@ -139,7 +140,7 @@ def simulate(
             team.time.run_until(ends_s)
         else:
             ends_s = conduct(team, ends_s)
-        return MissionTrace.of(records, mission, ends_s)
+        return MissionTrace.of(records, mission, ends_s, casting.true_floor)
 
 
 @contextmanager

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Literal
 
 import numpy as np
@@ -24,6 +24,8 @@ from agents.records import (
 )
 from launcher.trace.leader_terms import LeaderTerms, find_leader_terms
 from planning.arrays import Floats
+from planning.environment import Environment
+from planning.radio.radio_model import RadioModel
 from protocol.messages import RoleName
 
 
@@ -75,10 +77,21 @@ class MissionTrace:
     """Relays that are no peers."""
     redundancy: int = 1
     """Number of ways to the agent that the team was to keep."""
+    true_floor: Environment | None = None
+    """The floor as it truly was; None: as the team's map has it."""
+    radio: RadioModel = field(default_factory=RadioModel)
+    seed: int = 0
+    """Of the mission; it decides where the radio's shadows fall."""
+    is_live: bool = False
+    """Whether real processes ran, whose modelled links are either up or down."""
 
     @classmethod
     def of(
-        cls, records: Iterable[tuple[float, str, AnyRecord]], mission: Mission, duration_s: float | None = None
+        cls,
+        records: Iterable[tuple[float, str, AnyRecord]],
+        mission: Mission,
+        duration_s: float | None = None,
+        true_floor: Environment | None = None,
     ) -> MissionTrace:
         """Sort records (mission time, peer, record). The trace ends after ``duration_s``, or with the last record."""
         ordered = sorted(records, key=lambda entry: entry[0])
@@ -125,6 +138,10 @@ class MissionTrace:
             ),
             hearings=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Hearing)),
             redundancy=mission.redundancy,
+            true_floor=true_floor,
+            radio=mission.radio,
+            seed=mission.seed,
+            is_live=bool(mission.dials),
             routers=tuple(
                 Trail(name, "router", 0.0, 0.0, np.array([since_s]), np.array([place]))
                 for name, (since_s, place) in routers.items()

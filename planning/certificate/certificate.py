@@ -6,7 +6,7 @@ A valid certificate guarantees the following from the schedule's start on, and a
 - *collisions*: the discs of two members with bodies do not overlap, but may touch;
 - *speed*: on the nominal clock, no member exceeds its greatest speed;
 - *connection*: lines of sight join the whole team at all times, by any links. On request, this is checked for some
-  members only, or for given links, each of which must hold throughout.
+  members only, or for given links, each of which must hold throughout. Links may have a greatest length.
 
 For a schedule in stages, these guarantees hold *by progress*: they require only that nobody begins stage n + 2 before
 all have finished stage n. They hold however late or slow members are, and wherever the unscheduled ones are on their
@@ -89,6 +89,7 @@ def certify(
     ends: Collection[MemberName] | None = None,
     sight: Environment | None = None,
     touching: bool = False,
+    max_link_m: float = np.inf,
 ) -> Certificate:
     """Check a schedule against the map, the robots' bodies and speeds, and the required links.
 
@@ -106,6 +107,7 @@ def certify(
         sight: the map that lines of sight must lie in, if not the one as drawn: with walls grown by how far bodies may
             be from their ways, sight holds wherever they are (`planning.environment.certain_sight`).
         touching: whether discs may begin too near to walls or to each other if they move apart; see the module.
+        max_link_m: a line of sight that is longer than this is no link.
 
     Raises:
         InvalidSchedule: a link does not have two members, there are fewer than two ends, or radii or speeds do not fit.
@@ -132,7 +134,7 @@ def certify(
     violations = [
         *_check_walls(schedule, walls, depth, touching=touching),
         *_check_speeds(schedule, depth),
-        *check_pairs(schedule, screens, depth, required, joined, touching=touching),
+        *check_pairs(schedule, screens, depth, required, joined, touching=touching, reach=max_link_m + depth),
     ]
     return Certificate(tuple(sorted(violations, key=lambda violation: violation.time_s)))
 

@@ -15,7 +15,7 @@ from planning.certificate.clearance import find_collisions
 from planning.certificate.motion import join_motions
 from planning.certificate.network import find_breaks, find_gaps
 from planning.certificate.sight import watch
-from planning.certificate.violation import Violation, name_parts
+from planning.certificate.violation import Violation, name_lack, name_parts
 from planning.motion_plan import Schedule
 
 Motions = dict[tuple[int, int], tuple[Floats, Floats, Floats]]
@@ -29,6 +29,7 @@ def check_clock(
     ends: Sequence[int] | None,
     *,
     touching: bool = False,
+    reach: float = np.inf,
 ) -> Iterator[Violation]:
     """Find violations between members, at any time.
 
@@ -39,6 +40,7 @@ def check_clock(
         required: pairs of rows that must see each other; None: no such pair.
         ends: rows of members that must be in one network; None: all, unless there are required links.
         touching: whether discs may begin too near to each other if they move apart.
+        reach: greatest length of a link, metres.
     """
     start, end = schedule.start_s, schedule.end_s
     motions = {
@@ -46,7 +48,7 @@ def check_clock(
         for (i, p), (j, q) in combinations(enumerate(schedule.paths), 2)
     }
     yield from _check_collisions(schedule, motions, depth, touching=touching)
-    yield from _check_connection(schedule, motions, walls, depth, required, ends)
+    yield from _check_connection(schedule, motions, walls, depth, reach, required, ends)
 
 
 def merge_intervals(intervals: Floats) -> list[tuple[float, float]]:
@@ -86,22 +88,34 @@ def _check_collisions(schedule: Schedule, motions: Motions, depth: float, *, tou
             yield Violation(start, _until(schedule, end), "collision", (one, other), text)
 
 
+def _within(sight: Floats, motion: tuple[Floats, Floats, Floats], reach: float) -> Floats:
+    """The parts of intervals of sight (n, 2), seconds, in which two members are no farther apart than ``reach``."""
+    if reach == np.inf:
+        return sight
+    near = merge_intervals(find_collisions(*motion, reach))
+    both = [(max(start, since), min(end, until)) for start, end in sight.tolist() for since, until in near]
+    return np.array([(start, end) for start, end in both if start <= end]).reshape(-1, 2)
+
+
 def _check_connection(
     schedule: Schedule,
     motions: Motions,
     walls: Floats,
     depth: float,
+    reach: float,
     required: Sequence[tuple[int, int]] | None,
     ends: Sequence[int] | None,
 ) -> Iterator[Violation]:
     names = schedule.members
     network = required is None or ends is not None
     sight = {
-        pair: watch(*motion, walls, depth) for pair, motion in motions.items() if network or pair in (required or ())
+        pair: _within(watch(*motion, walls, depth), motion, reach)
+        for pair, motion in motions.items()
+        if network or pair in (required or ())
     }
     for i, j in required or ():
         for start, end in find_gaps(sight[i, j], schedule.start_s, schedule.end_s):
-            text = f"{names[i]} and {names[j]} do not see each other from {start:.6g} s on"
+            text = f"{names[i]} and {names[j]} {name_lack(reach)} from {start:.6g} s on"
             yield Violation(start, _until(schedule, end), "connection", (names[i], names[j]), text)
     if network:
         for gap in find_breaks(sight, len(schedule), schedule.start_s, schedule.end_s, ends):

@@ -32,11 +32,15 @@ class Precedence:
         schedule: in stages.
         sight: the map that lines of sight must lie in.
         joined: members that must be one network; none if fewer than two.
+        max_link_m: greatest length of a link.
     """
 
-    def __init__(self, schedule: Schedule, sight: Environment, joined: Collection[str]) -> None:
+    def __init__(
+        self, schedule: Schedule, sight: Environment, joined: Collection[str], max_link_m: float = np.inf
+    ) -> None:
         assert schedule.stages is not None
         self._depth_m = 2.0 * sight.tolerance_m
+        self._reach_m = max_link_m + self._depth_m
         self._walls = recede_walls(sight.walls, sight.successors, self._depth_m)
         lengths = np.array([len(path.waypoints) for path in schedule.paths])
         starts = np.cumsum(lengths) - lengths
@@ -79,6 +83,6 @@ class Precedence:
             begin, end = np.take_along_axis(self._marks, np.array(key[:-1])[:, None], 1), self._marks[:, [last + 1]]
             begin = np.where(self._roams[:, None], self._marks[:, :1], begin)
             end = np.where(self._roams[:, None], self._marks[:, -1:], end)
-            parts, _ = find_networks(self._points, begin, end, self._pairs, self._asked, self._walls)
+            parts, _ = find_networks(self._points, begin, end, self._pairs, self._asked, self._walls, self._reach_m)
             self._joined[key] = bool(np.all(parts[0, self._asked] == parts[0, self._asked[0]]))
         return self._joined[key]

@@ -24,7 +24,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.certificate.violation import Violation, name_parts
+from planning.certificate.violation import Violation, name_lack, name_parts
 from planning.certificate.window import bound_pieces, find_distances, find_link, find_networks, time_stages
 from planning.motion_plan import Schedule
 
@@ -59,6 +59,7 @@ def check_progress(
     ends: Sequence[int] | None,
     *,
     touching: bool = False,
+    reach: float = np.inf,
 ) -> Iterator[Violation]:
     """Find violations between members in any two successive stages, and in the nominal times.
 
@@ -79,9 +80,9 @@ def check_progress(
     bounds = bound_pieces(points, first, last)
     windows = _Windows(points, first, last, bounds, barriers, schedule.start_s)
     yield from _check_collisions(schedule, windows, depth, touching=touching)
-    yield from _check_links(schedule, windows, walls, required or ())
+    yield from _check_links(schedule, windows, walls, reach, required or ())
     if required is None or ends is not None:
-        yield from _check_network(schedule, windows, walls, ends)
+        yield from _check_network(schedule, windows, walls, reach, ends)
 
 
 def _check_times(
@@ -138,24 +139,24 @@ def _check_collisions(schedule: Schedule, windows: _Windows, depth: float, *, to
 
 
 def _check_links(
-    schedule: Schedule, windows: _Windows, walls: Floats, required: Sequence[tuple[int, int]]
+    schedule: Schedule, windows: _Windows, walls: Floats, reach: float, required: Sequence[tuple[int, int]]
 ) -> Iterator[Violation]:
     names = schedule.members
     for i, j in required:
-        held = find_link(windows.points, windows.first, windows.last, i, j, walls)
+        held = find_link(windows.points, windows.first, windows.last, i, j, walls, reach)
         for window, until in _runs(~held):
             begins, finishes, where = windows.place(window, until)
-            text = f"in {where} {names[i]} and {names[j]} do not see each other from everywhere on their ways"
+            text = f"in {where} {names[i]} and {names[j]} {name_lack(reach)} from everywhere on their ways"
             yield Violation(begins, finishes, "connection", (names[i], names[j]), text, window)
 
 
 def _check_network(
-    schedule: Schedule, windows: _Windows, walls: Floats, ends: Sequence[int] | None
+    schedule: Schedule, windows: _Windows, walls: Floats, reach: float, ends: Sequence[int] | None
 ) -> Iterator[Violation]:
     names = schedule.members
     asked = np.array(range(len(schedule)) if ends is None else ends)
     pairs = _order_pairs(windows.bounds)
-    labels, links = find_networks(windows.points, windows.first, windows.last, pairs, asked, walls)
+    labels, links = find_networks(windows.points, windows.first, windows.last, pairs, asked, walls, reach)
     broken = np.any(labels[:, asked] != labels[:, asked[:1]], axis=1)
     for window, until in _runs(broken):
         begins, finishes, where = windows.place(window, until)

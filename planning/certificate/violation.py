@@ -39,3 +39,8 @@ def name_parts(members: Sequence[str], parts: Sequence[int], lost: Sequence[tupl
         for part in range(max(parts) + 1)
     ]
     return ", ".join(f"{members[i]} and {members[j]}" for i, j in lost), " | ".join(joined)
+
+
+def name_lack(reach_m: float) -> str:
+    """What two members lack that are not linked, as the verb of a sentence."""
+    return "do not see each other" + (f" within {reach_m:.4g} m" if reach_m < float("inf") else "")

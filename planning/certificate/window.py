@@ -120,22 +120,27 @@ def find_distances(points: Floats, first: Ints, last: Ints, bounds: Floats, radi
 
 
 @kernel
-def _sees(points: Floats, first: Ints, last: Ints, w: int, i: int, j: int, walls: Floats) -> bool:
+def _sees(points: Floats, first: Ints, last: Ints, w: int, i: int, j: int, walls: Floats, reach: float) -> bool:
+    # Distance is convex, so two pieces are nowhere farther apart than two of their corners.
+    for s in range(first[i, w], last[i, w] + 1):
+        for t in range(first[j, w], last[j, w] + 1):
+            if (points[s, 0] - points[t, 0]) ** 2 + (points[s, 1] - points[t, 1]) ** 2 > reach * reach:
+                return False
     return see_throughout(points[first[i, w] : last[i, w] + 1], points[first[j, w] : last[j, w] + 1], walls)
 
 
 @kernel
-def find_link(points: Floats, first: Ints, last: Ints, i: int, j: int, walls: Floats) -> Bools:
-    """Windows in which every point of i's piece certainly sees every point of j's: (w,) bool."""
+def find_link(points: Floats, first: Ints, last: Ints, i: int, j: int, walls: Floats, reach: float) -> Bools:
+    """Windows in which every point of i's piece certainly sees every point of j's, within ``reach``: (w,) bool."""
     held = np.empty(first.shape[1], np.bool_)
     for w in range(first.shape[1]):
-        held[w] = _sees(points, first, last, w, i, j, walls)
+        held[w] = _sees(points, first, last, w, i, j, walls, reach)
     return held
 
 
 @kernel
 def find_networks(
-    points: Floats, first: Ints, last: Ints, pairs: Ints, asked: Ints, walls: Floats
+    points: Floats, first: Ints, last: Ints, pairs: Ints, asked: Ints, walls: Floats, reach: float
 ) -> tuple[Ints, Ints]:
     """Components of the network in each window, by links that hold wherever the members are.
 
@@ -149,6 +154,7 @@ def find_networks(
         pairs: (w, n, 2) int: all pairs of members, in the order in which to check them in each window.
         asked: members that must be joined.
         walls: (v, 2, 2) float, metres: receded.
+        reach: greatest length of a link, metres.
 
     Returns:
         parts: (w, k) int: lowest member of each one's component. Once the required members are joined, others may be
@@ -169,7 +175,7 @@ def find_networks(
             i, j = (
                 (links[w - 1, k, 0], links[w - 1, k, 1]) if k < kept else (pairs[w, k - kept, 0], pairs[w, k - kept, 1])
             )
-            if i < 0 or root[i] == root[j] or not _sees(points, first, last, w, i, j, walls):
+            if i < 0 or root[i] == root[j] or not _sees(points, first, last, w, i, j, walls, reach):
                 continue
             _join(root, i, j)
             links[w, found, 0], links[w, found, 1] = i, j

@@ -26,6 +26,7 @@ from numpy.typing import ArrayLike
 
 from planning.certificate import certify
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.motion.attempts import EFFORT, Attempts
 from planning.motion.parting import find_parting, prove_parting
 from planning.motion.team_task import NOTHING, Level, TeamTask, read_task
@@ -70,7 +71,7 @@ class Motion:
 
 
 def plan_motion(
-    env: Environment,
+    env: Environment | LinkModel,
     starts: ArrayLike,
     goals: ArrayLike,
     radius_m: ArrayLike,
@@ -90,7 +91,7 @@ def plan_motion(
     """Find the best motion from starts to goals.
 
     Args:
-        env: the map as drawn.
+        env: the map as drawn, or a link model on it. The routers of a model count only if they are ``unscheduled``.
         starts: (k, 2) float, metres, map frame.
         goals: (k, 2) float, metres; a member that starts at its goal stands.
         radius_m: of the discs, one or (k,), metres; 0 for a member without a body, e.g. a base station. All movers keep
@@ -145,7 +146,11 @@ def _part(task: TeamTask, attempts: Attempts, proof: str, between: tuple[str, st
     """The motion with the shortest break."""
     tried = [(schedule, find_parting(task, schedule)) for schedule in _partings(attempts, task)]
     schedule, parting = min(tried, key=lambda found: (found[1].break_s, -found[1].since_s))
-    if not proof and certify(schedule, task.environment, links=[], ends=task.level.rows).valid:
+    reach_m, rows = task.links.max_length_m, task.level.rows
+    if (
+        not (proof or task.links.dead)
+        and certify(schedule, task.environment, links=[], ends=rows, max_link_m=reach_m).valid
+    ):
         # The searches require more of steps than a certificate does.
         return _report(task, schedule, "stepwise", task.level, attempts.reason, attempts.between)
     reason = f"not possible: {proof}" if proof else f"no connected motion was found: {parting.text}"

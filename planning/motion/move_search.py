@@ -23,8 +23,8 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Floats, Int8s, Ints
-from planning.environment import Environment
 from planning.kernel import kernel
+from planning.links.link_model import LinkModel
 from planning.motion.team_roadmap import TeamRoadmap, see_throughout, watches
 from planning.scheduling.order_search import is_joined
 
@@ -88,10 +88,10 @@ def search_moves(roadmap: TeamRoadmap, crew: Crew, goals: Ints, effort: int, gre
     path_sees = np.array([by_place for by_place, _ in watched], dtype=np.bool_).reshape(-1, len(roadmap.places))
     path_watches = np.array([by_edge for _, by_edge in watched], dtype=np.bool_).reshape(-1, len(roadmap.edges))
     needed = sum(1 << i for i in crew.joined) if len(crew.joined) > 1 else 0
-    environment = roadmap.environment
+    environment = roadmap.links.sight
     states, best = _search(
         np.asarray(crew.at, dtype=np.int64), to_go, crew.radii_m, needed,
-        _link_paths(environment, crew.paths), path_sees, path_watches, roadmap.places,
+        _link_paths(roadmap.links, crew.paths), path_sees, path_watches, roadmap.places,
         roadmap.visible, roadmap.edges, roadmap.starts, roadmap.at, roadmap.watched, environment.vertices,
         environment.tolerance_m, greed, effort,
     )  # fmt: skip
@@ -103,9 +103,9 @@ def search_moves(roadmap: TeamRoadmap, crew: Crew, goals: Ints, effort: int, gre
     return FoundMoves(places, bool(np.array_equal(places[-1], goals)))
 
 
-def _link_paths(environment: Environment, paths: Sequence[Floats]) -> Bools:
+def _link_paths(model: LinkModel, paths: Sequence[Floats]) -> Bools:
     """Which members on free paths see each other wherever they are: (p, p) bool."""
-    links = [see_throughout(environment, one, other) for one in paths for other in paths]
+    links = [see_throughout(model, one, other) for one in paths for other in paths]
     return np.array(links, dtype=np.bool_).reshape(len(paths), len(paths))
 
 

@@ -58,7 +58,7 @@ def find_parting(task: TeamTask, schedule: Schedule) -> Parting:
 
 def _certify_connection(task: TeamTask, schedule: Schedule) -> Certificate:
     by_clock = Schedule(schedule.members, schedule.paths, 0.0, np.inf, None, schedule.unscheduled)
-    return certify(by_clock, task.environment, ends=task.level.rows)
+    return certify(by_clock, task.environment, ends=task.level.rows, max_link_m=task.links.max_length_m)
 
 
 def prove_parting(task: TeamTask) -> tuple[str, tuple[str, str] | None]:
@@ -73,7 +73,7 @@ def prove_parting(task: TeamTask) -> tuple[str, tuple[str, str] | None]:
     for places, when in ends:
         for others in spots:
             everybody = np.array([*places, *others])
-            labels = component_labels(task.environment.visibility_matrix(everybody))
+            labels = component_labels(task.links.matrix(everybody))
             rows = task.level.rows
             stray = [(i, j) for i in rows for j in rows if i < j and labels[i] != labels[j]]
             if stray:

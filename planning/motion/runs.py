@@ -83,7 +83,7 @@ def _leg_is_allowed(
         return True
     links = network.copy()
     for j, other in enumerate([*(place[None] for place in places), *task.unscheduled.values()]):
-        if j != mover and links[mover, j] and not see_throughout(task.environment, leg, other):
+        if j != mover and links[mover, j] and not see_throughout(task.links, leg, other):
             links[mover, j] = links[j, mover] = False
     labels = component_labels(links)
     return len({int(labels[row]) for row in level.rows}) == 1
@@ -108,7 +108,7 @@ def stage_runs(task: TeamTask, level: Level, runs: Sequence[StraightRun]) -> Sch
     separations = np.zeros((n, n))
     separations[: len(task.members), : len(task.members)] = task.separations()
     tables = make_tables(
-        elements, separations, anywhere, task.environment if level.asks else None, task.environment.tolerance_m
+        elements, separations, anywhere, task.links if level.asks else None, task.environment.tolerance_m
     )
     demand = Demand(sum(1 << row for row in level.rows), np.zeros(n, dtype=np.int64))
     order = np.array(states)

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 
 from planning.arrays import Floats, Ints
-from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.motion.move_search import Crew, FoundMoves, search_moves
 from planning.motion.runs import StraightRun, make_runs
 from planning.motion.team_roadmap import TeamRoadmap, extend_roadmap, find_mitres, make_roadmap, ring
@@ -43,7 +43,7 @@ class Steps:
     def __init__(self, task: TeamTask, movers: Sequence[int], placements: PlacementGraph | None) -> None:
         self._task, self.movers = task, list(movers)
         self._rows = [*movers, *(row for row in range(len(task.members)) if row not in movers)]
-        common = _join_placements(task.environment, task.geodesics, placements, float(task.radii_m[self.movers].max()))
+        common = _join_placements(task.links, task.geodesics, placements, float(task.radii_m[self.movers].max()))
         ends = np.concatenate([task.starts[self._rows], task.goals[self.movers]])
         new, numbers = _number(ends, common.places)
         self.roadmap: TeamRoadmap = extend_roadmap(common, task.free, np.concatenate([new, self._rings(new)]))
@@ -94,16 +94,16 @@ class Steps:
 
 @lru_cache(maxsize=4)
 def _join_placements(
-    environment: Environment, geodesics: GeodesicMap, placements: PlacementGraph | None, radius_m: float
+    links: LinkModel, geodesics: GeodesicMap, placements: PlacementGraph | None, radius_m: float
 ) -> TeamRoadmap:
     """The part of the roadmap that all tasks on one map share."""
-    free = geodesics.environment
+    environment, free = links.sight, geodesics.environment
     if placements is None:
         # Places nearer to each other than two discs are numerous, but of little use.
         places, _ = choose_points(environment, free, max(choose_spacing(environment, free), 2.0 * radius_m))
     else:
         places = placements.positions[free.contains(placements.positions)]
-    return make_roadmap(environment, free, np.concatenate([places, find_mitres(environment, free, radius_m)]))
+    return make_roadmap(links, free, np.concatenate([places, find_mitres(environment, free, radius_m)]))
 
 
 def _number(places: Floats, known: Floats) -> tuple[Floats, Ints]:

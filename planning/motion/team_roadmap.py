@@ -30,9 +30,9 @@ from scipy.sparse.csgraph import dijkstra
 from planning.arrays import Bools, Floats, Int8s, Ints
 from planning.environment import Environment
 from planning.environment.line_of_sight import points_see
-from planning.environment.places_in_view import visible_places
 from planning.environment.triangulation import Triangulation
 from planning.kernel import kernel
+from planning.links.link_model import LinkModel
 from planning.scheduling.pair_sight import mark_sight
 
 _NEIGHBOURS: Final = 24
@@ -56,16 +56,16 @@ class TeamRoadmap:
     """N places and E edges.
 
     Attributes:
-        environment: the map as drawn; robots see through it.
+        links: says which positions are linked.
         places: (N, 2) float, metres, map frame.
-        visible: (N, N) bool: which places see each other.
+        visible: (N, N) bool: which places are linked.
         edges: (E, 2) int: the ends of each, the lower one first.
         starts: (N + 1,) int: the edges at place i are ``at[starts[i]:starts[i + 1]]``.
         at: (2 E,) int.
         watched: (E, N) int8: whether a place sees an edge throughout; -1 if not computed yet.
     """
 
-    environment: Environment
+    links: LinkModel
     places: Floats
     visible: Bools
     edges: Ints
@@ -83,22 +83,25 @@ class TeamRoadmap:
 
     def watch_path(self, path: Floats) -> tuple[Bools, Bools]:
         """Which places (N,) and which edges (E,) see all of a path (m, 2), metres, throughout. O((N + E) m w)."""
-        seen: tuple[Bools, Bools] = _watch_path(self.places, self.edges, path, self.environment.triangles)
-        return seen
+        by_place, by_edge = _watch_path(self.places, self.edges, path, self.links.sight.triangles)
+        if self.links.is_limited:
+            by_place &= self.links.carries(self.places[:, None], path).all(axis=1)
+            by_edge &= by_place[self.edges].all(axis=1)
+        return by_place, by_edge
 
 
-def make_roadmap(environment: Environment, free: Environment, places: Floats) -> TeamRoadmap:
+def make_roadmap(environment: Environment | LinkModel, free: Environment, places: Floats) -> TeamRoadmap:
     """Make a roadmap by joining places.
 
     Args:
-        environment: the map as drawn.
+        environment: the link model, or the map as drawn.
         free: where the robots' centres can be.
         places: (N, 2) float, metres; places outside of ``free`` have no edges.
 
     Complexity: O(N² + N v s) for v places in view and the s triangles that a line of sight passes.
     """
-    visible = environment.visibility_matrix(places)
-    return _build(environment, free, places, visible, np.zeros((0, 2), dtype=np.int64), 0)
+    links = LinkModel.of(environment)
+    return _build(links, free, places, links.matrix(places), np.zeros((0, 2), dtype=np.int64), 0)
 
 
 def extend_roadmap(roadmap: TeamRoadmap, free: Environment, places: Floats) -> TeamRoadmap:
@@ -106,22 +109,23 @@ def extend_roadmap(roadmap: TeamRoadmap, free: Environment, places: Floats) -> T
 
     O(n (N + v s)) for v places in view and the s triangles that a line of sight passes.
     """
-    environment, known = roadmap.environment, len(roadmap.places)
+    links, known = roadmap.links, len(roadmap.places)
     every = np.concatenate([roadmap.places, places])
     visible = np.empty((len(every), len(every)), dtype=np.bool_)
     visible[:known, :known] = roadmap.visible
-    visible[known:] = visible_places(np.ascontiguousarray(places), every, environment.triangles)
+    visible[known:] = links.between(places, every)
     visible[:, known:] = visible[known:].T
-    extended = _build(environment, free, every, visible, roadmap.edges, known)
+    extended = _build(links, free, every, visible, roadmap.edges, known)
     extended.watched[: len(roadmap.edges), :known] = roadmap.watched
     return extended
 
 
-def see_throughout(environment: Environment, path: Floats, other: Floats) -> bool:
-    """Whether every point of a path (m, 2), metres, sees every point of another (n, 2). O(m n w)."""
+def see_throughout(environment: Environment | LinkModel, path: Floats, other: Floats) -> bool:
+    """Whether every point of a path (m, 2), metres, is linked with every point of another (n, 2). O(m n w)."""
+    links = LinkModel.of(environment)
     table = np.zeros((2 * len(path) - 1, 2 * len(other) - 1), dtype=np.uint8)
-    mark_sight(path, np.arange(len(path)), other, np.arange(len(other)), environment.triangles, table, 1)
-    return bool(table.all())
+    mark_sight(path, np.arange(len(path)), other, np.arange(len(other)), links.sight.triangles, table, 1)
+    return bool(table.all() and (not links.is_limited or links.carries(path[:, None], other).all()))
 
 
 def find_mitres(environment: Environment, free: Environment, radius_m: float) -> Floats:
@@ -155,7 +159,7 @@ def ring(place: Floats, separation_m: float, free: Environment) -> Floats:
 
 
 def _build(
-    environment: Environment, free: Environment, places: Floats, visible: Bools, known_edges: Ints, known: int
+    links: LinkModel, free: Environment, places: Floats, visible: Bools, known_edges: Ints, known: int
 ) -> TeamRoadmap:
     added = _join_places(places, visible, free.contains(places), known, free.triangles)
     edges = np.concatenate([known_edges, added])
@@ -163,7 +167,7 @@ def _build(
     order = np.argsort(both, kind="stable")
     starts = np.searchsorted(both[order], np.arange(len(places) + 1))
     watched = np.full((len(edges), len(places)), -1, dtype=np.int8)
-    return TeamRoadmap(environment, places, visible, edges, starts, order % max(len(edges), 1), watched)
+    return TeamRoadmap(links, places, visible, edges, starts, order % max(len(edges), 1), watched)
 
 
 @kernel

@@ -12,6 +12,7 @@ from numpy.typing import ArrayLike
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.environment.connectivity import component_labels
+from planning.links.link_model import LinkModel
 from planning.motion.team_roadmap import see_throughout
 from planning.motion_plan import InvalidSchedule, Schedule, read_points
 from planning.paths.carving import carve
@@ -43,7 +44,7 @@ class TeamTask:
     """One redeployment of k members, besides unscheduled ones.
 
     Attributes:
-        environment: the map as drawn.
+        links: says which positions are linked.
         geodesics: of the space where the movers' centres can be, without obstacles.
         members: k names.
         starts: (k, 2) float, metres, map frame.
@@ -56,7 +57,7 @@ class TeamTask:
         lag_s: time that each stage takes longer than at full speed.
     """
 
-    environment: Environment
+    links: LinkModel
     geodesics: GeodesicMap
     members: tuple[str, ...]
     starts: Floats
@@ -68,6 +69,11 @@ class TeamTask:
     unreachable: tuple[str, ...] = ()
     geodesic_lengths_m: Floats = field(default_factory=lambda: np.zeros(0))
     lag_s: float = 0.0
+
+    @property
+    def environment(self) -> Environment:
+        """The map as drawn."""
+        return self.links.sight
 
     @property
     def free(self) -> Environment:
@@ -113,7 +119,7 @@ class TeamTask:
         return schedule(
             [*paths, *self.unscheduled.values()],
             np.append(self.radii_m, np.zeros(len(self.unscheduled))),
-            self.environment if level.asks else None,
+            self.links if level.asks else None,
             joined=level.rows if level.asks else None,
             members=self.names,
             speed_m_s=self.all_speeds,
@@ -135,16 +141,16 @@ class TeamTask:
         """Who sees whom with members at these places (k, 2): (n, n) bool, n members with unscheduled ones."""
         k, n = len(places), len(self.names)
         links = np.zeros((n, n), dtype=np.bool_)
-        links[:k, :k] = self.environment.visibility_matrix(places)
+        links[:k, :k] = self.links.matrix(places)
         ways = [*(place[None] for place in places), *self.unscheduled.values()]
         for i in range(k, n):
             for j in range(i):
-                links[i, j] = links[j, i] = see_throughout(self.environment, ways[i], ways[j])
+                links[i, j] = links[j, i] = see_throughout(self.links, ways[i], ways[j])
         return links
 
 
 def read_task(
-    environment: Environment,
+    env: Environment | LinkModel,
     starts: ArrayLike,
     goals: ArrayLike,
     radius_m: ArrayLike,
@@ -161,6 +167,8 @@ def read_task(
         InvalidSchedule: the arguments do not fit together.
         NotInFreeSpace: a member starts outside of its free space.
     """
+    links = LinkModel.of(env).without_routers
+    environment = links.sight
     names, k = tuple(members), len(members)
     others = {name: read_points(path) for name, path in unscheduled.items()}
     begin, end = read_points(starts), read_points(goals)
@@ -194,7 +202,7 @@ def read_task(
     end[lost] = begin[lost]
     lengths = np.array([geodesics.length(p, q) if np.any(p != q) else 0.0 for p, q in zip(begin, end, strict=True)])
     return TeamTask(
-        environment, geodesics, names, begin, end, radii, speeds, others, level, tuple(names[i] for i in lost), lengths
+        links, geodesics, names, begin, end, radii, speeds, others, level, tuple(names[i] for i in lost), lengths
     )
 
 

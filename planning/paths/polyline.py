@@ -1,4 +1,4 @@
-"""Measures polylines, and finds at which times lines of sight join a team in motion."""
+"""Measures polylines."""
 
 from __future__ import annotations
 
@@ -8,17 +8,11 @@ from typing import Final
 import numpy as np
 from numpy.typing import ArrayLike
 
-from planning.arrays import Bools, Floats, Int8s
-from planning.environment import Environment
-from planning.environment.line_of_sight import points_see
-from planning.environment.triangulation import Triangulation
+from planning.arrays import Floats
 from planning.kernel import kernel
 
 TINY: Final = float(np.finfo(np.float64).tiny)
 """Least squared length of a piece that is divided by."""
-
-UNKNOWN, SEEN, HIDDEN = 0, 1, -1
-"""What is known of the line of sight between two members."""
 
 
 def length(way: ArrayLike) -> float:
@@ -120,73 +114,3 @@ def _distances(points: Floats, places: Floats) -> Floats:
             share = min(max((ox * ux + oy * uy) / square, 0.0), 1.0)
             least[k] = min(least[k], math.hypot(ox - share * ux, oy - share * uy))
     return least
-
-
-def chain_holds(environment: Environment, team: Floats, agents: Floats, blind: int = 0) -> Bools:
-    """Whether lines of sight join a team's first member to an agent, directly or through others.
-
-    Args:
-        environment: the map as drawn.
-        team: (t, k, 2) float, metres, map frame: positions of the k members at each time, all in free space.
-        agents: (p, t, 2) float, likewise: positions of an agent on each of p ways.
-        blind: so many members, the last ones, join others, but not the agent.
-
-    Returns:
-        (p, t) bool.
-
-    Complexity: O(t k (k + p) s) at worst for the s triangles that a line passes. Who stands is not looked at again.
-    """
-    holds: Bools = _chain_holds(np.ascontiguousarray(team), np.ascontiguousarray(agents), environment.triangles, blind)
-    return holds
-
-
-@kernel
-def _chain_holds(team: Floats, agents: Floats, triangles: Triangulation, blind: int) -> Bools:
-    times, members, _ = team.shape
-    seeing = members - blind
-    holds = np.zeros((len(agents), times), dtype=np.bool_)
-    sight = np.zeros((members, members), dtype=np.int8)
-    joined = np.zeros(members, dtype=np.bool_)
-    watchers = np.zeros(len(agents), dtype=np.int64)  # who saw the agent last; as a rule he still does
-    for t in range(times):
-        moved = t == 0
-        for i in range(members):
-            if t > 0 and (team[t, i, 0] != team[t - 1, i, 0] or team[t, i, 1] != team[t - 1, i, 1]):
-                moved = True
-                sight[i, :] = sight[:, i] = UNKNOWN
-        if moved:
-            _join(team[t], sight, joined, triangles)
-        for p in range(len(agents)):
-            x, y = agents[p, t]
-            if not moved and x == agents[p, t - 1, 0] and y == agents[p, t - 1, 1]:
-                holds[p, t] = holds[p, t - 1]
-                continue
-            for k in range(seeing):
-                i = (watchers[p] + k) % seeing
-                if joined[i] and points_see(x, y, team[t, i, 0], team[t, i, 1], triangles):
-                    holds[p, t] = True
-                    watchers[p] = i
-                    break
-    return holds
-
-
-@kernel
-def _join(team: Floats, sight: Int8s, joined: Bools, triangles: Triangulation) -> None:
-    """Mark the members joined to the first. Look for lines of sight only where they are unknown, and note them."""
-    waiting = np.empty(len(team), dtype=np.int64)
-    joined[:] = False
-    joined[0] = True
-    waiting[0], size = 0, 1
-    while size > 0:
-        size -= 1
-        i = waiting[size]
-        for j in range(len(team)):
-            if joined[j]:
-                continue
-            if sight[i, j] == UNKNOWN:
-                sees = points_see(team[i, 0], team[i, 1], team[j, 0], team[j, 1], triangles)
-                sight[i, j] = sight[j, i] = SEEN if sees else HIDDEN
-            if sight[i, j] == SEEN:
-                joined[j] = True
-                waiting[size] = j
-                size += 1

@@ -239,6 +239,15 @@ class PlacementGraph:
         links = count_links(self.visible, self.sees(point))
         return np.where(links < 0, NO_CHAIN, links + 1)
 
+    def relays_to(self, start: ArrayLike, points: ArrayLike) -> Ints:
+        """The fewest relays between a start (2,) and each of ``points`` (m, 2), metres: (m,) int; or NO_CHAIN."""
+        relays = self.relays_from(start)
+        fewest_first = np.argsort(relays, kind="stable")
+        last = self.first_to_see(points, fewest_first[relays[fewest_first] != NO_CHAIN])
+        needed = np.where(last >= 0, relays[last], NO_CHAIN)
+        needed[np.isfinite(self.direct_weights(start, points))] = 0
+        return needed
+
     @property
     def probes(self) -> Floats:
         """Sample of the places where an agent can be, to test coverage: (m, 2) float, metres.

@@ -19,6 +19,9 @@ from planning.radio.shadowing import Shadowing
 LEAST_SHARE: Final = 0.1
 """Radios that lose more than nine packets in ten lose each other, and nothing arrives."""
 
+LIVE_SHARE: Final = 0.5
+"""In a live run a modelled link is either up or down. It is up if it carries this share of packets."""
+
 
 class Coverage:
     """What radios carry on a map, directly or over routers; the same in both directions.
@@ -60,7 +63,7 @@ class Coverage:
         much again for each router.
         """
         starts, ends = _points(p), _points(q)
-        direct = self._direct(starts, ends)
+        direct = self.direct_shares(starts, ends)
         if not len(self._routers) or np.all(direct == 1.0):
             return direct
         places, rows = np.unique(np.concatenate((starts, ends)), axis=0, return_inverse=True)
@@ -72,10 +75,17 @@ class Coverage:
     def _heard_from_routers(self, places: Floats) -> Floats:
         """Share of packets that arrive from each router at each place (m, 2): (R, m)."""
         pairs = np.repeat(self._routers, len(places), axis=0), np.tile(places, (len(self._routers), 1))
-        return self._direct(*pairs).reshape(len(self._routers), len(places))
+        return self.direct_shares(*pairs).reshape(len(self._routers), len(places))
 
-    def _direct(self, starts: Floats, ends: Floats) -> Floats:
+    def direct_shares(self, p: ArrayLike, q: ArrayLike) -> Floats:
         """As :meth:`shares`, without routers."""
+        starts, ends = _points(p), _points(q)
+        shares = self._by_model(starts, ends)
+        if self._radio.max_link_m is not None:
+            shares[np.hypot(*(ends - starts).T) > self._radio.max_link_m] = 0.0
+        return shares
+
+    def _by_model(self, starts: Floats, ends: Floats) -> Floats:
         match self._radio.model:
             case "ideal":
                 return np.ones(len(starts))

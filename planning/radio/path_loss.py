@@ -20,6 +20,11 @@ BREAK_M: Final = 10.0
 """Up to here radio spreads as in free space."""
 
 
+def first_metre_db(radio: RadioModel) -> float:
+    """Loss over the first metre, dB."""
+    return 40.05 + 20.0 * float(np.log10(radio.frequency_ghz / 2.4))
+
+
 def path_loss_db(radio: RadioModel, distance_m: Floats, walls: Ints) -> Floats:
     """Median loss between two antennas, dB.
 
@@ -29,7 +34,7 @@ def path_loss_db(radio: RadioModel, distance_m: Floats, walls: Ints) -> Floats:
         walls: number of walls between them, the same shape.
     """
     far_m = np.maximum(distance_m, NEAREST_M)
-    free_db = 40.05 + 20.0 * np.log10(radio.frequency_ghz / 2.4) + 20.0 * np.log10(np.minimum(far_m, BREAK_M))
+    free_db = first_metre_db(radio) + 20.0 * np.log10(np.minimum(far_m, BREAK_M))
     loss_db: Floats = free_db + 35.0 * np.log10(np.maximum(far_m / BREAK_M, 1.0)) + radio.wall_db * walls
     return loss_db
 

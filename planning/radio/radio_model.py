@@ -24,3 +24,5 @@ class RadioModel:
     """Standard deviation of what furniture, people and pipes do. Chosen, not measured."""
     routers: tuple[tuple[float, float], ...] = ()
     """Where routers stand that pass on what they hear, metres, map frame; with every model."""
+    max_link_m: float | None = None
+    """Greatest length of a link, metres; with every model. None: only the model limits it."""

@@ -1,64 +1,101 @@
-"""Places so close together that a robot can go in nearly any direction, with all lines of sight and ways among them."""
+"""Positions so close together that a robot can go in nearly any direction, with the paths and lines of sight from them.
+
+The lattice is a hexagonal grid over the whole floor, but only the points around robots are ever looked at. Elsewhere
+the placements stand for the floor. So the cost of a plan does not grow with the area.
+"""
 
 from __future__ import annotations
 
-import math
+from collections.abc import Sequence
 from functools import lru_cache
-from typing import Final
+from typing import Final, NamedTuple
 
 import numpy as np
+from scipy.spatial import KDTree
 
 from planning.arrays import Bools, Float32s, Floats, Ints
-from planning.environment.places_in_view import may_see, sort_places
-from planning.paths.geodesic_table import GeodesicTable
 from planning.placements.placement_graph import PlacementGraph
-from planning.placements.placement_points import HEXAGON, with_grid
+from planning.placements.placement_points import GRID_SHARE, HEXAGON
 
-MOST: Final = 1500
-"""Places of the grid, about. On larger floors they are farther apart."""
+KEPT_POINTS: Final = 4096
+"""Points whose paths and lines of sight to all placements are remembered."""
 
-KEPT: Final = 64
-"""Places whose distances are remembered: most robots stand from one plan to the next."""
+KEPT_POSITIONS: Final = 64
+"""Positions of robots whose surroundings are remembered: most robots stand from one plan to the next."""
+
+
+class Neighbourhood(NamedTuple):
+    """The c positions that a robot can reach soon: its own first, then placements, then points of the lattice."""
+
+    positions: Floats
+    """(c, 2) float, metres, map frame."""
+    placements: Ints
+    """(c,) int: the number of each among the N placements; -1 if it is none."""
+    between_m: Float32s
+    """(c, c): how far the robot has to drive from each to each."""
+    onward_m: Float32s
+    """(c, N): how far it has to drive from each to each placement."""
 
 
 class Lattice:
-    """The placements of a graph, then a fine hexagonal grid between them: n places.
+    """A fine grid between the placements of a graph.
 
     Args:
-        graph: placements on points.
-        spacing_m: least distance between the places of the grid.
-
-    Complexity: O(n² s) for the s triangles that a line of sight passes; 13 n² bytes.
+        graph: N placements on points.
+        spacing_m: distance between neighbouring points of the grid.
+        reach_m: radius of a neighbourhood, along shortest paths.
     """
 
-    def __init__(self, graph: PlacementGraph, spacing_m: float) -> None:
-        self._graph = graph
-        self.spacing_m = max(spacing_m, math.sqrt(graph.free.area / (HEXAGON * MOST)))
-        self.places: Floats = with_grid(graph.positions, graph.free, self.spacing_m)
-        """(n, 2) float, metres, map frame."""
-        self._table = GeodesicTable(graph.geodesics, self.places)
-        self._lengths = lru_cache(maxsize=KEPT)(self._table.lengths)
-        self.between_m: Float32s = self._table.between.astype(np.float32)
-        """(n, n): how far a robot has to drive from each place to each, metres."""
-        self._visible = graph.environment.visibility_matrix(self.places)
-        self._sorted = sort_places(self.places, graph.environment.triangles)
+    def __init__(self, graph: PlacementGraph, spacing_m: float, reach_m: float) -> None:
+        self._graph, self._spacing_m, self._reach_m = graph, spacing_m, reach_m
+        self._origin = 0.5 * (np.array(graph.free.bounds[:2]) + graph.free.bounds[2:])
+        self._placements = KDTree(graph.positions)
+        self._onward_m = lru_cache(KEPT_POINTS)(lambda point: graph.distances_from(point).astype(np.float32))
+        self._sees = lru_cache(KEPT_POINTS)(graph.sees)
+        self._around = lru_cache(KEPT_POSITIONS)(self._find_around)
 
-    def lengths(self, place: Floats) -> Floats:
-        """How far a robot at a place (2,) has to drive to each of the lattice: (n,) float, metres.
+    def around(self, position: tuple[float, float]) -> Neighbourhood:
+        """The neighbourhood of a robot at a position, metres. Read only.
 
         Raises:
             NotInFreeSpace: no robot can stand there.
-        """
-        return self._lengths(tuple(place.tolist())).copy()
 
-    def sight(self, others: Floats, chosen: Ints) -> tuple[Floats, Bools]:
-        """Any places (k, 2), metres, then some of the lattice (b,); and which see each other, (k + b, k + b)."""
-        places, k = np.concatenate([others, self.places[chosen]]), len(others)
-        visible = np.empty((len(places), len(places)), dtype=np.bool_)
-        visible[k:, k:] = self._visible[chosen].take(chosen, axis=1)
-        visible[:k, :k], sight = True, self._graph.environment
-        visible[:k, k:] = [may_see(x, y, self._sorted, sight.triangles)[chosen] for x, y in others.tolist()]
-        rows, columns = np.nonzero(visible[:k])
-        visible[rows, columns] = sight.line_of_sight(others[rows], places[columns])
-        visible[:, :k] = visible[:k].T
-        return places, visible
+        Complexity: O(c² + c N), and one search for shortest paths from each point that is new.
+        """
+        return self._around(position)
+
+    def sight(self, points: Sequence[tuple[float, float]]) -> Bools:
+        """Which of m points, metres, and then the N placements see each other: (m + N, m + N) bool."""
+        m, graph = len(points), self._graph
+        visible = np.empty((m + len(graph), m + len(graph)), dtype=np.bool_)
+        visible[:m, :m], visible[m:, m:] = graph.environment.visibility_matrix(points), graph.visible
+        visible[:m, m:] = [self._sees(point) for point in points]
+        visible[m:, :m] = visible[:m, m:].T
+        return visible
+
+    def _find_around(self, position: tuple[float, float]) -> Neighbourhood:
+        graph, onward_m = self._graph, self._graph.distances_from(position)
+        near = np.flatnonzero(onward_m <= self._reach_m)
+        grid = self._grid_near(np.array(position))
+        grid = grid[graph.geodesics.lengths(position, grid) <= self._reach_m]
+        positions = np.vstack([position, graph.positions[near], grid])
+        rows = [onward_m, *graph.distances[near], *(self._onward_m((x, y)) for x, y in grid.tolist())]
+        table = np.array(rows, dtype=np.float32)
+        # A shortest path is straight, or bends at corners, and each corner has a placement beside it.
+        corners = table[:, np.flatnonzero(onward_m <= 2.0 * self._reach_m)]
+        bent_m = (corners[:, None] + corners).min(axis=2, initial=np.inf)
+        straight_m = np.linalg.norm(positions[:, None] - positions, axis=2)
+        between_m = np.where(graph.free.visibility_matrix(positions), straight_m, bent_m).astype(np.float32)
+        between_m[0] = between_m[:, 0] = graph.geodesics.lengths(position, positions)
+        between_m = np.minimum(between_m, between_m[0, :, None] + between_m[0])
+        return Neighbourhood(positions, np.concatenate([[-1], near, np.full(len(grid), -1)]), between_m, table)
+
+    def _grid_near(self, position: Floats) -> Floats:
+        """The points (g, 2) of the grid in free space within reach of a position, except those beside a placement."""
+        pitch = np.array([self._spacing_m, HEXAGON * self._spacing_m])
+        low, high = (np.round((position + side * self._reach_m - self._origin) / pitch) + side for side in (-1, 1))
+        row, column = np.mgrid[low[1] : high[1] + 1, low[0] : high[0] + 1].reshape(2, -1)
+        grid: Floats = self._origin + pitch * np.column_stack([column + (row % 2 - 0.5) / 2, row])
+        grid = grid[np.hypot(*(grid - position).T) <= self._reach_m]
+        grid = grid[self._graph.free.contains(grid)]
+        return np.asarray(grid[self._placements.query(grid)[0] >= GRID_SHARE * self._spacing_m])

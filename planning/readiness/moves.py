@@ -14,6 +14,7 @@ from planning.arrays import Bools, Floats, Ints
 from planning.environment.line_of_sight import points_see, sees_from
 from planning.environment.triangulation import Triangulation, find_triangle
 from planning.kernel import kernel
+from planning.links.link_kernels import LinkTables, linked_from, locate
 from planning.paths.corner_paths import CornerPaths
 from planning.paths.geodesic import find_path
 from planning.paths.polyline import walk_points
@@ -48,10 +49,10 @@ def price_breaks(
     agents: Floats,
     broken: Floats,
     parted: float,
-    triangles: Triangulation,
-    drawn: Triangulation,
+    links: LinkTables,
+    agent_links: LinkTables,
 ) -> Floats:
-    """The prices of moves with what it costs that lines of sight fail to join agent or robots to the base station.
+    """The prices of moves with what it costs that links fail to join agent or robots to the base station.
 
     Args:
         prices: (c,) float: without that.
@@ -60,8 +61,8 @@ def price_breaks(
         agents: (p, t, 2) float.
         broken: (p,) float, not negative: price of a moment at which the chain is broken on each way.
         parted: the same for each robot that is not joined.
-        triangles: of the map in which members see each other.
-        drawn: of that in which they see the agent.
+        links: between members.
+        agent_links: between members and the agent.
 
     Returns:
         (c,) float. The least is exact; the others are only added up until they are above it.
@@ -71,12 +72,12 @@ def price_breaks(
     k, moments = len(others), tracks.shape[1]
     groups, watches = np.empty((moments, k), np.int64), np.zeros((moments, len(agents), k), np.bool_)
     for t in range(moments):
-        group = _find_groups(others, t, triangles)
+        group = _find_groups(others, t, links)
         for i in range(k - 1, -1, -1):
             groups[t, i], x, y = group[i], others[i, t, 0], others[i, t, 1]
-            at = find_triangle(x, y, drawn[0], drawn[2], drawn[3])
+            at = locate(x, y, agent_links)
             for p in range(len(agents)):
-                if not watches[t, p, 0] and sees_from(at, x, y, agents[p, t, 0], agents[p, t, 1], drawn):
+                if not watches[t, p, 0] and linked_from(at, x, y, agents[p, t, 0], agents[p, t, 1], agent_links):
                     watches[t, p, group[i]] = True
     found, meets, first, least = prices.copy(), np.empty(k, np.bool_), 0, np.inf
     for c in range(len(prices)):
@@ -87,21 +88,21 @@ def price_breaks(
             if found[c] > least:
                 break
             x, y = tracks[c, t, 0], tracks[c, t, 1]
-            at = find_triangle(x, y, triangles[0], triangles[2], triangles[3])
+            at = locate(x, y, links)
             for i in range(k):
                 meets[i] = False
                 if not meets[groups[t, i]]:
-                    meets[groups[t, i]] = sees_from(at, x, y, others[i, t, 0], others[i, t, 1], triangles)
+                    meets[groups[t, i]] = linked_from(at, x, y, others[i, t, 0], others[i, t, 1], links)
             found[c] += parted * (not meets[0])
             for i in range(k):
                 found[c] += parted * (groups[t, i] != 0 and not (meets[0] and meets[groups[t, i]]))
-            at = find_triangle(x, y, drawn[0], drawn[2], drawn[3])
+            at = locate(x, y, agent_links)
             for p in range(len(agents)):
                 holds = watches[t, p, 0]
                 if meets[0] and not holds:
                     for i in range(k):
                         holds = holds or (meets[i] and watches[t, p, i])
-                    holds = holds or sees_from(at, x, y, agents[p, t, 0], agents[p, t, 1], drawn)
+                    holds = holds or linked_from(at, x, y, agents[p, t, 0], agents[p, t, 1], agent_links)
                 if not holds:
                     found[c] += broken[p]
         least = min(least, found[c])
@@ -109,26 +110,26 @@ def price_breaks(
 
 
 @kernel
-def drive_apart(members: Floats, triangles: Triangulation) -> Bools:
+def drive_apart(members: Floats, links: LinkTables) -> Bools:
     """Which members (k,) on these tracks (k, t, 2) are not joined to the first at some moment. O(t k²) lines."""
     apart = np.zeros(len(members), np.bool_)
     for t in range(members.shape[1]):
-        group = _find_groups(members, t, triangles)
+        group = _find_groups(members, t, links)
         for i in range(len(members)):
             apart[i] |= group[i] != 0
     return apart
 
 
 @kernel
-def _find_groups(members: Floats, t: int, triangles: Triangulation) -> Ints:
-    """For each member (k,), the first one that lines of sight join it to at a moment."""
+def _find_groups(members: Floats, t: int, links: LinkTables) -> Ints:
+    """For each member (k,), the first one that links join it to at a moment."""
     group = np.arange(len(members))
     for i in range(len(members)):
+        x, y = members[i, t, 0], members[i, t, 1]
+        at = locate(x, y, links)
         for j in range(i):
             low, high = min(group[i], group[j]), max(group[i], group[j])
-            if low < high and points_see(
-                members[i, t, 0], members[i, t, 1], members[j, t, 0], members[j, t, 1], triangles
-            ):
+            if low < high and linked_from(at, x, y, members[j, t, 0], members[j, t, 1], links):
                 for other in range(i + 1):
                     if group[other] == high:
                         group[other] = low

@@ -53,7 +53,7 @@ def call_up(missing: Ints, drives_s: Float32s) -> Ints:
 
 
 @kernel
-def follow_chain(places: Floats, visible: Bools, chain: Ints, rest: Floats, astray: float) -> Floats:
+def follow_chain(places: Floats, visible: Bools, covered: Bools, rest: Floats, astray: float) -> Floats:
     """How far it is from each place to an end, if legs out of a chain's sight count more: (n,), metres.
 
     A leg is a line of sight between two places. It is in the chain's sight if one of its members sees both.
@@ -61,7 +61,7 @@ def follow_chain(places: Floats, visible: Bools, chain: Ints, rest: Floats, astr
     Args:
         places: (n, 2) float, metres.
         visible: (n, n) bool, symmetric: which of them see each other.
-        chain: at most 63 of them.
+        covered: (k, n) bool: the places that each member of the chain is linked with; k is at most 63.
         rest: (n,) float, metres: what it counts to end at each place; inf where no way ends.
         astray: what a metre of any other leg counts.
 
@@ -69,9 +69,9 @@ def follow_chain(places: Floats, visible: Bools, chain: Ints, rest: Floats, astr
     """
     n = len(places)
     eyes, lengths, waiting = np.zeros(n, np.int64), rest.copy(), rest.copy()
-    for member in range(len(chain)):
+    for member in range(len(covered)):
         for p in range(n):
-            eyes[p] |= np.int64(visible[chain[member], p]) << member
+            eyes[p] |= np.int64(covered[member, p]) << member
     for _ in range(n):
         p, least = 0, np.inf
         for q in range(n):

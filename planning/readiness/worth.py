@@ -14,9 +14,8 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Bytes, Float32s, Floats, Ints
-from planning.environment.line_of_sight import points_see, sees_from
-from planning.environment.triangulation import Triangulation, find_triangle
 from planning.kernel import kernel
+from planning.links.link_kernels import LinkTables, linked_from, locate
 
 BASE: Final = 0
 AGENT: Final = 1
@@ -27,8 +26,8 @@ FAR: Final = 100
 
 
 @kernel
-def count_lacking(way: Floats, places: Floats, between: Bytes, triangles: Triangulation) -> Bytes:
-    """How many relays it takes between a member on a way (T, 2) and each placement (N, 2): (T, N), 0 in sight.
+def count_lacking(way: Floats, places: Floats, between: Bytes, model: LinkTables) -> Bytes:
+    """How many relays it takes between a member on a way (T, 2) and each placement (N, 2): (T, N), 0 if linked.
 
     ``between`` (N, N) has the same for two placements, below :data:`FAR`. Complexity: O(T N v) for v in view.
     """
@@ -39,10 +38,10 @@ def count_lacking(way: Floats, places: Floats, between: Bytes, triangles: Triang
             for p in range(len(row)):
                 row[p] = lacking[t - 1, p]
             continue
-        at, count = find_triangle(x, y, triangles[0], triangles[2], triangles[3]), 0
+        at, count = locate(x, y, model), 0
         for p in range(len(row)):
             row[p] = FAR
-            if sees_from(at, x, y, places[p, 0], places[p, 1], triangles):
+            if linked_from(at, x, y, places[p, 0], places[p, 1], model):
                 seen[count], count = p, count + 1
         for i in range(count):
             over = between[seen[i]]
@@ -54,15 +53,16 @@ def count_lacking(way: Floats, places: Floats, between: Bytes, triangles: Triang
 
 
 @kernel
-def link_member(ways: Floats, member: int, links: Bools, triangles: Triangulation, drawn: Triangulation) -> None:
-    """Enter into ``links`` (T, k, k) whom a member sees on these ways (k, T, 2); the agent in the map as drawn."""
+def link_member(ways: Floats, member: int, links: Bools, model: LinkTables, agent_model: LinkTables) -> None:
+    """Enter into ``links`` (T, k, k) with whom a member is linked on these paths (k, T, 2)."""
     for t in range(ways.shape[1]):
         x, y = ways[member, t, 0], ways[member, t, 1]
+        at, at_for_agent = locate(x, y, model), locate(x, y, agent_model)
         for j in range(len(ways)):
             if j == AGENT or member == AGENT:
-                sees = points_see(x, y, ways[j, t, 0], ways[j, t, 1], drawn)
+                sees = linked_from(at_for_agent, x, y, ways[j, t, 0], ways[j, t, 1], agent_model)
             else:
-                sees = points_see(x, y, ways[j, t, 0], ways[j, t, 1], triangles)
+                sees = linked_from(at, x, y, ways[j, t, 0], ways[j, t, 1], model)
             links[t, member, j] = links[t, j, member] = sees
 
 
@@ -149,8 +149,8 @@ def weigh_tracks(
     links: Bools,
     groups: Ints,
     parted: float,
-    triangles: Triangulation,
-    drawn: Triangulation,
+    model: LinkTables,
+    agent_model: LinkTables,
 ) -> Float32s:
     """What the first t moments are worth with a robot on each of c tracks (c, t, 2), anywhere in free space: (c, t).
 
@@ -161,8 +161,8 @@ def weigh_tracks(
         links: as for :func:`weigh_places`, and so are …
         groups: … these,
         parted: … and this.
-        triangles: of the map in which members see each other.
-        drawn: of that in which they see the agent.
+        model: of the links between members.
+        agent_model: of the links between members and the agent.
 
     Complexity: O(c t k) lines of sight.
     """
@@ -172,17 +172,18 @@ def weigh_tracks(
         group = groups[t]
         for c in range(len(tracks)):
             x, y = tracks[c, t, 0], tracks[c, t, 1]
-            at = find_triangle(x, y, triangles[0], triangles[2], triangles[3])
+            at = locate(x, y, model)
             for j in range(k):
                 meets[j] = False
                 if group[j] >= 0 and not meets[group[j]]:
-                    meets[group[j]] = sees_from(at, x, y, ways[j, t, 0], ways[j, t, 1], triangles)
+                    meets[group[j]] = linked_from(at, x, y, ways[j, t, 0], ways[j, t, 1], model)
             apart, holds = 0 if meets[BASE] else 1, False
             for j in range(k):
                 if group[j] == BASE or (group[j] > 0 and meets[BASE] and meets[group[j]]):
                     holds |= links[t, AGENT, j]
                 elif group[j] > 0:
                     apart += 1
-            holds = holds or (meets[BASE] and points_see(x, y, ways[AGENT, t, 0], ways[AGENT, t, 1], drawn))
+            if meets[BASE] and not holds:
+                holds = linked_from(locate(x, y, agent_model), x, y, ways[AGENT, t, 0], ways[AGENT, t, 1], agent_model)
             found[c, t] = (1.0 if holds else partly[c, t]) - parted * apart
     return found

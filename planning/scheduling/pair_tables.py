@@ -12,8 +12,9 @@ from typing import Final
 
 import numpy as np
 
-from planning.arrays import Bytes, Floats, Ints
+from planning.arrays import Bools, Bytes, Floats, Ints
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.scheduling.pair_clearance import mark_clearance
 from planning.scheduling.pair_sight import mark_sight
 from planning.scheduling.path_elements import PathElements
@@ -22,7 +23,7 @@ APART: Final = 1
 """Bit: robots anywhere on the two elements do not overlap."""
 
 SEES: Final = 2
-"""Bit: every point of one element sees every point of the other."""
+"""Bit: every point of one element sees every point of the other, and their link carries messages."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -50,7 +51,7 @@ def make_tables(
     elements: Sequence[PathElements],
     separations_m: Floats,
     anywhere: Sequence[int],
-    environment: Environment | None,
+    environment: Environment | LinkModel | None,
     tolerance_m: float,
 ) -> PairTables:
     """Tables of all pairs of members.
@@ -59,12 +60,13 @@ def make_tables(
         elements: of each path.
         separations_m: (k, k) float: required distance of two members; 0 if they cannot collide.
         anywhere: members that may be anywhere on their paths at any time; each counts as one element.
-        environment: the map; None if sight does not matter; then nobody sees anybody.
+        environment: the link model, or the map alone; None if sight does not matter; then nobody sees anybody.
         tolerance_m: things nearer than this touch.
 
     Complexity: O(k² n²) to fill the tables, and a few tests for each piece along the borders within them.
     """
     k = len(elements)
+    links = None if environment is None else LinkModel.of(environment)
     sizes = np.array([2 * path.pieces + 1 for path in elements], dtype=np.int64)
     bits = []
     starts = np.zeros((k, k), dtype=np.int64)
@@ -79,8 +81,10 @@ def make_tables(
                 )
             else:
                 table |= APART
-            if environment is not None:
-                mark_sight(p.nodes, p.corners, q.nodes, q.corners, environment.triangles, table, SEES)
+            if links is not None:
+                mark_sight(p.nodes, p.corners, q.nodes, q.corners, links.sight.triangles, table, SEES)
+                if links.is_limited:
+                    table[~_carry(links, p.nodes, q.nodes)] &= APART
             for axis, member in enumerate((i, j)):
                 if member in anywhere:
                     table = np.bitwise_and.reduce(table, axis=axis, keepdims=True)
@@ -94,3 +98,15 @@ def make_tables(
                 bits.append(tables[i, j].ravel())
                 total += bits[-1].size
     return PairTables(sizes, starts, np.concatenate(bits) if bits else np.zeros(0, np.uint8))
+
+
+def _carry(links: LinkModel, nodes_i: Floats, nodes_j: Floats) -> Bools:
+    """Which elements of two paths are linked if they see each other: (2 n_i + 1, 2 n_j + 1) bool.
+
+    Distance is convex, so two pieces are nowhere farther apart than their ends are.
+    """
+    found = np.empty((2 * len(nodes_i) - 1, 2 * len(nodes_j) - 1), dtype=np.bool_)
+    found[::2, ::2] = links.carries(nodes_i[:, None], nodes_j)
+    found[1::2, ::2] = found[:-2:2, ::2] & found[2::2, ::2]
+    found[:, 1::2] = found[:, :-2:2] & found[:, 2::2]
+    return found

@@ -21,7 +21,8 @@ from numpy.typing import ArrayLike
 
 from planning.arrays import Floats, Ints
 from planning.environment import Environment
-from planning.motion_plan import Schedule
+from planning.links.link_model import LinkModel
+from planning.motion_plan import InvalidSchedule, Schedule
 from planning.scheduling.no_schedule import NoSchedule
 from planning.scheduling.obstruction import find_obstruction
 from planning.scheduling.order_search import FoundOrder, order_in_time, search_order
@@ -50,7 +51,7 @@ tries to shorten it."""
 def schedule(
     paths: Sequence[ArrayLike],
     radius_m: ArrayLike,
-    env: Environment | None = None,
+    env: Environment | LinkModel | None = None,
     links: Sequence[tuple[Member, Member]] | None = None,
     *,
     joined: Collection[Member] | None = None,
@@ -67,7 +68,8 @@ def schedule(
     Args:
         paths: k arrays (m, 2) float, metres, map frame; a single point for a member that stands.
         radius_m: of the discs, one or (k,). A member of radius 0 is in nobody's way.
-        env: the map as drawn, through which members see each other. None: sight does not matter.
+        env: the map as drawn, through which members see each other, or a link model, whose routers count only if they
+            are members. None: sight does not matter.
         links: pairs of members, by name or row, that must see each other throughout; an empty list requires no
             connection. None, with a map and without ``joined``: the whole team must be one network, by any links.
         joined: members that must be in one network throughout, through any others.
@@ -94,10 +96,12 @@ def schedule(
     if search == "grid":
         from planning.scheduling.grid_schedule import grid_schedule
 
+        if request.env is not None and request.env.is_limited:
+            raise InvalidSchedule("the search 'grid' knows links by sight alone: use 'order', or give the map")
         return grid_schedule(
             request.paths,
             request.radii_m,
-            env,
+            None if request.env is None else request.env.sight,
             request.links,
             joined=request.joined,
             members=request.members,
@@ -169,7 +173,7 @@ def _attempt(request: ScheduleRequest, halvings: int) -> _Attempt:
     separations = request.radii_m[:, None] + request.radii_m
     separations[np.minimum(request.radii_m[:, None], request.radii_m) == 0.0] = 0.0
     seen_through = request.env if demand.joined or demand.links.any() else None
-    tolerance_m = TOUCHING_M if request.env is None else request.env.tolerance_m
+    tolerance_m = TOUCHING_M if request.env is None else request.env.sight.tolerance_m
     tables = make_tables(elements, separations, request.anywhere, seen_through, tolerance_m)
     last = np.array([path.pieces for path in elements], dtype=np.int64)
     last[request.anywhere] = 0

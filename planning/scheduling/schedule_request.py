@@ -11,6 +11,7 @@ from numpy.typing import ArrayLike
 
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.motion_plan import InvalidSchedule, read_points
 from planning.scheduling.step_rules import Demand
 
@@ -30,7 +31,7 @@ class ScheduleRequest:
         paths: each (m, 2) float, metres, map frame, m ≥ 1.
         radii_m: (k,) float.
         speeds_m_s: (k,) float, positive and finite.
-        env: the map as drawn, or None.
+        env: says which positions are linked; None if that does not matter.
         links: pairs of rows that must see each other; None if not specified.
         joined: rows that must be in one network; None if not specified.
         anywhere: rows of the members that move freely.
@@ -40,7 +41,7 @@ class ScheduleRequest:
     paths: list[Floats]
     radii_m: Floats
     speeds_m_s: Floats
-    env: Environment | None
+    env: LinkModel | None
     links: list[tuple[int, int]] | None
     joined: list[int] | None
     anywhere: list[int]
@@ -62,7 +63,7 @@ class ScheduleRequest:
 def read_request(
     paths: Sequence[ArrayLike],
     radius_m: ArrayLike,
-    env: Environment | None,
+    env: Environment | LinkModel | None,
     links: Sequence[tuple[Member, Member]] | None,
     joined: Collection[Member] | None,
     members: Sequence[str] | None,
@@ -99,7 +100,7 @@ def read_request(
         [_read_path(path, name) for path, name in zip(paths, names, strict=True)],
         _spread(radius_m, "radius", names, 0.0),
         _spread(speed_m_s, "greatest speed", names, float(np.finfo(np.float64).tiny)),
-        env,
+        None if env is None else LinkModel.of(env),
         pairs,
         None if joined is None else sorted({find(member) for member in joined}),
         sorted({find(member) for member in unscheduled}),

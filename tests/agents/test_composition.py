@@ -13,8 +13,8 @@ from msgspec import structs
 import maps
 from agents.composition import Casting
 from agents.mission import Mission, RosterEntry
-from agents.planner.deployment_planner import PlacementKind
-from agents.planner.whereabouts import announce
+from agents.policies.deployments.deployment_planner import PlacementKind
+from agents.policies.whereabouts import announce
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point

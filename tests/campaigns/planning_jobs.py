@@ -11,8 +11,9 @@ import time
 import numpy as np
 import pytest
 
-from agents.planner.planning_job import Answer, Question
+from agents.planner.result import PlanResult
 from agents.planner.team_planner import TeamPlanner
+from agents.policies.request import PlanRequest
 from launcher.scenario_file.preparation import prepare
 from launcher.scenario_file.scenario import find_scenario
 from launcher.simulation import simulate
@@ -24,9 +25,9 @@ def time_jobs(scenario: str, seeds: int, seconds: float) -> tuple[list[float], f
     taken_s: list[float] = []
     plan = TeamPlanner.plan
 
-    def timed(planner: TeamPlanner, question: Question) -> Answer:
+    def timed(planner: TeamPlanner, request: PlanRequest) -> PlanResult:
         began_s = time.process_time()
-        answer = plan(planner, question)
+        answer = plan(planner, request)
         taken_s.append(time.process_time() - began_s)
         return answer
 

@@ -21,7 +21,8 @@ from agents.composition import Casting
 from agents.driver import DiscDriver
 from agents.mission import Mission
 from agents.planner.motion_planner import Option, PlannedMotion
-from agents.planner.planning_job import Answer, Question
+from agents.planner.result import PlanResult
+from agents.policies.request import PlanRequest
 from agents.role import Role
 from planning.environment import Environment
 from planning.placements.compiled_map import CompiledMap
@@ -109,21 +110,20 @@ class LightPlanner:
         """Nothing."""
         return ""
 
-    def plan(self, question: Question) -> Answer:
+    def plan(self, request: PlanRequest) -> PlanResult:
         """Who goes where, and how."""
-        robots = {name: place for name, place in question.onset.places.items() if name != self._base.name}
-        plan = self._deploy(self._ahead_m(question), robots, question.previous)
+        robots = {name: place for name, place in request.onset.places.items() if name != self._base.name}
+        plan = self._deploy(self._ahead_m(request), robots, request.previous)
         goals = {place.robot: place.position for place in plan.placements}
-        if not robots or goals == question.heading:
-            return Answer(plan, None)
-        motion = self._move(question.onset.places, goals, question.lost)
-        return Answer(plan, PlannedMotion(question.onset.continued(motion), Option(goals, ()), arrives=True))
+        if not robots or goals == request.heading:
+            return PlanResult(plan, None)
+        motion = self._move(request.onset.places, goals, request.lost)
+        return PlanResult(plan, PlannedMotion(request.onset.continued(motion), Option(goals, ()), arrives=True))
 
-    def _ahead_m(self, question: Question) -> float:
+    def _ahead_m(self, request: PlanRequest) -> float:
         """How far the agent is from the base station, along the lanes."""
-        if question.way:
-            return question.way[0][0]
-        return self._base.start[0] if question.target is None else question.target.center[0]
+        position = request.target.position
+        return self._base.start[0] if position is None else position[0]
 
     def _deploy(self, agent_m: float, robots: Mapping[str, Point], previous: Plan | None) -> Plan:
         base_m = self._base.start[0]
@@ -175,13 +175,10 @@ class LightCasting(Casting):
 
     def __init__(self, mission: Mission, *, walls: bool = False) -> None:
         super().__init__(mission, OpenRoom(draw_walls(mission.seed)) if walls else ROOM)
-        self._spaces = _SPACES
-        self._judge = _approve
-        self._light = LightPlanner(mission, RADIUS_M if walls else BERTH_M)
-
-    def team_planner(self) -> Any:
-        """The light one."""
-        return self._light
+        vars(self.roadmap.world)["_spaces"] = _SPACES
+        self.voters.judge = _approve
+        self.voters.planners = LightPlanner(mission, RADIUS_M if walls else BERTH_M)
+        self.voters.particle_filter = lambda: None  # this planner reads no track
 
     def cast(self, name: str, **settings: Any) -> tuple[Role, DiscDriver]:
         """Role and body of a peer."""

@@ -12,7 +12,7 @@ import maps
 from agents.composition import Casting
 from agents.drivers.limits import OFF_M, braking_m, braking_s
 from agents.mission import Mission, RosterEntry, Wandering
-from agents.planner.deployment_planner import DeploymentPlanner
+from agents.policies.deployments.deployment_planner import DeploymentPlanner
 from planning.environment import Environment
 from protocol.messages import Point
 from tests.faults.chaos_mission import RANGING, ChaosCase, draw_case, draw_cut_case, robot_names

@@ -14,8 +14,9 @@ import pytest
 from typer.testing import CliRunner, Result
 
 import maps
-from agents.planner.planning_job import Answer, Question
+from agents.planner.result import PlanResult
 from agents.planner.team_planner import TeamPlanner
+from agents.policies.request import PlanRequest
 from launcher.cli import app
 from launcher.review.contacts import Overlap
 from planning.environment import Environment
@@ -270,10 +271,10 @@ def test_robots_that_overlap_are_a_failure(scenario: Path, options: list[str], m
 def test_a_failed_planning_job_is_shown_and_fails_the_command(scenario: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     plan = TeamPlanner.plan
 
-    def fail_later(planner: TeamPlanner, question: Question) -> Answer:
-        if question.previous is not None:
+    def fail_later(planner: TeamPlanner, request: PlanRequest) -> PlanResult:
+        if request.previous is not None:
             raise ZeroDivisionError("[/nothing] to divide by")
-        return plan(planner, question)
+        return plan(planner, request)
 
     monkeypatch.setattr(TeamPlanner, "plan", fail_later)
     result = sightline("simulate", str(scenario), "--duration", "4")

@@ -123,4 +123,4 @@ def test_walls_stop_it() -> None:
     body.advance(0.0)
     body.follow([(9.0, 1.0)], SPEED_M_S, 9.0)
     body.advance(9.0)
-    assert 3.9 < body.place[0] <= 4.0
+    assert body.place[0] == pytest.approx(4.0, abs=1e-6), "at the wall, up to the map's tolerance"

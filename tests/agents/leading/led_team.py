@@ -6,17 +6,20 @@ from collections.abc import Iterable
 from typing import Any
 
 from agents.bodies.base_station import BaseStation
-from agents.leading.agent_knowledge import AgentKnowledge
 from agents.leading.leadership import PLANNING, PREPARING, Leadership
+from agents.leading.request_maker import RequestMaker
 from agents.mind import Mind
 from agents.mission import Mission
 from agents.planner.motion_planner import Option, PlannedMotion
-from agents.planner.planning_job import Answer, Question
+from agents.planner.result import PlanResult
+from agents.policies.request import PlanRequest
 from agents.records import Connectivity, Decision
 from agents.role import Compute, Effect, Heard, JobDone
+from agents.targets.tracker import AnnouncedTracker
 from agents.team.latest_reports import LatestReports
 from agents.team.link_watch import LinkWatch
 from planning.environment import Environment
+from planning.world.world import World
 from protocol.keys import Address
 from protocol.messages import (
     AnyBody,
@@ -99,7 +102,7 @@ class Oracle:
 
     def __init__(self) -> None:
         self.answer = plan()
-        self.asked: list[Question] = []
+        self.asked: list[PlanRequest] = []
         self.reason = ""
 
     def prepare(self) -> None:
@@ -108,12 +111,12 @@ class Oracle:
     def object_to(self, _place: Point) -> str:
         return ""
 
-    def plan(self, question: Question) -> Answer:
-        self.asked.append(question)
-        onset = question.onset
+    def plan(self, request: PlanRequest) -> PlanResult:
+        self.asked.append(request)
+        onset = request.onset
         goals = {place.robot: place.position for place in self.answer.placements if place.robot in onset.places}
-        if goals == question.heading:
-            return Answer(self.answer, None)
+        if goals == request.heading:
+            return PlanResult(self.answer, None)
         ways = [
             MemberWay(member="base", radius_m=0.0, speed_m_s=1.0, waypoints=(onset.places["base"],), stages=(0,) * 3)
         ]
@@ -123,7 +126,7 @@ class Oracle:
             waypoints, stages = ((start, middle, goal), (0, 1, 2)) if start != goal else ((start,), (0, 0, 0))
             ways.append(MemberWay(member=name, radius_m=0.2, speed_m_s=1.0, waypoints=waypoints, stages=stages))
         motion = OrderedMotion(plan=0, revision=0, first_stage=0, released=-1, ways=tuple(ways), connection="none")
-        return Answer(self.answer, PlannedMotion(onset.continued(motion), Option(goals, ()), True, self.reason))
+        return PlanResult(self.answer, PlannedMotion(onset.continued(motion), Option(goals, ()), True, self.reason))
 
 
 class Team(Life):
@@ -155,11 +158,15 @@ class Team(Life):
             self.tree,
             self.orders,
             collection,
-            AgentKnowledge(collection, None),
+            RequestMaker(
+                mission,
+                World(corner, START),
+                AnnouncedTracker(mission, collection),
+                LinkWatch((), collection.neighbours),
+            ),
             self.oracle,
             None,
             None,
-            LinkWatch((), collection.neighbours),
             0.0,
         )
         super().__init__(Mind([self.orders, collection, body, leadership]), START)

@@ -28,7 +28,7 @@ def test_first_deployment_goes_out_as_soon_as_everybody_is_heard(team: Team) -> 
     assert hold[0] == 0.0
     assert first[0] == pytest.approx(PACE_S)  # everybody has said by then that it stands
     question = team.oracle.asked[0]
-    assert question.way == ((8.0, 2.0),)
+    assert question.target.announced_path == ((8.0, 2.0),)
     assert question.onset.places == {"base": START, "robot1": (1.0, 2.0), "robot2": (1.0, 3.0)}
     assert question.lost == {}
 
@@ -102,7 +102,7 @@ def test_plans_at_once_when_the_agent_has_a_new_goal(team: Team) -> None:
     team.goal = (9.0, 1.0)
     team.go_on(0.1)
     assert len(team.oracle.asked) == before + 1
-    assert team.oracle.asked[-1].way == ((8.0, 2.0), (9.0, 1.0))
+    assert team.oracle.asked[-1].target.announced_path == ((8.0, 2.0), (9.0, 1.0))
 
 
 def test_plans_without_a_robot_that_is_lost_and_with_it_when_it_is_back(team: Team) -> None:
@@ -144,7 +144,7 @@ def test_a_failed_plan_is_logged_and_the_last_deployment_stands(team: Team) -> N
 
 def test_a_plan_that_does_not_serve_is_said_once(team: Team) -> None:
     team.go_on(1.0)
-    team.oracle.answer = plan(edges=CHAIN[:1])
+    team.oracle.answer = structs.replace(plan(edges=CHAIN[:1]), relays_needed=3)
     team.go_on(2.0)
     team.oracle.answer = plan()
     team.go_on(1.0)

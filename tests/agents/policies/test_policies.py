@@ -14,14 +14,14 @@ from msgspec import structs
 import maps
 from agents.composition import Casting
 from agents.mission import PolicyChoice
-from agents.planner.deployment_planner import DeploymentPlanner
-from agents.planner.whereabouts import announce
 from agents.plug_ins import UnfitPlugIn
 from agents.policies import Posts, Site, Situation
 from agents.policies.convoy import Convoy
+from agents.policies.deployments.deployment_planner import DeploymentPlanner
 from agents.policies.loading import check_policy
 from agents.policies.policy_planner import PolicyPlanner, UnfitPosts
 from agents.policies.thesis import ThesisPolicy
+from agents.policies.whereabouts import announce
 from launcher.review.report import Metrics, measure
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.simulation import simulate
@@ -54,7 +54,7 @@ class Dictated:
 
 def plan(policy: object, agent: Point, robots: dict[str, Point] = ROBOTS, before: Plan | None = None) -> Plan:
     planner = PolicyPlanner(policy, site())  # type: ignore[arg-type]
-    return planner.plan(announce([agent]), robots, before, (), {})
+    return planner.plan(Situation(announce([agent]), robots, before)).plan
 
 
 @pytest.mark.parametrize("policy", [Convoy, ThesisPolicy])

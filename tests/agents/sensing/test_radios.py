@@ -59,13 +59,15 @@ def test_checks_are_ranges_to_those_that_stand_in_sight() -> None:
     mission = make_mission(1)
     checks = RadioChecks(mission, "robot1", CORNER, state_of)
     place = (8.0, 1.0)  # sees the base station, and not round the corner
-    measured = [check for _ in range(20) if (check := checks.measure(place)) is not None]
+    radio, members = Transponder(mission, CORNER, "robot1"), [checks.next_member() for _ in range(20)]
+    measured = [checks.judge(other, place, radio.read_m("robot1", place, there)) for other, there in members]
     found, silent = ([check for check in measured if check.answered is answered] for answered in (True, False))
     assert {round(check.distance_m, 9) for check in found} == {7.0} and not any(check.hidden for check in found)
     assert {round(check.distance_m, 9) for check in silent} == {round(math.hypot(4.0, 7.0), 9)}
     assert all(check.hidden for check in silent), "walls stop this radio"
     assert max(abs(check.range_m - 7.0) for check in found) <= mission.ranging.noise_m
     assert checks.judge("robot3", place, 5.0) is None, "it drives"
+    assert checks.judge("base", place, None) is None, "no wall of the map explains that silence"
     behind = checks.judge("robot2", place, 8.5)
     assert behind is not None and behind.hidden and behind.distance_m == pytest.approx(math.hypot(4.0, 7.0))
 

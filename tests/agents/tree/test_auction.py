@@ -9,10 +9,9 @@ import pytest
 from msgspec import structs
 
 import maps
-from agents.planner.auction_lot import AuctionLot, Bids, from_auction, to_auction
-from agents.planner.deployment_planner import DeploymentPlanner
-from agents.planner.planning_job import Question
-from agents.planner.whereabouts import announce
+from agents.policies.deployments.auction_lot import AuctionLot, Bids, from_auction, to_auction
+from agents.policies.deployments.deployment_planner import DeploymentPlanner
+from agents.policies.whereabouts import announce
 from agents.records import LogLine
 from agents.role import Compute, Heard, JobDone, Publish, Record, Woken
 from agents.tree.auction import AGAIN_S, BIDDING, DESCRIBING, OPEN_S, Auctioneer
@@ -202,11 +201,6 @@ def offer(cost: float, robot: str = "robot1", aim: int = 0) -> Offer:
     )
 
 
-def question() -> Question:
-    onset: Any = None
-    return Question(way=((1.0, 1.0),), onset=onset, lead_s=0.0, previous=None, heading={})
-
-
 def heard(sender: str, body: AnyBody) -> Heard:
     envelope = Envelope(sender=sender, incarnation=0, sequence=0, sent_at_s=0.0, body=body)
     return Heard(Address("team", sender, str(body.__struct_config__.tag)), envelope)
@@ -244,7 +238,7 @@ class Scene:
 
 def test_an_auction_closes_when_all_have_bid() -> None:
     scene = Scene("base", leads=True)
-    scene.carry_out(scene.auctioneer.hold(question()), 10.0)
+    scene.carry_out(scene.auctioneer.hold(None), 10.0)
     auctions = [body for body in scene.said if isinstance(body, Auction)]
     assert len(auctions) == 1
     for robot in ("robot1", "robot2"):
@@ -260,7 +254,7 @@ def test_an_auction_closes_when_all_have_bid() -> None:
 def test_what_is_missing_is_not_waited_for_and_is_said_once() -> None:
     scene = Scene("base", leads=True)
     for start_s in (10.0, 20.0):
-        scene.carry_out(scene.auctioneer.hold(question()), start_s)
+        scene.carry_out(scene.auctioneer.hold(None), start_s)
         number = next(body.auction for body in reversed(scene.said) if isinstance(body, Auction))
         scene.tell(heard("robot1", Bid(epoch=1, auction=number, offers=())), start_s + 0.01)
         scene.tell(heard("robot2", Bid(epoch=1, auction=number - 1, offers=(offer(1.0),))), start_s + 0.02)
@@ -277,7 +271,7 @@ def test_what_is_missing_is_not_waited_for_and_is_said_once() -> None:
 
 def test_bids_of_a_leader_that_is_deposed_are_dropped_and_nobody_is_kept_waiting() -> None:
     scene = Scene("base", leads=True)
-    scene.carry_out(scene.auctioneer.hold(question()), 10.0)
+    scene.carry_out(scene.auctioneer.hold(None), 10.0)
     assert scene.auctioneer.busy
     scene.allegiance.term = None
     scene.auctioneer.handle(Woken((0.0, 0.0)), 10.01)

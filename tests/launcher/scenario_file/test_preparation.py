@@ -12,6 +12,8 @@ import pytest
 from typer.testing import CliRunner
 
 from agents.composition import Casting
+from agents.planner import planners
+from agents.policies import roadmap
 from launcher.cli import app
 from launcher.scenario_file import ground, preparation, scenario
 from launcher.scenario_file.preparation import prepare
@@ -35,11 +37,12 @@ def test_missions_of_several_seeds_share_one_check_and_all_that_it_builds(monkey
 
     count(scenario, "timetable_of")
     count(preparation, "checked")
-    for name in ("__init__", "_build_planner", "_build_team_planner"):
-        count(Casting, name)
+    count(Casting, "__init__")
+    count(planners, "_build")
+    count(roadmap, "spread")
     done = CliRunner().invoke(app, ["simulate", "room1", "--duration", "1", "--seeds", "3"])
     assert done.exit_code == 0, done.output
-    assert calls == dict.fromkeys(["timetable_of", "checked", "__init__", "_build_planner", "_build_team_planner"], 1)
+    assert calls == dict.fromkeys(["timetable_of", "checked", "__init__", "_build", "spread"], 1)
 
 
 def test_what_missions_share_changes_none_of_them() -> None:

@@ -11,8 +11,8 @@ import numpy as np
 import pytest
 
 from agents.mission import Mission, Scripted, Wandering
-from agents.planner import constants
-from agents.planner.constants import PLANNER
+from agents.policies.deployments import constants
+from agents.policies.deployments.constants import DEPLOYMENTS
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario, packaged, read_scenario
 from planning.placements.placement_graph import PlacementGraph
@@ -216,7 +216,7 @@ def test_a_base_in_a_smaller_part_of_a_grid_is_where_the_mission_is(write: Write
 
 
 def test_too_many_cells_are_said_of_the_scenario(write: Write, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(constants, "PLANNER", replace(PLANNER, chain=replace(PLANNER.chain, most_cells=3)))
+    monkeypatch.setattr(constants, "DEPLOYMENTS", replace(DEPLOYMENTS, chain=replace(DEPLOYMENTS.chain, most_cells=3)))
     file = write(GOOD + CELLS)
     with pytest.raises(
         ScenarioFault, match=r"inflection cells, and at most 3 .* or use placements on points"

@@ -25,9 +25,11 @@ RING = Environment([(0, 0), (22, 0), (22, 10), (0, 10)], [[(2, 2), (2, 8), (18, 
 class Windowed(Coverage):
     """Nothing passes x = 10 below y = 2, though everybody sees through."""
 
-    def _direct(self, starts: Floats, ends: Floats) -> Floats:
+    def direct_shares(self, starts: Floats, ends: Floats) -> Floats:
         below = (starts[:, 1] < 2.0) & (ends[:, 1] < 2.0)
-        return np.where(below & ((starts[:, 0] < 10.0) != (ends[:, 0] < 10.0)), 0.0, super()._direct(starts, ends))
+        return np.where(
+            below & ((starts[:, 0] < 10.0) != (ends[:, 0] < 10.0)), 0.0, super().direct_shares(starts, ends)
+        )
 
 
 class Team:

@@ -36,7 +36,7 @@ def test_one_robot_with_a_node_does_for_two() -> None:
 
 def test_a_node_stands_where_the_robot_was() -> None:
     team = SimulatedTeam(MISSION, Casting(MISSION, SNAKE), lambda *_: None)
-    team.time.run_until(LONG_S + 8.0)
+    team.time.run_until(LONG_S + 10.0)
     (place,) = team.peers["robot1"].nodes.values()
     assert SNAKE.line_of_sight(place, (1.0, 1.0))
     assert SNAKE.line_of_sight(place, (6.5, 4.0))

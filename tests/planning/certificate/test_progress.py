@@ -191,7 +191,7 @@ def test_networks_are_those_of_all_links_that_hold() -> None:
             first, last = 2 * np.arange(6)[:, None], 2 * np.arange(6)[:, None] + 1
             asked = rng.permutation(6)[: rng.integers(2, 7)]
             pairs = rng.permutation(np.column_stack(np.triu_indices(6, 1)))[None]
-            parts, links = find_networks(points, first, last, pairs, asked, walls)
+            parts, links = find_networks(points, first, last, pairs, asked, walls, np.inf)
             network = nx.empty_graph(6)
             network.add_edges_from(
                 (i, j) for i, j in combinations(range(6), 2) if see_throughout(ways[i], ways[j], walls)

@@ -23,7 +23,7 @@ class Oracle:
     """What is allowed on a roadmap, by shapely alone."""
 
     def __init__(self, roadmap: TeamRoadmap, crew: Crew) -> None:
-        room = roadmap.environment
+        room = roadmap.links.sight
         self._space = shapely.Polygon(room.outer, room.holes).buffer(1e-7)
         self._roadmap, self._crew = roadmap, crew
 
@@ -78,7 +78,7 @@ def small_roadmap(seed: int, number: int) -> TeamRoadmap:
 def test_every_deployment_that_can_be_reached_is_found_and_no_other(seed: int) -> None:
     roadmap = small_roadmap(seed, 9)
     rng = np.random.default_rng(seed)
-    path = free_points(roadmap.environment, 1, rng)
+    path = free_points(roadmap.links.sight, 1, rng)
     crew = next(
         crew
         for at in rng.permuted(np.tile(np.arange(9), (1000, 1)), axis=1)[:, :3]
@@ -100,7 +100,7 @@ def test_every_deployment_that_can_be_reached_is_found_and_no_other(seed: int) -
 @pytest.mark.parametrize("seed", range(4))
 def test_a_place_watches_an_edge_if_the_triangle_is_free(seed: int) -> None:
     roadmap = small_roadmap(seed, 25)
-    room = roadmap.environment
+    room = roadmap.links.sight
     space = shapely.Polygon(room.outer, room.holes)
     seen = 0
     for edge, (u, v) in enumerate(roadmap.edges):
@@ -123,7 +123,7 @@ def test_a_place_watches_an_edge_if_the_triangle_is_free(seed: int) -> None:
 @pytest.mark.parametrize("seed", range(4))
 def test_whoever_goes_as_it_pleases_is_watched_on_its_whole_path(seed: int) -> None:
     roadmap = small_roadmap(seed, 20)
-    room = roadmap.environment
+    room = roadmap.links.sight
     space = shapely.Polygon(room.outer, room.holes)
     rng = np.random.default_rng(seed)
     a, b = next(pair for pair in rng.permutation(roadmap.edges) if np.ptp(roadmap.places[pair]) > 0.5)

@@ -9,7 +9,8 @@ import shapely
 
 import maps
 from planning.environment import Environment
-from planning.paths.polyline import chain_holds, distance, head, length, tail, walk
+from planning.links.chain_holds import chain_holds
+from planning.paths.polyline import distance, head, length, tail, walk
 
 
 @pytest.mark.parametrize("name", ["office", "room1"])

@@ -8,12 +8,14 @@ import pytest
 import shapely
 
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from planning.placements.placement_graph import PlacementGraph
-from planning.readiness.lattice import MOST, Lattice
+from planning.readiness.lattice import Lattice
 from planning.readiness.moves import drive, drive_apart, measure_crowding, measure_hold_ups, price_breaks
 
 RING = Environment([(0, 0), (12, 0), (12, 12), (0, 12)], [[(2, 2), (10, 2), (10, 10), (2, 10)]])
+LINKS = LinkModel(RING).tables
 
 
 def sees(one, other):
@@ -41,11 +43,11 @@ def test_breaks_and_crowding_are_those_of_each_whole_team(seed):
         near = [sees(team[-1], one) * max(0.0, 1.0 - np.linalg.norm(one - team[-1]) / 9.0) for one in team[:-1]]
         crowding[move] += chances @ near
     for prices in chance.uniform(0.0, 4.0, (20, 4)):
-        found, whole = price_breaks(prices, tracks, others, agents, chances, 0.3, triangles, triangles), prices + breaks
+        found, whole = price_breaks(prices, tracks, others, agents, chances, 0.3, LINKS, LINKS), prices + breaks
         assert (found.argmin(), found.min()) == pytest.approx((whole.argmin(), whole.min()))
     assert measure_crowding(tracks, others, chances, 9.0, triangles) == pytest.approx(crowding)
     always = set.intersection(*(joined(others[:, moment]) for moment in range(3)))
-    assert set(np.flatnonzero(~drive_apart(others, triangles))) == always
+    assert set(np.flatnonzero(~drive_apart(others, LINKS))) == always
 
 
 @pytest.mark.parametrize(
@@ -76,12 +78,18 @@ def test_a_robot_drives_round_corners_and_not_into_walls():
     assert tracks.tolist() == [[[8, 2], [9, 2], [10, 3], [10, 5]], [[8, 2]] * 4]
 
 
-def test_a_lattice_has_the_placements_and_is_bounded_however_fine():
+@pytest.mark.parametrize("position", [(1.0, 1.5), (10.5, 2.5), (6.0, 11.0)])
+def test_the_lattice_around_a_robot_has_true_paths_and_lines_of_sight(position):
     graph = PlacementGraph.from_points(RING, 0.2)
-    lattice = Lattice(graph, 0.001)
-    assert np.array_equal(lattice.places[: len(graph)], graph.positions)
-    assert MOST / 2 < len(lattice.places) < 1.2 * MOST + len(graph)
-    some = np.arange(5, len(lattice.places), 150)
-    places, visible = lattice.sight(np.array([(1.0, 1.5)]), some)
+    lattice = Lattice(graph, 0.7, 3.0)
+    around = lattice.around(position)
+    lengths_m = np.array([graph.geodesics.lengths(one, around.positions) for one in around.positions])
+    assert tuple(around.positions[0]) == position and len(lengths_m) > 10 and lengths_m[0].max() <= 3.0
+    assert around.between_m[0] == pytest.approx(lengths_m[0], abs=1e-5)
+    assert (lengths_m - 1e-5 <= around.between_m).all() and (around.between_m <= lengths_m + 0.5).all()
+    assert around.onward_m[-1] == pytest.approx(
+        graph.geodesics.lengths(around.positions[-1], graph.positions), abs=1e-4
+    )
+    points = list(map(tuple, around.positions[around.placements < 0].tolist()))
+    places, visible = np.vstack([points, graph.positions]), lattice.sight(points)
     assert all(visible[i, j] == visible[j, i] == sees(*places[[i, j]]) for i, j in combinations(range(len(places)), 2))
-    assert lattice.between_m[some[0], some] == pytest.approx(graph.geodesics.lengths(places[1], places[1:]))

@@ -9,7 +9,7 @@ from scipy.sparse.csgraph import shortest_path
 
 from planning.readiness import worth
 from planning.readiness.best_way import ROUNDED, STRETCH, find_values, list_legs, value_moves
-from tests.planning.readiness.test_moves import RING, sees
+from tests.planning.readiness.test_moves import LINKS, RING, sees
 
 WORTHS = np.array([1.0, 0.2, 0.1, 0.05], dtype=np.float32)
 PLACES = np.array([(1.0, 1.0), (6.0, 1.0), (11.0, 1.0), (11.0, 6.0), (11.0, 11.0), (6.0, 11.0), (1.0, 11.0)])
@@ -24,16 +24,16 @@ def network_of(places):
 @pytest.mark.parametrize("seed", range(6))
 def test_a_place_is_worth_what_the_whole_team_is_with_the_robot_there(seed):
     drawn = np.random.default_rng(seed).uniform(0.0, 12.0, (200, 2))
-    ways, triangles = drawn[RING.contains(drawn)][:30].reshape(5, 6, 2), RING.triangles
+    ways = drawn[RING.contains(drawn)][:30].reshape(5, 6, 2)
     hops = networkx.floyd_warshall_numpy(network_of(PLACES))
     between, links = np.maximum(hops - 1, 0).astype(np.uint8), np.empty((6, 5, 5), dtype=np.bool_)
-    lacking = np.array([worth.count_lacking(way, PLACES, between, triangles) for way in ways])
+    lacking = np.array([worth.count_lacking(way, PLACES, between, LINKS) for way in ways])
     for member in range(5):
-        worth.link_member(ways, member, links, triangles, triangles)
+        worth.link_member(ways, member, links, LINKS, LINKS)
     groups = worth.find_groups(links, 4)
     found, partly = worth.weigh_places(lacking, links, groups, WORTHS, 0.4)
     tracks = PLACES[:, None].repeat(6, axis=1)
-    on_tracks = worth.weigh_tracks(tracks, partly.T.copy(), ways, links, groups, 0.4, triangles, triangles)
+    on_tracks = worth.weigh_tracks(tracks, partly.T.copy(), ways, links, groups, 0.4, LINKS, LINKS)
     assert on_tracks == pytest.approx(found.T, abs=1e-6)
 
     for moment in range(6):
@@ -50,7 +50,7 @@ def test_a_place_is_worth_what_the_whole_team_is_with_the_robot_there(seed):
 def test_the_first_relay_of_two_is_worth_more_than_none():
     ways = np.array([[(6.0, 1.0)], [(6.0, 11.0)], [(6.0, 1.0)]])
     between = np.maximum(networkx.floyd_warshall_numpy(network_of(PLACES)) - 1, 0).astype(np.uint8)
-    lacking = np.array([worth.count_lacking(way, PLACES, between, RING.triangles) for way in ways])
+    lacking = np.array([worth.count_lacking(way, PLACES, between, LINKS) for way in ways])
     links = np.zeros((1, 3, 3), dtype=np.bool_)
     found, _ = worth.weigh_places(lacking, links, worth.find_groups(links, 2), WORTHS, 0.0)
     assert found[0] == pytest.approx([0.2, 0.1, 0.2, 0.1, 0.2, 0.1, 0.2])

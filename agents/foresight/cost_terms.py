@@ -1,0 +1,29 @@
+"""The list of all that the planner weighs. A new cost is a new :class:`~agents.foresight.cost_term.CostTerm` in it."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from agents.foresight.cost_term import CostTerm
+from agents.foresight.driving_terms import Crowding, Driving, GoalChange, NearObstacle, NearPerson, TakenGoal, Turning
+from agents.foresight.link_terms import BrokenLinks, LinkQuality, RangingGeometry, Rejoining
+from agents.foresight.readiness_terms import ChainLateness, CornerLag, OffItinerary, SecondChain, SpareLateness
+
+COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
+    Driving,
+    Turning,
+    GoalChange,
+    NearPerson,
+    NearObstacle,
+    ChainLateness,
+    SpareLateness,
+    CornerLag,
+    OffItinerary,
+    SecondChain,
+    Crowding,
+    TakenGoal,
+    RangingGeometry,
+    LinkQuality,
+    Rejoining,
+    BrokenLinks,  # last: it saves time by skipping moves that all terms before it have made too dear
+)

@@ -1,0 +1,122 @@
+"""Cost terms of driving itself: metres, turns, changes of mind, and being in somebody's way."""
+
+from __future__ import annotations
+
+import math
+
+import numpy as np
+
+from agents.foresight.constants import FORESIGHT_COSTS
+from agents.foresight.cost_term import FORBIDDEN, CostTerm
+from agents.foresight.moves import SAME_M, RobotMoves
+from agents.foresight.scene import MoveScene
+from planning.arrays import Floats
+from planning.readiness.moves import measure_crowding
+
+
+class Driving(CostTerm):
+    """The metres driven. They cost more for robots that are faster than the person, which can wait and see."""
+
+    name = "driving"
+
+    def cost(self, robot: RobotMoves) -> Floats:
+        """In proportion to the length of the path."""
+        return FORESIGHT_COSTS.metre * self.scene.advantage**2 * robot.lengths_m
+
+
+class Turning(CostTerm):
+    """The turn by which a move begins, and the time that a robot on wheels loses in it."""
+
+    name = "turning"
+
+    def cost(self, robot: RobotMoves) -> Floats:
+        """By the angle, and by the slowdown."""
+        slowed = FORESIGHT_COSTS.slowed * _inertia_s(self.scene) * robot.slowdowns
+        return FORESIGHT_COSTS.turn * robot.turns_rad + slowed
+
+
+class GoalChange(CostTerm):
+    """Another goal than before. Without this term, robots would follow every whim of the forecast."""
+
+    name = "goal_change"
+
+    def cost(self, robot: RobotMoves) -> Floats:
+        """The same for every other goal; more for a robot that is driving."""
+        team = self.scene.team
+        moving = FORESIGHT_COSTS.inert * _inertia_s(self.scene) * team.headings[robot.row].any()
+        changes = np.hypot(*(robot.goals - team.goals[robot.row]).T) > SAME_M
+        return np.asarray((FORESIGHT_COSTS.change + moving) * changes)
+
+
+class NearPerson(CostTerm):
+    """Coming near to the person, who has the right of way. A robot that has to brake holds up the others."""
+
+    name = "near_person"
+
+    def cost(self, robot: RobotMoves) -> Floats:
+        """For each moment near a forecast path, and for a goal beside a person who stands."""
+        scene, chosen = self.scene, FORESIGHT_COSTS
+        model, person, walls = scene.model, scene.person, scene.network.target_links.sight.triangles
+        clear_m = model.apart_m + chosen.clear_m * scene.advantage**0.5
+        crowding = measure_crowding(robot.tracks, person.places, person.chances, clear_m, walls)
+        cost: Floats = model.step_s * chosen.in_way * scene.advantage**2 * crowding
+        for position in scene.team.standing_person:
+            cost += chosen.barred * (np.hypot(*(robot.goals - position).T) < model.apart_m + chosen.beside_m)
+        return cost
+
+
+class NearObstacle(CostTerm):
+    """Coming near to a lost robot, or to a person who stands: neither makes way."""
+
+    name = "near_obstacle"
+
+    def cost(self, robot: RobotMoves) -> Floats | None:
+        """For each moment near one. Staying at one is forbidden; other goals there are no moves."""
+        model, obstacles = self.scene.model, self.scene.team.obstacles
+        if not len(obstacles):
+            return None
+        standing = np.repeat(obstacles[:, None], FORESIGHT_COSTS.moments, axis=1)
+        walls = self.scene.network.target_links.sight.triangles
+        crowding = measure_crowding(robot.tracks, standing, np.ones(len(standing)), model.apart_m, walls)
+        cost: Floats = model.step_s * FORESIGHT_COSTS.barred * crowding
+        cost[:1] += FORBIDDEN * model.are_taken(robot.goals[:1], obstacles)
+        return cost
+
+
+class Crowding(CostTerm):
+    """Coming near to another robot, so that one of the two would have to wait."""
+
+    name = "crowding"
+    follows_others = True
+
+    def cost(self, robot: RobotMoves) -> Floats:
+        """For each moment near the track of another robot."""
+        scene, model = self.scene, self.scene.model
+        others, walls = scene.tracks(scene.others(robot))[1:], scene.network.target_links.sight.triangles
+        near_m = model.apart_m + FORESIGHT_COSTS.room_m
+        crowding = measure_crowding(robot.tracks, others, np.ones(len(others)), near_m, walls)
+        return np.asarray(model.step_s * FORESIGHT_COSTS.crowded * crowding)
+
+
+class TakenGoal(CostTerm):
+    """A goal too near to that of another robot."""
+
+    name = "taken_goal"
+    follows_others = True
+
+    def cost(self, robot: RobotMoves) -> Floats:
+        """Forbidden, unless the robot may oust the other one and is clearly there first."""
+        apart_m = self.scene.model.apart_m
+        taken, reach_m = np.zeros(len(robot.goals), dtype=np.bool_), robot.lengths_m.max() + apart_m
+        for other in self.scene.others(robot):
+            x, y = goal = other.goals[other.chosen].tolist()
+            if math.dist(goal, robot.goals[0].tolist()) < reach_m:
+                near = np.hypot(robot.goals[:, 0] - x, robot.goals[:, 1] - y) < apart_m - SAME_M
+                later = robot.lengths_m + apart_m > other.lengths_m[other.chosen]
+                taken |= near & later if self.scene.ousts else near
+        return np.where(taken, FORBIDDEN, 0.0)
+
+
+def _inertia_s(scene: MoveScene) -> float:
+    """How long a body is taken to need to stand."""
+    return max(scene.model.braking_s, FORESIGHT_COSTS.least_inertia_s * (scene.target.track is not None))

@@ -1,0 +1,203 @@
+"""The moves that a robot can make: goals some metres away, and where it is on the path to each at each moment."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from functools import lru_cache
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from agents.drivers.steering import ASIDE_RAD
+from agents.foresight.constants import FORESIGHT_COSTS
+from agents.targets.forecast import PathForecast
+from planning.arrays import Bools, Float32s, Floats, Ints
+from planning.placements.placement_graph import PlacementGraph
+from planning.readiness.lateness import square_times
+from planning.readiness.lattice import KEPT_POSITIONS, Lattice
+from planning.readiness.moves import drive, measure_hold_ups
+from protocol.messages import Point
+
+ROWS: Final = 3.75
+"""Rows of the lattice within a move. So a robot has some fifty moves, at any speed."""
+
+BEYOND: Final = 0.7
+"""Goals lie up to so many rows farther than a robot gets. Otherwise it would zigzag to whichever is just in reach."""
+
+SAME_M: Final = 1e-6
+
+
+@dataclass(frozen=True, eq=False)
+class Lineup:
+    """The k robots when their moves begin. Metres, map frame."""
+
+    positions: Floats
+    """(k, 2) float, in free space."""
+    goals: Floats
+    """(k, 2) float: where they were sent last."""
+    headings: Floats
+    """(k, 2) float: the directions in which they drive, of length 1; 0 for a robot that stands."""
+    late_s: Floats
+    """(k,) float: how long after the moves begin each robot leaves its position; below 0 if it leaves before."""
+    relays: Sequence[int]
+    """Rows of the robots of the standing chain, from the base station outward."""
+    obstacles: Floats
+    """(m, 2) float: positions where no robot can stand."""
+    standing_person: Floats
+    """(1, 2) float: the obstacle that is a person who stands; (0, 2) if the person walks."""
+
+
+@dataclass(eq=False)
+class RobotMoves:
+    """The c moves of one robot. With the first one it stays."""
+
+    row: int
+    """Of the robot in the lineup."""
+    goals: Floats
+    """(c, 2) float, metres."""
+    lengths_m: Floats
+    """(c,) float: of the paths there."""
+    turns_rad: Floats
+    """(c,) float: by how much the robot has to turn to set off."""
+    slowdowns: Floats
+    """(c,) float: how many times its braking time a robot on wheels loses in that turn."""
+    arrives_s: Floats
+    """(c,) float: when it can expect to be at the goal."""
+    tracks: Floats
+    """(c, t, 2) float, metres: where it is at each moment."""
+    onward_m: Float32s
+    """(c, N): how far it is from the goal to each placement."""
+    efforts_s2: Float32s
+    """(c, n): the square of the time that the robot needs, after the move, to take each stop of a chain."""
+    chosen: int
+    """The present choice; at first the move that leads on to where the robot was sent last."""
+    costs: dict[str, Floats] = field(default_factory=dict)
+    """Name of a cost term → its cost of each move, (c,)."""
+
+
+class Stops(NamedTuple):
+    """The n positions where members of a chain can stand: base station, robots, goals of moves, then placements."""
+
+    positions: Floats
+    """(n, 2) float, metres."""
+    visible: Bools
+    """(n, n): which of them see each other."""
+
+
+class _Drives(NamedTuple):
+    """The fields of :class:`RobotMoves` that depend on one robot alone."""
+
+    turns_rad: Floats
+    slowdowns: Floats
+    arrives_s: Floats
+    tracks: Floats
+
+
+class MoveModel:
+    """Lists the moves of robots of one kind on one map.
+
+    Args:
+        graph: N placements on points.
+        base: position of the base station, metres, map frame.
+        speed_m_s: of the robots.
+        apart_m: least distance between the positions of two robots.
+        braking_s: longest time that a robot needs to stand.
+        waits_m: how near to the person a robot has to wait for them.
+    """
+
+    def __init__(
+        self, graph: PlacementGraph, base: Point, *, speed_m_s: float, apart_m: float, braking_s: float, waits_m: float
+    ) -> None:
+        self.graph, self.base, self._waits_m = graph, base, waits_m
+        self.speed_m_s, self.apart_m, self.braking_s = speed_m_s, apart_m, braking_s
+        self.move_s = float(np.clip(FORESIGHT_COSTS.move_m / speed_m_s, *FORESIGHT_COSTS.move_s))
+        self.step_s = self.move_s / FORESIGHT_COSTS.moments
+        """Time between two moments of a move."""
+        self._times_s = self.step_s * np.arange(1, FORESIGHT_COSTS.moments + 1)
+        self.lead_s = min(FORESIGHT_COSTS.lead_s[0] + braking_s, FORESIGHT_COSTS.lead_s[1])
+        """How long after the plan the moves begin."""
+        later_s = self.move_s + np.array(FORESIGHT_COSTS.later_s)
+        self.forecast_times_s = self.lead_s + np.concatenate([[0.0], self._times_s, later_s])
+        """Seconds after the plan for which a forecast is needed: the start of the moves, their moments, later ones."""
+        spacing_m = self.move_s * speed_m_s / ROWS
+        self._reach_m = (ROWS + BEYOND) * spacing_m
+        self._lattice = Lattice(graph, spacing_m, self._reach_m)
+        self._drives = lru_cache(KEPT_POSITIONS)(self._find_drives)
+
+    def list_moves(self, team: Lineup, person: PathForecast) -> tuple[list[RobotMoves], Stops]:
+        """The moves of each robot, and the stops that their efforts refer to.
+
+        Args:
+            team: the robots.
+            person: the forecast for the start of the moves, and for their moments.
+        """
+        starts = [(x, y) for x, y in team.positions.tolist()]
+        numbers: dict[Point, int] = {}
+        for start in starts:
+            around = self._lattice.around(start)
+            for x, y in around.positions[around.placements < 0][1:].tolist():
+                numbers.setdefault((x, y), 1 + len(starts) + len(numbers))
+        points = [self.base, *starts, *numbers]
+        stops = Stops(np.vstack([points, self.graph.positions]), self._lattice.sight(points))
+        taken = self.are_taken(stops.positions, team.obstacles)
+        standing = np.tile(person.chances @ person.places[:, 0], (1, person.places.shape[1], 1))
+        paths = np.concatenate([person.places, standing])
+        chances = np.append((1.0 - person.stands) * person.chances, person.stands)
+        return [self._list(team, row, numbers, taken, paths, chances) for row in range(len(starts))], stops
+
+    def are_taken(self, goals: Floats, others: Floats) -> Bools:
+        """Which goals (c, 2) are too near to any of some positions (m, 2), metres: (c,) bool."""
+        return np.asarray((np.square(goals[:, None] - others).sum(axis=2) < (self.apart_m - SAME_M) ** 2).any(axis=1))
+
+    def _find_drives(self, start: Point, heading: Point, late_s: float) -> _Drives:
+        around, geodesics = self._lattice.around(start), self.graph.geodesics
+        goals, lengths_m = around.positions, around.between_m[0]
+        along = (goals - start) @ heading / np.maximum(np.hypot(*(goals - start).T), SAME_M)
+        turns_rad = np.arccos(np.clip(along, -1.0, 1.0)) * (lengths_m > SAME_M)
+        # A body with wheels slows down for a slight turn, and stands for a sharp one.
+        slowdowns = 0.5 * (np.minimum(turns_rad / ASIDE_RAD, 1.0) ** 2 + turns_rad)
+        leaves_s = late_s + self.braking_s * slowdowns
+        driven_m = (self._times_s - leaves_s[:, None]) * self.speed_m_s
+        tracks = drive(goals[0], goals, driven_m, geodesics.environment.triangles, geodesics.paths)
+        return _Drives(turns_rad, slowdowns, leaves_s + lengths_m / self.speed_m_s, tracks)
+
+    def _expect_waits(self, start: Floats, tracks: Floats, paths: Floats, chances: Floats) -> Floats:
+        """How long the person holds up a robot on each track, (c,), seconds. So robots go round a person who stands."""
+        if np.square(paths - start).sum(axis=2).min() > (self._reach_m + self._waits_m) ** 2:
+            return np.zeros(len(tracks))
+        sight = self.graph.environment.triangles
+        return np.asarray(self.step_s * measure_hold_ups(start, tracks, paths, chances, self._waits_m, sight))
+
+    def _list(
+        self, team: Lineup, row: int, numbers: dict[Point, int], taken: Bools, paths: Floats, chances: Floats
+    ) -> RobotMoves:
+        """The moves of one robot. ``numbers`` has the stop of each lattice point, ``taken`` (n,) the barred stops."""
+        (x, y), (u, v), placements = team.positions[row].tolist(), team.headings[row].tolist(), len(self.graph)
+        around, first_placement = self._lattice.around((x, y)), len(taken) - placements
+        on_lattice = np.array([numbers.get((x, y), 0) for x, y in around.positions.tolist()])
+        stops: Ints = np.where(around.placements < 0, on_lattice, first_placement + around.placements)
+        free = np.append(True, ~taken[stops[1:]])
+        stops[0] = 1 + row
+        drives = _Drives(*(one[free] for one in self._drives((x, y), (u, v), team.late_s[row])))
+        goals, onward_m = around.positions[free], around.onward_m[free]
+        waits_s = self._expect_waits(goals[0], drives.tracks, paths, chances)
+        left_m = (np.maximum(drives.arrives_s - self.move_s, 0.0) + waits_s) * self.speed_m_s
+        # Far from a robot the placements are fine enough, so it takes no lattice point of another robot.
+        columns = np.full(len(taken), -1)
+        columns[stops[free]] = placements + np.flatnonzero(free)
+        columns[first_placement:] = np.where(taken[first_placement:], -1, np.arange(placements))
+        lengths_m = np.hstack([onward_m, around.between_m[free]])
+        pace = FORESIGHT_COSTS.set_off_m, float(self.speed_m_s)
+        return RobotMoves(
+            row=row,
+            goals=goals,
+            lengths_m=around.between_m[0, free].astype(np.float64),
+            turns_rad=drives.turns_rad,
+            slowdowns=drives.slowdowns,
+            arrives_s=drives.arrives_s + waits_s,
+            tracks=drives.tracks,
+            onward_m=onward_m,
+            efforts_s2=square_times(lengths_m, np.arange(len(goals)), columns, left_m, *pace),
+            chosen=int(np.hypot(*(goals - team.goals[row]).T).argmin()),
+        )

@@ -1,0 +1,135 @@
+"""All that the cost terms of one plan share: the robots and their moves, the forecast, the links."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from agents.foresight.constants import FORESIGHT_COSTS, PRESSED, RELAXED, Urgency
+from agents.foresight.moves import Lineup, MoveModel, RobotMoves
+from agents.foresight.network import StopNetwork
+from agents.foresight.outlook import Outlook
+from agents.targets.forecast import PathForecast
+from agents.targets.target import Target
+from planning.arrays import Bools, Floats, Ints
+from planning.radio.radio_model import RadioModel
+from planning.readiness.effort import ChainEfforts
+
+if TYPE_CHECKING:
+    from agents.foresight.itinerary import Draft
+
+
+@dataclass(eq=False, kw_only=True)
+class MoveScene:
+    """One plan while its robots choose. The last three fields change from one choice to the next."""
+
+    model: MoveModel
+    team: Lineup
+    moves: Sequence[RobotMoves]
+    """Of each robot, by its row in ``team``."""
+    network: StopNetwork
+    target: Target
+    target_speed_m_s: float
+    person: PathForecast
+    """Where the person may be at the moments of a move. Robots keep out of that way."""
+    aim: PathForecast
+    """Where the chain has to reach at the model's forecast times: the person, or the farthest stop towards them."""
+    radio: RadioModel | None
+    """Tells how many packets a link of some length loses; None if the length does not matter."""
+    standing_routers: frozenset[str]
+    """Names of the routers that the standing chain runs over."""
+    itinerary: Draft | None = None
+    """For an announced path."""
+
+    ousts: bool = True
+    """Whether a robot may take a goal that another robot has chosen, if it is clearly there first."""
+    insists: bool = False
+    """Whether a robot that is cut off from the base station costs as much as a broken chain."""
+    left_behind: dict[int, Bools] = field(default_factory=dict)
+    """Row of a robot that would be cut off → the stops (n,) at which it would be linked with the others."""
+
+    @cached_property
+    def soon(self) -> PathForecast:
+        """The aim at the moments of a move."""
+        return self.aim.during(slice(1, 1 + FORESIGHT_COSTS.moments))
+
+    @cached_property
+    def later(self) -> PathForecast:
+        """The aim after the moves."""
+        return self.aim.during(slice(1 + FORESIGHT_COSTS.moments, None))
+
+    @cached_property
+    def advantage(self) -> float:
+        """How many times as fast as the person the robots are: from 1 up to the ratio at which they are at leisure."""
+        return float(np.clip(self.model.speed_m_s / self.target_speed_m_s, 1.0, FORESIGHT_COSTS.at_leisure))
+
+    @cached_property
+    def leisure(self) -> float:
+        """The same from 0 to 1."""
+        return (self.advantage - 1.0) / (FORESIGHT_COSTS.at_leisure - 1.0)
+
+    @cached_property
+    def urgency(self) -> Urgency:
+        """How much breaks and lateness cost."""
+        return PRESSED.towards(RELAXED, max(self.leisure, self.aim.strolls))
+
+    @cached_property
+    def outlook(self) -> Outlook:
+        """Tells how late the team would be after the moves."""
+        speed_m_s = self.model.speed_m_s
+        return Outlook(self.later, self.network, speed_m_s, speed_m_s / self.target_speed_m_s, self.urgency)
+
+    @property
+    def standing_chain(self) -> Ints:
+        """The stops of base station and relays."""
+        return 1 + np.array([-1, *self.team.relays])
+
+    @cached_property
+    def orders(self) -> list[tuple[int, ...]]:
+        """Some orders in which the robots that take part could make chains; the relays keep their order in all."""
+        team, geodesics = self.team, self.model.graph.geodesics
+        ends = (geodesics.nearest(end) for end in (self.model.base, self.soon.middle))
+        from_base_m, to_aim_m = (geodesics.lengths(end, team.positions) for end in ends)
+        spare = np.array([row not in team.relays for row in range(len(team.positions))])
+        most = self.target.chains * int(self.network.relays.max()) + FORESIGHT_COSTS.more_robots
+        rows = np.lexsort((to_aim_m, spare))[: max(most, len(team.relays) + 1)]
+        orders = []
+        for ranks in (from_base_m, -to_aim_m, from_base_m - to_aim_m, np.where(spare, -to_aim_m, -np.inf)):
+            order = rows[np.argsort(ranks[rows], kind="stable")]
+            order[~spare[order]] = team.relays
+            orders.append(tuple(order.tolist()))
+        return list(dict.fromkeys(orders))
+
+    @cached_property
+    def best_order(self) -> tuple[tuple[int, ...], ChainEfforts]:
+        """The order in which the team is least late, from the base station outward, and the efforts of its chains."""
+        efforts_s2 = np.array([robot.efforts_s2[robot.chosen] for robot in self.moves])
+        efforts = ChainEfforts(self.network.linked, self.outlook.reaches, efforts_s2[:0])
+        tried = [(order, efforts.of(efforts_s2[list(order)])) for order in self.orders]
+        return tried[int(self.outlook.price(np.array([one.least() for _, one in tried])).argmin())]
+
+    @cached_property
+    def members(self) -> list[RobotMoves]:
+        """The robots that take part in chains, from the end of the chain to the base station."""
+        return [self.moves[row] for row in reversed(self.best_order[0])]
+
+    @cached_property
+    def turns(self) -> list[RobotMoves]:
+        """All robots in the order in which they choose. Those that no chain needs come last, and only make way."""
+        return [*self.members, *(robot for robot in self.moves if robot not in self.members)]
+
+    def others(self, robot: RobotMoves) -> list[RobotMoves]:
+        """All robots but one."""
+        return [other for other in self.moves if other is not robot]
+
+    def tracks(self, robots: Sequence[RobotMoves]) -> Floats:
+        """Those of the base station and of the chosen moves of k robots: (1 + k, t, 2) float, metres."""
+        return np.array([self._base_track, *(robot.tracks[robot.chosen] for robot in robots)])
+
+    @cached_property
+    def _base_track(self) -> Floats:
+        return np.tile(np.array(self.model.base, dtype=np.float64), (FORESIGHT_COSTS.moments, 1))

@@ -1,0 +1,32 @@
+"""The built-in radio's ranges to team members, by which a peer checks that radio."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+
+from agents.role import Effect, Event, Woken
+from agents.sensing.ranging import Ranger, Transponder
+
+
+class TeammateRanges:
+    """Ranges one team member whenever the ranger is about to ask for the person. Only the reading reaches the ranger.
+
+    Args:
+        ranger: of this peer.
+        radio: answers as a team member's radio would, on the true floor.
+        name: of this peer.
+    """
+
+    hears = frozenset[str]()
+    next_s = math.inf
+
+    def __init__(self, ranger: Ranger, radio: Transponder, name: str) -> None:
+        self._ranger, self._radio, self._name = ranger, radio, name
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Hand the ranger a reading, or the lack of one."""
+        if isinstance(event, Woken) and not event.lost and (member := self._ranger.member_to_range(now_s)) is not None:
+            other, position = member
+            self._ranger.take_check(other, event.position, self._radio.read_m(self._name, event.position, position))
+        return ()

@@ -1,0 +1,78 @@
+"""Gathers what a peer believes about floor, links, person and robots into the values of a plan request."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import Protocol
+
+from agents.driving.movement_authority import Onset
+from agents.mission import Mission
+from agents.mission_links import planned_links
+from agents.policies.request import PlanRequest
+from agents.records import LogLine
+from agents.role import Effect, Record
+from agents.targets.target import Target
+from agents.team.link_watch import LinkWatch
+from agents.wording import describe_place
+from planning.links.link_model import LinkModel
+from planning.world.world import World
+from protocol.messages import Point
+
+
+class Tracker(Protocol):
+    """Follows the person (:mod:`agents.targets.tracker`)."""
+
+    def goal(self) -> object:
+        """A value that changes when the person announces another goal."""
+
+    def target(self, now_s: float) -> Target | None:
+        """The person now; None if there is nothing to plan for yet."""
+
+
+class RequestMaker:
+    """See the module. It outlasts the terms of a leader.
+
+    Args:
+        mission: the robots and their radios.
+        world: the floor as the team believes it to be.
+        tracker: follows the person.
+        link_watch: knows which links and routers were measured to carry nothing.
+    """
+
+    def __init__(self, mission: Mission, world: World, tracker: Tracker, link_watch: LinkWatch) -> None:
+        self.tracker = tracker
+        self._world, self._link_watch = world, link_watch
+        self._robots = {robot.name: mission.robot_traits for robot in mission.robots}
+        self._links = planned_links(mission, world.sight(mission.margin_m))
+        self._explained = self._links
+
+    def make(self, target: Target, onset: Onset, routers: Mapping[str, Point], now_s: float) -> PlanRequest:
+        """A request for a team without a history. ``routers`` are those on the map and the nodes left behind."""
+        links = replace(
+            self._links,
+            routers=tuple(routers.items()),
+            dead=self._link_watch.places(now_s),
+            silent_routers=self._link_watch.routers.silent(now_s),
+        )
+        if links != self._links:  # an equal model is kept, with the tables that it has built
+            self._links = links
+        return PlanRequest(
+            world=self._world, links=self._links, targets=(target,), robots=self._robots, onset=onset, time_s=now_s
+        )
+
+    def explain(self, links: LinkModel) -> Iterator[Effect]:
+        """Log what the next plan does without, and the one before did not: nobody else says why a chain moves."""
+        before, self._explained = self._explained, links
+        for router in sorted(links.silent_routers - before.silent_routers):
+            yield _warning(f"nobody is heard over {router}: plans do without it if they can")
+        for one, other in links.dead:
+            if (one, other) not in before.dead:
+                places = f"{describe_place(one)} and {describe_place(other)}"
+                yield _warning(
+                    f"no radio gets through in sight between {places}: plans do without that link if they can"
+                )
+
+
+def _warning(text: str) -> Effect:
+    return Record(LogLine(level="warning", text=text))

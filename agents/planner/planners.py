@@ -1,0 +1,69 @@
+"""Hands each plan request to the planner of its world and its robots, which is built when it is first needed."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import TYPE_CHECKING, Final
+
+from agents.planner.result import PlanResult
+from agents.policies.deployments.auction_lot import AuctionLot
+from agents.policies.request import PlanRequest
+from agents.policies.roadmap import Roadmap
+from protocol.messages import Offer, Point
+
+if TYPE_CHECKING:
+    from agents.planner.team_planner import TeamPlanner
+
+KEPT: Final = 2
+"""Planners for other worlds or robots that are kept."""
+
+
+class Planners:
+    """The planners of one mission. Building one takes long, so these methods run in jobs beside the control loop.
+
+    Args:
+        roadmap: of the world and the robots that the mission begins with.
+    """
+
+    def __init__(self, roadmap: Roadmap) -> None:
+        self.roadmap = roadmap
+        self._first: TeamPlanner | None = None
+        self._other = lru_cache(KEPT)(lambda world, traits: _build(Roadmap(roadmap.mission.with_robots(traits), world)))
+
+    def first(self) -> TeamPlanner:
+        """The planner for the world and the robots that the mission begins with."""
+        if self._first is None:
+            self._first = _build(self.roadmap)
+        return self._first
+
+    def prepare(self) -> None:
+        """Build or load all that planning needs."""
+        self.first()
+
+    def plan(self, request: PlanRequest) -> PlanResult:
+        """Where every robot should stand, and how it gets there."""
+        return self._planner_of(request).plan(request)
+
+    def auction_lot(self, request: PlanRequest) -> AuctionLot:
+        """What to auction before the leader plans."""
+        return self._planner_of(request).auction_lot(request)
+
+    def bid(self, auction_lot: AuctionLot, bidder: str) -> tuple[Offer, ...]:
+        """The offers of one bidder."""
+        return self.first().bid(auction_lot, bidder)
+
+    def object_to(self, place: Point) -> str:
+        """Why no robot can be sent to a position; empty if one can."""
+        return self.first().object_to(place)
+
+    def _planner_of(self, request: PlanRequest) -> TeamPlanner:
+        mission, traits = self.roadmap.mission, request.least_able
+        if request.world is self.roadmap.world and traits == mission.robot_traits:
+            return self.first()
+        return self._other(request.world, traits)
+
+
+def _build(roadmap: Roadmap) -> TeamPlanner:
+    from agents.planner.team_planner import TeamPlanner  # a peer that only starts need not wait for the import
+
+    return TeamPlanner(roadmap)

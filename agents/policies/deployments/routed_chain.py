@@ -1,0 +1,103 @@
+"""Which routers a chain runs over, and which links that makes.
+
+Searches for chains say which robots stand where. They count with routers through the links of
+:mod:`planning.placements.router_links`; here these links become lines of sight again.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from itertools import pairwise
+from typing import TypeAlias
+
+import numpy as np
+
+from agents.policies.whereabouts import Whereabouts
+from planning.arrays import Floats
+from planning.placements.placement_graph import PlacementGraph
+from planning.placements.router_links import RoutedSight, link_over_routers
+from protocol.messages import NamedEdge, Point, Router
+
+Stop: TypeAlias = tuple[str, Point]
+"""A member of a chain or a router, and where it stands."""
+
+
+class RoutedChain:
+    """Finds the routers between the robots of a chain.
+
+    Args:
+        graph: placements of the relays, linked by sight.
+        base: the base station.
+        agent: name of the agent.
+        routers: name → where it stands, metres.
+        may_end: whether a chain may end at a router, which ranges nobody.
+        robot: what the weight of each link contains for a robot.
+    """
+
+    def __init__(
+        self,
+        graph: PlacementGraph,
+        base: Stop,
+        agent: str,
+        routers: Mapping[str, Point],
+        *,
+        may_end: bool,
+        robot: float,
+    ) -> None:
+        self._base, self._agent, self._names = base, agent, tuple(routers)
+        self.routers = np.array(list(routers.values()), dtype=np.float64).reshape(-1, 2)
+        """(R, 2) float, metres."""
+        self.may_end = may_end
+        self.graph = graph
+        """The placements with all links, also over routers."""
+        if routers:
+            self.graph = link_over_routers(graph, self.routers, robot, None if may_end else base[1])
+
+    def reaches(self, place: Point, agent: Whereabouts) -> bool:
+        """Whether routers link a place with one where the agent may be or go."""
+        if not self._names or not self.may_end:
+            return False
+        return any(np.isfinite(self.graph.direct_weights(place, aim.places)).any() for aim in agent.aims)
+
+    def stops(self, relays: Sequence[Stop], agent: Whereabouts | None) -> list[Stop]:
+        """All members and routers of a chain, from the base station to the last relay, or to an agent."""
+        stops = [self._base, *relays]
+        if agent is not None:
+            stops.append((self._agent, self._meeting_place(stops[-1][1], agent)))
+        sight = self.graph.sight
+        if not isinstance(sight, RoutedSight):
+            return stops
+        found = stops[:1]
+        for (_, before), stop in pairwise(stops):
+            if stop[0] != self._agent or self.may_end:
+                found += [(self._names[row], _point(self.routers[row])) for row in sight.between(before, stop[1])]
+            found.append(stop)
+        return found
+
+    def links(
+        self, relays: Sequence[Stop], agent: Whereabouts | None
+    ) -> tuple[tuple[NamedEdge, ...], tuple[Router, ...]]:
+        """The lines of sight of a chain, from the base station outward, and the routers that it runs over.
+
+        A chain may come back to a router, if a relay stands there for where the agent will be soon. Then that hangs
+        beside the chain, and the links are a tree all the same.
+        """
+        stops = self.stops(relays, agent)
+        joined, links = {stops[0][0]}, []
+        for (before, _), (name, _) in pairwise(stops):
+            if name not in joined:
+                links.append((before, name))
+                joined.add(name)
+        routers = {name: place for name, place in stops if name in self._names}
+        return tuple(links), tuple(Router(name=name, position=place) for name, place in routers.items())
+
+    def _meeting_place(self, end: Point, agent: Whereabouts) -> Point:
+        """Where the end of the chain is linked with the agent: where that is now, if possible."""
+        if not self._names or not self.may_end:
+            return agent.center
+        places = np.concatenate([[agent.center], *(aim.places for aim in agent.aims)])
+        return _point(places[np.isfinite(self.graph.direct_weights(end, places)).argmax()])
+
+
+def _point(place: Floats) -> Point:
+    return float(place[0]), float(place[1])

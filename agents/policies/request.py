@@ -1,0 +1,92 @@
+"""The plan request: everything that can change during a mission, as one immutable value."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any
+
+from agents.driving.movement_authority import Onset
+from agents.mission import RobotTraits
+from agents.targets.search_map import SearchMap
+from agents.targets.target import Target
+from planning.arrays import Floats
+from planning.links.link_model import LinkModel
+from planning.world.world import World
+from protocol.messages import Plan, Point
+
+if TYPE_CHECKING:
+    from agents.policies.deployments.auction_lot import Bids
+
+
+@dataclass(frozen=True, eq=False)
+class PlanMemory:
+    """What one plan hands on to the next. A new leader begins with an empty memory."""
+
+    search_map: SearchMap | None = None
+    """What the team knows from silence; None while the person is ranged, or announces a path."""
+    of_policy: object = None
+    """What the policy returned last time, such as an itinerary."""
+    notes: dict[Any, Any] = field(default_factory=dict)
+    """The dictionary that a policy may write to (:attr:`agents.policies.policy.Situation.notes`)."""
+
+
+@dataclass(frozen=True, eq=False, kw_only=True)
+class PlanRequest:
+    """What the leader knows when it asks for a plan. Positions are metres in the map frame."""
+
+    world: World
+    """The floor as the team believes it to be, with its revision."""
+    links: LinkModel
+    """Which positions are linked on that floor, with the routers by now and with what was measured."""
+    targets: tuple[Target, ...]
+    """What the chain has to reach. A mission has one target."""
+    robots: Mapping[str, RobotTraits]
+    """The traits of each robot on the roster."""
+    onset: Onset
+    """Where the robots that take part will be when a new motion can begin."""
+    time_s: float = 0.0
+    """Mission time of the request."""
+    lead_s: float = 0.0
+    """How long it takes until the onset."""
+    previous: Plan | None = None
+    """The plan that stands; None before the first."""
+    heading: Mapping[str, Point] = field(default_factory=dict)
+    """Goals of the motion under way; empty if there is none, or if it ends before them."""
+    lost: Mapping[str, Floats] = field(default_factory=dict)
+    """Robot that takes no part, because it is lost or set aside → positions where it may be, (m, 2) float."""
+    in_way: Floats | None = None
+    """Where no robot should drive or stand for the person's sake, (m, 2) float; None: nowhere."""
+    sent: Mapping[str, Point] = field(default_factory=dict)
+    """Robots that operators have sent somewhere, and where to. The chain does without them."""
+    tree_rests: bool = False
+    """Whether the tree has only just changed. Then it stays, unless it makes no chain."""
+    bids: Bids | None = None
+    """Offers of the auction just before; None without one."""
+    memory: PlanMemory = field(default_factory=PlanMemory)
+
+    @property
+    def target(self) -> Target:
+        """The one target. Raises ValueError if there are more, or none."""
+        if len(self.targets) != 1:
+            raise ValueError(f"a plan is asked for {len(self.targets)} targets, and planners take one")
+        return self.targets[0]
+
+    @property
+    def least_able(self) -> RobotTraits:
+        """Traits that every robot meets: the team is planned as if all were the largest, slowest and least exact."""
+        robots = self.robots.values()
+        return RobotTraits(
+            radius_m=max(robot.radius_m for robot in robots),
+            speed_m_s=min(robot.speed_m_s for robot in robots),
+            pose_error_m=max(robot.pose_error_m for robot in robots),
+            tracking_error_m=max(robot.tracking_error_m for robot in robots),
+            braking_s=max(robot.braking_s for robot in robots),
+            braking_m=max(robot.braking_m for robot in robots),
+        )
+
+    @property
+    def lost_for_s(self) -> float:
+        """For how long the team has missed the person; 0 while it has not."""
+        search_map = self.memory.search_map
+        return 0.0 if search_map is None else self.time_s - search_map.begun_s

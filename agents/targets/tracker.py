@@ -1,0 +1,155 @@
+"""The part of a peer that turns what it knows of the person into a :class:`~agents.targets.target.Target`.
+
+Every voter runs the particle filter, so a new leader begins with a track and with the person's habit. A leader advances
+the track for each plan. The others advance it once a second, from the feasible set that they have worked out anyway.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Callable, Iterable
+from typing import Final
+
+import numpy as np
+
+from agents.mission import Mission
+from agents.role import Compute, Effect, Event, JobDone, Woken
+from agents.sensing.shared_estimate import SharedEstimate
+from agents.sensing.target_set import TargetSet
+from agents.targets.habit import leave_footprint
+from agents.targets.particle_filter import ParticleFilter
+from agents.targets.target import Target
+from agents.targets.track import ParticleTrack
+from agents.team.latest_reports import LatestReports
+from protocol.messages import Point
+
+PREPARING: Final = "preparing to track"
+"""Name of the job beside the control loop."""
+
+DRIFT_OVER_S: Final = 2.0
+"""Time over which the drift of a set is measured. Its middle jumps with every range, so that less would be noise."""
+
+STANDBY_S: Final = 0.9
+"""A peer that does not plan advances its track when that is this old. The estimate hands out a second of ranges."""
+
+
+class AnnouncedTracker:
+    """Follows a person who announces position and path.
+
+    Args:
+        mission: names the person.
+        reports: the latest reports, with the person's intent.
+    """
+
+    def __init__(self, mission: Mission, reports: LatestReports) -> None:
+        self._mission, self._reports = mission, reports
+
+    def goal(self) -> object:
+        """A value that changes when the person announces another goal, and when they are first heard."""
+        intent = self._reports.intent()
+        return None if intent is None else (intent.goal,)
+
+    def target(self, now_s: float) -> Target | None:
+        """The person now; None if nothing is known of their path.
+
+        The team goes on making the chain to a person who is not heard any more. So a part of the team that hears
+        neither the person nor the base station does not stand there for good.
+        """
+        path, mission = self._reports.agent_way(now_s), self._mission
+        if not path:
+            return None
+        is_heard = self._reports.intent() is not None
+        return Target(
+            name=mission.tracked_agent.name, announced_path=path, is_heard=is_heard, chains=mission.redundancy
+        )
+
+
+class RangedTracker:
+    """Follows a person who only answers ranging.
+
+    Args:
+        mission: names the person and the peers.
+        name: of this peer.
+        reports: tell where the other peers are.
+        estimate: the shared feasible set, and its ranges.
+        particle_filter: returns the filter for the team's map. It may take long, so a job calls it.
+    """
+
+    hears = frozenset[str]()
+    next_s = math.inf
+
+    def __init__(
+        self,
+        mission: Mission,
+        name: str,
+        reports: LatestReports,
+        estimate: SharedEstimate,
+        particle_filter: Callable[[], ParticleFilter],
+    ) -> None:
+        self._mission, self._name, self._reports, self._estimate = mission, name, reports, estimate
+        self._build_filter: Callable[[], ParticleFilter] | None = particle_filter
+        """None as soon as the job has begun."""
+        self._filter: ParticleFilter | None = None
+        self._position: Point | None = None
+        self.track: ParticleTrack | None = None
+        """The latest track; None before the first range."""
+        self._middles: deque[tuple[float, Point]] = deque()
+        """Time and middle of the sets within the last :data:`DRIFT_OVER_S`, and of the one before; oldest first."""
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - sets bear their own times
+        """Note where this peer is, and advance the track if no plan has done so lately."""
+        if self._build_filter is not None:
+            build, self._build_filter = self._build_filter, None
+            return (Compute(PREPARING, build),)
+        if isinstance(event, JobDone) and event.job == PREPARING:
+            self._filter = event.result
+        elif isinstance(event, Woken):
+            self._position = None if event.lost else event.position
+            region = self._estimate.recorded
+            if region is not None and (self.track is None or region.time_s >= self.track.time_s + STANDBY_S):
+                self._advance(region)
+        return ()
+
+    def goal(self) -> None:
+        """Nothing: the person announces no goal."""
+
+    def target(self, now_s: float) -> Target:
+        """The person now. Before the first range the target has neither region nor track."""
+        mission, estimate = self._mission, self._estimate
+        region = estimate.target(now_s)
+        if region is not None:
+            self._advance(region)
+        return Target(
+            name=mission.tracked_agent.name,
+            region=region,
+            drift_m_s=self._drift_m_s(),
+            track=None if region is None else self.track,
+            ranged_by=estimate.seen_by(now_s),
+            without_radio=estimate.deaf,
+            chains=mission.redundancy,
+        )
+
+    def _advance(self, region: TargetSet) -> None:
+        if self._filter is None:
+            return
+        estimate, time_s = self._estimate, region.time_s
+        asking = [name for name in self._mission.voters.voters if name not in estimate.seen_by(time_s) | estimate.deaf]
+        silent = [position for name in asking if (position := self._position_of(name)) is not None]
+        track = self._filter.follow(self.track, region, estimate.latest(time_s), np.reshape(silent, (-1, 2)))
+        self.track = leave_footprint(self.track, track)
+        self._middles.append((time_s, region.center))
+        while len(self._middles) > 1 and self._middles[1][0] <= time_s - DRIFT_OVER_S:
+            self._middles.popleft()
+
+    def _position_of(self, name: str) -> Point | None:
+        if name == self._name:
+            return self._position
+        state = self._reports.state(name)
+        return None if state is None else state.position
+
+    def _drift_m_s(self) -> Point:
+        if not self._middles or (lasts_s := self._middles[-1][0] - self._middles[0][0]) < DRIFT_OVER_S / 2:
+            return 0.0, 0.0
+        (_, (x0, y0)), (_, (x1, y1)) = self._middles[0], self._middles[-1]
+        return (x1 - x0) / lasts_s, (y1 - y0) / lasts_s

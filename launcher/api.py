@@ -1,0 +1,98 @@
+"""Missions from Python: one call runs a scenario in virtual time and returns its figures."""
+
+from __future__ import annotations
+
+import warnings
+from collections.abc import Callable
+from functools import partial
+from os import PathLike, fspath
+from pathlib import Path
+
+from launcher.review.recorded_simulation import record_simulation
+from launcher.review.report import Metrics, measure
+from launcher.scenario_file.drivers import check_virtual
+from launcher.scenario_file.fault_timetable import Timetable
+from launcher.scenario_file.preparation import Preparation, prepare
+from launcher.scenario_file.scenario import ScenarioFault, find_scenario
+from launcher.simulation.listening import Listener, run_listening
+from launcher.simulation.simulation import SimulatedTeam, simulate
+from launcher.terminal import LONGEST_S
+
+__all__ = ["Metrics", "ScenarioFault", "simulate_scenario"]
+
+
+def simulate_scenario(
+    scenario: str | PathLike[str],
+    *,
+    seed: int | None = None,
+    duration_s: float | None = None,
+    on_message: Listener | None = None,
+    record: str | PathLike[str] | None = None,
+) -> Metrics:
+    """Run a scenario in virtual time, as ``sightline simulate`` does. Equal arguments give equal figures.
+
+    A risk that ``sightline check`` warns of becomes a ``UserWarning``.
+
+    Args:
+        scenario: path of a scenario file, or the name of a packaged one.
+        seed: instead of the scenario's.
+        duration_s: instead of the scenario's; 60 s if neither is given.
+        on_message: is called with each message when a peer sends it, whether or not the radio delivers it. Its
+            ``sender`` names the peer, and its ``body`` is one of :mod:`protocol.messages`. What the function raises
+            ends the mission, and is raised here.
+        record: a rerun file (``.rrd``) to write.
+
+    Returns:
+        The figures that ``sightline simulate --json`` prints.
+
+    Raises:
+        ScenarioFault: the scenario cannot be run, or an argument is out of range. The text is one sentence.
+        ValueError: a map cannot be read.
+    """
+    if seed is not None and not 0 <= seed <= 2**53:
+        raise ScenarioFault(f"seed is {seed}; give a whole number from 0 to 2**53")
+    if duration_s is not None and not 0.0 < duration_s <= LONGEST_S:
+        raise ScenarioFault(f"duration_s is {duration_s}; give more than 0 and at most {LONGEST_S:g} seconds")
+    file = find_scenario(fspath(scenario))
+    preparation = prepare(file, lambda _: None)
+    check_virtual(file, preparation.mission)
+    for warning in preparation.warnings:
+        warnings.warn(f"{file}: {warning}", stacklevel=2)
+    return simulate_prepared(
+        preparation,
+        preparation.mission.seed if seed is None else seed,
+        duration_s=duration_s,
+        record=None if record is None else Path(record),
+        conduct=None if on_message is None else partial(run_listening, on_message),
+    )
+
+
+def simulate_prepared(
+    preparation: Preparation,
+    seed: int,
+    *,
+    duration_s: float | None = None,
+    record: Path | None = None,
+    more_faults: Timetable | None = None,
+    loss: float = 0.0,
+    conduct: Callable[[SimulatedTeam, float], float] | None = None,
+) -> Metrics:
+    """Run and measure one mission of a checked scenario. Arguments as in :func:`launcher.simulation.simulate`."""
+    faults = preparation.scenario.faults + (() if more_faults is None else more_faults.faults)
+    trace = record_simulation(
+        record,
+        preparation,
+        seed,
+        lambda recorder: simulate(
+            preparation.mission,
+            preparation.environment,
+            recorder=recorder,
+            duration_s=duration_s,
+            seed=seed,
+            casting=preparation.casting,
+            faults=Timetable(faults=faults),
+            loss=loss,
+            conduct=conduct,
+        ),
+    )
+    return measure(trace, preparation.environment)

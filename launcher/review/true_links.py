@@ -1,0 +1,73 @@
+"""Which links truly held in a mission: in sight on the true floor, within reach, and carrying messages."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator
+from itertools import combinations
+
+import numpy as np
+
+from launcher.trace.mission_trace import MissionTrace
+from planning.arrays import Bools, Floats
+from planning.environment import Environment
+from planning.links.link_model import LinkModel
+from planning.radio.coverage import LEAST_SHARE, LIVE_SHARE, Coverage
+from planning.radio.reach import nominal_reach_m
+
+
+class TrueLinks:
+    """The link model of the true floor, with the shadows of the mission's radio and the links that faults cut.
+
+    Args:
+        trace: of the mission.
+        environment: the team's map, which is the true floor unless the trace has one.
+    """
+
+    def __init__(self, trace: MissionTrace, environment: Environment) -> None:
+        self.floor = environment if trace.true_floor is None else trace.true_floor
+        self.reach_m = nominal_reach_m(trace.radio)
+        """How far a link carries where nothing shadows it, metres."""
+        self._trace = trace
+        self._model = LinkModel(self.floor, trace.radio.max_link_m or math.inf)
+        self._coverage = Coverage(trace.radio, self.floor, trace.seed) if trace.radio.model == "path-loss" else None
+
+    def direct(self, p: Floats, q: Floats) -> Bools:
+        """Whether ``p[i]`` and ``q[i]``, each (n, 2) metres, were linked, unless a fault cut the link: (n,) bool."""
+        linked = np.array(self._model.direct(p, q))
+        if self._coverage is not None and linked.any():
+            least = LIVE_SHARE if self._trace.is_live else LEAST_SHARE
+            linked[linked] = self._coverage.direct_shares(p[linked], q[linked]) >= least
+        return linked
+
+    def over_time(self, places: Floats, there: Bools, times_s: Floats) -> Bools:
+        """Who was linked with whom: (t, n, n) bool, True on the diagonal.
+
+        Args:
+            places: (t, n, 2) float, metres: of the peers in roster order, then of the routers.
+            there: (t, n) bool: who was present.
+            times_s: (t,) float, mission time.
+        """
+        t, n = there.shape
+        linked = np.zeros((t, n, n), dtype=np.bool_)
+        linked[:, range(n), range(n)] = True
+        for i, j in combinations(range(n), 2):
+            both = there[:, i] & there[:, j]
+            linked[both, i, j] = linked[both, j, i] = self.direct(places[both, i], places[both, j])
+        column = {trail.peer: index for index, trail in enumerate(self._trace.trails)}
+        for pairs, from_s, until_s in self._cuts():
+            during = (from_s <= times_s) & (times_s < until_s)
+            for one, other in pairs:
+                linked[during, column[one], column[other]] = linked[during, column[other], column[one]] = False
+        return linked
+
+    def _cuts(self) -> Iterator[tuple[tuple[tuple[str, str], ...], float, float]]:
+        """The pairs of peers that each fault cut, and from when until when."""
+        cutting = [(at_s, mishap) for at_s, mishap in self._trace.leader_terms.mishaps if mishap.cut]
+        ends = [(at_s, mishap.cut) for at_s, mishap in cutting if mishap.over]
+        for from_s, mishap in cutting:
+            if not mishap.over:
+                end = next((end for end in ends if end[0] >= from_s and end[1] == mishap.cut), None)
+                if end is not None:
+                    ends.remove(end)
+                yield mishap.cut, from_s, math.inf if end is None else end[0]

@@ -1,0 +1,75 @@
+"""Checks that the robots of a scenario suffice for its map, at the reach of their radios."""
+
+from __future__ import annotations
+
+import math
+from pathlib import Path
+from typing import Final
+
+from agents.mission import Mission
+from agents.mission_links import planned_reach_m
+from agents.policies.roadmap import Roadmap
+from launcher.scenario_file.ground import named
+from launcher.scenario_file.scenario import Scenario, ScenarioFault
+from launcher.wording import counted, text_of
+from planning.radio.reach import reliable_reach_m
+from planning.trees.deployment import NO_CHAIN
+
+LEAST_RADII: Final = 4.0
+"""A link has to be so many clear radii long, or two robots have no room to move at its ends."""
+
+
+def check_reach(file: Path, mission: Mission) -> None:
+    """Raise if links are too short for any chain of these robots."""
+    least_m = LEAST_RADII * mission.clear_radius_m
+    if planned_reach_m(mission) < least_m:
+        raise ScenarioFault(
+            f"{file}: {_describe_reach(mission)}, and these robots need {least_m:.1f} m to move at the ends of a "
+            f"link; {_longer(mission)}"
+        )
+
+
+def check_robots_suffice(file: Path, scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
+    """Return a warning if some places need more robots than there are.
+
+    Raises:
+        ScenarioFault: the person's start or a goal does.
+        ValueError: the map cannot be planned on.
+    """
+    count, mission = scenario.robot_count, roadmap.mission
+    most_relays, there_are = count * (1 + scenario.robots.nodes), f"there {'is' if count == 1 else 'are'} {count}"
+    is_limited = planned_reach_m(mission) < math.inf
+    at_reach, or_longer = (f" ({_describe_reach(mission)})", f", {_longer(mission)}") if is_limited else ("", "")
+    places = {"agent.start": scenario.agent.start} | named("agent.goals", scenario.agent.goals)
+    for (place, point), needed in zip(places.items(), roadmap.relays_needed([*places.values()]).tolist(), strict=True):
+        if needed == NO_CHAIN:
+            raise ScenarioFault(
+                f"{file}: {place} {text_of(point)} cannot be joined to base.position by any chain of robots"
+                f"{at_reach}; move it{or_longer}, or make robots.radius_m smaller"
+            )
+        if needed > most_relays:
+            raise ScenarioFault(
+                f"{file}: {place} {text_of(point)} needs {counted(needed, 'robot')} between base and agent{at_reach}, "
+                f"and {there_are}; make robots.count at least {needed}{or_longer}, or move it"
+            )
+    most = roadmap.most_relays_needed()
+    if most <= most_relays:
+        return ()
+    return (
+        f"some places of this map need {counted(most, 'robot')}{at_reach}, and {there_are}: in those the chain will be "
+        "broken",
+    )
+
+
+def _is_by_key(mission: Mission) -> bool:
+    """Whether ``max_link_m`` limits the links, and not the radio's power."""
+    return reliable_reach_m(mission.radio, weighed=mission.weights == "radio") == mission.radio.max_link_m
+
+
+def _describe_reach(mission: Mission) -> str:
+    source = f"radio.max_link_m = {mission.radio.max_link_m:g}" if _is_by_key(mission) else "this radio"
+    return f"with {source} links are planned up to {planned_reach_m(mission):.1f} m"
+
+
+def _longer(mission: Mission) -> str:
+    return f"make radio.{'max_link_m' if _is_by_key(mission) else 'power_dbm'} greater"

@@ -1,0 +1,37 @@
+"""Reads ``[world] map``, and checks that everybody can stand on it where the scenario places them."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Final
+
+from launcher.scenario_file.ground import Ground, is_grid, named
+from launcher.scenario_file.scenario import Scenario, find_map
+from protocol.messages import Point
+
+ON_TRUE_FLOOR: Final = "on the true floor (world.map), "
+
+
+def read_true_floor(file: Path, scenario: Scenario) -> Ground | None:
+    """The true floor around the base station; None if the scenario names none.
+
+    Raises:
+        ScenarioFault: there is no such file, or the base station or a router is in one of its walls.
+        ValueError: the file cannot be read.
+    """
+    if scenario.world.map is None:
+        return None
+    map_file = find_map(scenario.world.map, file.parent, f"{file}: world.map: ")
+    tolerance_m = scenario.map_tolerance_m if is_grid(map_file) else None
+    truth = Ground.around(file, map_file, "base.position", scenario.base.position, tolerance_m, ON_TRUE_FLOOR)
+    for place, router in named("radio.routers", scenario.radio.routers).items():
+        truth.check_inside(place, router)
+    return truth
+
+
+def check_starts(truth: Ground, scenario: Scenario, starts: tuple[Point, ...]) -> None:
+    """Raise unless each robot's body fits at its start on the true floor."""
+    places = named("robots.starts", starts)
+    if not scenario.robots.starts:
+        places = {f"robots.starts is not given, and the start of robot{n}": start for n, start in enumerate(starts, 1)}
+    truth.check_walk("robots.radius_m", places, scenario.robots.radius_m, scenario.base.position, "base.position")

@@ -1,0 +1,1 @@
+"""Are two positions linked? Start with :mod:`planning.links.link_model`."""

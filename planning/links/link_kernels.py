@@ -1,0 +1,98 @@
+"""The kernels that decide whether two positions are linked. :class:`~planning.links.link_model.LinkModel` calls them.
+
+Two positions are linked *directly* if they see each other and the link *carries*: it is not too long, and it is not
+like a dead link. They are *linked* if they are linked directly, or if each is linked directly to one group of routers.
+
+A dead link is in sight and was measured to carry nothing. It is too long, or something on it stops radio, and nobody
+knows where. So a link that runs along the middle of a dead one is taken for dead, too. Two links that meet there are
+worth a try.
+
+All positions are metres in the map frame.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final, TypeAlias
+
+import numpy as np
+
+from planning.arrays import Bools, Floats
+from planning.environment.line_of_sight import sees_from
+from planning.environment.triangulation import Triangulation, find_triangle
+from planning.kernel import kernel
+
+LinkTables: TypeAlias = tuple[Triangulation, float, Floats, Floats]
+"""A link model as plain data, which kernels can take.
+
+- ``triangles``: of the map in which the ends of a link must see each other.
+- ``max_length``: of a link, metres; inf if any length will do.
+- ``dead`` (L, 4) float: x and y of both ends of each dead link.
+- ``routers`` (R, 3) float: x and y of each router, and the number of its group, from 0 to 62.
+"""
+
+ALONG: Final = 1.0 / 3.0
+"""A link is taken for dead if it runs along this share of a dead one, in the middle of that one."""
+
+BESIDE_M: Final = 2.0
+"""It runs along the dead link if it is nowhere farther from it than this, about the width of a corridor …"""
+
+BESIDE_SHARE: Final = 1.0 / 6.0
+"""… and than this share of the dead link's length."""
+
+
+@kernel
+def _passes(px: float, py: float, qx: float, qy: float, x: float, y: float, gap: float) -> bool:
+    """Whether the segment from p to q comes within ``gap`` of the point (x, y)."""
+    vx, vy, x, y = qx - px, qy - py, x - px, y - py
+    share = min(max((vx * x + vy * y) / max(vx * vx + vy * vy, 1e-300), 0.0), 1.0)
+    return math.hypot(x - share * vx, y - share * vy) <= gap
+
+
+@kernel
+def carries(px: float, py: float, qx: float, qy: float, max_length: float, dead: Floats) -> bool:
+    """Whether a link from p to q would carry messages if no wall were in its way. O(L) for L dead links."""
+    if (qx - px) ** 2 + (qy - py) ** 2 > max_length * max_length:
+        return False
+    rest = 0.5 * (1.0 - ALONG)
+    for row in range(len(dead)):
+        ax, ay, bx, by = dead[row, 0], dead[row, 1], dead[row, 2], dead[row, 3]
+        dx, dy = rest * (bx - ax), rest * (by - ay)
+        gap = min(BESIDE_M, BESIDE_SHARE * math.hypot(bx - ax, by - ay))
+        # A straight link that passes both ends of the middle part is near to all of that part.
+        if _passes(px, py, qx, qy, ax + dx, ay + dy, gap) and _passes(px, py, qx, qy, bx - dx, by - dy, gap):
+            return False
+    return True
+
+
+@kernel
+def locate(x: float, y: float, links: LinkTables) -> tuple[int, int]:
+    """What :func:`linked_from` needs to know of a position: its triangle, and a bit for each router group it reaches.
+
+    O(R) lines of sight for R routers.
+    """
+    triangles, max_length, dead, routers = links
+    triangle, groups = find_triangle(x, y, triangles[0], triangles[2], triangles[3]), 0
+    for row in range(len(routers)):
+        u, v = routers[row, 0], routers[row, 1]
+        if carries(x, y, u, v, max_length, dead) and sees_from(triangle, x, y, u, v, triangles):
+            groups |= 1 << int(routers[row, 2])
+    return triangle, groups
+
+
+@kernel
+def linked_from(located: tuple[int, int], px: float, py: float, qx: float, qy: float, links: LinkTables) -> bool:
+    """Whether p, which :func:`locate` has described, is linked with q, directly or over routers."""
+    triangle, groups = located
+    if carries(px, py, qx, qy, links[1], links[2]) and sees_from(triangle, px, py, qx, qy, links[0]):
+        return True
+    return groups != 0 and groups & locate(qx, qy, links)[1] != 0
+
+
+@kernel
+def pairs_carry(p: Floats, q: Floats, max_length: float, dead: Floats) -> Bools:
+    """:func:`carries` for ``p[i]`` and ``q[i]``, each (n, 2): (n,) bool."""
+    found = np.empty(len(p), np.bool_)
+    for i in range(len(p)):
+        found[i] = carries(p[i, 0], p[i, 1], q[i, 0], q[i, 1], max_length, dead)
+    return found

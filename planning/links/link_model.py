@@ -1,0 +1,143 @@
+"""The link model: the one answer to "are these two positions linked?" for planner, motion, tree, reports and figures.
+
+The motion certificate does not use it. The certificate takes the greatest length as a number, and checks walls and
+lengths by its own code (:mod:`planning.certificate`).
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import TypeAlias, overload
+
+import numpy as np
+from numpy.typing import ArrayLike
+
+from planning.arrays import Bools, Floats
+from planning.environment import Environment
+from planning.environment.connectivity import component_labels
+from planning.environment.places_in_view import visible_places
+from planning.links.link_kernels import LinkTables, pairs_carry
+
+Position: TypeAlias = tuple[float, float]
+"""Metres, map frame."""
+
+
+@dataclass(frozen=True)
+class LinkModel:
+    """Which positions are linked, given walls, the greatest length of a link, dead links and routers.
+
+    The value is immutable and can be hashed. All positions are metres in the map frame. The rules are those of
+    :mod:`planning.links.link_kernels`.
+
+    Attributes:
+        sight: the map in which the ends of a link must see each other.
+        max_length_m: greatest length of a link.
+        routers: name and position of each relay that is no robot; at most 63.
+        dead: both ends of each link that is in sight and was measured to carry nothing.
+        silent_routers: names of the routers that were measured to pass nothing on.
+    """
+
+    sight: Environment
+    max_length_m: float = math.inf
+    routers: tuple[tuple[str, Position], ...] = ()
+    dead: tuple[tuple[Position, Position], ...] = ()
+    silent_routers: frozenset[str] = frozenset()
+
+    @classmethod
+    def of(cls, links: Environment | LinkModel) -> LinkModel:
+        """The model itself, or that of a map in which every line of sight is a link."""
+        return links if isinstance(links, LinkModel) else cls(links)
+
+    @property
+    def is_limited(self) -> bool:
+        """Whether some lines of sight are no links."""
+        return self.max_length_m < math.inf or bool(self.dead)
+
+    @property
+    def unmeasured(self) -> LinkModel:
+        """The same model without what was measured: no link is dead, and every router works."""
+        return replace(self, dead=(), silent_routers=frozenset()) if self.dead or self.silent_routers else self
+
+    @property
+    def without_routers(self) -> LinkModel:
+        """The same model with direct links only."""
+        return replace(self, routers=(), silent_routers=frozenset()) if self.routers else self
+
+    @cached_property
+    def working_routers(self) -> dict[str, Position]:
+        """Name → position of each router that is not silent. Read only."""
+        return {name: position for name, position in self.routers if name not in self.silent_routers}
+
+    @cached_property
+    def tables(self) -> LinkTables:
+        """The model as plain data for kernels."""
+        positions = _read(list(self.working_routers.values()))
+        groups = component_labels(self.matrix(positions)) if len(positions) else np.zeros(0)
+        return self.sight.triangles, float(self.max_length_m), self._dead_ends, np.column_stack([positions, groups])
+
+    @cached_property
+    def _dead_ends(self) -> Floats:
+        return np.array(self.dead, dtype=np.float64).reshape(-1, 4)
+
+    def carries(self, p: ArrayLike, q: ArrayLike) -> Bools:
+        """Whether links from p to q would carry messages if no wall were in their way. p and q, (..., 2), broadcast."""
+        starts, ends = np.broadcast_arrays(np.asarray(p, dtype=np.float64), np.asarray(q, dtype=np.float64))
+        if not self.is_limited:
+            return np.ones(starts.shape[:-1], dtype=np.bool_)
+        found: Bools = pairs_carry(_read(starts), _read(ends), float(self.max_length_m), self._dead_ends)
+        return found.reshape(starts.shape[:-1])
+
+    @overload
+    def direct(self, p: Position, q: Position) -> bool: ...
+    @overload
+    def direct(self, p: ArrayLike, q: ArrayLike) -> bool | Bools: ...
+    def direct(self, p: ArrayLike, q: ArrayLike) -> bool | Bools:
+        """Whether p and q are linked without a router. Shapes as in :meth:`Environment.line_of_sight`."""
+        seen = self.sight.line_of_sight(p, q)
+        if not self.is_limited or not np.any(seen):
+            return seen
+        return bool(self.carries(p, q)) if isinstance(seen, bool) else seen & self.carries(p, q)
+
+    def matrix(self, points: ArrayLike) -> Bools:
+        """Which of ``points`` (n, 2) are linked without a router: (n, n) bool, symmetric, True on the diagonal."""
+        positions = _read(points)
+        linked = self.restrict(self.sight.visibility_matrix(positions), positions, positions)
+        np.fill_diagonal(linked, True)
+        return linked
+
+    def between(self, points: ArrayLike, others: ArrayLike) -> Bools:
+        """Which of ``points`` (m, 2) are linked without a router with which ``others`` (n, 2): (m, n) bool."""
+        rows, columns = _read(points), _read(others)
+        return self.restrict(visible_places(rows, columns, self.sight.triangles), rows, columns)
+
+    def restrict(self, seen: Bools, points: Floats, others: Floats) -> Bools:
+        """The direct links (m, n) among known lines of sight (m, n) between ``points`` (m, 2) and ``others`` (n, 2)."""
+        if not self.is_limited:
+            return seen
+        rows, columns = np.nonzero(seen)
+        linked = np.zeros_like(seen)
+        linked[rows, columns] = self.carries(points[rows], others[columns])
+        return linked
+
+    def add_routers(self, direct: Bools, points: Floats, others: Floats) -> Bools:
+        """Direct links (m, n) between ``points`` (m, 2) and ``others`` (n, 2), together with all links over routers."""
+        if not self.working_routers:
+            return direct
+        routers, linked = self.tables[3], direct.copy()
+        near_points, near_others = (self.between(routers[:, :2], ends) for ends in (points, others))
+        for group in np.unique(routers[:, 2]):
+            members = routers[:, 2] == group
+            linked[near_points[members].any(axis=0)] |= near_others[members].any(axis=0)
+        return linked
+
+    def linked(self, points: ArrayLike, others: ArrayLike) -> Bools:
+        """Which of ``points`` (m, 2) are linked with which ``others`` (n, 2), directly or over routers: (m, n) bool."""
+        rows, columns = _read(points), _read(others)
+        return self.add_routers(self.between(rows, columns), rows, columns)
+
+
+def _read(points: ArrayLike) -> Floats:
+    """Points as a new (n, 2) array, because the kernels are compiled for writable arrays only."""
+    return np.array(points, dtype=np.float64, order="C").reshape(-1, 2)

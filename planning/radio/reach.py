@@ -1,0 +1,41 @@
+"""How long a link in sight may be for a radio."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+from planning.radio.coverage import LEAST_SHARE
+from planning.radio.path_loss import BREAK_M, NEAREST_M, first_metre_db
+from planning.radio.radio_model import RadioModel
+
+RELIABLE_SHARE: Final = 0.5
+"""Planned links deliver this share of packets even where shadowing costs one standard deviation."""
+
+
+def reliable_reach_m(radio: RadioModel, *, weighed: bool = False) -> float:
+    """The greatest length of a link that a team should plan with, metres; inf if any length will do.
+
+    Args:
+        radio: the model.
+        weighed: whether its powers count although its model is not ``path-loss``.
+    """
+    if radio.model != "path-loss" and not weighed:
+        return radio.max_link_m or math.inf
+    return min(radio.max_link_m or math.inf, _distance_m(radio, RELIABLE_SHARE, radio.shadowing_db))
+
+
+def nominal_reach_m(radio: RadioModel) -> float:
+    """The length, metres, beyond which a link without shadowing carries nothing; inf if there is no such length."""
+    by_model_m = _distance_m(radio, LEAST_SHARE, 0.0) if radio.model == "path-loss" else math.inf
+    return min(radio.max_link_m or math.inf, by_model_m)
+
+
+def _distance_m(radio: RadioModel, share: float, further_loss_db: float) -> float:
+    """The distance in sight at which this share of packets arrives: the inverse of :mod:`planning.radio.path_loss`."""
+    margin_db = -10.0 * math.log10(-math.log(share))
+    spare_db = radio.power_dbm - radio.sensitivity_dbm - further_loss_db - margin_db - first_metre_db(radio)
+    at_break_db = 20.0 * math.log10(BREAK_M / NEAREST_M)
+    if spare_db <= at_break_db:
+        return NEAREST_M * math.pow(10.0, spare_db / 20.0)
+    return BREAK_M * math.pow(10.0, (spare_db - at_break_db) / 35.0)

@@ -1,0 +1,60 @@
+"""The floor as the team believes it to be, in one revision, with the tables that planning derives from it."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import dataclass, field
+
+from planning.environment import Environment
+from planning.environment.certain_sight import certain_sight
+from planning.environment.inflation import NothingLeft
+from planning.placements.compiled_map import CompiledMap
+
+
+@dataclass(frozen=True, eq=False)
+class World:
+    """An immutable floor. Another floor is another ``World``, so no table that hangs on this one can go stale.
+
+    Attributes:
+        free: what is known to be free. Robots drive only here, and links are promised only here.
+        anchor: metres, map frame. Where grown walls cut the floor into parts, the part with this position counts.
+        revision: epoch and number; a later belief has a greater one.
+    """
+
+    free: Environment
+    anchor: tuple[float, float]
+    revision: tuple[int, int] = (0, 0)
+    _sights: dict[float, Environment] = field(default_factory=dict, init=False, repr=False)
+    _spaces: list[CompiledMap] = field(default_factory=list, init=False, repr=False)
+
+    @property
+    def possible(self) -> Environment:
+        """All that is not known to be wall. Ranges and radio may pass here."""
+        return self.free.unwalled or self.free
+
+    def sight(self, margin_m: float) -> Environment:
+        """The map in which a line of sight holds wherever its ends are within this margin of their positions.
+
+        Raises:
+            NothingLeft: the margin leaves no room at the anchor.
+        """
+        if margin_m not in self._sights:
+            self._sights[margin_m] = certain_sight(self.free, margin_m, self.anchor)
+        return self._sights[margin_m]
+
+    def space(self, radius_m: float, start: tuple[float, float]) -> CompiledMap:
+        """Where the centre of a disc of this radius can go from a start (metres, map frame), with its shortest paths.
+
+        All starts in the same part of the floor share one result.
+        """
+        for known in self._spaces:
+            if known.radius_m == radius_m and known.free.contains([start])[0]:
+                return known
+        space = CompiledMap(self.free, radius_m=radius_m, containing=self.anchor)
+        with suppress(NothingLeft):
+            if space.free.contains([start])[0]:
+                self._spaces.append(space)
+                return space
+        space = CompiledMap(self.free, radius_m=radius_m, containing=start)
+        self._spaces.append(space)
+        return space

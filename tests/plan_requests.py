@@ -1,0 +1,22 @@
+"""Plan requests for tests: the floor, links and robots of a casting, and whatever a test says besides."""
+
+from dataclasses import replace
+
+from agents.policies.request import PlanRequest
+from agents.targets.target import Target
+
+
+def make_request(casting, onset, path=(), *, region=None, links=None, **fields):
+    """A request for a person who announces a path, or is in a region, or of whom nothing is known.
+
+    ``links`` are fields of the link model, and ``fields`` those of the request.
+    """
+    roadmap, mission = casting.roadmap, casting.roadmap.mission
+    return PlanRequest(
+        world=roadmap.world,
+        links=replace(roadmap.links, **links or {}),
+        targets=(Target(name="agent", announced_path=tuple(path), region=region, chains=mission.redundancy),),
+        robots={robot.name: mission.robot_traits for robot in mission.robots},
+        onset=onset,
+        **fields,
+    )
