@@ -138,7 +138,11 @@ def find_paths_from(source: int, paths: CornerPaths) -> None:
     _, _, lengths, before, known, starts, ends, spans, _ = paths
     bends, legs = np.empty(1, np.int64), np.zeros(1)
     bends[0] = source
-    search_from(bends, legs, lengths[source], before[source], starts, ends, spans, np.inf)
+    # Two threads may want the same row. Each searches in arrays of its own, and so only final values are shared.
+    own_lengths, own_before = np.empty_like(lengths[source]), np.empty_like(before[source])
+    search_from(bends, legs, own_lengths, own_before, starts, ends, spans, np.inf)
+    for corner in range(len(own_lengths)):
+        lengths[source, corner], before[source, corner] = own_lengths[corner], own_before[corner]
     known[source] = True
 
 
