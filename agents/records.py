@@ -159,7 +159,7 @@ class JobFailure(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
 
 
 class Connectivity(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="connectivity"):
-    """Who sees whom, by true lines of sight between the latest reports of the leader, which records this."""
+    """Who is linked with whom: as the base station reckons from the latest reports, or as the referee finds."""
 
     links: tuple[tuple[Point, Point], ...]
     agent_visible: bool | None

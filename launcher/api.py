@@ -49,7 +49,7 @@ def simulate_scenario(
         ScenarioFault: the scenario cannot be run, or an argument is out of range. The text is one sentence.
         ValueError: a map cannot be read.
     """
-    if seed is not None and not 0 <= seed <= 2**53:
+    if seed is not None and not (0 <= seed <= 2**53 and seed == int(seed)):
         raise ScenarioFault(f"seed is {seed}; give a whole number from 0 to 2**53")
     if duration_s is not None and not 0.0 < duration_s <= LONGEST_S:
         raise ScenarioFault(f"duration_s is {duration_s}; give more than 0 and at most {LONGEST_S:g} seconds")
@@ -60,7 +60,7 @@ def simulate_scenario(
         warnings.warn(f"{file}: {warning}", stacklevel=2)
     return simulate_prepared(
         preparation,
-        preparation.mission.seed if seed is None else seed,
+        preparation.mission.seed if seed is None else int(seed),
         duration_s=duration_s,
         record=None if record is None else Path(record),
         conduct=None if on_message is None else partial(run_listening, on_message),

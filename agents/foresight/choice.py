@@ -27,7 +27,7 @@ class ChosenMove(NamedTuple):
     goal: Floats
     """(2,) float, metres, map frame."""
     costs: dict[str, float]
-    """Name of each cost term that applied → its cost of that move."""
+    """Name of each cost term that applied → its cost of the move that the robot chose, before any exchange of goals."""
 
 
 def choose_moves(scene: MoveScene) -> list[ChosenMove]:
@@ -35,7 +35,7 @@ def choose_moves(scene: MoveScene) -> list[ChosenMove]:
 
     Complexity: O(k e M) for k robots, e links among the stops, and M positions of the forecast.
     """
-    terms = [term(scene) for term in cost_terms.COST_TERMS]
+    terms = [term(scene) for term in sorted(cost_terms.COST_TERMS, key=lambda term: term.comes_last)]
     for robot in scene.turns:
         _choose(robot, terms)
         for term in terms:
@@ -49,7 +49,7 @@ def choose_moves(scene: MoveScene) -> list[ChosenMove]:
         ChosenMove(robot.goals[robot.chosen], {name: float(cost[robot.chosen]) for name, cost in robot.costs.items()})
         for robot in scene.moves
     ]
-    return [chosen[row] for row in _uncross(scene)]
+    return [own._replace(goal=chosen[row].goal) for own, row in zip(chosen, _uncross(scene), strict=True)]
 
 
 def _choose(robot: RobotMoves, terms: Sequence[CostTerm]) -> None:

@@ -23,6 +23,8 @@ class CostTerm(ABC):
     """Under which the recording shows it."""
     follows_others: ClassVar[bool] = False
     """Whether it is asked again when a robot reconsiders its move, because others have changed theirs."""
+    comes_last: ClassVar[bool] = False
+    """Whether it saves time by skipping moves that all other terms have made too dear. Only one term can."""
 
     def __init__(self, scene: MoveScene) -> None:
         self.scene = scene

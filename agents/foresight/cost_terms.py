@@ -25,5 +25,5 @@ COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
     RangingGeometry,
     LinkQuality,
     Rejoining,
-    BrokenLinks,  # last: it saves time by skipping moves that all terms before it have made too dear
+    BrokenLinks,
 )

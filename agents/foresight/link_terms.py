@@ -24,6 +24,7 @@ class BrokenLinks(CostTerm):
     """The time for which the chain is broken on each forecast path, and robots are cut off from the base station."""
 
     name = "broken_links"
+    comes_last = True
     follows_others = True
 
     def cost(self, robot: RobotMoves) -> Floats:

@@ -34,8 +34,6 @@ class MotionConstants:
     """… and for one that only keeps discs apart. Chosen."""
     hasty_effort: int = 40
     """The same for either if the goals are near, and there will be others in a moment. Chosen."""
-    hasty_s: tuple[float, ...] = (0.6, 1.2, 1.8)
-    """Moments at which such motions are compared. Chosen: what comes later is hardly ever released."""
     backlog: float = 2.2
     """A robot with more released stages to drive is late. Computed: one that is on time has two."""
     in_sight_s: float = 60.0

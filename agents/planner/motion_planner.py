@@ -37,7 +37,7 @@ from agents.mission import Mission
 from agents.mission_links import planned_links
 from agents.planner.clear_onset import clear_onset, take_back
 from agents.planner.constants import MOTION
-from agents.policies.deployments.rollout import Prospect
+from agents.policies.deployments.rollout import Haste, Prospect
 from agents.policies.whereabouts import Whereabouts
 from planning.arrays import Floats
 from planning.environment.connectivity import component_labels
@@ -94,23 +94,6 @@ class Candidate(NamedTuple):
     """Number of stricter demands."""
     option: Option
     found: TeamMotion
-
-
-class Haste:
-    """Takes the place of a rollout for goals that are near: the sooner all get on, the better.
-
-    Args:
-        goals: of the k members, metres.
-        speed_m_s: of the robots.
-    """
-
-    def __init__(self, goals: Sequence[Point], speed_m_s: float) -> None:
-        self._goals, self._speed_m_s = np.array(goals), speed_m_s
-        self.times_s = np.array(MOTION.hasty_s)
-
-    def worth(self, team: Floats) -> float:
-        """Less the seconds that members at these places, (t, k, 2) metres, still have to drive: the mean over time."""
-        return -float(np.hypot(*(team - self._goals).T).sum()) / len(team) / self._speed_m_s
 
 
 class MotionPlanner:

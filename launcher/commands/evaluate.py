@@ -133,7 +133,7 @@ def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Pat
     page = output / "report.html"
     floors = [floor for own in groups.values() for floor in own]
     names = {group: [floor.name for floor in own] for group, own in groups.items()} if len(groups) > 1 else {}
-    environments = {floor.name: floor.ground.environment for floor in floors}
+    environments = {floor.name: floor.true_floor for floor in floors}
     command, teams = shlex.join(["sightline", *sys.argv[1:]]), [floor.describe_team() for floor in floors]
     named = {floor.name: floor.named for floor in floors}
     page.write_text(ReportPage(outcomes, environments, command, teams, names, named).write(), encoding="utf-8")

@@ -10,10 +10,12 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 import shapely
+from msgspec import structs
 
 import maps
-from agents.policies.deployments.deployment_planner import DeploymentPlanner
+from agents.policies.roadmap import Roadmap
 from launcher.scenario_file.ground import Ground, load_map, read_with_map
+from launcher.scenario_file.preparation import make_mission
 from launcher.scenario_file.robot_tables import Robots
 from launcher.scenario_file.scenario import (
     Agent,
@@ -24,10 +26,11 @@ from launcher.scenario_file.scenario import (
     find_scenario,
     packaged,
 )
-from planning.environment.certain_sight import certain_sight
+from launcher.scenario_file.true_floor import read_true_floor
 from planning.environment.visible_region import visible_region
 from planning.map_files.zipped_file import find_units
 from planning.placements.compiled_map import CompiledMap
+from planning.world.world import World
 
 if TYPE_CHECKING:
     from planning.environment import Environment
@@ -66,6 +69,11 @@ class Floor:
     ground: Ground
     needed: int
     """k: as many relays as the map can need, and one if it needs none, for a team has a robot."""
+
+    @property
+    def true_floor(self) -> Environment:
+        """The floor on which its missions take place."""
+        return (read_true_floor(self.file, self.scenario) or self.ground).environment
 
     def describe_team(self) -> str:
         """Where its settings are from, k, its bodies and its radio, in a line."""
@@ -167,11 +175,8 @@ def _point(graph: PlacementGraph, row: int) -> Point:
 
 
 def _count_relays(scenario: Scenario, environment: Environment) -> int:
-    """As many relays as the map can need."""
-    base, planning, margin_m = scenario.base.position, scenario.planning, scenario.clear_radius_m
-    margin_m -= scenario.robots.radius_m
-    planner = DeploymentPlanner(
-        certain_sight(environment, margin_m, base), base, scenario.robots.radius_m, planning.decomposition,
-        placements=planning.placements, spacing_m=planning.spacing_m, margin_m=margin_m,
-    )  # fmt: skip
-    return planner.most_relays_needed()
+    """As many relays as the map can need at the reach of the radios, without routers."""
+    mission = make_mission(
+        structs.replace(scenario, radio=structs.replace(scenario.radio, routers=())), (), None, {}, None
+    )
+    return Roadmap(mission, World(environment, scenario.base.position)).most_relays_needed()

@@ -9,7 +9,7 @@ to theirs:
 The gain of a moment is 1 if the chain holds with the robot in v, and else a tenth for each relay that is missing, so
 that robots also make way for those that come after them. It ends when no robot can improve anything.
 
-The result is a way for each robot, and the chain is judged on these by true lines of sight. A team that knows
+The result is a way for each robot, and the chain is judged on these by the link model. A team that knows
 everything does at least as well, if its robots do not hinder each other: here they may pass through one another.
 """
 
@@ -22,6 +22,7 @@ from scipy.sparse.csgraph import shortest_path
 
 from launcher.review.report import sample
 from planning.arrays import Bools, Floats, Ints
+from planning.links.link_model import LinkModel
 from planning.paths.polyline import walk
 
 if TYPE_CHECKING:
@@ -43,11 +44,12 @@ class Hindsight:
     Args:
         graph: places where robots can stand; its map decides who sees whom.
         speed_m_s: greatest speed of the robots.
+        max_link_m: greatest length of a link.
     """
 
-    def __init__(self, graph: PlacementGraph, speed_m_s: float) -> None:
-        self._graph, self._speed_m_s = graph, speed_m_s
-        hops = shortest_path(graph.visible, unweighted=True)
+    def __init__(self, graph: PlacementGraph, speed_m_s: float, max_link_m: float = np.inf) -> None:
+        self.graph, self._speed_m_s, self._links = graph, speed_m_s, LinkModel(graph.environment, max_link_m)
+        hops = shortest_path(self._links.restrict(graph.visible, graph.positions, graph.positions), unweighted=True)
         most = int(hops[np.isfinite(hops)].max())
         self._within = [np.asarray(hops <= relays, dtype=np.float32) for relays in range(most + 1)]
         """1 for places that see each other over so many others, else 0: (N, N) each."""
@@ -67,7 +69,7 @@ class Hindsight:
         places = sample(trace, times_s)[1][:, order]
         best = 0.0
         for begun in (places, self._waiting(places)):
-            sights = _Sights(self._graph, begun)
+            sights = _Sights(self.graph, self._links, begun)
             best = max(best, float(sights.joined().mean()))
             worth, before = self._worth(sights), -1.0
             for _ in range(MOST_ROUNDS):
@@ -108,24 +110,24 @@ class Hindsight:
             leaves = arriving[everywhere, goes[now]]
             goes[now] = np.where(leaves > stays, goes[now], everywhere)
             worth[now] = np.maximum(leaves, stays)
-        here = self._graph.geodesics.nearest(sights.places[0, robot])
-        lags = self._steps(self._graph.distances_from(here))
+        here = self.graph.geodesics.nearest(sights.places[0, robot])
+        lags = self._steps(self.graph.distances_from(here))
         place = int(worth[np.minimum(lags, moments), everywhere].argmax())
         way, now = np.empty((moments, 2)), 0
         now = self._drive(way, now, here, place, int(lags[place]))
         while now < moments:
             other = int(goes[now, place])
             if other == place:
-                way[now] = self._graph.positions[place]
+                way[now] = self.graph.positions[place]
                 now += 1
             else:
-                now = self._drive(way, now, self._graph.positions[place], other, int(self._lags[place, other]))
+                now = self._drive(way, now, self.graph.positions[place], other, int(self._lags[place, other]))
                 place = other
         return way
 
     def _drive(self, way: Floats, now: int, start: Floats, place: int, lag: int) -> int:
         """Fill in where the robot is until it arrives, and return when that is."""
-        path = self._graph.geodesics.path(start, self._graph.positions[place])
+        path = self.graph.geodesics.path(start, self.graph.positions[place])
         steps = np.arange(min(lag, len(way) - now))
         way[now : now + len(steps)] = walk(path, steps * STEP_S * self._speed_m_s)
         return now + lag
@@ -154,8 +156,8 @@ class Hindsight:
 class _Sights:
     """Who sees whom, and which placements, at each moment. Base station and agent come first."""
 
-    def __init__(self, graph: PlacementGraph, places: Floats) -> None:
-        self._graph, self.places = graph, places.copy()
+    def __init__(self, graph: PlacementGraph, links: LinkModel, places: Floats) -> None:
+        self._graph, self._links, self.places = graph, links, places.copy()
         moments, members = places.shape[:2]
         self._between = np.ones((moments, members, members), dtype=np.bool_)
         self._placements = np.zeros((moments, members, len(graph)), dtype=np.bool_)
@@ -165,7 +167,7 @@ class _Sights:
     def move(self, member: int, way: Floats) -> None:
         """Have somebody go another way, (T, 2)."""
         self.places[:, member] = way
-        sees = self._graph.environment.line_of_sight
+        sees = self._links.direct
         for other in range(self.places.shape[1]):
             if other != member:
                 self._between[:, member, other] = self._between[:, other, member] = sees(way, self.places[:, other])

@@ -16,6 +16,7 @@ from msgspec import structs
 from agents.mission import FORESIGHT, PolicyChoice
 from agents.plug_ins import UnfitPlugIn
 from agents.policies.loading import check_policy
+from agents.policies.roadmap import Roadmap
 from launcher.evaluation.head_start import share_at_most
 from launcher.evaluation.hidden_agent import hide_agent
 from launcher.evaluation.hindsight import Hindsight
@@ -29,6 +30,7 @@ from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation import simulate
 from maps.compilation.digest import digest
+from planning.world.world import World
 
 if TYPE_CHECKING:
     from launcher.evaluation.axes import TeamSize, Walk
@@ -85,8 +87,8 @@ class Cell:
         longest = max(breaks, key=lambda one: one.lasted_s, default=None)
         kept, from_s = shares.chain_connected or 0.0, metrics.first_deployment_s or 0.0
         hindsight = max(kept, self.hindsight.share(trace, from_s))
-        drives = ready.casting.roadmap.graph.geodesics
-        at_most = share_at_most(trace, from_s, ready.casting.truth.floor, drives, mission.robot_speed_m_s)
+        drives = self.hindsight.graph.geodesics
+        at_most = share_at_most(trace, from_s, ready.true_floor, drives, mission.robot_speed_m_s)
         return Outcome(
             state=self.state(seed), map=self.floor.name, policy=self.policy, behaviour=self.walk.text,
             team=self.size.text, robots=metrics.robots, seed=seed, duration_s=self.duration_s,
@@ -94,7 +96,8 @@ class Cell:
             hindsight=hindsight, at_most=max(hindsight, at_most),  # the two judge other moments
             driven_m=metrics.total_distance_m, walked_m=metrics.agent_distance_m or 0.0,
             overlaps=sum(overlap.episodes for overlap in metrics.overlaps), breaks=breaks,
-            moment=None if longest is None else moment_at(trace, longest.at_s), failures=metrics.failures,
+            moment=None if longest is None else moment_at(trace, longest.at_s, ready.environment),
+            failures=metrics.failures,
             shifts=_shifts(trace) if is_of_thesis(self.floor.name, self.walk.text) else (),
             found_s=metrics.found_s, away_s=away_s, first_deployment_s=from_s, chain_made_s=metrics.chain_made_s,
         )  # fmt: skip
@@ -131,7 +134,10 @@ def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration
     ready = prepare(floor.file, lambda _: None, (scenario, floor.ground))
     check_virtual(floor.file, ready.mission)
     ready.casting.team_planner()  # built here, to be shared
-    hindsight = Hindsight(ready.casting.roadmap.graph, robots.speed_m_s)
+    roadmap = ready.casting.roadmap
+    if ready.casting.true_floor is not None:  # who knows everything knows the floor, too
+        roadmap = Roadmap(ready.mission, World(ready.true_floor, roadmap.world.anchor))
+    hindsight = Hindsight(roadmap.graph, robots.speed_m_s, roadmap.links.max_length_m)
     return Cell(floor, walk, policy, size, duration_s, ready, hindsight)
 
 

@@ -22,7 +22,7 @@ PEERS: Final = "B: base station. A: agent. Numbers: robots. A disc that would co
 """How to read :func:`draw_peers`."""
 
 KEY: Final = (
-    f"{PEERS} Dashed red: the link that broke. Amber: lines of sight that still joined others to its ends. Solid red: "
+    f"{PEERS} Dashed red: the link that broke. Amber: links that still joined others to its ends. Solid red: "
     f"the agent's way {SHOWN_S:g} s before and after."
 )
 """How to read :func:`draw_moment`."""
@@ -54,13 +54,18 @@ def draw_moment(
 
 
 def _sights(environment: Environment, moment: BrokenMoment, link: tuple[str, str]) -> Iterator[tuple[Point, Point]]:
-    """The fewest lines of sight that join everybody to an end of the link who was joined to it."""
+    """The fewest links that join everybody to an end of the link who was joined to it."""
     names = [name for name in moment.places if name not in moment.gone]
     places = [moment.places[name] for name in names]
     drawn = set()
+    if moment.links is None:
+        sees = environment.visibility_matrix(places)
+    else:
+        sees = np.array(
+            [[(one, other) in moment.links or (other, one) in moment.links for other in names] for one in names]
+        )
     for end in link:
         if end in names:
-            sees = environment.visibility_matrix(places)
             drawn |= {way[-2:] for way in ways_from(names.index(end), sees).values() if len(way) > 1}
     yield from ((places[one], places[other]) for one, other in sorted(drawn))
 

@@ -133,7 +133,7 @@ class RunPage:
             yield "Nobody ever led."
 
     def _map(self) -> Iterator[str]:
-        picture = WaysPicture(self._trace, self._run.environment, self._colours)
+        picture = WaysPicture(self._trace, self._run.true_floor, self._colours)
         yield f"<section class='map'><h2>Who went where</h2><figure>{picture.draw(self._breaks)}</figure>"
         yield f"{picture.key()}<p class='note'>Discs: where everybody was last; rings: where they began."
         if self._breaks:
@@ -165,7 +165,9 @@ class RunPage:
         yield "</section>"
 
     def _card(self, number: int, one: ChainBreak) -> str:
-        picture = draw_moment(self._run.environment, moment_at(self._trace, one.at_s), one.link, self._colours)
+        picture = draw_moment(
+            self._run.true_floor, moment_at(self._trace, one.at_s, self._run.environment), one.link, self._colours
+        )
         when, _, why = describe_break(structs.replace(one, believed=None)).partition(": ")
         text = f"<h3>{number} <small>{escape(when)}</small></h3><p>{escape(_sentence(why))}</p>"
         if one.believed is not None:

@@ -7,12 +7,14 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 import numpy as np
 
-from launcher.review.report import sample
+from launcher.review.report import add_routers, sample
+from launcher.review.true_links import TrueLinks
 from protocol.messages import Point
 
 if TYPE_CHECKING:
     from launcher.trace.mission_trace import MissionTrace
     from planning.arrays import Floats
+    from planning.environment import Environment
 
 SHOWN_S: Final = 6.0
 """So much of the agent's way is kept before and after the moment."""
@@ -28,12 +30,14 @@ class BrokenMoment(msgspec.Struct, frozen=True, kw_only=True):
     """Of the agent in the seconds before and after."""
     gone: tuple[str, ...] = ()
     """Who was not there any more; their places are the last that they recorded."""
+    links: tuple[tuple[str, str], ...] | None = None
+    """The pairs that were truly linked; None: those that saw each other on the map."""
 
 
-def moment_at(trace: MissionTrace, at_s: float) -> BrokenMoment:
+def moment_at(trace: MissionTrace, at_s: float, environment: Environment) -> BrokenMoment:
     """Look up where everybody was in the control period that began then, to a centimetre.
 
-    Who had not come yet is left out.
+    Who had not come yet is left out. ``environment`` is the team's map.
     """
     now_s = at_s + 0.5 / trace.control_hz  # its middle, at which sight is judged, too
     times_s = np.arange(max(0.0, at_s - SHOWN_S), min(trace.duration_s, at_s + SHOWN_S), 0.5)
@@ -50,7 +54,11 @@ def moment_at(trace: MissionTrace, at_s: float) -> BrokenMoment:
     known |= {router.peer: rounded(router.positions[0]) for router in trace.routers}
     agent = [trail.peer for trail in trace.trails].index(trace.agent)
     way = places[1:, agent][there[1:, agent]]
-    return BrokenMoment(at_s=at_s, places=known, way=tuple(map(rounded, way)), gone=tuple(gone))
+    moment_s, names = np.array([now_s]), [trail.peer for trail in (*trace.trails, *trace.routers)]
+    standing, everywhere = add_routers(trace, there[:1], places[:1], moment_s)
+    linked = TrueLinks(trace, environment).over_time(everywhere, standing, moment_s)[0]
+    links = tuple((names[one], names[other]) for one, other in np.argwhere(np.triu(linked, 1)).tolist())
+    return BrokenMoment(at_s=at_s, places=known, way=tuple(map(rounded, way)), gone=tuple(gone), links=links)
 
 
 def rounded(place: Floats) -> Point:

@@ -33,6 +33,11 @@ class MeasuredRun:
     trace: MissionTrace
     metrics: Metrics
 
+    @property
+    def true_floor(self) -> Environment:
+        """The floor as it truly was."""
+        return self.environment if self.trace.true_floor is None else self.trace.true_floor
+
 
 def conclude(folder: RunFolder) -> Metrics:
     """Merge the recordings of a run, measure them, and write ``metrics.json``.

@@ -18,7 +18,7 @@ def render(metrics: Metrics, log: str = "in the recording and in logs/") -> Grou
         metrics: of one mission.
         log: says where its warnings and errors can be read.
     """
-    shares = Table(*SHARES, title="Connected by true line of sight")
+    shares = Table(*SHARES, title="Connected by links that truly held")
     for share in tell_shares(metrics):
         shares.add_row(*share)
     figures = Table.grid(padding=(0, 2))

@@ -42,15 +42,21 @@ def check_robots_suffice(file: Path, scenario: Scenario, roadmap: Roadmap) -> tu
     at_reach, or_longer = (f" ({_describe_reach(mission)})", f", {_longer(mission)}") if is_limited else ("", "")
     places = {"agent.start": scenario.agent.start} | named("agent.goals", scenario.agent.goals)
     for (place, point), needed in zip(places.items(), roadmap.relays_needed([*places.values()]).tolist(), strict=True):
+        if needed == NO_CHAIN and is_limited and mission.placements == "cells":
+            return (
+                f"no chain over cells reaches {place} {text_of(point)}{at_reach}, since a cell has room for one relay "
+                'however long it is: set planning.placements = "points"',
+            )
         if needed == NO_CHAIN:
             raise ScenarioFault(
                 f"{file}: {place} {text_of(point)} cannot be joined to base.position by any chain of robots"
                 f"{at_reach}; move it{or_longer}, or make robots.radius_m smaller"
             )
         if needed > most_relays:
+            enough = math.ceil(needed / (1 + scenario.robots.nodes))
             raise ScenarioFault(
                 f"{file}: {place} {text_of(point)} needs {counted(needed, 'robot')} between base and agent{at_reach}, "
-                f"and {there_are}; make robots.count at least {needed}{or_longer}, or move it"
+                f"and {there_are}; make robots.count at least {enough}{or_longer}, or move it"
             )
     most = roadmap.most_relays_needed()
     if most <= most_relays:

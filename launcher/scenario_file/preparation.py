@@ -42,7 +42,7 @@ from launcher.scenario_file.ranging_tables import Readings
 from launcher.scenario_file.recorded_track import checked_replay
 from launcher.scenario_file.robot_tables import braking
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
-from launcher.scenario_file.true_floor import check_starts, read_true_floor
+from launcher.scenario_file.true_floor import check_openings, check_starts, read_true_floor
 from launcher.wording import counted
 from planning.cells.forecast import forecast_cells
 from planning.cells.mutual_visibility import TooManyCells
@@ -129,7 +129,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     robot_discs = [(place, start, scenario.clear_radius_m) for place, start in named("robots.starts", starts).items()]
     ground.check_apart([("agent.start", agent.start, agent.radius_m), *robot_discs])
     replay = checked_replay(truth or ground, agent, announce) if agent.track else None
-    mission = _mission(scenario, starts, replay, drivers, policy)
+    mission = make_mission(scenario, starts, replay, drivers, policy)
     _check_faults(file, scenario, mission)
     check_reach(file, mission)
     casting = Casting(mission, environment, true_floor=None if truth is None else truth.environment)
@@ -150,7 +150,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         raise ScenarioFault(f"{file}: robots.starts: the robots cannot set out from there: {failure}")
     if len(mission.voters.voters) % 2 == 0:
         announce(f"{mission.voters.describe_majority()}.")
-    warnings += (*_check_pace(scenario), *_check_yaw(environment, drivers))
+    warnings += (*check_openings(ground, truth), *_check_pace(scenario), *_check_yaw(environment, drivers))
     return Preparation(scenario, ground, mission, casting, warnings)
 
 
@@ -221,14 +221,14 @@ def _automatic_starts(ground: Ground, scenario: Scenario) -> tuple[Point, ...]:
     return tuple((round(float(x), 6), round(float(y), 6)) for x, y in candidates[:count])
 
 
-def _mission(
+def make_mission(
     scenario: Scenario,
     starts: tuple[Point, ...],
     replay: Replay | None,
     drivers: dict[str, DriverChoice],
     policy: PolicyChoice | None,
 ) -> Mission:
-    """The mission of a checked scenario."""
+    """The mission of a scenario, with the robots' starts. Nothing is checked here."""
     agent = scenario.agent
     brakes_s, brakes_m = braking(scenario.robots, inert=scenario.body == "differential")
     roster = [

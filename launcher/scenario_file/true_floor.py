@@ -5,11 +5,19 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Final
 
+import shapely
+
 from launcher.scenario_file.ground import Ground, is_grid, named
 from launcher.scenario_file.scenario import Scenario, find_map
 from protocol.messages import Point
 
 ON_TRUE_FLOOR: Final = "on the true floor (world.map), "
+
+SAME_WALL_M: Final = 0.02
+"""Walls of the two floors that are no farther apart are the same."""
+
+OPENING_M2: Final = 0.02
+"""The smallest opening that is worth a warning: about a door in a thin wall."""
 
 
 def read_true_floor(file: Path, scenario: Scenario) -> Ground | None:
@@ -35,3 +43,18 @@ def check_starts(truth: Ground, scenario: Scenario, starts: tuple[Point, ...]) -
     if not scenario.robots.starts:
         places = {f"robots.starts is not given, and the start of robot{n}": start for n, start in enumerate(starts, 1)}
     truth.check_walk("robots.radius_m", places, scenario.robots.radius_m, scenario.base.position, "base.position")
+
+
+def check_openings(ground: Ground, truth: Ground | None) -> tuple[str, ...]:
+    """Return a warning if the true floor is free where the team's map has walls."""
+    if truth is None:
+        return ()
+    believed = ground.environment.unwalled or ground.environment
+    opened = shapely.difference(truth.environment.polygon, shapely.buffer(believed.polygon, SAME_WALL_M))
+    if opened.area < OPENING_M2:
+        return ()
+    x, y = shapely.get_coordinates(shapely.point_on_surface(max(shapely.get_parts(opened), key=shapely.area)))[0]
+    return (
+        f"the true floor has {opened.area:.1f} m² of floor where the team's map has walls, for example at "
+        f"[{x:.1f}, {y:.1f}]: the estimate can lose a person who walks or is ranged there, and the mission then fails",
+    )

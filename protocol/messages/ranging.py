@@ -16,7 +16,7 @@ class RangeRequest(MessageBody, frozen=True, kw_only=True, tag="range_request"):
     """
 
     position: Point
-    """Where the sender is. The radio answers only if it is in line of sight of this point."""
+    """Where the sender is. The radio answers only if it is in line of sight of this point, and within reach."""
     correlation: Correlation
 
 

@@ -50,7 +50,8 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     """Who leads; null: nobody does, and the base station speaks."""
     holds: bool | None
     """Whether lines of sight join the agent to the base station, over the planned links or any other robots; false
-    while the base station is not heard; null: nobody can tell. Links through which no radio gets do not count."""
+    while the base station is not heard; null: nobody can tell. Links that are too long, or carry nothing, do not
+    count."""
     since_s: Seconds
     """How long that has been so."""
     links: Annotated[tuple[ChainLink, ...], msgspec.Meta(max_length=63)]

@@ -11,10 +11,15 @@ from agents.floor_files import load_floors, save_floors
 from agents.records import Planned
 from launcher.api import ScenarioFault, simulate_scenario
 from launcher.cli import app
+from launcher.evaluation.floors import read_floor
+from launcher.evaluation.hindsight import Hindsight
+from launcher.review.broken_moment import moment_at
 from launcher.review.recordings import read_records
 from launcher.scenario_file.preparation import prepare
+from launcher.simulation import simulate
 from planning.environment import Environment
 from protocol.messages import ChainReport
+from tests.missions import make_mission
 
 OUTLINE = [(0, 0), (30, 0), (30, 3), (0, 3)]
 SCENARIO = """map = "hall.json"
@@ -58,7 +63,7 @@ def test_what_a_listener_raises_ends_the_mission(write):
         simulate_scenario(write(), on_message=lambda *_: 1 / 0)
 
 
-@pytest.mark.parametrize("wrong", [{"seed": -1}, {"duration_s": 0.0}, {"duration_s": float("nan")}])
+@pytest.mark.parametrize("wrong", [{"seed": -1}, {"seed": 1.5}, {"duration_s": 0.0}, {"duration_s": float("nan")}])
 def test_arguments_out_of_range_are_refused(write, wrong):
     with pytest.raises(ScenarioFault, match=next(iter(wrong))):
         simulate_scenario(write(), **wrong)
@@ -108,3 +113,30 @@ def test_check_answers_bad_input_in_a_sentence(write, more, box_at, said):
 def test_a_reach_that_does_not_suffice_for_far_places_is_a_warning(write):
     with pytest.warns(UserWarning, match=r"some places of this map need [34] robots \(with radio.max_link_m = 8 "):
         simulate_scenario(write("[radio]\nmax_link_m = 8.0"), duration_s=1.0)
+
+
+def test_a_wall_that_only_the_map_has_is_a_warning(write, tmp_path):
+    file = write(box_at=20.0)
+    file.write_text(
+        file.read_text().replace("hall.json", "?").replace("true.json", "hall.json").replace("?", "true.json")
+    )
+    (warning,) = prepare(file, lambda _: None).warnings
+    assert "0.3 m² of floor where the team's map has walls, for example at [20.0, 1.5]" in warning
+
+
+def test_cells_that_are_longer_than_the_reach_are_a_warning(write):
+    (warning,) = prepare(write('[radio]\nmax_link_m = 6.0\n[planning]\nplacements = "cells"'), lambda _: None).warnings
+    assert 'set planning.placements = "points"' in warning
+
+
+def test_an_evaluation_counts_robots_and_hindsight_at_the_reach(write):
+    floor = read_floor(str(write("[radio]\nmax_link_m = 8.0")))
+    assert floor.needed == 3, "29 m are four links"
+    ready = prepare(floor.file, lambda _: None)
+    far = make_mission((1.0, 1.5), (28.0, 1.5), [(8.0, 1.5)], radio=ready.mission.radio)
+    trace = simulate(far, ready.environment, duration_s=2.0)
+    assert [Hindsight(ready.casting.roadmap.graph, 1.0, reach_m).share(trace, 0.5) for reach_m in (8.0, 30.0)] == [
+        0.0,
+        1.0,
+    ]
+    assert moment_at(trace, 0.5, ready.environment).links == (("base", "robot1"),)

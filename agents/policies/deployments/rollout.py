@@ -151,3 +151,20 @@ class Rollout:
         if (name, place) not in self._ways:
             self._ways[name, place] = self._geodesics.path(self._robots[name], place)
         return self._ways[name, place]
+
+
+class Haste:
+    """Takes the place of a rollout for goals that are near: the sooner all get on, the better.
+
+    Args:
+        goals: of the k members, metres.
+        speed_m_s: of the robots.
+    """
+
+    def __init__(self, goals: Sequence[Point], speed_m_s: float) -> None:
+        self._goals, self._speed_m_s = np.array(goals), speed_m_s
+        self.times_s = np.array([0.6, 1.2, 1.8])  # what comes later is hardly ever released
+
+    def worth(self, team: Floats) -> float:
+        """Less the seconds that members at these places, (t, k, 2) metres, still have to drive: the mean over time."""
+        return -float(np.hypot(*(team - self._goals).T).sum()) / len(team) / self._speed_m_s

@@ -296,3 +296,22 @@ def test_a_circle_around_the_agent_saves_work_and_changes_nothing() -> None:
         assert len(granted) == 1
         shortened += granted != {leg}
     assert 15 < shortened < 135
+
+
+@pytest.mark.parametrize(
+    ("braking_s", "east_m_s", "lost_s", "leads_away"),
+    [
+        (0.5, 1.0, 1.0, True),
+        (0.5, -1.0, 1.0, False),
+        (0.5, 1.0, 2.0, False),
+        (0.0, 1.0, 1.0, False),
+    ],
+)
+def test_wheels_notice_that_they_drive_away_from_an_agent_that_has_just_vanished(
+    braking_s, east_m_s, lost_s, leads_away
+):
+    known, leg = Known(shapely.Point(-2.0, 0.5), seen=True), Leg((east_m_s, 0.0), 2.0)
+    rule = make(known, braking_s=braking_s)
+    assert not rule.leads_away(leg, HERE, 0.0)
+    known.out_of_sight = True
+    assert rule.leads_away(leg, HERE, lost_s) == leads_away

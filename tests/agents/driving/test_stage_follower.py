@@ -11,6 +11,8 @@ from msgspec import structs
 from agents.driving.path_follower import ASTRAY_M, STANDING, Leg
 from agents.driving.retreat import Terms
 from agents.driving.stage_follower import StageFollower
+from agents.driving.team_progress import TeamProgress
+from agents.driving.tolerance import BodyTolerance
 from protocol.messages import MemberWay, OrderedMotion, Point
 from tests.agents.driving.staged_rows import EPOCH, end, follower, motion, said
 
@@ -288,3 +290,13 @@ def test_turns_corners_exactly_on_them() -> None:
     assert len(turned) == len(corners)
     assert all(math.dist(a, b) < 1e-9 for a, b in zip(turned, corners, strict=True))
     assert time_s == pytest.approx(sum(math.dist(a, b) for a, b in pairwise(corners)))
+
+
+def test_a_body_with_inertia_keeps_a_stage_that_it_was_allowed(monkeypatch):
+    """A revision can make the others seem farther behind than they were, when it is too late to brake."""
+    start, order = (0.0, 0.0), motion([[1, 1, 1], [1, 1, 1]], released=2)
+    robot = StageFollower("robot0", 1.0, BodyTolerance(0.0, 0.1, braking_m=5.0), start)
+    robot.accept(EPOCH, order)
+    allowed = robot.steer(start)
+    monkeypatch.setattr(TeamProgress, "may_begin", lambda *_: False)
+    assert len(allowed.way) == 2 and robot.steer(start) == allowed

@@ -105,7 +105,7 @@ def test_a_new_cost_is_one_new_term(monkeypatch):
         def cost(self, robot):
             return 1e3 * np.maximum(2.0 - robot.goals[:, 1], 0.0)
 
-    monkeypatch.setattr(cost_terms, "COST_TERMS", (KeepNorth, *cost_terms.COST_TERMS))
+    monkeypatch.setattr(cost_terms, "COST_TERMS", (*cost_terms.COST_TERMS, KeepNorth))
     onset = Onset(0, 0, 0, {"base": BASE, "robot1": (5.0, 0.7)})
     result = casting().team_planner().plan(make_request(casting(), onset, [(3.0, 1.0)]))
     assert result.plan.placements[0].position[1] >= 2.0
