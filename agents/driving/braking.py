@@ -6,6 +6,7 @@ that has its greatest speed; the rest follows. Who drives slowly stands much soo
 
 from __future__ import annotations
 
+import math
 from collections import deque
 from typing import Final
 
@@ -54,6 +55,11 @@ class Braking:
         fastest_m_s = max(speed_m_s, self.fastest_m_s(now_s))
         gone_m = fastest_m_s * (self._late_s + 0.5 * self._per_m_s * fastest_m_s)
         return self._late_s + self._per_m_s * fastest_m_s, gone_m
+
+    def speed_within(self, distance_m: float, unaware_s: float) -> float:
+        """The greatest speed from which the body stands within a distance, if it is told to only after some time."""
+        late_s = unaware_s + self._late_s
+        return 2.0 * distance_m / (late_s + math.sqrt(late_s**2 + 2.0 * self._per_m_s * distance_m))
 
     def _left_m_s(self, speed_m_s: float, until_s: float, now_s: float) -> float:
         """What is left of a speed that was told until some time."""

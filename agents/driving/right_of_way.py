@@ -54,6 +54,9 @@ SLOWEST_M_S: Final = 0.15
 MISSED: Final = 1.3
 """A question was in vain if the last answer is older than so many periods."""
 
+GONE_S: Final = 3.0
+"""An agent that a robot has not seen for so long may as well be on its way back."""
+
 JUST_LOST_S: Final = 1.5
 """Ways that a robot has so soon after it lost the agent were planned before the leader knew."""
 
@@ -102,6 +105,8 @@ class RightOfWay:
         Complexity: O(c) for c corners of the agent's region; O(w) for w walls only near the agent.
         """
         self.waits = False
+        if self._agent.sees(now_s):
+            self._saw_s = now_s
         self._silence_counts = self._radio is None or not self._radio.has_failed(position, now_s)
         granted = leg if leg == STANDING else self._shorten(leg, position, longest_s, now_s)
         self._braking.tell(math.hypot(*granted.velocity), now_s)
@@ -146,12 +151,26 @@ class RightOfWay:
         """The share of its speed, ``least`` or more, at which a robot may drive because it does not see the agent."""
         sees, has_left = self._agent.sees(now_s), self._has_walked_out_of_sight(position, now_s)
         if has_left or (not sees and self._reach.is_lost(now_s)):
-            least = max(least, min(1.0, self._creep_m_s / math.hypot(*leg.velocity)))
+            least = max(least, self._creep_share(leg, position, step_s, now_s))
         if has_left or sees is False:
             for share in SLOWER[:1] if self._stands_at_once else SLOWER:
                 if share > least and self._overlooks(_slowed(leg, position, share, step_s), position, step_s, now_s):
                     return share
         return least
+
+    def _creep_share(self, leg: Leg, position: Point, step_s: float, now_s: float) -> float:
+        """The share of its speed at which a robot goes on where it may meet a lost agent.
+
+        A body with inertia rolls on when it has seen somebody. So right at a blind corner its braking counts towards
+        :data:`CREEP_M`, too; but not behind an agent that has only just walked round it.
+        """
+        speed_m_s = math.hypot(*leg.velocity)
+        share = min(1.0, self._creep_m_s / speed_m_s)
+        if self._stands_at_once or now_s < self._saw_s + GONE_S:
+            return share
+        if self._overlooks(_slowed(leg, position, share, step_s), position, step_s, now_s, walks_s=self._looks_every_s):
+            return share
+        return min(share, self._braking.speed_within(CREEP_M, self._looks_every_s) / speed_m_s)
 
     def _has_walked_out_of_sight(self, position: Point, now_s: float) -> bool:
         """Whether a body with inertia has just asked in vain for an agent that was walking away from it."""
@@ -206,11 +225,11 @@ class RightOfWay:
         waits = self.waits and self._silence_counts  # no plan leads round somebody who may be anywhere
         return self._standoff.is_stuck(position, now_s, waits=waits, stands=stands, patient=patient)
 
-    def _overlooks(self, leg: Leg, position: Point, for_s: float, now_s: float) -> bool:
-        """Whether an agent that the robot does not see cannot have got in front of it since it looked last."""
+    def _overlooks(self, leg: Leg, position: Point, for_s: float, now_s: float, walks_s: float | None = None) -> bool:
+        """Whether an agent that the robot does not see cannot get in front of it in time, or in ``walks_s``."""
         speed_m_s = math.hypot(*leg.velocity)
         brakes_s, brakes_m = self._braking.stands_after(speed_m_s, now_s)
-        walks_m = self._agent_speed_m_s * (self._looks_every_s + for_s + brakes_s)
+        walks_m = self._agent_speed_m_s * (walks_s or self._looks_every_s + for_s + brakes_s)
         front = ahead(position, leg.velocity, for_s + brakes_m / speed_m_s, self._apart_m)
         ground = self._reach.ground(front, walks_m + self._agent_radius_m, position)
         corners = shapely.get_coordinates(shapely.buffer(ground, -self._agent_radius_m))

@@ -12,9 +12,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from msgspec import structs
 
+from agents.drivers import limits
 from agents.driving.agent_reach import AgentReach
 from agents.driving.path_follower import STANDING, Leg
-from agents.driving.right_of_way import RightOfWay
+from agents.driving.right_of_way import CREEP_M, RightOfWay
 from agents.driving.standoff import PATIENCE_S
 from agents.sensing.latest_ranges import Gap, Receding
 from agents.sensing.walked_region import WalkedRegion
@@ -315,3 +316,17 @@ def test_wheels_notice_that_they_drive_away_from_an_agent_that_has_just_vanished
     assert not rule.leads_away(leg, HERE, 0.0)
     known.out_of_sight = True
     assert rule.leads_away(leg, HERE, lost_s) == leads_away
+
+
+def test_wheels_pass_a_door_post_so_slowly_that_they_stand_within_the_same_distance_as_discs():
+    room = Environment([(-9, -0.3), (0.5, -0.3), (0.5, -9), (9, -9), (9, 9), (-9, 9)])
+    mission = structs.replace(
+        make_mission(),
+        agent_speed_m_s=1.3,
+        robot_speed_m_s=1.5,
+        braking_s=limits.braking_s(1.5),
+        braking_m=limits.braking_m(1.5),
+    )
+    lost = Known(shapely.box(-9.0, -9.0, 9.0, 9.0), out_of_sight=True)
+    speed_m_s = RightOfWay(mission, room, lost, lost).grant(Leg((1.5, 0.0), 2.0), HERE, 0.5, 9.0).velocity[0]
+    assert speed_m_s / mission.ranging.rate_hz + limits.braking_m(speed_m_s) == pytest.approx(CREEP_M)
