@@ -8,6 +8,10 @@ DEVELOPED := .venv/.ready-to-develop
 # Nothing is compiled to bytecode beforehand: Python does so with what is imported.
 INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --no-compile
 
+# The libraries that speeds are compared with are no dependencies: without them a line says so.
+INSTALL_REFERENCES := $(INSTALL) --no-deps --require-hashes --requirement tests/benchmarks/references.lock
+FIGURES = $(ONLY) $(if $(SCALE),--scale $(SCALE))
+
 # What checks the scripts of the console's page; the page itself needs no tool.
 PAGE_TESTS := tests/launcher/console/page
 PAGE_TOOLS := .venv/page
@@ -15,7 +19,7 @@ PAGE_TOOLS := .venv/page
 # Whoever forbids Python to keep bytecode has each of dozens of processes compile all packages anew: 3 s of work.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: demo test lint lint-page bench takeover chaos chaos-short fuzz docs lock clean
+.PHONY: demo test lint lint-page bench figures takeover chaos chaos-short fuzz docs lock clean
 
 demo: $(READY)
 	$(BIN)/sightline demo
@@ -35,10 +39,17 @@ lint-page: $(PAGE_TOOLS)/.ready
 	$(PAGE_TOOLS)/node_modules/.bin/biome ci --config-path $(PAGE_TESTS) launcher/console/page
 	$(PAGE_TOOLS)/node_modules/.bin/tsc --project $(PAGE_TESTS)
 
-# The other people's estimators that it compares with are no dependencies: without them it says so and goes on.
+# Times single functions. With ONLY it prints tables of `make figures` instead, and writes nothing:
+# `make bench ONLY=ratios` compares the costs of this tree with those of an earlier commit.
 bench: $(DEVELOPED)
-	-@$(INSTALL) --no-deps --require-hashes --requirement tests/benchmarks/references.lock
-	$(BIN)/python -m tests.benchmarks
+	-@$(INSTALL_REFERENCES)
+	$(BIN)/python -m $(if $(ONLY),tests.figures --print $(FIGURES),tests.benchmarks)
+
+# Measures and writes the tables of docs/measurements.md: up to 25 minutes on two cores that have nothing else to do.
+# `make figures ONLY=takeover SCALE=3` makes one table, with three times as many trials.
+figures: $(DEVELOPED)
+	-@$(INSTALL_REFERENCES)
+	$(BIN)/python -m tests.figures $(FIGURES)
 
 # Real processes lose their leader, a robot, each other: about a quarter of an hour.
 takeover: $(DEVELOPED)

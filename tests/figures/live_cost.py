@@ -1,0 +1,60 @@
+"""Processor time of teams of real processes beside the baseline commit: a large team, and one that stands."""
+
+from __future__ import annotations
+
+import json
+import time
+from pathlib import Path
+from statistics import mean
+
+from tests.campaigns import crowd
+from tests.figures.live_runs import SIGHTLINE, started
+from tests.figures.scenarios import STARTS, field_conditions
+from tests.figures.table import Size, Table, contact_of, judged, percent
+from tests.figures.trees import BASELINE, baseline, environment_of
+from tests.places import ROOT
+
+SETTLED_S = 10.0
+"""Mission time from which processor time counts: the team has started, and has taken its first positions."""
+
+TITLES = (
+    "team", f"`{BASELINE}`, cores", "this commit, cores", "times cheaper", "aim", f"in contact, `{BASELINE}`, %",
+    "this commit, %",
+)  # fmt: skip
+
+
+def measure(size: Size, folder: Path) -> Table:
+    (folder / "hall.json").write_text(json.dumps(crowd.HALL))
+    standing = field_conditions("office", *STARTS["office"]).replace('"tour"', '"goals"')
+    cases = (
+        ("20 peers in a hall, the person walks", crowd.SCENARIO.format(robots=18), 2.0),
+        ("8 peers under field conditions, the person stands", standing, 5.0),
+    )
+    runs, window_s = size.count(1), size.seconds(12.0)
+    rows = []
+    for name, text, aim in cases:
+        (folder / "team.toml").write_text(text, encoding="utf-8")
+        found = {baseline(): [], ROOT: []}
+        for turn in range(runs):
+            for tree in reversed(found) if turn % 2 else found:
+                found[tree].append(_run(tree, folder, window_s))
+        (theirs, their_contact), (ours, our_contact) = (map(mean, zip(*side, strict=True)) for side in found.values())
+        rows.append((
+            name, f"{theirs:.3f}", f"{ours:.3f}", f"{theirs / ours:.2f}", judged(f"{aim:g}", met=theirs >= aim * ours),
+            percent(their_contact), percent(our_contact),
+        ))  # fmt: skip
+    return Table(TITLES, rows, [f"Runs of each team and commit: {runs}, each measured for {window_s:g} s."])
+
+
+def _run(tree: Path, folder: Path, window_s: float) -> tuple[float, float]:
+    """The cores that all peers use together, and the share of the run in contact."""
+    command = [*SIGHTLINE, "run", "team.toml", "--duration", str(SETTLED_S + window_s + 1.0)]
+    with started(command, folder, environment_of(tree)) as run:
+        run.sleep_until(SETTLED_S)
+        began_s, before_s = time.monotonic(), run.peers_processor_s()
+        time.sleep(window_s)
+        cores = (run.peers_processor_s() - before_s) / (time.monotonic() - began_s)
+        metrics = run.metrics()
+    if metrics["first_deployment_s"] is None or metrics["first_deployment_s"] > SETTLED_S:
+        raise RuntimeError(f"the team of {tree} had no deployment after {SETTLED_S:g} s; is the machine busy?")
+    return cores, contact_of(metrics)

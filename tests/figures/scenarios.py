@@ -1,0 +1,43 @@
+"""The scenarios of several tables. They use only keys that the baseline commit knows, too."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from tests.places import SHARED
+
+Point = tuple[float, float]
+
+STARTS: dict[str, tuple[Point, Point]] = {
+    "office": ((1.5, 11.0), (4.5, 10.5)),
+}
+"""Packaged map → where the base station stands and where the person starts."""
+
+FLOOR12 = SHARED / "maps" / "floors" / "floor12.json"
+"""An office floor with a corridor around a core; no part of the project."""
+
+
+def field_conditions(floor: str | Path, base: Point, person: Point, *, ideal: bool = False) -> str:
+    """Six robots and a person who tours far rooms at walking pace, and announces nothing.
+
+    Args:
+        floor: name or file of the map.
+        base: where the base station stands.
+        person: where the person starts.
+        ideal: exact discs and a radio that passes walls, instead of wheels, noisy poses and a radio that ends at walls.
+    """
+    field = 'body = "differential"\npose_noise_m = 0.02\n[radio]\nmodel = "sight"\n'
+    return f"""\
+map = '{floor}'
+[base]
+position = {list(base)}
+[agent]
+start = {list(person)}
+behaviour = "tour"
+announces = false
+speed_m_s = 1.3
+[robots]
+count = 6
+speed_m_s = 1.5
+radius_m = 0.17
+{"" if ideal else field}"""

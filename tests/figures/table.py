@@ -1,0 +1,72 @@
+"""What every table of figures is made of, and how large a measurement is."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+
+from launcher.evaluation.summary import mean_of
+
+SHORTEST_S = 10.0
+"""A shorter mission would end before the team has moved."""
+
+
+class MissingInput(Exception):
+    """A table needs something optional that is not there. The text says what, and how to get it."""
+
+
+@dataclass(frozen=True)
+class Size:
+    """A factor on the usual numbers of missions and trials. Below 1 it shortens the missions, too."""
+
+    scale: float = 1.0
+
+    def count(self, usual: int) -> int:
+        return max(1, round(usual * self.scale))
+
+    def seconds(self, usual_s: float) -> float:
+        return float(max(SHORTEST_S, round(usual_s * min(1.0, self.scale))))
+
+
+@dataclass(frozen=True)
+class Table:
+    titles: Sequence[str]
+    rows: Sequence[Sequence[str]]
+    notes: Sequence[str] = ()
+    """Sentences below the table: sizes, and what was left out."""
+    headline: str = ""
+    """What the README says of this table."""
+    failures: Sequence[str] = ()
+    """What must not happen and did. The table is written with them, and the command fails."""
+
+    def markdown(self) -> str:
+        lines = [_row(self.titles), "|---" * len(self.titles) + "|", *map(_row, self.rows)]
+        if self.notes:
+            lines += ["", " ".join(self.notes)]
+        if self.failures:
+            lines += ["", *(f"- **Failed:** {failure}" for failure in self.failures)]
+        return "\n".join(lines)
+
+
+def _row(cells: Sequence[str]) -> str:
+    return "| " + " | ".join(cells) + " |"
+
+
+def percent(share: float | None) -> str:
+    return "–" if share is None else f"{100.0 * share:.1f}"
+
+
+def with_interval(shares: Iterable[float], sign: str = "") -> str:
+    """The mean in percent, and half the width of its 95 % interval if there are several values."""
+    mean = mean_of(shares)
+    return f"{100.0 * mean.value:{sign}.1f}" + (f" ± {100.0 * mean.half:.1f}" if mean.number > 1 else "")
+
+
+def judged(aim: str, *, met: bool) -> str:
+    return f"{aim}: {'met' if met else '**missed**'}"
+
+
+def contact_of(metrics: Mapping) -> float:
+    """Share of a mission in contact, from its JSON: since the person was found, else since the first deployment."""
+    shares = metrics.get("since_found") or metrics["since_first_deployment"] or metrics["whole_run"]
+    return shares["chain_connected"]

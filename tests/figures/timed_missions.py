@@ -1,0 +1,45 @@
+"""Simulated missions of any tree, in a process of their own, with their processor time and memory."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+from tests.figures.trees import environment_of
+
+WORKER = Path(__file__).with_name("mission_worker.py")
+
+
+@dataclass(frozen=True)
+class TimedMission:
+    processor_s: float
+    """Of simulating and judging the mission, without imports, kernels and the preparation of the map."""
+    memory_mb: float
+    """The most that the process has held so far."""
+    metrics: dict
+
+
+@contextmanager
+def simulator(tree: Path, scenario: Path) -> Iterator[Callable[[int, float], TimedMission]]:
+    """Yield a function that simulates the scenario with a seed and a duration in seconds."""
+    command = [sys.executable, "-P", WORKER, scenario]
+    with subprocess.Popen(
+        command, env=environment_of(tree), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+    ) as worker:
+
+        def run(seed: int, duration_s: float) -> TimedMission:
+            print(seed, duration_s, file=worker.stdin, flush=True)
+            answer = worker.stdout.readline()
+            if not answer:
+                raise RuntimeError(f"{tree} could not simulate {scenario.name} with seed {seed}")
+            return TimedMission(**json.loads(answer))
+
+        try:
+            yield run
+        finally:
+            worker.kill()
