@@ -45,7 +45,7 @@ class BodyPlaces:
         with file.open("r+b") as opened:
             self._cells = mmap.mmap(opened.fileno(), 0)
         if len(self._cells) != _SIZE * len(names):
-            raise ValueError(f"{file}: does not hold the places of {len(names)} bodies; remove it")
+            raise ValueError(f"{file}: does not hold the positions of {len(names)} bodies; remove it")
 
     def put(self, name: str, place: Point) -> None:
         """Store the place of a body."""

@@ -52,17 +52,17 @@ class Socket:
         except ModuleNotFoundError as problem:
             if problem.name is not None and f"{place}.".startswith(f"{problem.name}."):
                 where = f"{folder or 'the folder of the scenario'} or on the Python path"
-                raise UnfitPlugIn(f"names a module that is not there; put {problem.name} into {where}") from problem
+                raise UnfitPlugIn(f"names a module that does not exist; put {problem.name} into {where}") from problem
             lacking = (problem.name or "").partition(".")[0]
-            remedy = EXTRAS.get(lacking, "install that")
+            remedy = EXTRAS.get(lacking, "install that module")
             raise UnfitPlugIn(f"cannot be imported, as it needs the module {lacking}; {remedy}") from problem
         except (Exception, SystemExit) as problem:
-            raise UnfitPlugIn(f"cannot be imported ({_said(problem)}); mend {place}") from problem
+            raise UnfitPlugIn(f"cannot be imported ({_said(problem)}); fix {place}") from problem
         found: object = getattr(module, name, None)
         if not isinstance(found, type):
             classes = [key for key, value in vars(module).items() if _has(value, needed) and value.__module__ == place]
             hint = f"choose {' or '.join(classes)}" if classes else f"define it in {module.__file__ or place}"
-            raise UnfitPlugIn(f"names a class that is not there; {hint}")
+            raise UnfitPlugIn(f"names a class that does not exist; {hint}")
         if not _has(found, needed):
             method = next(method for method in needed if not callable(getattr(found, method, None)))
             raise UnfitPlugIn(f"has no method {method}; {self.page}")

@@ -252,7 +252,10 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
         bus.close()
         recorder.close()
         for (speaker, why), count in bus.refused.items():
-            print(f"{now():8.3f} refused {count} messages as of {speaker or 'somebody'}: {why}", file=sys.stderr)
+            print(
+                f"{now():8.3f} refused {count} messages in the name of {speaker or 'an unknown peer'}: {why}",
+                file=sys.stderr,
+            )
         if inbox.dropped:
             print(f"{now():8.3f} {inbox.dropped} messages were dropped unread", file=sys.stderr)
 
@@ -292,7 +295,11 @@ def open_recorder(file: Path, mission: Mission, name: str, incarnation: int, cas
         recorder.know(mission)
         recorder.know_truth(mission, casting.true_floor, draws=name == mission.base_station.name and incarnation == 0)
     except (OSError, RuntimeError) as problem:  # rerun raises the latter when the disk is full
-        print(f"{name} goes on without a recording, {file} cannot be written: {problem}", file=sys.stderr, flush=True)
+        print(
+            f"{name} continues without a recording, because {file} cannot be written: {problem}",
+            file=sys.stderr,
+            flush=True,
+        )
         return NullRecorder()
 
     def draw() -> None:
@@ -316,8 +323,8 @@ def main(arguments: Sequence[str] | None = None, casting: Casting | None = None)
     parser.add_argument("mission", type=Path, help="mission.json in the folder of a run")
     parser.add_argument("name", help="name of the peer, as on the roster")
     parser.add_argument("--incarnation", type=int, default=0, help="number of earlier processes of this name")
-    parser.add_argument("--launcher", type=int, help="process id of the launcher, whose end ends this peer")
-    parser.add_argument("--position", metavar="X,Y", help="present place of its body; default: its start")
+    parser.add_argument("--launcher", type=int, help="process id of the launcher, with which this peer exits")
+    parser.add_argument("--position", metavar="X,Y", help="current position of the robot or person; default: its start")
     options = parser.parse_args(arguments)
     ending = Ending()
     if options.launcher is not None:
@@ -334,7 +341,7 @@ def main(arguments: Sequence[str] | None = None, casting: Casting | None = None)
         mission = _read_mission(options.mission, options.name, options.position)
         live(mission, options.mission.parent, options.name, options.incarnation, ending, casting)
     except (AlreadyRun, KeyFault, RosterFault, VoterFileFault) as fault:
-        print(f"{options.name} does not join: {fault}", file=sys.stderr)
+        print(f"{options.name} cannot join the team: {fault}", file=sys.stderr)
         status = WOULD_JOIN_WRONGLY
     except Exception:
         traceback.print_exc()

@@ -279,7 +279,7 @@ class PeerShell:
         address = parse(key)
         speaker = address.speaker if address is not None and address.speaker in self._peers else "others"
         if reason not in ("foreign", "stale"):
-            text = f"refused a message under {key[:100]}: {reason}"
+            text = f"refused a message on {key[:100]}: {reason}"
             if reason == "malformed" and (speaker, reason) not in self._complained:
                 text += f" ({_fault(payload)})"
             self._complain("warning", (speaker, reason), text)
@@ -292,7 +292,7 @@ class PeerShell:
             self.faults += 1
             failure = type(problem).__name__
             kind = event.envelope.kind if isinstance(event, Heard) else type(event).__name__
-            self._complain("error", (kind, failure), f"failed on {_describe(event)}: {failure}: {problem}"[:400])
+            self._complain("error", (kind, failure), f"failed to handle {_describe(event)}: {failure}: {problem}"[:400])
 
     def _carry_out(self, effects: Iterable[Effect], now_s: float) -> None:
         for effect in effects:  # the most frequent first
@@ -348,7 +348,7 @@ class PeerShell:
     def _complain(self, level: Literal["warning", "error"], what: tuple[str, str], text: str) -> None:
         if what not in self._complained:
             self._complained.add(what)
-            self._record(self._now(), LogLine(level=level, text=f"{text}; further ones like this are only counted"))
+            self._record(self._now(), LogLine(level=level, text=f"{text}; repeats are only counted"))
 
 
 @lru_cache(maxsize=1024)
@@ -368,14 +368,14 @@ def _fault(payload: bytes) -> str:
 def _describe(event: Event) -> str:
     match event:
         case Heard(_, envelope):
-            return f"{envelope.kind} of {envelope.sender}"
+            return f"{envelope.kind} from {envelope.sender}"
         case JobDone(job):
-            return f"the end of {job}"
+            return f"the result of {job}"
         case Written():
-            return "the end of writing"
+            return "a finished write to disk"
         case PeerAppeared(peer) | PeerVanished(peer):
-            return f"the coming or going of {peer}"
+            return f"the arrival or departure of {peer}"
         case Ranged():
             return "a range"
         case Woken():
-            return "waking up"
+            return "a timer"

@@ -57,8 +57,8 @@ class VoterFile:
             self._partial.unlink()
         except OSError as problem:
             raise VoterFileFault(
-                f"{self.path.parent} cannot be written to ({problem.strerror}), and a voter that cannot keep its "
-                f"promises must not vote; make room, or make the folder writable, and start {self._voter} again"
+                f"{self.path.parent} cannot be written to ({problem.strerror}), and a voter that cannot store its "
+                f"votes must not vote; free disk space, or make the folder writable, and start {self._voter} again"
             ) from problem
         return promise
 

@@ -14,6 +14,9 @@ from protocol.tree.negotiation import ROUNDS, GivenUp
 from protocol.tree.negotiation_states import NegotiationOccurrence
 from protocol.tree.topologies import in_words as links_in_words
 
+PERSON = "the person"
+"""What sentences call the peer ``agent``."""
+
 LONGEST = 500
 """Most characters of a text in a message."""
 
@@ -23,29 +26,29 @@ def describe_plan(plan: Plan) -> str:
     why, relays = plan.why, len(plan.relays)
     manned = count_relays(relays) if relays else "no relay needed"
     if why is None:
-        text = f"{count_relays(relays)} as before"
+        text = f"{count_relays(relays)}, as in the last plan"
     elif why.searches:
-        who = "the relays stay, the others look" if plan.edges else "the robots leave the chain to look"
-        text = f"nobody sees the agent: {who} for it"
+        who = "the relays stay, and the other robots search" if plan.edges else "all robots leave the chain to search"
+        text = f"the person is out of sight: {who}"
     elif why.meets and why.agent is not None and relays >= plan.relays_needed:
-        text = f"{manned} to meet the agent at {describe_place(why.agent)}"
+        text = f"{manned} to meet the person at {describe_place(why.agent)}"
     elif plan.serves:
         text = f"{manned} {_describe_sight(why)}{_describe_search(why)}"
     elif is_on_its_way(plan):
-        text = f"{count_relays(plan.relays_needed)} needed: the robots are on their way, and the chain is not made yet"
+        text = (
+            f"{count_relays(plan.relays_needed)} needed: the robots are on their way, and the chain is not complete yet"
+        )
     elif plan.relays_needed:
         missing = plan.relays_needed - len(plan.placements)
-        text = f"{count_relays(plan.relays_needed)} needed and {missing} missing: the chain ends before the agent"
+        text = f"{count_relays(plan.relays_needed)} needed and {missing} missing: the chain does not reach the person"
     else:
-        place = "the agent" if why.agent is None else describe_place(why.agent)
-        text = f"{place} is outside the map" if why.off_map else f"no chain of relays reaches {place}"
-        text += ": everybody waits"
+        text = _describe_miss(plan, why)
     if plan.routers and plan.serves:
-        text += f", over {' and '.join(router.name for router in plan.routers)}"
+        text += f", via {' and '.join(router.name for router in plan.routers)}"
     if plan.second:
-        text += f"; a second way over {' and '.join(plan.second)}"
+        text += f"; a backup chain via {' and '.join(plan.second)}"
     if why is not None and why.exchanged:
-        text += "; places exchanged, so that none has to overtake"
+        text += "; robots swap goals to avoid overtaking"
     return text[:LONGEST]
 
 
@@ -54,25 +57,35 @@ def is_on_its_way(plan: Plan) -> bool:
     return not plan.serves and 0 < plan.relays_needed <= len(plan.placements)
 
 
+def _describe_miss(plan: Plan, why: ChainReason) -> str:
+    """Why a plan that lacks no robots has no link to the person."""
+    person = "the person" if why.agent is None else f"the person at {describe_place(why.agent)}"
+    if why.off_map:
+        return f"{person} is outside the map: all robots wait"
+    if plan.relays:  # a policy may lead its chain elsewhere, as the thesis does to the person's goal
+        return f"the planned chain of {count_relays(len(plan.relays))} has no link to {person}"
+    return f"no chain of relays reaches {person}"
+
+
 def _describe_sight(why: ChainReason) -> str:
     """The places that the chain is for, and the share of them that its end sees."""
-    seen = "" if why.seen == 1.0 else f", {why.seen:.0%} of that in sight"
+    seen = "" if why.seen == 1.0 else f" ({why.seen:.0%} in sight)"
     if why.agent is not None and why.estimate_m2 is None:
         here = describe_place(why.agent)
         if why.ahead_m == 0.0:
-            return f"for the agent at {here}{seen}"
+            return f"for the person at {here}{seen}"
         if why.whole:
-            return f"for the agent at {here} and all its way {why.ahead_m:.1f} m on{seen}"
-        return f"for the agent {why.ahead_m:.1f} m on from {here}{seen}"
-    target = "an agent of which nothing is known yet"
+            return f"for the person at {here} and the next {why.ahead_m:.1f} m of the route{seen}"
+        return f"for the person's route {why.ahead_m:.1f} m ahead of {here}{seen}"
+    target = "a person whose position is not known yet"
     if why.agent is not None and why.estimate_m2 is not None:
         target = f"the estimate of {describe_area(why.estimate_m2)} around {describe_place(why.agent)}"
     if not why.whole:
         ahead = f", {why.ahead_m:.1f} m ahead" if why.ahead_m or why.way_end else ""
-        return f"for the most of {target}{ahead}{seen}"
+        return f"for most of {target}{ahead}{seen}"
     if why.way_end is not None:
-        return f"for {target} and the way to {describe_place(why.way_end)}"
-    return f"for {target}" + (f" and all within {why.ahead_m:.1f} m of it" if why.ahead_m else "")
+        return f"for {target} and the predicted path to {describe_place(why.way_end)}"
+    return f"for {target}" + (f" and everything within {why.ahead_m:.1f} m of it" if why.ahead_m else "")
 
 
 def _describe_search(why: ChainReason) -> str:
@@ -80,8 +93,8 @@ def _describe_search(why: ChainReason) -> str:
     if why.bidder is None:
         return ""
     if why.added is None or why.removed is None:
-        return "; the tree as it is"
-    return f"; {links_in_words([why.added])} for {links_in_words([why.removed])}, bid by {why.bidder}"
+        return "; the tree is unchanged"
+    return f"; link {links_in_words([why.added])} replaces {links_in_words([why.removed])}, bid by {why.bidder}"
 
 
 def describe_cost(order: DeploymentOrder) -> str:
@@ -90,22 +103,21 @@ def describe_cost(order: DeploymentOrder) -> str:
     if cost_m is None or bound_m is None:
         return ""
     if bound_m >= cost_m:
-        return f"costs {cost_m:.1f} m, the least of such chains"
-    return f"costs {cost_m:.1f} m, such chains at least {bound_m:.1f} m"
+        return f"cost {cost_m:.1f} m, equal to the lower bound"
+    return f"cost {cost_m:.1f} m, lower bound {bound_m:.1f} m"
 
 
 def describe_left_out(robots: Mapping[str, Point]) -> str:
     """The robots that were left out of a plan, given their reported places; empty: none."""
     return "; ".join(
-        f"{name} says that it is at {describe_place(place)}, where no robot can be, and is left out"
-        for name, place in robots.items()
+        f"{name} reports the position {describe_place(place)}, where no robot can be" for name, place in robots.items()
     )
 
 
 def describe_hemmed_in(robots: Mapping[str, Point]) -> str:
     """The robots that were left out of a plan as they touch something, given their places; empty: none."""
     return "; ".join(
-        f"{name} at {describe_place(place)} is too near to another robot or a wall, has no room to move, and holds"
+        f"{name} at {describe_place(place)} is too close to another robot or a wall to move, and holds"
         for name, place in robots.items()
     )
 
@@ -118,13 +130,13 @@ def describe_given_up(why: GivenUp) -> str:
         case NegotiationOccurrence.ROUNDS_ENDED:
             text = f"no answer in {ROUNDS} rounds from {', '.join(why.peers)}"
         case NegotiationOccurrence.WITHDRAWN if why.peers:
-            text = "the base station is gone, and is not asked again"
+            text = "contact with the base station was lost"
         case NegotiationOccurrence.WITHDRAWN:
-            text = "the motion to it has ended"
+            text = "the motion that led to this tree has ended"
         case NegotiationOccurrence.ELECTED:
-            text = "the leader has a new epoch"
+            text = "the leader was elected again, in a new epoch"
         case _:
-            text = "its leader leads no more"
+            text = "the leader that proposed it has stepped down"
     return text[:LONGEST]
 
 
@@ -134,9 +146,9 @@ def count_relays(number: int) -> str:
 
 
 def describe_place(point: Point | Floats) -> str:
-    """A place, to the centimetre."""
-    x, y = (round(float(value), 2) for value in point)
-    return f"({x:.12g}, {y:.12g}) m"
+    """A position in metres, with one decimal."""
+    x, y = (round(float(value), 1) + 0.0 for value in point)  # adding zero turns -0.0 into 0.0
+    return f"({x:.1f}, {y:.1f}) m" if max(abs(x), abs(y)) < 1e12 else f"({x:.3g}, {y:.3g}) m"
 
 
 def describe_area(area_m2: float) -> str:

@@ -33,5 +33,5 @@ class NodeDropper:
         if node is None or node.name in self._dropped or not node.name.startswith(self._prefix):
             return ()
         self._dropped.add(node.name)
-        text = f"leaves {node.name} at {describe_place(node.position)}"
+        text = f"dropped {node.name} at {describe_place(node.position)}"
         return (DropNode(node.name), Record(LogLine(level="info", text=text)))

@@ -41,6 +41,7 @@ from agents.role import Compute, Effect, Event, Heard, JobDone, Record, Woken
 from agents.team.allegiance import AT_ONCE_S, Allegiance
 from agents.team.self_report import SelfReport
 from agents.team.standing_orders import StandingOrders, task_of
+from agents.wording import describe_place
 from protocol.messages import DeploymentOrder, Mode, OrderedMotion, Point, State, Term
 
 CERTIFICATE: Final = "certificate"
@@ -187,7 +188,7 @@ class Robot:
 
     def _take_verdict(self, done: JobDone) -> None:
         if self._judging is not None:
-            wrong = f"it could not be certified: {done.failure}" if done.failure else str(done.result)
+            wrong = f"the motion could not be certified: {done.failure}" if done.failure else str(done.result)
             self._judged, self._judging = (*self._judging, wrong), None
 
     def _live(self, now_s: float, position: Point) -> list[Effect]:
@@ -217,7 +218,7 @@ class Robot:
             self._leg = self._right_of_way.grant(settles, position, drives_s, now_s)
         stands = self._leg == STANDING
         if obeys and self._right_of_way.is_stuck(position, now_s, stands=stands, patient=takes_back):
-            self._halt("gives up its way: it is in the agent's, or the agent in its own", now_s)
+            self._halt("path abandoned: the robot and the person block each other", now_s)
         held_up = obeys and stands and bool(self._right_of_way.waits or self._follower.waits_for())
         self._stopping.hand_back(
             position, now_s, held_up=held_up, stands=stands and self._inertia.stands(now_s), outdated=outdated
@@ -275,9 +276,9 @@ class Robot:
             return False
         self._refusing = ""
         if orders.motion is None:
-            return self._halt(f"decision {orders.decision}: told to hold", now_s)
+            return self._halt(f"decision {orders.decision}: ordered to hold", now_s)
         if not self._follower.takes_part(orders.motion):
-            return self._halt(f"decision {orders.decision} has no way for {self._name}: holding", now_s)
+            return self._halt(f"decision {orders.decision} has no path for {self._name}: holding", now_s)
         self._consider(orders.authority.epoch, orders.motion, place)
         if self._follower.is_astray(position) and self._follower.is_in(orders.authority.epoch, orders.motion):
             self._find_back(orders.authority.epoch, orders.motion, position, now_s)
@@ -287,7 +288,7 @@ class Robot:
     def _find_back(self, epoch: int, motion: OrderedMotion, position: Point, now_s: float) -> None:
         """Say that the body has left its way, and look for a way back."""
         self._effects += self._follower.ask_back(self._way_back, position, now_s)
-        off, wrong = f"{self._name} is {self._follower.astray_m(position):.2f} m off its way", self._way_back.objection
+        off, wrong = f"{self._name} is {self._follower.astray_m(position):.2f} m off its path", self._way_back.objection
         self._refuse(epoch, motion, f"{off}, and cannot drive back: {wrong}" if wrong else off)
 
     def _go_back(self, now_s: float, position: Point, place: Point) -> Leg:
@@ -301,7 +302,7 @@ class Robot:
         leg, does = retreat.steer(position, now_s), retreat.describe(now_s)
         if does != self._does:
             self._does = does
-            self._log("warning", f"nobody has led for {self._retreat_after_s:g} s: {does}")
+            self._log("warning", f"no leader for {self._retreat_after_s:g} s: {does}")
         return leg
 
     def _halt(self, why: str, now_s: float) -> Literal[False]:
@@ -351,8 +352,8 @@ class Robot:
         before = self._follower.progress
         self._follower.accept(epoch, judged)
         if before is None or (before.epoch, before.plan) != (epoch, judged.plan):
-            x, y = self._follower.target or place
-            self._log("info", f"accepts plan {judged.plan}, and goes to ({x:.2f}, {y:.2f})")
+            goal = describe_place(self._follower.target or place)
+            self._log("info", f"accepted plan {judged.plan} with the goal {goal}")
 
     def _verdict(self, epoch: int, motion: OrderedMotion) -> str:
         """What is wrong with a motion; empty if nothing is, or it has not been judged yet."""
@@ -366,7 +367,7 @@ class Robot:
         self._refusing = why[:500]
         if _key(epoch, motion) != self._refused:
             self._refused = _key(epoch, motion)
-            self._log("warning", f"refuses revision {motion.revision} of plan {motion.plan}: {why}")
+            self._log("warning", f"refused revision {motion.revision} of plan {motion.plan}: {why}")
 
     def _settle_mode(self, obeys: bool, place: Point, now_s: float) -> None:
         before = self._mode
@@ -386,9 +387,9 @@ class Robot:
             self._yields_since_s = now_s
         elif now_s - self._yields_since_s > LONG_S:
             self._yields_since_s = math.inf
-            others = ", ".join(self._follower.waits_for()) or "more to be released"
-            others = "the agent to pass" if self._right_of_way.waits else others
-            self._log("info", f"has been waiting for {others} for {LONG_S:g} s")
+            others = ", ".join(self._follower.waits_for()) or "the leader to release the next stage"
+            others = "the person to pass" if self._right_of_way.waits else others
+            self._log("info", f"has waited {LONG_S:g} s for {others}")
 
     def _log(self, level: Literal["info", "warning"], text: str) -> None:
         self._effects.append(Record(LogLine(level=level, text=text)))

@@ -26,6 +26,7 @@ from agents.records import LogLine
 from agents.rhythm import EARLY_S
 from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
 from agents.team.self_report import SelfReport
+from agents.wording import describe_place
 from planning.environment import Environment
 from protocol.messages import Goal, GoalReply, Intent, Mode, Point, State
 
@@ -115,18 +116,18 @@ class TrackedAgent:
         known = self._answers.get(asked)
         if known is not None:
             return (Publish(known),)
-        x, y = goal.goal
+        where = describe_place(goal.goal)
         if self._free.contains([goal.goal])[0]:
             reply = GoalReply(correlation=goal.correlation, accepted=True)
-            log = Record(LogLine(level="info", text=f"{operator} sends it to ({x:.2f}, {y:.2f})"))
+            log = Record(LogLine(level="info", text=f"{operator} sends the person to {where}"))
             self._ordered = goal.goal
         else:
             reason = (
-                f"goal ({x:.2f}, {y:.2f}) lies outside the map or nearer than {self._mission.agent_radius_m:.2f} m "
+                f"the goal {where} is outside the map or closer than {self._mission.agent_radius_m:.2f} m "
                 "to a wall: choose a point in free space"
             )
             reply = GoalReply(correlation=goal.correlation, accepted=False, reason=reason)
-            log = Record(LogLine(level="warning", text=f"refused what {operator} asked: {reason}"))
+            log = Record(LogLine(level="warning", text=f"refused a goal from {operator}: {reason}"))
         self._answers[asked] = reply
         if len(self._answers) > REMEMBERED_GOALS:
             del self._answers[next(iter(self._answers))]
@@ -182,7 +183,7 @@ class TrackedAgent:
             self._follower.go(position, goal)
             self._mode = "moving"
         except Unreachable as problem:
-            self._log("warning", f"gives up goal ({goal[0]:.2f}, {goal[1]:.2f}): {problem}")
+            self._log("warning", f"abandoned the goal {describe_place(goal)}: {problem}")
             self._rest(now_s)
             self._idle_until_s = now_s + NOTHING_TO_DO_S
 

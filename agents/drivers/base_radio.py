@@ -37,4 +37,4 @@ class BaseRadio(GuardedDriver):
 
     def _lose(self, why: str) -> None:
         if self._now_s >= self._began_s + FIRST_S:
-            self._troubles.judge("radio", f"{why}; {self._name} does not range meanwhile", self._now_s)
+            self._troubles.judge("radio", f"{why}; {self._name} measures no ranges until this is fixed", self._now_s)

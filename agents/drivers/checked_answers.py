@@ -41,18 +41,18 @@ def checked_pose(answer: Any, error_m: float) -> Pose | Wrong:
     if isinstance(answer, Wrong):
         return answer
     if answer is None:
-        return Wrong("it does not know where it is")
+        return Wrong("the robot is not localised")
     if not isinstance(answer, Pose):
-        return Wrong(f"pose() answered {_kind(answer)} instead of a Pose")
+        return Wrong(f"pose() returned {_kind(answer)} instead of a Pose")
     try:
         heading_rad = None if answer.heading_rad is None else float(answer.heading_rad)
         pose = Pose(float(answer.x_m), float(answer.y_m), heading_rad, float(answer.error_m))
     except (TypeError, ValueError):
-        return Wrong(f"pose() answered no numbers: {str(answer)[:200]}")
+        return Wrong(f"pose() returned values that are not numbers: {str(answer)[:200]}")
     if not (max(abs(pose.x_m), abs(pose.y_m)) <= FARTHEST_M and pose.error_m >= 0.0) or math.isnan(heading_rad or 0.0):
-        return Wrong(f"pose() answered what cannot be: {str(pose)[:200]}")
+        return Wrong(f"pose() returned an impossible pose: {str(pose)[:200]}")
     if pose.error_m > error_m + 1e-9:
-        return Wrong(f"it knows its place only up to {pose.error_m:.2f} m, and robots.pose_error_m is {error_m:g}")
+        return Wrong(f"the pose error of {pose.error_m:.2f} m exceeds robots.pose_error_m = {error_m:g}")
     return pose
 
 
@@ -61,9 +61,9 @@ def checked_obstacle(answer: Any) -> str:
     if isinstance(answer, Wrong):
         return answer
     if not isinstance(answer, str | bool | None):
-        return f"blocked() answered {_kind(answer)} instead of a text"
+        return f"blocked() returned {_kind(answer)} instead of a string"
     text = "" if isinstance(answer, bool) else " ".join((answer or "").split())[:200]
-    return f"it is blocked{text and ': '}{text}" if answer else ""
+    return f"the robot is blocked{text and ': '}{text}" if answer else ""
 
 
 class RangeCheckpoint:
@@ -95,7 +95,7 @@ class RangeCheckpoint:
         if isinstance(answer, Wrong):
             return [], answer
         if not isinstance(answer, list | tuple):
-            return [], f"ranges() answered {_kind(answer)} instead of a list"
+            return [], f"ranges() returned {_kind(answer)} instead of a list"
         taken, wrong = [], ""
         for said_range in reversed(answer):  # the latest first, as not all may count
             checked = self._check_one(said_range, place)
@@ -111,20 +111,20 @@ class RangeCheckpoint:
 
     def _check_one(self, answer: Any, place: Point) -> Ranged | Wrong:
         if not isinstance(answer, Ranged):
-            return Wrong(f"ranges() answered a list with {_kind(answer)} instead of a Ranged")
+            return Wrong(f"ranges() returned a list with {_kind(answer)} instead of a Ranged")
         try:
             x, y = map(float, answer.anchor)
             range_m, bound_m = float(answer.range_m), float(answer.bound_m)
         except (TypeError, ValueError):
-            return Wrong(f"ranges() answered no numbers: {str(answer)[:200]}")
+            return Wrong(f"ranges() returned values that are not numbers: {str(answer)[:200]}")
         if answer.to == self._name:
-            return Wrong("ranges() answered a range to itself")
+            return Wrong("ranges() returned a range to itself")
         if answer.to and answer.to not in self._known | {self._agent}:
-            return Wrong(f"ranges() answered a range to {str(answer.to)[:32]!r}, who is not in the team")
+            return Wrong(f"ranges() returned a range to {str(answer.to)[:32]!r}, which is not in the team")
         if not (0.0 <= range_m <= LONGEST_M and 0.0 <= bound_m <= LONGEST_M):
-            return Wrong(f"ranges() answered a range of {range_m:g} m, wrong by up to {bound_m:g} m")
+            return Wrong(f"ranges() returned a range of {range_m:g} m with an error bound of {bound_m:g} m")
         if not math.dist((x, y), place) <= BESIDE_M:
-            return Wrong(f"ranges() answered a range from ({x:.1f}, {y:.1f}), where the body is not")
+            return Wrong(f"ranges() returned a range measured at ({x:.1f}, {y:.1f}) m, far from the robot")
         return Ranged((x, y), range_m, bound_m, "" if answer.to == self._agent else answer.to)
 
 

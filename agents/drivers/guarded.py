@@ -105,7 +105,7 @@ class GuardedDriver:
         self._now_s, self._began_s = now_s, min(now_s, self._began_s)
         if self._obeys is not None and self._obeys.done():
             problem, self._obeys = self._obeys.exception(), None
-            wrong = f"{self._does}() raised {said(problem)}; {self._name} is stuck unless it gets on" if problem else ""
+            wrong = f"{self._does}() raised {said(problem)}; {self._name} may be stuck" if problem else ""
             self._troubles.judge("drive", wrong, now_s)
         if not (self._virtual and self._look is not None):
             self._take_look()
@@ -212,7 +212,7 @@ class GuardedDriver:
         if not self.lost:
             ranges, wrong = self._ranges.check(seen.ranges, self.place, at_s)
             self._measured += ranges
-            self._troubles.judge("ranges", f"{wrong}; such ranges do not count" if wrong else "", now_s)
+            self._troubles.judge("ranges", f"{wrong}; such ranges are ignored" if wrong else "", now_s)
         self._troubles.judge("blocked", checked_obstacle(seen.blocked), now_s)
 
     def _take_pose(self, answer: Any, at_s: float) -> None:
@@ -222,8 +222,8 @@ class GuardedDriver:
             self._lose(pose)
             return
         if begins and (off_m := math.dist(self.place, (pose.x_m, pose.y_m))) > self._near_m:
-            begun = f"the body is {off_m:.2f} m from where it was to begin, {describe_place(self.place)}"
-            remedy = "put it there, or give robots.starts where it is"
+            begun = f"the robot is {off_m:.2f} m from its start position {describe_place(self.place)}"
+            remedy = "put it there, or set robots.starts to its position"
             self._troubles.judge("start", f"{begun}; {remedy}", self._now_s)
         self.place, self.heading_rad, self.lost = (pose.x_m, pose.y_m), pose.heading_rad, False
         for subject in ("pose", "place"):
@@ -236,4 +236,4 @@ class GuardedDriver:
         if self._poses.known_s > -math.inf or now_s >= self._began_s + FIRST_S:
             self._troubles.judge("pose", why, now_s)
             if self.lost:
-                self._troubles.judge("place", f"{self._name} counts as lost until it says where it is", now_s)
+                self._troubles.judge("place", f"{self._name} counts as lost until it reports a pose", now_s)

@@ -71,7 +71,9 @@ class ZenohDriver(Driver):
             LookupError: the program has said none for half a second, or none that can be read.
         """
         if self._pose is None or time.monotonic() - self._pose[1] > SILENT_S:
-            silence = f"nobody says {body_key(self._name, 'pose')}; start its program, which dials {self._listen}"
+            silence = (
+                f"nothing arrives on {body_key(self._name, 'pose')}; connect the robot's program to {self._listen}"
+            )
             raise LookupError(self._wrong.get("pose", silence))
         said = self._pose[0]
         return Pose(said.x_m, said.y_m, said.heading_rad, said.error_m)
@@ -132,10 +134,10 @@ class ZenohDriver(Driver):
         if self._identity is not None:
             seal = None if sample.attachment is None else sample.attachment.to_bytes()
             if refusal := self._identity.judge(str(sample.key_expr), payload, seal):
-                self._wrong[kind] = f"{sample.key_expr} is refused: {refusal}"
+                self._wrong[kind] = f"{sample.key_expr} was refused: {refusal}"
                 return None
         try:
             return msgspec.json.decode(payload, type=form)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as problem:
-            self._wrong[kind] = f"{sample.key_expr} is no message: {problem}"
+            self._wrong[kind] = f"{sample.key_expr} is not a valid message: {problem}"
             return None

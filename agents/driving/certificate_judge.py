@@ -15,6 +15,7 @@ from agents.driving.motion_message import InvalidMotion, to_schedule
 from agents.driving.team_progress import Precedences
 from agents.mission import Mission
 from agents.mission_links import planned_reach_m
+from agents.wording import describe_place
 from planning.certificate import Precedence, certify
 from planning.environment import Environment
 from planning.environment.certain_sight import certain_sight
@@ -84,16 +85,16 @@ def _find_fault(mission: Mission, way: MemberWay) -> str:
     router = mission.routers.get(way.member)
     if router is not None:
         if way.scheduled or any(place != router for place in way.waypoints):
-            return f"{way.member} stands at ({router[0]:g}, {router[1]:g}), but the motion has it elsewhere"
+            return f"{way.member} stands at {describe_place(router)}, but the motion puts it elsewhere"
         return ""
     entry = next((entry for entry in mission.roster if entry.name == way.member), None)
     if entry is None:  # a lost robot may be on several pieces of its way, each with a name of its own
         return f"{way.member} is not on the roster" if way.scheduled else ""
     if entry.role == "tracked_agent":
-        return f"{way.member} waits for nobody, so it cannot be scheduled" if way.scheduled else ""
+        return f"{way.member} is the person, who takes no orders and cannot be scheduled" if way.scheduled else ""
     if entry.role == "base_station":  # it takes no room, whatever radius the motion gives it
         if any(place != entry.start for place in way.waypoints):
-            return f"{way.member} stands at ({entry.start[0]:g}, {entry.start[1]:g}), but the motion has it elsewhere"
+            return f"{way.member} stands at {describe_place(entry.start)}, but the motion puts it elsewhere"
         return ""
     if way.radius_m < mission.clear_radius_m:
         return f"{way.member} has a radius of {way.radius_m:g} m, less than the mission's {mission.clear_radius_m:g} m"

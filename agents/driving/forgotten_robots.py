@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 import shapely
 from shapely.ops import substring
 
+from agents.wording import describe_place
 from protocol.messages import OrderedMotion, Point, State
 
 
@@ -42,8 +43,7 @@ def object_to_forgotten(
             continue
         own = _line(ways[robot].waypoints) if own is None else own
         if shapely.distance(own, substring(_line(state.path or (state.position,)), 0.0, drives_m)) < apart_m:
-            x, y = state.position
-            return f"{other} is not at its start, but in the way at ({x:.2f}, {y:.2f})"
+            return f"{other} is not at its start, and blocks the path at {describe_place(state.position)}"
     return ""
 
 

@@ -86,7 +86,7 @@ def _assemble(every: tuple[MemberWay, ...]) -> Schedule:
     scheduled = [way for way in every if way.scheduled]
     others = [way for way in every if not way.scheduled]
     if not scheduled:
-        raise InvalidMotion("nobody in the motion is scheduled: it moves no robot")
+        raise InvalidMotion("the motion schedules no robot")
     ways = [*scheduled, *others]
     try:
         return assemble(
@@ -108,10 +108,12 @@ def check(motion: OrderedMotion) -> None:
 def _check(ways: tuple[MemberWay, ...]) -> None:
     names = [way.member for way in ways]
     if len(set(names)) < len(names):
-        raise InvalidMotion(f"a member of the motion has two ways: {', '.join(sorted(names))}")
+        raise InvalidMotion(f"a member of the motion has two paths: {', '.join(sorted(names))}")
     for way in ways:
         if len(way.stages) != len(ways[0].stages):
-            raise InvalidMotion(f"{way.member} has {len(way.stages) - 1} stages, {names[0]} {len(ways[0].stages) - 1}")
+            raise InvalidMotion(
+                f"{way.member} has {len(way.stages) - 1} stages, but {names[0]} has {len(ways[0].stages) - 1}"
+            )
         last = len(way.waypoints) - 1
         if way.stages[0] != 0 or way.stages[-1] != last or any(after < mark for mark, after in pairwise(way.stages)):
             raise InvalidMotion(

@@ -30,6 +30,7 @@ from agents.driving.handing_back import Stay, cut_short, up_to
 from agents.driving.motion_message import end_stage, piece
 from agents.driving.path_follower import ASTRAY_M, distance_off
 from agents.records import Advance
+from agents.wording import describe_place
 from protocol.messages import MemberWay, OrderedMotion, Point, Progress
 
 SAME_PLACE_M = 1e-9
@@ -96,7 +97,9 @@ class Onset:
             if way.scheduled and (
                 way.member not in self.places or math.dist(way.waypoints[0], self.places[way.member]) > SAME_PLACE_M
             ):
-                raise Discontinuity(f"the motion starts {way.member} at {way.waypoints[0]}, but it is elsewhere")
+                raise Discontinuity(
+                    f"the motion starts {way.member} at {describe_place(way.waypoints[0])}, but the robot is elsewhere"
+                )
         if self.kept is not None:
             before = {way.member: way for way in self.kept.ways if way.scheduled}
             stages = end_stage(self.kept) - self.kept.first_stage

@@ -133,14 +133,14 @@ class Retreat:
         missing = self.missing(now_s)
         company = [name for name in self._heard_s if name not in missing]
         if awaited := [name for name in company if name not in self._turned]:
-            return f"waits to go back together with {', '.join(awaited)}"
+            return f"waiting to retreat together with {', '.join(awaited)}"
         if not self._pieces:
-            return "has gone back as far as it can"
+            return "retreated as far as possible"
         if in_way := [name for name in missing if not self._lets_pass(name, now_s)]:
-            return f"holds, as {', '.join(in_way)} may be in its way back, and cannot be heard"
+            return f"holding, because {', '.join(in_way)} cannot be heard and may block the path back"
         if not self._may_go_on(now_s) and self._stage <= 0:
-            return "holds, as others may be in its way back"
-        return f"goes back together with {', '.join(company)}" if company else "goes back alone"
+            return "holding, because other robots may block the path back"
+        return f"retreating together with {', '.join(company)}" if company else "retreating alone"
 
     def steer(self, position: Point, now_s: float) -> Leg:
         """The leg to drive from here; it ends within the stage that the robot may be in."""

@@ -24,9 +24,9 @@ def object_to_changes(
     Complexity: O(k m) for k ways of m waypoints.
     """
     if motion.revision < before.revision:
-        return f"revision {motion.revision} comes after revision {before.revision}"
+        return f"revision {motion.revision} arrived after revision {before.revision}"
     if end_stage(motion) <= released:
-        return f"it ends before stage {released}, which was released"
+        return f"the revision ends before stage {released}, which is already released"
     ways = {way.member: way for way in motion.ways if way.scheduled}
     known = {way.member: way for way in before.ways if way.scheduled}
     if not ways.keys() >= known.keys():
@@ -44,6 +44,6 @@ def object_to_changes(
             else:  # it may have ended in a stage that all have finished since
                 ends = new == up_to(old, new[-1]) or (stage == first > before.first_stage and len(new) == 1)
             if not (stands and ends and (before.takes_back or motion.takes_back)):
-                return f"it changes stage {stage} of {name}, which was released"
+                return f"the revision changes stage {stage} of {name}, which is already released"
             break
     return ""

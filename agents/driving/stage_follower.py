@@ -223,7 +223,7 @@ class StageFollower:
             off_m = math.dist(position, way.waypoints[0])
         else:
             if self.retreat is not None:
-                return f"{self._name} has turned back in this plan"
+                return f"{self._name} has already retreated from this plan"
             if objection := self._object_to_revision(self._motion, motion):
                 return objection
             stage = self._finished - motion.first_stage
@@ -233,7 +233,11 @@ class StageFollower:
                 off_m = _distance_off(way, stage, self._passed, position)
             else:
                 off_m = math.dist(position, way.waypoints[way.stages[stage]])
-        return f"it places {self._name} {off_m:.2f} m from where it is" if off_m > self._tolerance.astray_m else ""
+        return (
+            f"the motion puts {self._name} {off_m:.2f} m from its actual position"
+            if off_m > self._tolerance.astray_m
+            else ""
+        )
 
     def accept(self, epoch: int, motion: OrderedMotion) -> None:
         """Follow a motion from now on. :meth:`object_to` must have no objection to it."""
@@ -384,9 +388,9 @@ class StageFollower:
 
     def _object_to_plan(self, epoch: int, motion: OrderedMotion) -> str:
         if (epoch, motion.plan) <= self._plan:
-            return f"plan {motion.plan} comes after plan {self._plan[1]}, but has no greater number"
+            return f"plan {motion.plan} arrived after plan {self._plan[1]}, but its number is not higher"
         if not (self._halted or self.arrived):
-            return f"plan {motion.plan} is new, and {self._name} has not been told to hold before"
+            return f"plan {motion.plan} is new, and {self._name} was not ordered to hold first"
         way = next(way for way in motion.ways if way.member == self._name)
         released = max(motion.released + 1 - motion.first_stage, 0)
         if motion.first_stage > 0 and way.stages[released] > 0:
@@ -395,7 +399,7 @@ class StageFollower:
 
     def _object_to_revision(self, before: OrderedMotion, motion: OrderedMotion) -> str:
         if motion.first_stage > self._finished:
-            return f"it begins at stage {motion.first_stage}, and {self._name} has finished {self._finished} stages"
+            return f"the revision begins at stage {motion.first_stage}, but {self._name} is at stage {self._finished}"
         return object_to_changes(before, motion, self._released, self._name, self._stay)
 
 

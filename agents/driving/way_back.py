@@ -85,7 +85,7 @@ class WayBack:
 
     def take(self, done: JobDone) -> None:
         """Take the judge's answer."""
-        self.objection = f"it could not be judged: {done.failure}" if done.failure else str(done.result)
+        self.objection = f"the path back could not be checked: {done.failure}" if done.failure else str(done.result)
 
 
 def straight_back(

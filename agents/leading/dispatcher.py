@@ -313,14 +313,14 @@ class Dispatcher:
             self._willing_s[robot] = now_s
         ours = (self._epoch, self._plan)
         if _plan(before) == ours and (_plan(state) != ours or _turned(state)):
-            self._begin_afresh(f"{robot} does not follow plan {self._plan} any more")
+            self._begin_afresh(f"{robot} has stopped following plan {self._plan}")
             self.forgotten = True
         elif self._ordered is None or robot not in authority.undecided:
             if now_s - self._willing_s.setdefault(robot, now_s) > PATIENCE_S:  # no revision may come for long
                 self._begin_afresh(state.refusing)
         elif state.refusing and has_heard(state, self._ordered):
             revision = authority.motion.revision
-            self._begin_afresh(f"{robot} refuses revision {revision} of plan {self._plan}: {state.refusing}")
+            self._begin_afresh(f"{robot} refused revision {revision} of plan {self._plan}: {state.refusing}")
         elif now_s - self._ordered_s > PATIENCE_S:
             self._begin_afresh(f"{robot} has not accepted a revision for {PATIENCE_S:g} s")
 
@@ -330,14 +330,14 @@ class Dispatcher:
             self._stragglers.forget(robot)
             self._begin_afresh(f"{robot} has moved")
         elif robot not in self._excused and not self._stragglers.rests(robot, now_s):
-            self._begin_afresh(f"{robot} is tried again")
+            self._begin_afresh(f"{robot} gets another try")
         else:
             return
         self.forgotten = True
 
     def _begin_afresh(self, why: str) -> None:
         if why:
-            self.reports.append(f"{why}: everybody holds, then a new plan begins")
+            self.reports.append(f"{why}: all robots hold, then a new plan begins")
         self.news = True
         if self._authority is not None:
             self._ended, self._authority, self._held = self._authority, None, None

@@ -174,7 +174,7 @@ class LeaderTerm:
         """Check who takes part, and where the agent goes."""
         changed, given_up = self._roll.hold(self._authority, now_s)
         for robot in given_up:
-            self._log("warning", f"{robot} does not answer: the team goes on without it")
+            self._log("warning", f"{robot} does not answer: the team continues without it")
         if self._nodes.look(self._plan, self._roll.states, now_s):
             self._urgent, self._order_at_s = True, now_s
         goal = self._requests.tracker.goal()
@@ -271,15 +271,15 @@ class LeaderTerm:
         self._planning = False
         self._slow_s = allow_for_s(done.duration_s)
         self._rests_until_s = now_s + 2.0 * self._slow_s
-        self._complain("error", "planning failed, the last deployment stands: ", done.failure)
+        self._complain("error", "planning failed, so the last deployment stays in force: ", done.failure)
         if not done.failure:
             result: PlanResult = done.result
             self._memory = result.memory
             costs = {robot: dict(terms) for robot, terms in result.costs.items()}
             self._effects.append(Record(Planned(planning_s=done.duration_s, in_sight_s=result.in_sight_s, costs=costs)))
-            self._complain("error", "no motion to the deployment: ", result.failure)
-            self._complain("warning", "the plan is not for all: ", describe_left_out(result.left_out))
-            self._complain("warning", "the plan is for the others: ", describe_hemmed_in(result.hemmed_in))
+            self._complain("error", "motion planning failed: ", result.failure)
+            self._complain("warning", "excluded from the plan: ", describe_left_out(result.left_out))
+            self._complain("warning", "planning around a boxed-in robot: ", describe_hemmed_in(result.hemmed_in))
             if self._tree.is_in_force(result.plan.edges):
                 self._decide(result.plan, done.duration_s)
                 self._go(result, now_s)
@@ -297,7 +297,7 @@ class LeaderTerm:
         if self._dispatcher.take(planned, now_s):
             # Such motions are revised within a second, so nobody has to see to them.
             level: Literal["info", "warning"] = "info" if result.short_moves else "warning"
-            self._complain(level, "the motion is less than wished: ", planned.reason)
+            self._complain(level, "the planned motion is a compromise: ", planned.reason)
         motion = self._dispatcher.motion
         return motion is not None and motion.plan == planned.motion.plan
 

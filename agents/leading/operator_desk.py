@@ -149,16 +149,16 @@ class OperatorDesk:
         if isinstance(order, UnreadableOrder):
             return order.fault
         if order.robot is not None and order.robot not in self._robots:
-            return f"{order.robot} is no robot of this team: say one of {', '.join(sorted(self._robots))}"
+            return f"{order.robot} is not a robot of this team: choose one of {', '.join(sorted(self._robots))}"
         if order.what in ("leave", "go") and order.robot is None:
-            return f"say which robot is to {order.what}"
+            return f"the order '{order.what}' needs a robot: name one"
         if order.what == "meet" and order.robot is not None:
-            return "the team meets the agent together: name no robot"
+            return "the order 'meet' is for the whole team: name no robot"
         if (order.what in ("go", "meet")) is not (order.place is not None):
-            return f"say where to {order.what}" if order.place is None else f"{order.what} has no place"
+            return f"the order '{order.what}' {'needs a' if order.place is None else 'takes no'} position"
         for robot, place in self.sent.items():
             if order.place is not None and robot != order.robot and math.dist(place, order.place) < self._apart_m:
-                return f"{robot} is sent there already"
+                return f"{robot} has already been sent to that position"
         return ""
 
     def _is_known(self, term: Term) -> bool:

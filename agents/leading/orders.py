@@ -15,7 +15,7 @@ def first_order(leader: str) -> DeploymentOrder:
     return DeploymentOrder(
         authority=Authority(epoch=0, leader=leader, sequence=0), warrant=Warrant(lease_s=0.0, marks=()),
         decision=0, placements=(), edges=(), cost=0.0, relays_needed=0,
-        reason="everybody holds before the first plan",
+        reason="all robots hold until the first plan is ready",
     )  # fmt: skip
 
 

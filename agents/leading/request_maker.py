@@ -65,12 +65,12 @@ class RequestMaker:
         """Log what the next plan does without, and the one before did not: nobody else says why a chain moves."""
         before, self._explained = self._explained, links
         for router in sorted(links.silent_routers - before.silent_routers):
-            yield _warning(f"nobody is heard over {router}: plans do without it if they can")
+            yield _warning(f"no messages arrive via {router}: plans avoid it where possible")
         for one, other in links.dead:
             if (one, other) not in before.dead:
                 places = f"{describe_place(one)} and {describe_place(other)}"
                 yield _warning(
-                    f"no radio gets through in sight between {places}: plans do without that link if they can"
+                    f"no radio contact between {places} despite line of sight: plans avoid this link where possible"
                 )
 
 

@@ -95,7 +95,7 @@ class Stragglers:
                 return ""
             if needed_s < least * window_s:
                 metres = f"{max(needed_s, 0.0) * speed_m_s:.2f} m instead of {window_s * speed_m_s:.2f} m"
-                return f"{robot} is stuck or very slow: it got on by {metres} in {window_s:.1f} s"
+                return f"{robot} is stuck or very slow: it advanced {metres} in {window_s:.1f} s"
             self._turns[robot] = self._turns[robot][0], 0.0
         self._rests.pop(robot, None)
         return ""

@@ -292,7 +292,7 @@ class MotionPlanner:
             fault = self._judge(motion)
             if not fault:
                 return PlannedMotion(motion, option, found.arrives, reason)
-        raise ValueError(f"the motion planned is not certified: {fault}")
+        raise ValueError(f"the planned motion failed certification: {fault}")
 
 
 def _standing_alone(lost: Mapping[str, Floats], apart_m: float) -> dict[str, Point]:

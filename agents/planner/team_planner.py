@@ -93,7 +93,7 @@ class TeamPlanner:
         """Why no robot can be sent to a position; empty if one can."""
         if nearest_free(self._roadmap.graph, place) is not None:
             return ""
-        return f"no robot can get to {describe_place(place)}: there is a wall, or no way"
+        return f"no robot can reach {describe_place(place)}: it is inside a wall, or no path leads there"
 
     def _look(self, request: PlanRequest) -> PlanRequest:
         """The request with what the team knows from the silence of its peers, which are where they will be."""

@@ -42,7 +42,7 @@ def check_policy(choice: PolicyChoice) -> type[Policy]:
     short = (*SOCKET.usual, *SOCKET.built_in)
     is_unknown = ":" not in choice.policy and choice.policy not in short
     if is_unknown and (near := difflib.get_close_matches(choice.policy, short, n=1)):
-        raise UnfitPlugIn(f"is no policy; did you mean '{near[0]}'")
+        raise UnfitPlugIn(f"is not a known policy; did you mean '{near[0]}'")
     found = SOCKET.load(choice.policy, choice.folder, ("plan",))
     try:
         inspect.signature(found).bind(None)

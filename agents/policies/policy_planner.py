@@ -53,8 +53,8 @@ class PolicyPlanner:
             if not site.joins(before, place):
                 lacks = "out of reach of" if site.environment.line_of_sight(before, place) else "out of sight of"
                 raise UnfitPosts(
-                    f"{self._who} sends {name} to {describe_place(place)}, {lacks} the one before at "
-                    f"{describe_place(before)}: choose places that see each other, as Site.chain does"
+                    f"{self._who} sends {name} to {describe_place(place)}, {lacks} the previous chain member at "
+                    f"{describe_place(before)}: choose positions that see each other, as Site.chain does"
                 )
         placements = [Placement(robot=name, position=place) for name, place in relays.items()]
         placements += self._spares(situation, posts, relays.values())
@@ -87,7 +87,7 @@ class PolicyPlanner:
             if not isinstance(places, Mapping):
                 raise UnfitPosts(
                     f"{self._who} gives {reprlib.repr(places)} as {part}: give a dict from the name of a robot to its "
-                    "place, such as {'robot1': (5.0, 11.0)}"
+                    "position, such as {'robot1': (5.0, 11.0)}"
                 )
         return posts
 
@@ -124,15 +124,17 @@ class PolicyPlanner:
             x, y = (float(value) for value in place)
         except (TypeError, ValueError) as problem:
             raise UnfitPosts(
-                f"{self._who} sends {name} to {reprlib.repr(place)}, which is no place: give (x, y) in metres"
+                f"{self._who} sends {name} to {reprlib.repr(place)}, which is not a position: give (x, y) in metres"
             ) from problem
         inside = self._site.inside((x, y)) if math.isfinite(x + y) else (math.inf, math.inf)
         if not math.dist(inside, (x, y)) <= self._site.placements.radius_m:
             raise UnfitPosts(
                 f"{self._who} sends {name} to {describe_place((x, y))}, where no robot can stand: choose a placement, "
-                "or a place that Site.inside returns"
+                "or a position that Site.inside returns"
             )
         return inside
 
     def _unknown(self, name: str, situation: Situation) -> UnfitPosts:
-        return UnfitPosts(f"{self._who} sends {name}, which takes no part: choose among {', '.join(situation.robots)}")
+        return UnfitPosts(
+            f"{self._who} sends {name}, which is not available: choose among {', '.join(situation.robots)}"
+        )

@@ -69,7 +69,7 @@ class PlanRequest:
     def target(self) -> Target:
         """The one target. Raises ValueError if there are more, or none."""
         if len(self.targets) != 1:
-            raise ValueError(f"a plan is asked for {len(self.targets)} targets, and planners take one")
+            raise ValueError(f"the plan request has {len(self.targets)} targets, but planners support one")
         return self.targets[0]
 
     @property

@@ -232,7 +232,7 @@ class RerunRecorder:
                 first = self._roles.get(peer) == "base_station"
                 draw_estimate(self._file, now_ns, peer, record, base_station=first)
             case TopologyChange():
-                what = "is in force" if record.committed else "is given up"
+                what = "is in force" if record.committed else "was abandoned"
                 said = f"{peer}: tree {record.number[0]}.{record.number[1]} {what}: {record.reason}"
                 level = rr.TextLogLevel.INFO if record.committed else rr.TextLogLevel.WARN
                 self._log(f"log/{peer}", rr.TextLog(said, level=level))

@@ -106,7 +106,7 @@ class BodyPlace:
         if self._pose is None and self._driven:
             raise LookupError(f"no new pose on {self._localisation} yet; tell the robot where it is, or move it")
         if self._pose is None or now_s - self._heard_s > within_s:
-            raise LookupError(f"nothing is heard on {self._odometry or self._localisation}")
+            raise LookupError(f"nothing arrives on {self._odometry or self._localisation}")
         return self._pose
 
     def _check(self, message: Any, topic: str) -> None:
@@ -124,7 +124,7 @@ def _place(message: Any) -> Place:
     x, y, z, w = pose.orientation.x, pose.orientation.y, pose.orientation.z, pose.orientation.w
     place = pose.position.x, pose.position.y, math.atan2(2.0 * (w * z + x * y), 1.0 - 2.0 * (y * y + z * z))
     if not all(map(math.isfinite, place)):
-        raise ValueError(f"a pose has no numbers: {place}")
+        raise ValueError(f"a pose is not finite: {place}")
     return place
 
 

@@ -33,11 +33,11 @@ def decode(kind: str, data: bytes) -> Any:
         ValueError: they hold none.
     """
     if data[:2] not in _BYTE_ORDERS:
-        raise ValueError(f"a message is no {kind} in plain CDR")
+        raise ValueError(f"a message is not a {kind} in plain CDR")
     try:
         return _Reader(data[4:], _BYTE_ORDERS[data[:2]]).read(kind, 1)[0]
     except (struct.error, UnicodeDecodeError) as problem:
-        raise ValueError(f"a message of {len(data)} bytes is no {kind}") from problem
+        raise ValueError(f"a message of {len(data)} bytes is not a {kind}") from problem
 
 
 def _write(body: bytearray, element: str, values: Sequence[Any]) -> None:

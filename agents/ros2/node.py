@@ -59,7 +59,7 @@ class Ros2Node:
             self._participant = DomainParticipant(number)
         except DDSException as problem:
             theirs = os.environ.get("CYCLONEDDS_URI")
-            remedy = "mend CYCLONEDDS_URI" if theirs else "give the address of an interface that `ip address` shows"
+            remedy = "fix CYCLONEDDS_URI" if theirs else "give the address of an interface that `ip address` shows"
             raise NoRosDomain(f"ROS domain {number} cannot be joined at {interface}; {remedy}") from problem
         self._discovery = BuiltinDataReader(self._participant, BuiltinTopicDcpsSubscription)
         self._readers: dict[Any, tuple[str, str]] = {}

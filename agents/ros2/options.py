@@ -66,21 +66,21 @@ class Ros2Options:
     def __post_init__(self) -> None:
         for key in ("odometry", "localisation", "command", "command_topic", "frame", "interface", "zenoh_router"):
             if not isinstance(value := getattr(self, key), str):
-                raise ValueError(f"{key} = {value!r} is no text; write it in quotes")
+                raise ValueError(f"{key} = {value!r} is not a string; write it in quotes")
         if self.command not in self.TOPICS:
-            raise ValueError(f"command = '{self.command}' is none of {', '.join(self.TOPICS)}; choose one of them")
+            raise ValueError(f"command = '{self.command}' is not one of {', '.join(self.TOPICS)}; choose one of them")
         if not (self.odometry or self.localisation):
             raise ValueError("neither odometry nor localisation has a topic; name one")
         for key in ("odometry", "localisation", "command_topic"):
             if (topic := getattr(self, key)) and not _TOPIC.fullmatch(topic):
-                raise ValueError(f"{key} = '{topic}' is no ROS topic; write it as `ros2 topic list` shows it")
+                raise ValueError(f"{key} = '{topic}' is not a ROS topic; write it as `ros2 topic list` shows it")
         for key in ("latency_s", "acceleration_m_s2", "turning_rad_s"):
             value = getattr(self, key)
             is_number = isinstance(value, int | float) and 0.0 <= value < math.inf
             if not is_number or (value == 0.0 and key != "latency_s"):
-                raise ValueError(f"{key} = {value!r} cannot be; give a positive number")
+                raise ValueError(f"{key} = {value!r} is invalid; give a positive number")
         if self.domain is not None and not (type(self.domain) is int and 0 <= self.domain <= LAST_DOMAIN):
-            raise ValueError(f"domain = {self.domain!r} cannot be; give a whole number from 0 to {LAST_DOMAIN}")
+            raise ValueError(f"domain = {self.domain!r} is invalid; give a whole number from 0 to {LAST_DOMAIN}")
         self._check_transport()
 
     def resolve(self, topic: str) -> str:
@@ -104,6 +104,6 @@ class Ros2Options:
             except ModuleNotFoundError as problem:
                 raise ValueError(f"DDS needs the module cyclonedds; {EXTRAS['cyclonedds']}") from problem
         elif not _ENDPOINT.fullmatch(self.zenoh_router):
-            raise ValueError(f"zenoh_router = '{self.zenoh_router}' is no endpoint; write it as tcp/127.0.0.1:7447")
+            raise ValueError(f"zenoh_router = '{self.zenoh_router}' is not an endpoint; write it as tcp/127.0.0.1:7447")
         elif self.interface != LOOPBACK:
             raise ValueError("interface is for DDS, and zenoh_router is for rmw_zenoh; remove one of the two")

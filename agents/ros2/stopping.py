@@ -77,7 +77,7 @@ def try_stopping(node: Node, options: Ros2Options, wait_s: float) -> Stopping:
     if (speed_m_s := _last_speed_m_s(before)) is None:
         raise Inconclusive(f"{base.odometry} is too slow for the test; publish it at 10 Hz or more")
     if not speed_m_s < STANDS_M_S:
-        raise Inconclusive(f"the robot does not stand, by {base.odometry}; end all other programs that command it")
+        raise Inconclusive(f"{base.odometry} says that the robot is moving; end all other programs that command it")
     with _deferred_signals() as received:
         try:
             began_s = time.monotonic()
@@ -89,12 +89,14 @@ def try_stopping(node: Node, options: Ros2Options, wait_s: float) -> Stopping:
         raise Inconclusive("the test was interrupted; run it again")
     speed_m_s, final_m_s = _last_speed_m_s(silence), _last_speed_m_s(base.watch(3.0 * WINDOW_S, zeros=True))
     if speed_m_s is None or silence[-1].arrived_s < began_s + SILENCE_S - WINDOW_S:
-        raise Inconclusive(f"{base.odometry} failed during the test; see that the robot stands, and run it again")
+        raise Inconclusive(
+            f"{base.odometry} failed during the test; make sure that the robot stands still, and run the test again"
+        )
     end = silence[-1].position
     moved_m = math.dist(before[-1].position, end)
     if moved_m < MOVED_M:
         remedy = "switch its motors on, release its emergency stop, and end all other programs that command it"
-        raise Inconclusive(f"the robot did not move on a command on {options.commands_to}; {remedy}")
+        raise Inconclusive(f"the robot did not move when commanded on {options.commands_to}; {remedy}")
     stood = next(sample for sample in silence if math.dist(sample.position, end) <= STANDS_M_S * WINDOW_S)
     after_s = stood.arrived_s - began_s if speed_m_s < STANDS_M_S else None
     return Stopping(moved_m, after_s, final_m_s is not None and final_m_s < STANDS_M_S)
@@ -115,7 +117,7 @@ class _Base:
                 continue
             if not heard:
                 remedy = "start the robot, and check the options odometry, domain, and interface or zenoh_router"
-                raise Inconclusive(f"nothing is heard on {self.odometry}; {remedy}")
+                raise Inconclusive(f"nothing arrives on {self.odometry}; {remedy}")
             if unheard := self.twists.unheard():
                 raise Inconclusive(unheard)
 
@@ -141,12 +143,12 @@ class _Base:
         try:
             odometry = self._subscription.take()
         except ValueError as problem:
-            raise Inconclusive(f"on {self.odometry}, {problem}; mend the node that publishes it") from problem
+            raise Inconclusive(f"on {self.odometry}, {problem}; fix the node that publishes it") from problem
         if odometry is None:
             return None
         stamp, position = odometry.header.stamp, odometry.pose.pose.position
         if not math.isfinite(position.x + position.y):
-            raise Inconclusive(f"a position on {self.odometry} is no number; mend the node that publishes it")
+            raise Inconclusive(f"a position on {self.odometry} is not a number; fix the node that publishes it")
         self._header.follow(odometry, now_s)
         return _Sample(now_s, stamp.sec + 1e-9 * stamp.nanosec, (position.x, position.y))
 

@@ -25,14 +25,15 @@ def findings(known: LearnedBounds, peer: str, speaks_for_all: bool) -> dict[str,
     if own is not None:
         said["own"] = f"{peer}'s ranges {_describe(own)}"
     if speaks_for_all and known.through_walls and not known.told_of_walls:
-        said["walls"] = "ranges come through walls, or contradict each other: they no longer prove sight"
+        said["walls"] = "ranges pass through walls or contradict each other, so a range no longer proves line of sight"
     if speaks_for_all and known.wall_span is not None:
         said["late"] = f"ranges through walls {_describe(known.wall_span)}"
     if speaks_for_all and known.common is not None:
         error_m = known.correction.error_m(float(np.mean(known.common.distances_m)))
         if abs(error_m) > known.correction.wider_m:
             said["common"] = (
-                f"all ranges to the agent read {_off(error_m)}, as if by its own radio; this is allowed for"
+                f"all ranges to the person read {_off(error_m)}, as if the person's radio were biased; "
+                "the estimate allows for this"
             )
     return said
 
@@ -40,8 +41,8 @@ def findings(known: LearnedBounds, peer: str, speaks_for_all: bool) -> dict[str,
 def _describe(span: Span) -> str:
     middle, half = 0.5 * (span.low + span.high), 0.5 * (span.high - span.low)
     if abs(middle) < NOTABLE_M:
-        return f"are up to {half:.2f} m off, and this is allowed for"
-    return f"read {_off(middle)}; they are corrected, and then up to {half:.2f} m off"
+        return f"are up to {half:.2f} m off; the estimate allows for this"
+    return f"read {_off(middle)}; after correction they are up to {half:.2f} m off"
 
 
 def _off(error_m: float) -> str:

@@ -65,9 +65,9 @@ def _common_of(said: SharedError) -> CommonError:
     covariance = np.array(said.covariance).reshape(6, 6)
     largest = float(np.abs(covariance).max())
     if np.abs(covariance - covariance.T).max() > ROUNDING * largest or said.scatter_m2 <= 0.0:
-        raise ValueError("a covariance is symmetric, and ranges scatter; leave this message out")
+        raise ValueError("the covariance is not symmetric, or the scatter is not positive; ignore this message")
     if np.linalg.eigvalsh(covariance)[0] < -ROUNDING * largest:
-        raise ValueError("a covariance has no negative variance; leave this message out")
+        raise ValueError("the covariance has a negative variance; ignore this message")
     remainders = tuple(Remainder(*one) for one in said.remainders_m)
     return CommonError(said.time_s, np.array(said.mean), covariance, said.scatter_m2, remainders, said.surprises)
 
@@ -86,7 +86,7 @@ def radios_of(said: KnownRadios | None, stated: LearnedBounds) -> LearnedBounds:
         return stated
     spans = (*(one.span_m for one in said.radios), said.hidden_span_m)
     if any(span is not None and not span[1] - span[0] >= 2.0 * stated.bound_m - ROUNDING_M for span in spans):
-        raise ValueError("errors are taken to lie in less than the stated bound; leave this message out")
+        raise ValueError("an error interval is narrower than the stated bound; ignore this message")
     return replace(
         stated,
         errors=tuple((one.owner, one.errors_m) for one in said.radios),

@@ -42,7 +42,7 @@ def chain_concerns(
     Args:
         chain: has looked at the chain just now.
         plan: the last order; None: there has been none.
-        agent: name of the agent.
+        agent: what the texts call the person.
         last: where it was last, and how long ago; None: nothing is known.
         places: position of the base station, of each router and of each robot that is heard, metres.
         text: the chain in words.
@@ -50,14 +50,14 @@ def chain_concerns(
     concerns = []
     if chain.dead:
         links = ", ".join(" and ".join(ends) for ends in chain.dead)
-        remedy = "see what stops radio between them; if there is another way, the team takes that"
-        concerns.append(Concern("link_dead", f"{links} see each other, but do not hear each other", remedy))
+        remedy = "check what blocks the radio between them; the team uses another link if there is one"
+        concerns.append(Concern("link_dead", f"{links} have line of sight, but no radio contact", remedy))
     if chain.silent:
-        remedy = "see whether it has power; the team does without it if it can"
-        concerns.append(Concern("router_silent", f"nobody is heard over {', '.join(chain.silent)}", remedy))
+        remedy = "check that it has power; the team avoids it where possible"
+        concerns.append(Concern("router_silent", f"no messages arrive via {', '.join(chain.silent)}", remedy))
     instructions = () if plan is None else plan.instructions
     if not chain.joined:
-        remedy = "see whether the base station is on, and in reach of the network; the robots go on without it"
+        remedy = "check that the base station is on and within network range; the robots continue without it"
         concerns.append(Concern("chain_broken", f"the chain is {text}", remedy))
     elif chain.holds is False and last is not None:
         near = min(chain.joined, key=lambda name: math.dist(places[name], last.center))
@@ -66,21 +66,21 @@ def chain_concerns(
     searches = plan is not None and plan.why is not None and plan.why.searches
     if last is None or last.age_s > UNHEARD_S:
         known = "yet" if last is None else f"for {describe_time(last.age_s)}"
-        where = "" if last is None else f"; it was near {describe_place(last.center)}"
-        remedy = f"ask {agent} by other means where it is, and see whether its radio is on"
+        where = "" if last is None else f"; last known position: {describe_place(last.center)}"
+        remedy = f"reach {agent} by other means, ask for the position, and check that the ranging radio is on"
         if searches and Instruction(what="hold") not in instructions:
             remedy += "; robots are searching meanwhile"
         patience_s = UNHEARD_S if last is None else 0.0
-        unheard = Concern("agent_unheard", f"nobody has heard of {agent} {known}{where}", remedy, patience_s=patience_s)
+        unheard = Concern("agent_unheard", f"no signal from {agent} {known}{where}", remedy, patience_s=patience_s)
         concerns.append(_under_orders(unheard, instructions))
     if plan is None or plan.decision == 0 or plan.serves or searches:
         return concerns
     needed, there = plan.relays_needed, len(plan.relays)
     if needed > there or plan.why is None or not plan.why.meets:
-        text = f"no chain of robots reaches {agent} where it is"
+        text = f"the planned chain does not reach {agent}"
         remedy = f"ask {agent} to come back"
         if needed > there:
-            text = f"{agent} is {count_relays(needed)} away from the base station, and the team has {there}"
+            text = f"a chain to {agent} needs {count_relays(needed)}, but the team has {there}"
             remedy += ", or send more robots"
         concerns.append(_under_orders(Concern("out_of_reach", text, remedy), instructions))
     return concerns
@@ -93,7 +93,7 @@ def _under_orders(concern: Concern, instructions: Sequence[Instruction]) -> Conc
     if "hold" in for_all:
         cause, remedy = "the robots cannot follow, because an operator has ordered them to hold", "the team"
     elif "meet" in for_all:
-        cause, remedy = "the robots do not follow, because an operator has sent them to a meeting place", "the team"
+        cause, remedy = "the robots do not follow, because an operator has sent them to a meeting point", "the team"
     elif robots:
         remedy = ", ".join(robots) if len(robots) <= MOST_NAMED else f"{len(robots)} robots"
         cause = f"an operator's order keeps {remedy} from helping"
@@ -110,7 +110,7 @@ def way_concerns(
     Args:
         standing: robot that does not get on → its position, metres.
         order: the last order of the leader; None: there has been none.
-        agent: name of the agent.
+        agent: what the texts call the person.
         last: where it was last, and how long ago; None: nothing is known.
     """
     if order is None or last is None or last.age_s > UNHEARD_S:
@@ -124,7 +124,7 @@ def way_concerns(
         if place is None or math.dist(place, goal) < THERE_M or math.dist(place, last.center) > BESIDE_M:
             continue
         where, there = describe_place(last.center), describe_place(goal)
-        text = f"{robot} is on its way to {there}, and does not get past {agent} near {where}"
+        text = f"{robot} is on its way to {there}, but cannot get past {agent} near {where}"
         concerns.append(Concern("agent_in_way", text, f"ask {agent} to make room", robot))
     return concerns
 
@@ -142,36 +142,36 @@ def robot_concerns(
     """
     concerns = []
     for robot, place in last_places.items():
-        last = "" if place is None else f"; it was last at {describe_place(place)}"
+        last = "" if place is None else f"; last known position: {describe_place(place)}"
         if robot in silent:
-            remedy = "see whether it is on, and in reach of the network; the others go on without it"
-            concerns.append(Concern("robot_silent", f"{robot} is not heard{last}", remedy, robot))
+            remedy = "check that it is on and within network range; the other robots continue without it"
+            concerns.append(Concern("robot_silent", f"lost contact with {robot}{last}", remedy, robot))
         elif robot in lost:
-            remedy = "tell its localisation where it is, or bring it to a place that it knows"
-            concerns.append(Concern("robot_lost", f"{robot} does not know where it is{last}", remedy, robot))
+            remedy = "give its localisation an initial pose, or move it to a position that it recognises"
+            concerns.append(Concern("robot_lost", f"{robot} is not localised{last}", remedy, robot))
         elif robot in aside:
-            remedy = "see what holds it up, and free it; the others drive around it"
-            concerns.append(Concern("robot_stuck", f"{robot} does not get on{last}", remedy, robot))
+            remedy = "check what blocks it, and free it; the other robots drive around it"
+            concerns.append(Concern("robot_stuck", f"{robot} is stuck{last}", remedy, robot))
     return concerns
 
 
 def voter_concerns(mission: Mission, roster: Roster, there: int, *, led: bool) -> list[Concern]:
     """What is wrong with leading, given how many voters of the roster are there."""
     voters, needed = len(roster.voters), roster.majority
-    count = f"{there} of {voters} voters are there, {needed} are needed"
+    count = f"{there} of {voters} voters are reachable, and a majority is {needed}"
     if not led and there >= needed:
         remedy = (
-            "see whether a machine or the network is too busy, or a disk full or slow: votes are written, and have to "
-            "arrive, within a quarter of a second"
+            "check for an overloaded machine or network, and for a full or slow disk: a vote must be written and "
+            "delivered within a quarter of a second"
         )
-        return [Concern("nobody_leads", f"nobody leads, though {count}", remedy)]
+        return [Concern("nobody_leads", f"the team has no leader, although {count}", remedy)]
     if not led:
         remedy = (
-            "start the silent ones again, or mend the network between them; the robots hold, and go back the way they "
-            f"came after {mission.retreat_after_s:g} s"
+            "restart the silent peers, or repair the network; the robots hold, and retreat along their paths "
+            f"after {mission.retreat_after_s:g} s"
         )
-        return [Concern("nobody_leads", f"nobody leads: {count}", remedy)]
+        return [Concern("nobody_leads", f"the team has no leader: {count}", remedy)]
     if there == needed < voters:
-        remedy = "bring a silent one back before another fails"
-        return [Concern("few_voters", f"if one more robot fails, nobody can lead: {count}", remedy)]
+        remedy = "bring a silent peer back before another one fails"
+        return [Concern("few_voters", f"if one more robot fails, no leader can be elected: {count}", remedy)]
     return []

@@ -28,6 +28,7 @@ from agents.team.link_watch import LinkWatch
 from agents.team.routers import known_routers
 from agents.team.standing_orders import StandingOrders
 from agents.tree.surroundings import OwnBody
+from agents.wording import PERSON
 from planning.links.link_model import LinkModel
 from protocol.election.membership import Presence
 from protocol.messages import AlarmReport, ChainReport, EstimateReport, Point
@@ -233,9 +234,9 @@ class SituationReports:
         stuck = self._leading.aside.keys() - {order.robot for order in instructed}
         concerns = [
             *chain_concerns(
-                self._chain, latest, self._agent, last, {**known_routers(self._mission, latest), **places}, chain.text
+                self._chain, latest, PERSON, last, {**known_routers(self._mission, latest), **places}, chain.text
             ),
-            *way_concerns(self._standstill.look(places, now_s), latest, self._agent, last),
+            *way_concerns(self._standstill.look(places, now_s), latest, PERSON, last),
             *robot_concerns(stood, silent, lost, stuck),
             *voter_concerns(self._mission, self._voters, 1 + len(self._robots) - len(silent), led=led or not speaks),
         ]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from agents.situation.agent_in_view import AgentRegion
-from agents.wording import describe_place
+from agents.wording import PERSON, describe_place
 from protocol.messages import ChainLink, NamedEdge
 
 
@@ -31,16 +31,17 @@ def describe_chain(
     """
     where = ""
     if last is not None:
-        where = f"; {agent} was at {describe_place(last.center)} {describe_time(last.age_s)} ago"
+        where = f"; {PERSON} was at {describe_place(last.center)} {describe_time(last.age_s)} ago"
     since = f"for {describe_time(since_s)}"
     if holds:
-        return f"held {since}"
+        return f"connected {since}"
     if holds is None:
-        return f"held or broken, nobody can tell which, {since}{where}"
+        return f"uncertain {since}{where}"
     if silent is not None:
-        return f"broken {since}, as {silent} is not heard{where}"
+        return f"broken {since}, because {silent} is unreachable{where}"
     gaps = [
-        " and ".join(link.ends) + (" (no radio gets through)" if link.ends in dead else "")
+        " and ".join(PERSON if end == agent else end for end in link.ends)
+        + (" (no radio contact)" if link.ends in dead else "")
         for link in links
         if not link.sees
     ]

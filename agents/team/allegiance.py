@@ -222,13 +222,13 @@ class Allegiance:
                 case Note(level, text):
                     self._log(level, text)
                 case Leads(term):
-                    self._log("info", f"leads in epoch {term.epoch}")
+                    self._log("info", f"elected leader in epoch {term.epoch}")
                 case LeadsNoMore(reason):
-                    self._log("warning", f"leads no more: {reason}")
+                    self._log("warning", f"stepped down as leader: {reason}")
                 case Obeys(term):
-                    self._log("info", f"obeys {term.leader} in epoch {term.epoch}")
+                    self._log("info", f"following leader {term.leader} in epoch {term.epoch}")
                 case ObeysNobody(reason):
-                    self._log("warning", f"obeys nobody: {reason}")
+                    self._log("warning", reason)
 
     def _persist(self, content: bytes, token: int) -> Persist:
         """Write the voter's file with the instructions known now."""
@@ -243,9 +243,9 @@ class Allegiance:
                 case Note(level, text):
                     self._log(level, text)
                 case Restarted(peer, incarnation):
-                    self._log("info", f"{peer} is incarnation {incarnation} now: what was known of its plans is void")
+                    self._log("info", f"{peer} restarted as incarnation {incarnation}: its earlier plans are discarded")
                 case Changed(peer, before, presence, reason):
-                    self._log(_gravity(before, presence), f"{peer} is {presence.value}: {reason}")
+                    self._log(_gravity(before, presence), _describe_presence(peer, presence, reason))
 
     def _note_terms(self, lease_until_s: float, obeyed_until_s: float, now_s: float) -> None:
         """Record who leads and who is obeyed if that has changed.
@@ -277,6 +277,10 @@ def _is_later(heard: Instructed | None, known: Instructed | None) -> bool:
         return heard is not None
     after, before = heard.authority, known.authority
     return (after.epoch, after.sequence) > (before.epoch, before.sequence)
+
+
+def _describe_presence(peer: str, presence: Presence, reason: str) -> str:
+    return f"lost contact with {peer}" if presence is Presence.GONE else f"{peer} is {presence.value}: {reason}"
 
 
 def _gravity(before: Presence, presence: Presence) -> Literal["debug", "info", "warning"]:

@@ -76,7 +76,7 @@ class StandingOrders:
         if not refusal or overtaken or (envelope.sender, refusal) == self._refused:
             return ()
         self._refused = envelope.sender, refusal
-        text = f"does not take the orders of {envelope.sender} in epoch {orders.authority.epoch}: they are {refusal}"
+        text = f"refused an order of {envelope.sender} in epoch {orders.authority.epoch}: {refusal}"
         return (Record(LogLine(level="info", text=text)),)
 
     def _judge(self, orders: DeploymentOrder, sender: str, incarnation: int, now_s: float) -> str:

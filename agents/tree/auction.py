@@ -189,7 +189,7 @@ class Auctioneer:
         """Bid what the job has found."""
         order, self._bidding = self._bidding, None
         if done.failure or order is None:
-            self._log(f"could not look for an offer: {done.failure}")
+            self._log(f"could not compute a bid: {done.failure}")
             return
         self._bid = Bid(epoch=order[0], auction=order[1], offers=done.result)
         term = self._allegiance.term

@@ -79,7 +79,7 @@ def _judge(scene: Scene, name: str, link: NewLink) -> LinkView:
         return LinkView(peer=name, verdict="refuses", reason=f"{name} cannot be linked to itself")
     stage = _first_stage(scene, link.ends)
     if stage is None:
-        what = "where they stand" if scene.motion is None else "where they come to a stop"
+        what = "at their current positions" if scene.motion is None else "at their final positions"
         too_far = ", or are too far apart" if LinkModel.of(scene.environment).is_limited else ""
         return LinkView(
             peer=other, verdict="refuses", reason=f"{name} and {other} do not see each other {what}{too_far}"

@@ -273,7 +273,7 @@ class TeamTree:
         if self._allegiance.take("topology", word.authority, sender, incarnation, word.warrant, now_s):
             return
         fault = self.held.take(word)
-        self._complain("warning", f"does not take the word of {sender}: ", fault)
+        self._complain("warning", f"refused the tree of {sender}: ", fault)
         if word.proposal is not None or word.authority.epoch != self._epoch:
             self._answer_at_s = AT_ONCE_S
         self._epoch = word.authority.epoch
@@ -294,10 +294,10 @@ class TeamTree:
         if judging is None:
             return
         number, links = judging
-        self._complain("error", "links could not be judged: ", done.failure)
+        self._complain("error", "links could not be checked: ", done.failure)
         views: tuple[LinkView, ...] = () if done.failure else done.result
         if done.failure:  # a link that cannot be judged is refused, so that nobody tries it again
-            why = f"{self._name} could not judge it: {done.failure}"[:500]
+            why = f"{self._name} could not check the link: {done.failure}"[:500]
             others = (next((end for end in link.ends if end != self._name), self._name) for link in links)
             views = tuple(LinkView(peer=other, verdict="refuses", reason=why) for other in others)
         self.held.judge(number, views)
@@ -310,9 +310,9 @@ class TeamTree:
         self._news = True
         stages: Sequence[int | None] = [None] * len(wish.edges) if done.failure else done.result
         blind = [edge for edge, stage in zip(wish.edges, stages, strict=True) if stage is None]
-        why = done.failure or "their ends do not see each other where they come to a stop"
+        why = done.failure or "their ends do not see each other at their final positions"
         fault = f"{in_words(blind)}: {why}" if blind else ""
-        self._complain("warning", "does not propose the links ", fault)
+        self._complain("warning", "cannot propose the links ", fault)
         if fault:
             return
         motion, epoch = wish.motion, self._term.epoch

@@ -58,7 +58,7 @@ class LinkTable:
         with file.open("r+b" if create else "rb") as opened:
             self._cells = mmap.mmap(opened.fileno(), 0, access=mmap.ACCESS_WRITE if create else mmap.ACCESS_READ)
         if len(self._cells) != size:
-            raise ValueError(f"{file}: is no table of the links of {len(names)} peers; remove it")
+            raise ValueError(f"{file}: is not a table of the links of {len(names)} peers; remove it")
 
     def lost_percent(self, speaker: str, hearer: str) -> int:
         """Percentage of the speaker's publications that the hearer loses; 0 if one of them is no peer."""

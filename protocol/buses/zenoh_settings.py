@@ -137,14 +137,14 @@ def _settings(listen: str | None, others: Sequence[str]) -> dict[str, Any]:
 def _check(endpoint: str) -> None:
     match = _ENDPOINT.match(endpoint)
     if match is None or not 0 < int(match["port"]) < 65536:
-        raise BusUnavailable(f"'{endpoint}' is no endpoint: write it as tcp/HOST:PORT, e.g. tcp/127.0.0.1:17447")
+        raise BusUnavailable(f"'{endpoint}' is not an endpoint: write it as tcp/HOST:PORT, e.g. tcp/127.0.0.1:17447")
 
 
 def _explanation(listen: str | None, others: Sequence[str], problem: str) -> str:
     if "Address already in use" in problem:
         return f"port of {listen} is taken by another program: end that program or choose another port"
     if "Cannot assign requested address" in problem:
-        return f"{listen} is no address of this machine: listen on one of its own, e.g. 127.0.0.1"
+        return f"{listen} is not an address of this machine: listen on one of its own, e.g. 127.0.0.1"
     if "Permission denied" in problem:
         return f"this user may not listen on {listen}: choose a port above 1023"
     endpoints = ", ".join([*([] if listen is None else [listen]), *others])

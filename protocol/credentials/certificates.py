@@ -91,7 +91,7 @@ def read_credential(certificate_pem: bytes, key_pem: bytes) -> Credential:
     try:
         key = load_pem_private_key(key_pem, password=None)
     except (ValueError, TypeError) as problem:
-        raise KeyFault("is no unencrypted private key") from problem
+        raise KeyFault("is not an unencrypted private key") from problem
     if not isinstance(key, Ed25519PrivateKey) or key.public_key() != certificate.public_key():
         raise KeyFault("is not the key of its certificate")
     return Credential(certificate, key)
@@ -102,7 +102,7 @@ def read_certificate(pem: bytes) -> x509.Certificate:
     try:
         return x509.load_pem_x509_certificate(pem)
     except ValueError as problem:
-        raise KeyFault("is no certificate") from problem
+        raise KeyFault("is not a certificate") from problem
 
 
 def recognise(certificate: x509.Certificate, authority: x509.Certificate) -> Certified | None:

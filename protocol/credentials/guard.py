@@ -76,7 +76,7 @@ class Guard:
         self._voters = frozenset(voters)
         self._shared_keys = shared_keys
         self._known: dict[bytes, Certified | None] = {}
-        """Certificate → what it says; None if it is of another authority."""
+        """Certificate → what it says; None if it was issued by another authority."""
         self._signed_us: dict[str, int] = {}
         """Key → time of the last message under it."""
         self._promises: dict[tuple[str, SealedVote], Term | None] = {}
@@ -102,7 +102,7 @@ class Guard:
         if known is None or refusal:
             return refusal
         if not known.holder.may_say(key):
-            return f"{known.holder.name} has signed it, and may not say that"
+            return f"{known.holder.name} signed it, but may not publish on this key"
         if not self._is_tagged(known, key, payload, seal) and not _is_signed(known, key, payload, seal):
             return ALTERED
         if abs(now_s - 1e-6 * seal.signed_us) > FRESH_S:
@@ -114,7 +114,7 @@ class Guard:
                 self._signed_us.clear()
             self._signed_us[key] = seal.signed_us
         if keys.route(key)[0] == "deployment" and not self._is_elected(key, payload, seal, now_s):
-            return "no majority has elected its sender"
+            return "its sender was not elected by a majority"
         if self._shared_keys is not None and seal.introduction is not None:
             self._shared_keys.meet(known, seal.introduction)
         return ""
@@ -133,7 +133,7 @@ class Guard:
     def doubt(self, known: Certified | None, now_s: float) -> Doubt:
         """Why a certificate counts for nothing now; empty: it counts."""
         if known is None:
-            return "its certificate is of another authority"
+            return "its certificate was issued by another authority"
         if known.made_ns <= self.revoked.get(known.holder.name, -1):
             return f"the certificate of {known.holder.name} was revoked"
         if now_s > known.ends_s:

@@ -253,12 +253,12 @@ class Election:
         self._voter.fail(now_s + REST_AFTER_FAILURE_S)
         if not self._failing:
             self._failing = True
-            text = f"{self._name} does not vote, because it cannot keep its promises on disk ({failure})"
-            self._effects.append(Note("error", f"{text}; it keeps trying: make room, or make the file writable"))
+            text = f"{self._name} does not vote, because it cannot store its votes on disk ({failure})"
+            self._effects.append(Note("error", f"{text}; it keeps trying: free disk space, or make the file writable"))
         if self.standing is Standing.CANDIDATE:
             self._withdraw(now_s)
         elif self.standing is Standing.LEADING:
-            self._end_term("its promise of a new epoch cannot be written")
+            self._end_term("its vote for a new epoch could not be written to disk")
         self._go(ElectionOccurrence.WRITE_FAILED, now_s)
 
     def _keep_time(self, now_s: float) -> None:
@@ -271,7 +271,7 @@ class Election:
             self._withdraw(now_s)
             self._go(ElectionOccurrence.NOT_ELECTED, now_s)
         elif self.standing is Standing.LEADING and now_s >= self.lease_until_s:
-            self._end_term("no majority has renewed its lease")
+            self._end_term("no majority renewed the leader lease")
             self._go(ElectionOccurrence.LEASE_ENDED, now_s)
         if self.standing is Standing.WAITING and self._voter.is_free(now_s) and now_s >= self._stands_at_s:
             self._next_round_s = now_s

@@ -161,12 +161,12 @@ class Membership:
                 known.token = True
                 if known.presence is not Presence.PRESENT:
                     return self._change(
-                        peer, known, Presence.SILENT, "its token has appeared, and nothing is heard yet"
+                        peer, known, Presence.SILENT, "it has connected, but no message has arrived yet"
                     )
             case PeerVanished(peer):
                 held, known.token = known.token, False
                 if known.presence is Presence.SILENT:
-                    return self._change(peer, known, Presence.GONE, "silent, and its token has gone too")
+                    return self._change(peer, known, Presence.GONE, "it was silent, and has disconnected")
                 if known.presence is Presence.PRESENT and held:
                     sooner_s = known.quiet_at_s - (SILENT_AFTER - GONE_AFTER) * self._heartbeat_s
                     known.quiet_at_s = max(sooner_s, now_s + LAST_WORDS * self._heartbeat_s)
@@ -183,9 +183,9 @@ class Membership:
         if known.token:
             quiet_s = SILENT_AFTER * self._heartbeat_s
             return self._change(
-                peer, known, Presence.SILENT, f"nothing heard for {quiet_s:.3g} s, yet its token is held"
+                peer, known, Presence.SILENT, f"no message for {quiet_s:.3g} s, although it is still connected"
             )
-        return self._change(peer, known, Presence.GONE, "its token has gone, and nothing more is heard")
+        return self._change(peer, known, Presence.GONE, "it has disconnected, and no messages arrive")
 
     def _change(self, peer: str, known: _Known, presence: Presence, reason: str) -> list[MembershipEffect]:
         before, known.presence = known.presence, presence
@@ -204,5 +204,5 @@ class Membership:
 
 def _why_present(before: Presence, restarted: bool) -> str:
     if before is Presence.UNKNOWN:
-        return "heard for the first time"
-    return "heard again, started anew" if restarted else "heard again"
+        return "first message received"
+    return "contact restored after a restart" if restarted else "contact restored"

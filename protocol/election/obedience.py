@@ -26,11 +26,11 @@ MARK_EVERY_S: Final = 0.01
 
 OrderRefusal: TypeAlias = Literal[
     "",
-    "of another leader than it names",
-    "of a leader that it has not promised its vote",
-    "stale: its warrant has run out or was never for this process",
-    "of an earlier epoch than the one obeyed before",
-    "older than an order taken before",
+    "its sender is not the leader that it names",
+    "this peer has not voted for that leader",
+    "stale: its fencing token has expired, or was not issued for this process",
+    "its epoch is older than that of the last leader",
+    "a newer order has already been accepted",
 ]
 """Why an order is refused; empty: it is accepted."""
 
@@ -91,14 +91,14 @@ class Obedience:
     def heed(self, term: Term, warrant: Warrant, now_s: float) -> OrderRefusal:
         """Check a peer's claim to lead, and obey it if the claim is valid."""
         if self._voter is not None and not self._voter.has_promised(term):
-            return "of a leader that it has not promised its vote"
+            return "this peer has not voted for that leader"
         until_s = self._end_s(warrant)
         if now_s >= until_s:
-            return "stale: its warrant has run out or was never for this process"
+            return "stale: its fencing token has expired, or was not issued for this process"
         if self.last is None or term.epoch > self.last.epoch:
             self.last, self.until_s = term, until_s
         elif term != self.last:
-            return "of an earlier epoch than the one obeyed before"
+            return "its epoch is older than that of the last leader"
         self.until_s = max(self.until_s, until_s)
         return ""
 
@@ -116,13 +116,13 @@ class Obedience:
             now_s: when it arrived.
         """
         if authority.leader != term.leader:
-            return "of another leader than it names"
+            return "its sender is not the leader that it names"
         refusal = self.heed(term, warrant, now_s)
         if refusal:
             return refusal
         order = (authority.epoch, authority.sequence)
         if order <= self._taken.get(kind, (-1, -1)):
-            return "older than an order taken before"
+            return "a newer order has already been accepted"
         self._taken[kind] = order
         return ""
 
@@ -138,7 +138,7 @@ class Obedience:
             return []
         if self._told is not None:
             return [Obeys(self._told)]
-        return [ObeysNobody(f"no word in time from {before.leader}")] if before is not None else []
+        return [ObeysNobody(f"leader lease expired (last leader: {before.leader})")] if before is not None else []
 
     def _end_s(self, warrant: Warrant) -> float:
         for heard in warrant.marks:

@@ -77,16 +77,16 @@ def decode_promise(content: bytes | None, *, file: str, team: str, voter: str, i
     )
     line, newline, checksum = content.partition(b"\n")
     if not newline or len(checksum) < len(_checksum(line)):
-        raise VoterFileFault(f"{file} is cut short after {len(content)} bytes; {anew}")
+        raise VoterFileFault(f"{file} is truncated after {len(content)} bytes; {anew}")
     if len(content) > MAXIMUM_BYTES or checksum != _checksum(line):
         raise VoterFileFault(f"{file} is damaged, its checksum is wrong; {anew}")
     try:
         found = _read(content)
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as problem:
-        raise VoterFileFault(f"{file} is of another version of Sightline ({problem}); {anew}") from problem
+        raise VoterFileFault(f"{file} was written by another version of Sightline ({problem}); {anew}") from problem
     if (found.team, found.voter) != (team, voter):
         raise VoterFileFault(
-            f"{file} holds the promises of {found.voter} of team {found.team}, not those of {voter} of team {team}; "
+            f"{file} holds the votes of {found.voter} of team {found.team}, not those of {voter} of team {team}; "
             "name the folder of the right run"
         )
     if found.incarnation >= incarnation:

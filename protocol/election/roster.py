@@ -41,7 +41,7 @@ class Roster:
                     "than one vote"
                 )
         if not self.voters:
-            raise RosterFault("the roster has no voter, so nobody can lead: list the base station or a robot")
+            raise RosterFault("the roster has no voter, so no leader can be elected: list the base station or a robot")
 
     @property
     def names(self) -> tuple[str, ...]:
@@ -56,10 +56,10 @@ class Roster:
     def describe_majority(self) -> str:
         """One sentence on the size of the majority, and its consequence if the team splits into halves."""
         voters = len(self.voters)
-        text = f"{self.majority} of {voters} voters make a leader"
+        text = f"{self.majority} of {voters} voters are needed to elect a leader"
         if voters % 2:
-            return f"{text}: the team goes on without any {voters - self.majority} of them"
+            return f"{text}: the team tolerates the loss of any {voters - self.majority}"
         return (
-            f"{text}: if the team splits into two halves of {voters // 2}, neither has a majority and all hold; "
-            "one voter more or less would let one part go on"
+            f"{text}: if the team splits into two halves of {voters // 2}, neither has a majority and all robots hold; "
+            "one voter more or less would let one part continue"
         )

@@ -202,7 +202,7 @@ def decode_order(payload: bytes) -> Envelope:
             asked = msgspec.json.decode(payload, type=_AskingEnvelope)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
             raise problem from None
-        fault = f"{problem}; an order is to hold, go, leave, meet or go_on, with robot and place where it needs them"
+        fault = f"{problem}; an order is hold, go, leave, meet or go_on, with 'robot' and 'place' where needed"
         order = UnreadableOrder(correlation=asked.body.correlation, what="hold", fault=fault)
         return Envelope(
             sender=asked.sender, incarnation=asked.incarnation, sequence=asked.sequence, sent_at_s=asked.sent_at_s,

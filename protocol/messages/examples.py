@@ -95,7 +95,7 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
         lower_bound_m=11.4,
         relays_needed=1,
         why=ChainReason(agent=(9.0, 3.5), ahead_m=4.0),
-        reason="1 relay for the agent at (9, 3.5) m and all its way 4.0 m on",
+        reason="1 relay for the person at (9.0, 3.5) m and the next 4.0 m of the route",
         motion=OrderedMotion(
             plan=3,
             revision=1,
@@ -140,14 +140,14 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
             number=(3, 1),
             members=("base", "robot1", "agent"),
             edges=(("base", "robot1"), ("robot1", "agent")),
-            reason="1 relay needed for the agent at (9, 3.5) m",
+            reason="1 relay for the person at (9.0, 3.5) m",
         ),
         proposal=TreeProposal(
             tree=MemberTree(
                 number=(3, 2),
                 members=("base", "robot1", "robot2", "agent"),
                 edges=(("base", "robot1"), ("robot1", "robot2"), ("robot2", "agent")),
-                reason="2 relays for the agent 4 m on from (9, 3.5) m",
+                reason="2 relays for the person's route 4.0 m ahead of (9.0, 3.5) m",
             ),
             links=(
                 NewLink(ends=("robot1", "robot2"), since=Milestone(epoch=3, plan=1, revision=4, stage=12)),
@@ -165,7 +165,7 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
             number=(3, 1),
             members=("base", "robot1", "agent"),
             edges=(("base", "robot1"), ("robot1", "agent")),
-            reason="1 relay needed for the agent at (9, 3.5) m",
+            reason="1 relay for the person at (9.0, 3.5) m",
         ),
     ),
     Auction(
@@ -255,7 +255,7 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
         ),
         last_place=(9.1, 3.4),
         last_place_s=0.11,
-        text="broken between robot2 and robot5 for 3.2 s; agent at (9.1, 3.4) m",
+        text="broken between robot2 and robot5 for 3.2 s; the person was at (9.1, 3.4) m 0.2 s ago",
     ),
     AlarmReport(
         epoch=3,
@@ -263,8 +263,8 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
             Alarm(
                 cause="robot_silent",
                 who="robot3",
-                text="robot3 is not heard; it was last at (4.0, 2.5) m",
-                remedy="see whether it is switched on and reaches the network; the others do without it",
+                text="lost contact with robot3; last known position: (4.0, 2.5) m",
+                remedy="check that it is on and within network range; the other robots continue without it",
                 since_s=7.5,
             ),
         ),

@@ -38,7 +38,7 @@ encode = msgspec.json.Encoder().encode
 BEAT_S: Final = 0.1
 """A peer that has said nothing for so long says that it is there."""
 
-FOREIGN: Final = "it is not the message that it is taken for"
+FOREIGN: Final = "it does not match its relaying header"
 
 News: TypeAlias = Parcel | PeerAppeared | PeerVanished | Refused
 """What a peer has not heard before."""

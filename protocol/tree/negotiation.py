@@ -269,13 +269,13 @@ class Negotiation:
             number=(self._epoch, self._sequence), members=wish.members, edges=wish.edges, reason=wish.reason[:500]
         )
         if fault := find_fault(tree):
-            raise InvalidProposal(f"what is proposed is no tree: {fault}")
+            raise InvalidProposal(f"the proposed links are not a tree: {fault}")
         before = self.committed
         kept = before.edges if before is not None and self._confirmed_here(before) else ()
         links = without(tree.edges, kept)
         for edge in links:
             if not (self._voices | wish.absent).intersection(edge):
-                raise InvalidProposal(f"nobody can confirm the link {in_words([edge])}")
+                raise InvalidProposal(f"no peer can confirm the link {in_words([edge])}")
         proposal = TreeProposal(
             tree=tree,
             links=tuple(NewLink(ends=edge, since=wish.since.get(frozenset(edge))) for edge in links),
@@ -368,5 +368,7 @@ class Negotiation:
         ]
         number = max(left, default=None)
         if number is not None and (self.committed is None or number > self.committed.number):
-            text = f"proposal {number[1]} of epoch {number[0]} is given up: its leader left it open"
+            text = (
+                f"proposal {number[1]} of epoch {number[0]} was abandoned: the leader of that epoch did not finish it"
+            )
             self._effects.append(Note("info", text))

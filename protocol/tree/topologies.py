@@ -21,13 +21,13 @@ def find_fault(tree: MemberTree) -> str:
     """Why this is no tree that joins exactly its members; empty if it is one. O(n²)."""
     for member, count in Counter(tree.members).items():
         if count > 1:
-            return f"{member} is a member {count} times"
+            return f"{member} is listed {count} times as a member"
     for one, other in tree.edges:
         if one == other:
             return f"{one} is linked with itself"
         for end in (one, other):
             if end not in tree.members:
-                return f"{end} has a link and is no member"
+                return f"{end} has a link, but is not a member"
     reached = [tree.members[0]]
     for member in reached:
         for edge in tree.edges:
@@ -36,9 +36,9 @@ def find_fault(tree: MemberTree) -> str:
                 if other not in reached:
                     reached.append(other)
     if missing := [member for member in tree.members if member not in reached]:
-        return f"{missing[0]} is not joined to {tree.members[0]}"
+        return f"{missing[0]} is not connected to {tree.members[0]}"
     if len(tree.edges) >= len(tree.members):
-        return f"{len(tree.edges)} links between {len(tree.members)} members go round in a circle"
+        return f"{len(tree.edges)} links between {len(tree.members)} members contain a cycle"
     return ""
 
 

@@ -59,7 +59,7 @@ class Sworn(Allegiance):
     ) -> str:
         order = (authority.epoch, authority.sequence)
         if order <= self._order:
-            return "older than an order taken before"
+            return "a newer order has already been accepted"
         self._order = order
         self._last = Term(epoch=authority.epoch, leader=sender, incarnation=incarnation)
         self._until_s = now_s + ORDER_LASTS_S

@@ -32,4 +32,6 @@ def test_a_peer_whose_recording_cannot_be_written_goes_on_without(
     opened = open_recorder(file, mission, agent, 0, Casting(mission, corner))
     assert isinstance(opened, NullRecorder)
     said = capsys.readouterr().err
-    assert f"{agent} goes on without a recording, {file} cannot be written" in said and "No space left" in said
+    assert (
+        f"{agent} continues without a recording, because {file} cannot be written" in said and "No space left" in said
+    )

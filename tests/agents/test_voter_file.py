@@ -61,9 +61,9 @@ def test_is_on_disk_before_it_is_said(tmp_path: Path, monkeypatch: pytest.Monkey
     ("content", "what"),
     [
         (promise(team="other"), "of team other, not those of robot1 of team team"),
-        (promise(voter="robot2"), "holds the promises of robot2"),
+        (promise(voter="robot2"), "holds the votes of robot2"),
         (promise(incarnation=5), "was written by incarnation 5 of robot1, and this is incarnation 1"),
-        (promise()[:-20], "is cut short"),
+        (promise()[:-20], "is truncated"),
         (promise().replace(b"3", b"4", 1), "is damaged"),
     ],
 )
@@ -82,7 +82,7 @@ def test_who_cannot_write_does_not_join(tmp_path: Path, monkeypatch: pytest.Monk
         raise OSError(28, "No space left on device")
 
     monkeypatch.setattr(os, "fsync", full)
-    with pytest.raises(VoterFileFault, match=r"No space left on device.*make room"):
+    with pytest.raises(VoterFileFault, match=r"No space left on device.*free disk space"):
         VoterFile(tmp_path, "robot1").read(team="team", incarnation=0)
 
 

@@ -27,38 +27,38 @@ def plan(relays: int, needed: int, why: ChainReason | None, serves: bool = True)
 @pytest.mark.parametrize(
     ("relays", "why", "text"),
     [
-        (0, {}, "no relay needed for the agent at (9, 3.46) m"),
-        (1, {}, "1 relay for the agent at (9, 3.46) m"),
-        (2, {"ahead_m": 4.0}, "2 relays for the agent at (9, 3.46) m and all its way 4.0 m on"),
-        (2, {"ahead_m": 4.0, "whole": False}, "2 relays for the agent 4.0 m on from (9, 3.46) m"),
-        (1, {"agent": None}, "1 relay for an agent of which nothing is known yet"),
-        (1, {"estimate_m2": 0.5}, "1 relay for the estimate of 0.50 m² around (9, 3.46) m"),
+        (0, {}, "no relay needed for the person at (9.0, 3.5) m"),
+        (1, {}, "1 relay for the person at (9.0, 3.5) m"),
+        (2, {"ahead_m": 4.0}, "2 relays for the person at (9.0, 3.5) m and the next 4.0 m of the route"),
+        (2, {"ahead_m": 4.0, "whole": False}, "2 relays for the person's route 4.0 m ahead of (9.0, 3.5) m"),
+        (1, {"agent": None}, "1 relay for a person whose position is not known yet"),
+        (1, {"estimate_m2": 0.5}, "1 relay for the estimate of 0.50 m² around (9.0, 3.5) m"),
         (
             1,
             {"estimate_m2": 0.5, "ahead_m": 1.5},
-            "1 relay for the estimate of 0.50 m² around (9, 3.46) m and all within 1.5 m of it",
+            "1 relay for the estimate of 0.50 m² around (9.0, 3.5) m and everything within 1.5 m of it",
         ),
         (
             1,
             {"estimate_m2": 0.5, "ahead_m": 7.2, "way_end": (1.0, 2.0)},
-            "1 relay for the estimate of 0.50 m² around (9, 3.46) m and the way to (1, 2) m",
+            "1 relay for the estimate of 0.50 m² around (9.0, 3.5) m and the predicted path to (1.0, 2.0) m",
         ),
         (
             3,
             {"estimate_m2": 0.5, "ahead_m": 1.5, "whole": False, "seen": 0.456},
-            "3 relays for the most of the estimate of 0.50 m² around (9, 3.46) m, 1.5 m ahead, 46% of that in sight",
+            "3 relays for most of the estimate of 0.50 m² around (9.0, 3.5) m, 1.5 m ahead (46% in sight)",
         ),
-        (1, {"searches": True}, "nobody sees the agent: the relays stay, the others look for it"),
-        (1, {"bidder": "robot0"}, "1 relay for the agent at (9, 3.46) m; the tree as it is"),
+        (1, {"searches": True}, "the person is out of sight: the relays stay, and the other robots search"),
+        (1, {"bidder": "robot0"}, "1 relay for the person at (9.0, 3.5) m; the tree is unchanged"),
         (
             1,
             {"bidder": "robot0", "added": ("robot0", "agent"), "removed": ("base", "agent")},
-            "1 relay for the agent at (9, 3.46) m; robot0–agent for base–agent, bid by robot0",
+            "1 relay for the person at (9.0, 3.5) m; link robot0–agent replaces base–agent, bid by robot0",
         ),
         (
             2,
             {"exchanged": ("robot0", "robot1")},
-            "2 relays for the agent at (9, 3.46) m; places exchanged, so that none has to overtake",
+            "2 relays for the person at (9.0, 3.5) m; robots swap goals to avoid overtaking",
         ),
     ],
 )
@@ -72,25 +72,31 @@ def test_routers_and_a_second_way_are_named() -> None:
         routers=(Router(name="router2", position=HERE),),
         second=("robot3", "robot4"),
     )
-    said = "1 relay for the agent at (9, 3.46) m, over router2; a second way over robot3 and robot4"
+    said = "1 relay for the person at (9.0, 3.5) m, via router2; a backup chain via robot3 and robot4"
     assert describe_plan(known) == said
 
 
 def test_a_chain_that_does_not_serve_says_what_is_missing() -> None:
     why = ChainReason(agent=HERE)
     assert describe_plan(plan(1, 3, why, serves=False)) == (
-        "3 relays needed and 2 missing: the chain ends before the agent"
+        "3 relays needed and 2 missing: the chain does not reach the person"
     )
     nowhere = structs.replace(plan(0, 0, why), edges=())
-    assert describe_plan(nowhere) == "no chain of relays reaches (9, 3.46) m: everybody waits"
+    assert describe_plan(nowhere) == "no chain of relays reaches the person at (9.0, 3.5) m"
     everybody = structs.replace(nowhere, why=structs.replace(why, searches=True))
-    assert describe_plan(everybody) == "nobody sees the agent: the robots leave the chain to look for it"
+    assert describe_plan(everybody) == "the person is out of sight: all robots leave the chain to search"
     outside = structs.replace(nowhere, why=structs.replace(why, off_map=True))
-    assert describe_plan(outside) == "(9, 3.46) m is outside the map: everybody waits"
+    assert describe_plan(outside) == "the person at (9.0, 3.5) m is outside the map: all robots wait"
+
+
+def test_a_chain_that_leads_elsewhere_does_not_call_the_person_unreachable() -> None:
+    """The thesis policy leads its chain to the person's goal, also while the base station sees the person."""
+    elsewhere = plan(2, 0, ChainReason(agent=(-0.04, 3.456)), serves=False)
+    assert describe_plan(elsewhere) == "the planned chain of 2 relays has no link to the person at (0.0, 3.5) m"
 
 
 def test_a_chain_of_which_no_reason_is_known_is_the_one_before() -> None:
-    assert describe_plan(plan(2, 2, None)) == "2 relays as before"
+    assert describe_plan(plan(2, 2, None)) == "2 relays, as in the last plan"
 
 
 @pytest.mark.parametrize(
@@ -101,10 +107,10 @@ def test_a_chain_of_which_no_reason_is_known_is_the_one_before() -> None:
             "robot5 refuses the link with base: a wall is between",
         ),
         (GivenUp(NegotiationOccurrence.ROUNDS_ENDED, ("robot1", "base")), "no answer in 8 rounds from robot1, base"),
-        (GivenUp(NegotiationOccurrence.WITHDRAWN), "the motion to it has ended"),
-        (GivenUp(NegotiationOccurrence.WITHDRAWN, ("base",)), "the base station is gone, and is not asked again"),
-        (GivenUp(NegotiationOccurrence.ELECTED), "the leader has a new epoch"),
-        (GivenUp(NegotiationOccurrence.LEASE_ENDED), "its leader leads no more"),
+        (GivenUp(NegotiationOccurrence.WITHDRAWN), "the motion that led to this tree has ended"),
+        (GivenUp(NegotiationOccurrence.WITHDRAWN, ("base",)), "contact with the base station was lost"),
+        (GivenUp(NegotiationOccurrence.ELECTED), "the leader was elected again, in a new epoch"),
+        (GivenUp(NegotiationOccurrence.LEASE_ENDED), "the leader that proposed it has stepped down"),
     ],
 )
 def test_a_tree_that_was_given_up_says_why(why: GivenUp, text: str) -> None:
@@ -120,7 +126,7 @@ def test_no_reason_is_too_long_for_a_message() -> None:
 def test_whoever_is_left_out_is_named_with_its_place() -> None:
     assert describe_left_out({}) == ""
     assert describe_left_out({"robot2": (1e7, -1e7)}) == (
-        "robot2 says that it is at (10000000, -10000000) m, where no robot can be, and is left out"
+        "robot2 reports the position (10000000.0, -10000000.0) m, where no robot can be"
     )
 
 

@@ -280,7 +280,7 @@ def test_a_failed_planning_job_is_shown_and_fails_the_command(scenario: Path, mo
     result = sightline("simulate", str(scenario), "--duration", "4")
     assert result.exit_code == 1
     assert re.search(r"planning failed \d+ times, first at \d\.\d\d s by base: ZeroDivisionError: \[/", result.stderr)
-    assert "the last deployment stands" in " ".join(result.stdout.split())
+    assert "the last deployment stays in force" in " ".join(result.stdout.split())
 
 
 def test_simulate_refuses_what_cannot_be_run(scenario: Path) -> None:

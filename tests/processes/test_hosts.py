@@ -115,8 +115,8 @@ def test_a_team_on_three_hosts_gets_over_a_cut(
     log = tmp_path / "host2" / "runs" / "trial-robot1" / "logs" / "robot1.log"
 
     def obeys_again() -> bool:
-        alone, _, since = log.read_text().rpartition("obeys nobody")
-        return bool(alone) and "info: obeys " in since
+        alone, _, since = log.read_text().rpartition("leader lease expired")
+        return bool(alone) and "info: following leader " in since
 
     wait_for(obeys_again, "robot1 to obey a leader again")
     run.send_signal(signal.SIGINT)

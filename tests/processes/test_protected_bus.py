@@ -127,9 +127,9 @@ def test_strangers_reach_nobody_and_false_members_are_named(
     member.put(key, false, attachment=robot1.seal(key, b"true"))
     order = f"{TEAM}/v1/robot2/deployment"
     member.put(order, false, attachment=own.seal(order, false))
-    whys = "robot2 has signed it, and may not say that", "it is not signed", "it was replayed", "it was altered"
+    whys = "robot2 signed it, but may not publish on this key", "it is not signed", "it was replayed", "it was altered"
     reasons = dict.fromkeys(whys, key)
-    reasons["no majority has elected its sender"] = order
+    reasons["its sender was not elected by a majority"] = order
     wait_for(lambda: all(Refused(to, why) in heard["base"] for why, to in reasons.items()), heard["base"])
     ours.revoke("robot2")
     reasons["the certificate of robot2 was revoked"] = own_key = f"{TEAM}/v1/robot2/state"
@@ -255,7 +255,10 @@ def test_a_program_elsewhere_moves_the_body_that_its_key_is_for(
         try:
             return driver.pose() is None
         except LookupError as problem:
-            return str(problem) == "body/v1/robot2/pose is refused: robot3_driver has signed it, and may not say that"
+            return (
+                str(problem)
+                == "body/v1/robot2/pose was refused: robot3_driver signed it, but may not publish on this key"
+            )
 
     def hears_its_own() -> bool:
         says("robot2_driver", 3.0)

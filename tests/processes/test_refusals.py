@@ -75,6 +75,6 @@ def test_each_says_why_in_one_sentence_and_ends(tmp_path: Path) -> None:
     assert json.loads(done.stdout) == dict.fromkeys(cases, WOULD_JOIN_WRONGLY), "\n".join(said["full_disk"])
     for name, words in cases.items():
         assert len(said[name]) == 2, said[name]  # the first names the process
-        assert said[name][1].startswith("robot1 does not join: ")
+        assert said[name][1].startswith("robot1 cannot join the team: ")
         assert words in said[name][1]
         assert "Traceback" not in said[name][1]

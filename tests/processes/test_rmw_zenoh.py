@@ -159,7 +159,7 @@ def test_the_driver_outlives_bad_bytes_and_a_restart_of_the_router(endpoint: str
             with contextlib.suppress(LookupError):
                 robot.pose()
 
-        with pytest.raises(ValueError, match="a message of 99 bytes is no nav_msgs/Odometry"):
+        with pytest.raises(ValueError, match="a message of 99 bytes is not a nav_msgs/Odometry"):
             wait_for(is_refused)
     with contextlib.closing(robot), open_router(endpoint) as router:
         assert drive_once(router, robot, 5.0)

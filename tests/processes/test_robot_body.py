@@ -55,7 +55,7 @@ def rest(robot: ZenohDriver) -> Pose:
 
 def test_the_body_follows_its_way_and_stands_when_nobody_speaks(driver: tuple[ZenohDriver, str]) -> None:
     robot, endpoint = driver
-    with pytest.raises(LookupError, match=f"nobody says body/v1/robot2/pose; start .* dials {endpoint}"):
+    with pytest.raises(LookupError, match=f"nothing arrives on body/v1/robot2/pose; connect .* to {endpoint}"):
         robot.pose()
     body = subprocess.Popen([sys.executable, EXAMPLE, "robot2", "--at", "3,4", "--connect", endpoint])
     try:
@@ -92,7 +92,9 @@ def test_ranges_arrive_from_where_the_body_is_and_nonsense_is_named(driver: tupl
             says("pose", '{"x": 1, "y": 2}')
             with pytest.raises(LookupError) as silence:
                 robot.pose()
-            return str(silence.value).startswith("body/v1/robot2/pose is no message: Object missing required field")
+            return str(silence.value).startswith(
+                "body/v1/robot2/pose is not a valid message: Object missing required field"
+            )
 
         wait_for(is_told_what_is_wrong)
         wait_for(knows_its_place)
@@ -103,7 +105,7 @@ def test_ranges_arrive_from_where_the_body_is_and_nonsense_is_named(driver: tupl
         (ranged,) = measured
         assert (ranged.anchor, ranged.range_m, ranged.bound_m, ranged.to) == ((1.0, 2.0), 3.5, 0.2, "agent")
         says("range", '{"range_m": "far"}')
-        with pytest.raises(ValueError, match="body/v1/robot2/range is no message: Expected `float`"):
+        with pytest.raises(ValueError, match="body/v1/robot2/range is not a valid message: Expected `float`"):
             wait_for(robot.ranges)
     finally:
         session.close()

@@ -54,7 +54,7 @@ def pose(robot: Ros2Driver) -> Pose | None:
 
 def test_a_robot_drives_released_ways_and_stands_at_their_ends() -> None:
     robot = Ros2Driver("robot2", acceleration_m_s2=3.0, turning_rad_s=3.0)
-    with pytest.raises(LookupError, match="nothing is heard on /robot2/odom"):
+    with pytest.raises(LookupError, match="nothing arrives on /robot2/odom"):
         robot.pose()
     body = subprocess.Popen([sys.executable, EXAMPLE, "robot2", "--at", "3,4"])
     try:
@@ -116,7 +116,7 @@ def test_stamped_commands_go_by_odometry_and_localisation() -> None:
         # It does not drive blindly:
         wait_for(lambda: (said := commands.take()) is not None and said.twist.linear.x == 0.0)
         odometry.write(message("nav_msgs/Odometry", pose={"pose": {"position": {"x": math.nan}}}))
-        with pytest.raises(ValueError, match="a pose has no numbers"):
+        with pytest.raises(ValueError, match="a pose is not finite"):
             wait_for(lambda: pose(robot))
         assert wait_for(is_localised_again) == Pose(5.0, 6.0, 0.0)
     finally:
@@ -124,7 +124,7 @@ def test_stamped_commands_go_by_odometry_and_localisation() -> None:
 
 
 def test_what_cannot_be_is_refused_with_a_remedy() -> None:
-    with pytest.raises(ValueError, match="command = 'joy' is none of twist, twist_stamped"):
+    with pytest.raises(ValueError, match="command = 'joy' is not one of twist, twist_stamped"):
         Ros2Driver("robot2", command="joy")
     with pytest.raises(ValueError, match="neither odometry nor localisation has a topic"):
         Ros2Driver("robot2", odometry="")

@@ -216,12 +216,12 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
         return subprocess.run(command, capture_output=True, text=True, timeout=PATIENCE_S, check=False).stdout
 
     assert order("hold") == "yes\n"
-    assert order("leave", "robot7") == "no: robot7 is no robot of this team: say one of robot1, robot2\n"
+    assert order("leave", "robot7") == "no: robot7 is not a robot of this team: choose one of robot1, robot2\n"
     assert order("go_on") == "yes\n"
 
     with closing(Page(run)) as page:
         assert page.ask(order={"what": "hold"}) == (True, "the team holds")
-        assert page.ask(order={"what": "go", "robot": "robot1"}) == (False, "say where to go")
+        assert page.ask(order={"what": "go", "robot": "robot1"}) == (False, "the order 'go' needs a position")
         assert page.ask(goal={"position": [14.0, 5.0]}) == (True, "the person goes to 14.0, 5.0")
         assert page.ask(order={"what": "go_on"})[0]
         assert page.ask(fault={"action": "heal"}) == (True, "0 faults of links ended")

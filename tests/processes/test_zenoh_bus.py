@@ -367,7 +367,7 @@ def test_a_taken_port_is_one_sentence() -> None:
         ("tcp/127.0.0.1:0", "write it as tcp/HOST:PORT"),
         ("", "write it as tcp/HOST:PORT"),
         ("carrier/pigeon:1", "zenoh cannot use the endpoints carrier/pigeon:1"),
-        ("tcp/203.0.113.1:17447", "no address of this machine"),
+        ("tcp/203.0.113.1:17447", "not an address of this machine"),
     ],
 )
 def test_unusable_endpoints_are_one_sentence(listen: str, remedy: str) -> None:

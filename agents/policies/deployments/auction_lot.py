@@ -71,13 +71,15 @@ def from_auction(auction: Auction) -> AuctionLot:
     """
     robots = {placement.robot: placement.position for placement in auction.robots}
     if unknown := [name for name in auction.standing if name not in robots]:
-        raise ValueError(f"{unknown[0]} is a relay of the chain, and its place is not said")
+        raise ValueError(f"{unknown[0]} is a relay of the chain, but its position is missing")
     if len(set(auction.standing)) < len(auction.standing):
-        raise ValueError("a robot is twice a relay of the chain")
+        raise ValueError("a robot appears twice among the relays of the chain")
     aims = []
     for aim in auction.aims:
         if len(aim.places) != len(aim.shares):
-            raise ValueError(f"an aim has {len(aim.places)} places and {len(aim.shares)} shares: give as many")
+            raise ValueError(
+                f"an aim has {len(aim.places)} positions and {len(aim.shares)} shares: give one share each"
+            )
         if abs(sum(aim.shares) - 1.0) > ROUNDING:
             raise ValueError(f"the shares of an aim add up to {sum(aim.shares):g} and not to 1")
         aims.append(Aim(np.array(aim.places), np.array(aim.shares), aim.ahead_m, ChainReason()))

@@ -89,7 +89,7 @@ def test_yields_to_the_others_and_goes_on_when_it_hears_that_they_are_farther(li
     send(life, order_2)
     life.live_until(LONG_S + 0.5)
     assert (life.driver.pose(), state(life).mode) == ((0.0, 0.0), "yielding")
-    assert life.logs[-1].text == f"has been waiting for robot2 for {LONG_S:g} s"
+    assert life.logs[-1].text == f"has waited {LONG_S:g} s for robot2"
     logs = len(life.logs)
     there = State(
         position=(6.0, 5.0), velocity=(0.0, 0.0), mode="yielding",
@@ -138,7 +138,7 @@ def test_another_leader_begins_afresh_and_until_it_does_the_robot_stands(life: L
     life.hear(order(1, go((1.0, 0.0), (1.0, 5.0)), epoch=1, leader="robot2", sender="robot2"))
     life.live_until(1.5)
     assert (life.driver.pose(), state(life).mode) == ((1.0, 0.0), "holding")
-    assert state(life).refusing == "plan 0 is new, and robot1 has not been told to hold before"
+    assert state(life).refusing == "plan 0 is new, and robot1 was not ordered to hold first"
     life.hear(order(2, epoch=1, leader="robot2", sender="robot2"))
     life.live_until(1.5)
     assert (state(life).progress, state(life).obeying) == (None, Authority(epoch=1, leader="robot2", sequence=2))
@@ -193,7 +193,7 @@ def test_holds_at_once_when_told_to_and_says_so(life: Life) -> None:
     assert (said.mode, said.velocity, said.progress, said.position) == ("holding", (0.0, 0.0), None, (0.55, 0.0))
     life.live_until(1.0)
     assert life.driver.pose() == pytest.approx((0.55, 0.0))
-    assert life.logs[-1].text == "decision 3: told to hold"
+    assert life.logs[-1].text == "decision 3: ordered to hold"
 
 
 def test_a_mind_that_hangs_does_not_drive_on(life: Life) -> None:

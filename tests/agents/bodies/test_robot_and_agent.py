@@ -42,7 +42,7 @@ def test_gives_up_its_way_to_an_agent_that_stays() -> None:
         meet(life, AGENT, 0.5 * (sequence - 2))
         life.hear(order(sequence, motion))
     assert state(life).progress is None
-    assert any("gives up its way" in line.text for line in life.logs)
+    assert any("path abandoned" in line.text for line in life.logs)
     stood_s = min(time_s for time_s, said in life.all_said(type(state(life))) if said.mode == "yielding")
     gave_up_s = min(time_s for time_s, said in life.all_said(type(state(life))) if time_s > 1.0 and not said.progress)
     assert gave_up_s - stood_s == pytest.approx(PATIENCE_S, abs=0.31)

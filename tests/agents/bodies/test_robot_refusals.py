@@ -21,7 +21,7 @@ def test_holds_when_the_motion_has_no_way_for_it(life: Life) -> None:
     life.live_until(1.0)
     assert (state(life).mode, state(life).progress, state(life).refusing) == ("holding", None, "")
     assert life.driver.pose() == pytest.approx((0.5, 0.0))
-    assert life.logs[-1].text == "decision 3 has no way for robot1: holding"
+    assert life.logs[-1].text == "decision 3 has no path for robot1: holding"
 
 
 def test_refuses_what_is_not_certified_and_says_once_why(life: Life) -> None:
@@ -36,7 +36,7 @@ def test_refuses_what_is_not_certified_and_says_once_why(life: Life) -> None:
     assert life.jobs == []
     assert (state(life).mode, state(life).refusing) == ("holding", "robot1 goes where it must not")
     assert life.driver.pose() == (0.0, 0.0)
-    assert [line.text for line in life.logs] == ["refuses revision 0 of plan 0: robot1 goes where it must not"]
+    assert [line.text for line in life.logs] == ["refused revision 0 of plan 0: robot1 goes where it must not"]
     life.hear(order(6))
     life.live_until(life.now_s)
     assert state(life).refusing == ""
@@ -53,7 +53,7 @@ def test_a_failing_judge_is_no_certificate(life: Life) -> None:
     certify(life, failure="MemoryError: none left")
     life.live_until(1.0)
     assert life.driver.pose() == (0.0, 0.0)
-    assert state(life).refusing == "it could not be certified: MemoryError: none left"
+    assert state(life).refusing == "the motion could not be certified: MemoryError: none left"
 
 
 def test_ends_what_it_has_accepted_when_it_refuses_what_comes_after(life: Life) -> None:
@@ -115,7 +115,7 @@ def test_a_robot_that_was_started_again_asks_for_a_fresh_start(life: Life) -> No
     life.live_until(1.0)
     assert life.jobs == []
     assert (state(life).mode, state(life).progress) == ("holding", None)
-    assert state(life).refusing == "plan 0 is new, and robot1 has not been told to hold before"
+    assert state(life).refusing == "plan 0 is new, and robot1 was not ordered to hold first"
 
 
 def test_holds_when_something_has_moved_it_off_its_way(life: Life) -> None:
@@ -128,7 +128,7 @@ def test_holds_when_something_has_moved_it_off_its_way(life: Life) -> None:
     x, y = life.driver.pose()
     assert math.dist((x, y), (1.0, 0.25)) < 0.11
     assert state(life).mode == "holding"
-    assert state(life).refusing == f"robot1 is {y:.2f} m off its way"
+    assert state(life).refusing == f"robot1 is {y:.2f} m off its path"
 
 
 def push(life: Life, velocity: Point, for_s: float) -> None:
@@ -166,7 +166,7 @@ def test_says_why_it_cannot_drive_back_and_asks_again(life: Life) -> None:
     place = life.driver.pose()
     life.hear(JobDone(life.jobs.pop().job, "somebody is in the way", 0.01))
     life.live_until(life.now_s + 0.2)
-    assert state(life).refusing.endswith("m off its way, and cannot drive back: somebody is in the way")
+    assert state(life).refusing.endswith("m off its path, and cannot drive back: somebody is in the way")
     assert life.driver.pose() == place
     life.live_until(life.now_s + 1.0)
     assert life.jobs, "others may have made room"

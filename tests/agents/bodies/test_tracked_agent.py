@@ -108,7 +108,7 @@ def test_refuses_a_goal_where_it_cannot_be_and_says_why(corner: Environment, goa
     (reply,) = replies(life)
     assert not reply.accepted
     assert reply.reason == (
-        f"goal ({goal[0]:.2f}, {goal[1]:.2f}) lies outside the map or nearer than 0.20 m to a wall: "
+        f"the goal ({goal[0]:.1f}, {goal[1]:.1f}) m is outside the map or closer than 0.20 m to a wall: "
         "choose a point in free space"
     )
     assert life.driver.pose() == START

@@ -36,7 +36,7 @@ def test_a_radio_that_fails_takes_nothing_along_and_is_named_once() -> None:
         said += [mishap.text for mishap in radio.mishaps()]
         assert (radio.pose(), radio.lost) == ((1.0, 1.0), False)
     assert heard == {0: 1, 1: 1, 2: 0, 3: 0, 4: 1, 5: 1, 6: 1, 7: 1}
-    trouble = "ranges() raised OSError: unplugged; such ranges do not count"
+    trouble = "ranges() raised OSError: unplugged; such ranges are ignored"
     assert said == [f"driver of base: {trouble}", f"driver of base: over after 1.0 s: {trouble}"]
 
 
@@ -55,5 +55,5 @@ def test_a_radio_that_cannot_be_built_is_tried_again() -> None:
     for second in (0.0, 2.0, 4.0, 6.0):
         radio.advance(second)
         said += [mishap.text for mishap in radio.mishaps()]
-    assert said[0] == "driver of base: __init__() raised OSError: no port; base does not range meanwhile"
+    assert said[0] == "driver of base: __init__() raised OSError: no port; base measures no ranges until this is fixed"
     assert said[1].startswith("driver of base: over")

@@ -63,11 +63,11 @@ def test_a_good_driver_begins_where_the_mission_says_and_follows_its_way(mission
     ("what", "said"),
     [
         ("raise", "pose() raised ValueError: out of order"),
-        ("nothing", "it does not know where it is"),
-        ("nan", "pose() answered what cannot be: Pose(x_m=nan"),
-        ("tuple", "pose() answered a tuple instead of a Pose"),
-        ("text", "pose() answered no numbers"),
-        ("unsure", "it knows its place only up to 3.00 m, and robots.pose_error_m is 0"),
+        ("nothing", "the robot is not localised"),
+        ("nan", "pose() returned an impossible pose: Pose(x_m=nan"),
+        ("tuple", "pose() returned a tuple instead of a Pose"),
+        ("text", "pose() returned values that are not numbers"),
+        ("unsure", "the pose error of 3.00 m exceeds robots.pose_error_m = 0"),
         ("jump", "the pose jumped 4.00 m in 0.10 s"),
     ],
 )
@@ -100,8 +100,8 @@ def test_a_body_that_is_not_where_the_mission_has_it_begin_is_named(mission: Mis
     body, _ = virtual(mission, "jump")
     ((_, mishap),) = watch(body, 5.0)
     assert mishap.text == (
-        "driver of robot1: the body is 4.00 m from where it was to begin, (1, 2) m; put it there, or give "
-        "robots.starts where it is"
+        "driver of robot1: the robot is 4.00 m from its start position (1.0, 2.0) m; put it there, or set "
+        "robots.starts to its position"
     )
     assert (body.pose(), body.lost) == ((5.0, 2.0), False)
 
@@ -128,7 +128,7 @@ def test_ranges_that_cannot_be_do_not_count(mission: Mission, what: str) -> None
     body, _ = virtual(mission, what)
     ((at_s, mishap),) = watch(body, 1.0)
     assert at_s == 0.0
-    assert mishap.text.endswith("such ranges do not count")
+    assert mishap.text.endswith("such ranges are ignored")
     assert not body.ranges()
     assert not body.lost
 
@@ -158,12 +158,12 @@ def test_commands_that_fail_and_obstacles_are_named(mission: Mission) -> None:
     body.advance(0.0)
     body.follow([(2.0, 2.0)], 1.0, 0.5)
     ((_, mishap),) = watch(body, 0.2, 0.1)
-    assert mishap.text == "driver of robot1: drive() raised RuntimeError: motor; robot1 is stuck unless it gets on"
+    assert mishap.text == "driver of robot1: drive() raised RuntimeError: motor; robot1 may be stuck"
     body.follow([], 1.0, 0.5)
     assert built[0].told == ["drive", "stop"]
     body, _ = virtual(mission, "blocked")
     ((_, mishap),) = watch(body, 0.2)
-    assert mishap.text == "driver of robot1: it is blocked: a chair"
+    assert mishap.text == "driver of robot1: the robot is blocked: a chair"
 
 
 def test_a_driver_that_hangs_holds_up_nobody(mission: Mission, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -179,7 +179,7 @@ def test_a_driver_that_hangs_holds_up_nobody(mission: Mission, monkeypatch: pyte
     mishaps = watch(body, 3.0, 1.0)
     assert [mishap.text for _, mishap in mishaps] == [
         "driver of robot1: pose() does not return",
-        "driver of robot1: robot1 counts as lost until it says where it is",
+        "driver of robot1: robot1 counts as lost until it reports a pose",
     ]
     body.follow([(2.0, 2.0)], 1.0, 60.0)
     assert "drive" not in driver.told

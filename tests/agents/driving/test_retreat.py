@@ -138,7 +138,7 @@ def test_who_is_led_again_stands_and_begins_afresh(rows: Lengths, seed: int) -> 
             team.drive(robot, 0.3)
     later = motion(rows, plan=1, radius_m=WIDE_M, released=len(rows[0]) - 1)
     for robot, mine in team.robots.items():
-        assert "turned back" in mine.object_to(EPOCH, team.order, team.places[robot])
+        assert "already retreated" in mine.object_to(EPOCH, team.order, team.places[robot])
         assert not mine.has(EPOCH, team.order) and mine.steer(team.places[robot]) == STANDING
         mine.halt()
         assert mine.progress is None and mine.retreat is None
@@ -193,18 +193,18 @@ def retreat(*others: str, stage: int = 2, pieces: Iterable[Iterable[Point]] = ((
 def test_alone_in_its_plan_it_goes_back() -> None:
     mine = retreat()
     assert mine.steer((2.0, 0.0), 0.0) == Leg((-1.0, 0.0), 1.0)
-    assert mine.describe(0.0) == "goes back alone"
+    assert mine.describe(0.0) == "retreating alone"
 
 
 def test_nobody_moves_before_all_have_turned_and_nobody_passes_who_is_farther() -> None:
     mine = retreat("robot1", "robot2")
-    assert mine.describe(0.0) == "waits to go back together with robot1, robot2"
+    assert mine.describe(0.0) == "waiting to retreat together with robot1, robot2"
     mine.hear("robot1", back(4), 0.0)
     mine.hear("robot2", said(3), 0.0)
-    assert mine.describe(0.0) == "waits to go back together with robot2"
+    assert mine.describe(0.0) == "waiting to retreat together with robot2"
     assert mine.steer((2.0, 0.0), 0.0) == STANDING
     mine.hear("robot2", back(3), 0.1)
-    assert mine.describe(0.1) == "goes back together with robot1, robot2"
+    assert mine.describe(0.1) == "retreating together with robot1, robot2"
     assert mine.steer((2.0, 0.0), 0.1) == STANDING  # robot1 has stage 3 to go back through
     mine.hear("robot1", back(3), 0.2)
     assert mine.steer((2.0, 0.0), 0.2) == Leg((-1.0, 0.0), 1.0)
@@ -228,7 +228,7 @@ def test_who_is_silent_comes_back_and_who_has_left_does_not() -> None:
     mine.hear("robot1", back(2), 1.8)  # overtaken
     assert mine.steer((2.0, 0.0), 1.8) == STANDING
     assert mine.missing(1.8) == ("robot1",)
-    assert mine.describe(1.8) == "holds, as robot1 may be in its way back, and cannot be heard"
+    assert mine.describe(1.8) == "holding, because robot1 cannot be heard and may block the path back"
 
 
 def test_off_its_way_it_stands() -> None:

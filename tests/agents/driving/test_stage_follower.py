@@ -149,18 +149,18 @@ SAME = [[1, 1, 1, 1], [1, 1, 1, 1]]
 @pytest.mark.parametrize(
     ("order", "text"),
     [
-        (motion(SAME, revision=2), "revision 2 comes after revision 3"),
-        (motion(SAME, revision=4, first_stage=3), "begins at stage 3, and robot0 has finished 2"),
-        (motion([[1, 1], [1, 1]], revision=4), "ends before stage 2, which was released"),
+        (motion(SAME, revision=2), "revision 2 arrived after revision 3"),
+        (motion(SAME, revision=4, first_stage=3), "begins at stage 3, but robot0 is at stage 2"),
+        (motion([[1, 1], [1, 1]], revision=4), "ends before stage 2, which is already released"),
         (motion([*SAME, [0, 0, 1, 1]], revision=4), "changes stage 2 of robot2"),
         (motion(SAME[:1], revision=4), "lacks members"),
         (motion([[1, 1, 2, 1], [1, 1, 1, 1]], revision=4), "changes stage 2 of robot0"),
         (motion([[1, 1, 1, 1], [1, 2, 1, 1]], revision=4, first_stage=1), "changes stage 1 of robot1"),
         (motion([[1, 1, 1, 1], [1, 1, 0, 1]], revision=4), "changes stage 2 of robot1"),
-        (motion(SAME, plan=1), "plan 1 is new, and robot0 has not been told to hold"),
+        (motion(SAME, plan=1), "plan 1 is new, and robot0 was not ordered to hold"),
         (
             structs.replace(motion(SAME, revision=4), ways=(*motion(SAME).ways, motion(SAME).ways[0])),
-            "two ways",
+            "two paths",
         ),
     ],
 )
@@ -188,10 +188,10 @@ def test_accepts_a_revision_that_goes_on_from_what_is_released(first_stage: int)
 @pytest.mark.parametrize(
     ("order", "position", "text"),
     [
-        (motion(SAME, plan=3), (0.0, 0.0), "plan 3 comes after plan 3, but has no greater number"),
-        (motion(SAME, plan=2), (0.0, 0.0), "has no greater number"),
+        (motion(SAME, plan=3), (0.0, 0.0), "plan 3 arrived after plan 3, but its number is not higher"),
+        (motion(SAME, plan=2), (0.0, 0.0), "its number is not higher"),
         (motion(SAME, plan=4, first_stage=1, released=1), (1.0, 0.0), "plan 4 is at stage 1"),
-        (motion(SAME, plan=4), (0.0, 0.02), "0.02 m from where it is"),
+        (motion(SAME, plan=4), (0.0, 0.02), "0.02 m from its actual position"),
         (motion(SAME, plan=4), (0.0, 0.009), ""),
     ],
 )
@@ -242,7 +242,7 @@ def test_a_revision_goes_on_from_where_the_released_stages_end() -> None:
 
 def test_a_robot_that_was_started_again_takes_no_part_in_what_goes_on() -> None:
     mine = StageFollower("robot0", 1.0)
-    assert "has not been told to hold" in mine.object_to(EPOCH, motion(SAME), (0.0, 0.0))
+    assert "was not ordered to hold" in mine.object_to(EPOCH, motion(SAME), (0.0, 0.0))
     mine.halt()
     assert mine.object_to(EPOCH, motion(SAME), (0.0, 0.0)) == ""
 
@@ -251,7 +251,7 @@ def test_a_new_epoch_may_count_plans_anew() -> None:
     mine = follower(motion(SAME, plan=3))
     mine.halt()
     assert mine.object_to(EPOCH + 1, motion(SAME, plan=0), (0.0, 0.0)) == ""
-    assert "no greater number" in mine.object_to(EPOCH - 1, motion(SAME, plan=9), (0.0, 0.0))
+    assert "its number is not higher" in mine.object_to(EPOCH - 1, motion(SAME, plan=9), (0.0, 0.0))
 
 
 def test_a_new_plan_may_follow_on_the_end_of_another() -> None:

@@ -136,7 +136,7 @@ def test_a_failed_plan_is_logged_and_the_last_deployment_stands(team: Team) -> N
     team.fails = "ValueError: no"
     team.go_on(2.0)
     assert {line.text for line in team.logs if line.level == "error"} == {
-        "planning failed, the last deployment stands: ValueError: no"
+        "planning failed, so the last deployment stays in force: ValueError: no"
     }
     assert team.deployments[-1][0] > 2.0
     assert len(team.decisions) == 1

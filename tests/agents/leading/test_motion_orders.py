@@ -39,7 +39,7 @@ def test_a_robot_that_refuses_ends_the_plan_and_nothing_of_it_is_released(team: 
     before = team.motions[-1]
     team.go_on(0.5)
     assert [line.text for line in team.logs if line.level == "warning"] == [
-        "robot2 refuses revision 1 of plan 0: it is too far: everybody holds, then a new plan begins"
+        "robot2 refused revision 1 of plan 0: it is too far: all robots hold, then a new plan begins"
     ]
     refused = [motion for motion in team.motions if motion.revision == 1]
     assert refused
@@ -113,7 +113,7 @@ def test_a_robot_that_does_not_answer_the_order_to_hold_is_done_without(team: Te
     team.mute = {"robot2"}
     team.allegiance.term = Term(epoch=7, leader="base", incarnation=0)
     team.go_on(PATIENCE_S + 0.5)
-    assert "robot2 does not answer: the team goes on without it" in [line.text for line in team.logs]
+    assert "robot2 does not answer: the team continues without it" in [line.text for line in team.logs]
     assert set(team.oracle.asked[-1].onset.places) == {"base", "robot1"}
     team.mute = set()
     team.go_on(1.0)

@@ -33,7 +33,7 @@ def test_an_earlier_recording_of_a_decision_is_read() -> None:
 
 def test_an_order_is_the_plan_before_for_the_next_leader() -> None:
     ordered = renew(first_order("base"), PLAN, decides=True)
-    assert (ordered.decision, ordered.reason) == (1, "1 relay for the agent at (9, 3.5) m")
+    assert (ordered.decision, ordered.reason) == (1, "1 relay for the person at (9.0, 3.5) m")
     assert not is_decision(PLAN, ordered)
     assert renew(ordered, PLAN, decides=False) == ordered
     again = renew(ordered, msgspec.structs.replace(PLAN, why=ChainReason(agent=(9.5, 3.5))), decides=False)

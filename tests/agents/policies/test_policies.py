@@ -107,15 +107,18 @@ def test_whoever_is_not_named_stays_and_nobody_stands_in_another() -> None:
     ("posts", "said"),
     [
         (None, r"the policy \S+:Dictated returns None: return Posts\(relays, spares\)"),
-        (Posts([FAR]), r"gives \[\(3.0, 18.0\)\] as relays: give a dict from the name of a robot to its place"),
+        (Posts([FAR]), r"gives \[\(3.0, 18.0\)\] as relays: give a dict from the name of a robot to its position"),
         (Posts({}, None), "gives None as spares: give a dict"),
-        (Posts({"robot1": 5.0}), r"sends robot1 to 5.0, which is no place: give \(x, y\)"),
-        (Posts({}, {"robot1": (1, 2, 3)}), "which is no place"),
-        (Posts({"robot9": FAR}), "sends robot9, which takes no part: choose among robot1, robot2"),
-        (Posts({}, {"robot9": FAR}), "sends robot9, which takes no part"),
-        (Posts({"robot1": (-50.0, 11.0)}), r"sends robot1 to \(-50, 11\) m, where no robot can stand: choose"),
+        (Posts({"robot1": 5.0}), r"sends robot1 to 5.0, which is not a position: give \(x, y\)"),
+        (Posts({}, {"robot1": (1, 2, 3)}), "which is not a position"),
+        (Posts({"robot9": FAR}), "sends robot9, which is not available: choose among robot1, robot2"),
+        (Posts({}, {"robot9": FAR}), "sends robot9, which is not available"),
+        (Posts({"robot1": (-50.0, 11.0)}), r"sends robot1 to \(-50.0, 11.0\) m, where no robot can stand: choose"),
         (Posts({"robot1": (math.nan, 11.0)}), "where no robot can stand"),
-        (Posts({"robot1": (15.5, 18.5)}), "out of sight of the one before at .*: choose places that see each other"),
+        (
+            Posts({"robot1": (15.5, 18.5)}),
+            "out of sight of the previous chain member at .*: choose positions that see each other",
+        ),
     ],
 )
 def test_an_answer_that_cannot_be_ordered_is_one_sentence_with_a_remedy(posts: Posts, said: str) -> None:
@@ -126,7 +129,7 @@ def test_an_answer_that_cannot_be_ordered_is_one_sentence_with_a_remedy(posts: P
 @pytest.mark.parametrize(
     ("named", "said"),
     [
-        ("convy", "is no policy; did you mean 'convoy'"),
+        ("convy", "is not a known policy; did you mean 'convoy'"),
         ("mine", "names no class; write package.module:Class or 'foresight' or 'convoy' or 'thesis'"),
         ("no_such_policy:It", "put no_such_policy into "),
         ("agents.policies.site:Site", "has no method plan; docs/planning.md says what a policy does"),
@@ -203,5 +206,5 @@ def test_a_policy_that_fails_is_shown_like_a_failed_plan_and_the_last_one_stands
     line = inspect.getsourcelines(Failing.plan)[1] + 2
     said = f"{__file__}, line {line}: the policy {__name__}:Failing raised RuntimeError: no idea"
     assert any(said in failure for failure in metrics.failures)
-    assert any(f"the last deployment stands: FailedPolicy: {said}" in it for it in metrics.first_errors)
+    assert any(f"the last deployment stays in force: FailedPolicy: {said}" in it for it in metrics.first_errors)
     assert metrics.decisions >= 1

@@ -26,13 +26,13 @@ def said(x: float, y: float, heading: float, *, frame: str = "map", stamp_s: flo
 
 def test_odometry_in_the_map_is_enough() -> None:
     place = BodyPlace("map", "/odom", "")
-    with pytest.raises(LookupError, match="nothing is heard on /odom"):
+    with pytest.raises(LookupError, match="nothing arrives on /odom"):
         place.pose(0.0, 0.5)
     place.hear_odometry(said(1.0, 2.0, -3.0), 10.0)
     pose = place.pose(10.4, 0.5)
     assert (pose.x_m, pose.y_m, pose.error_m) == (1.0, 2.0, 0.0)
     assert pose.heading_rad == pytest.approx(-3.0)
-    with pytest.raises(LookupError, match="nothing is heard on /odom"):
+    with pytest.raises(LookupError, match="nothing arrives on /odom"):
         place.pose(10.6, 0.5)
     with pytest.raises(ValueError, match="in the frame 'odom', not 'map': name a topic"):
         place.hear_odometry(said(1.0, 2.0, 0.0, frame="odom"), 11.0)

@@ -108,5 +108,5 @@ def test_bytes_that_are_no_message_are_refused() -> None:
         b'{"x": 1}',
         data.replace(b"map", b"\xff\xff\xff"),
     ):
-        with pytest.raises(ValueError, match="is no nav_msgs/Path"):
+        with pytest.raises(ValueError, match="is not a nav_msgs/Path"):
             cdr.decode("nav_msgs/Path", wrong)

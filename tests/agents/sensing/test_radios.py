@@ -176,7 +176,7 @@ def test_the_team_finds_out_and_keeps_the_agent(tmp_path: Path, radio: str, said
 
 def test_nobody_is_told_a_narrower_bound() -> None:
     lie = KnownRadios(hidden_span_m=(0.1, 0.2))
-    with pytest.raises(ValueError, match="less than the stated bound"):
+    with pytest.raises(ValueError, match="narrower than the stated bound"):
         radios_of(lie, LearnedBounds(0.2))
 
 

@@ -33,7 +33,7 @@ def test_a_dead_link_is_named_and_parts_the_chain() -> None:
     assert (broken.holds, broken.dead, broken.joined) == (False, EDGES[:1], {"base"})
     assert [link.sees for link in broken.links] == [False, True]
     text = describe_chain(False, 1.5, broken.links, "agent", None, dead=broken.dead)
-    assert text == "broken between base and robot1 (no radio gets through) for 1.5 s"
+    assert text == "broken between base and robot1 (no radio contact) for 1.5 s"
     concerns = chain_concerns(broken, None, "agent", AgentRegion(AGENT, 0.0), PLACES, text)
     assert {concern.cause for concern in concerns} == {"link_dead", "chain_broken"}
 

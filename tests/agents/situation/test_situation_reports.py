@@ -127,7 +127,7 @@ def test_the_next_leader_tells_the_same_and_the_base_station_speaks_when_nobody_
         assert chain.leader == speaker or at_s > 22.0
         if 7.5 < at_s < 9.9:
             assert chain.holds is False and chain.since_s == pytest.approx(at_s - 6.0, abs=1.5), "nobody is in contact"
-            assert "base is not heard" in chain.text
+            assert "base is unreachable" in chain.text
         if 15.5 < at_s < 22.0:
             assert chain.holds and chain.since_s == pytest.approx(at_s - 10.0, abs=1.0), "since before its term"
     assert chains[-1][1] == "base" and chains[-1][2].leader is None
@@ -165,8 +165,8 @@ def test_who_stands_in_the_way_of_a_team_that_is_to_meet_elsewhere_is_told() -> 
     team.time.run_until(19.0)  # the robots close up first
     (alarm,) = told[-1].alarms
     assert alarm.cause == "agent_in_way"
-    assert alarm.text.endswith("does not get past agent near (2.9, 0.4) m")
-    assert alarm.remedy == "ask agent to make room"
+    assert alarm.text.endswith("cannot get past the person near (2.9, 0.4) m")
+    assert alarm.remedy == "ask the person to make room"
 
 
 def test_alarms_name_the_hold_that_keeps_robots_back_and_the_region_bounds_the_distance() -> None:

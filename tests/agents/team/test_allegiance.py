@@ -112,13 +112,15 @@ def test_a_voter_obeys_whom_it_has_promised_and_says_so_once() -> None:
     world = World()
     world.follow()
     assert world.part.obeyed(world.now_s) == BASE
-    assert [text for _, text in world.logs if "obeys" in text] == ["obeys base in epoch 1"]
+    assert [text for _, text in world.logs if "following" in text] == ["following leader base in epoch 1"]
     assert (world.changes[-1].obeys, world.changes[-1].leads, world.changes[-1].standing) == (BASE, None, "following")
     world.live_until(LEASE_S)
     assert world.part.obeyed(world.now_s) is None
-    assert ("warning", "obeys nobody: no word in time from base") in world.logs
+    assert ("warning", "leader lease expired (last leader: base)") in world.logs
     assert world.changes[-1].obeys is None
-    assert [text for _, text in world.logs if "obeys nobody" in text] == ["obeys nobody: no word in time from base"]
+    assert [text for _, text in world.logs if "leader lease expired" in text] == [
+        "leader lease expired (last leader: base)"
+    ]
 
 
 def test_the_record_says_when_obedience_ended_however_late_this_peer_looks() -> None:
@@ -156,10 +158,10 @@ def test_orders_are_in_force_as_long_as_their_leader_is_obeyed() -> None:
 @pytest.mark.parametrize(
     ("sender", "leader", "epoch", "why"),
     [
-        ("robot2", "robot2", 1, "of a leader that it has not promised its vote"),
-        ("robot2", "robot2", 9, "of a leader that it has not promised its vote"),
-        ("robot2", "base", 1, "of another leader than it names"),
-        ("base", "robot2", 1, "of another leader than it names"),
+        ("robot2", "robot2", 1, "this peer has not voted for that leader"),
+        ("robot2", "robot2", 9, "this peer has not voted for that leader"),
+        ("robot2", "base", 1, "its sender is not the leader that it names"),
+        ("base", "robot2", 1, "its sender is not the leader that it names"),
     ],
 )
 def test_orders_of_others_are_refused_and_the_log_says_why_once(sender: str, leader: str, epoch: int, why: str) -> None:
@@ -168,8 +170,8 @@ def test_orders_of_others_are_refused_and_the_log_says_why_once(sender: str, lea
     for sequence in range(3):
         world.order(sequence, world.warrant(), leader, epoch, sender)
     assert world.orders.latest is None
-    lines = [text for _, text in world.logs if "does not take" in text]
-    assert lines == [f"does not take the orders of {sender} in epoch {epoch}: they are {why}"]
+    lines = [text for _, text in world.logs if "refused an order" in text]
+    assert lines == [f"refused an order of {sender} in epoch {epoch}: {why}"]
 
 
 def test_a_delayed_order_of_the_leader_before_is_refused() -> None:
@@ -216,7 +218,7 @@ def test_a_leader_has_warrants_and_one_that_is_not_has_none() -> None:
     assert [office.leads for office in world.changes][-1:] == [None]
     ended = [office.led_until_s for office in world.changes if office.led_until_s is not None]
     assert len(ended) == 1
-    assert ("warning", "leads no more: no majority has renewed its lease") in world.logs
+    assert ("warning", "stepped down as leader: no majority renewed the leader lease") in world.logs
 
 
 def test_who_comes_goes_and_is_started_again_is_logged() -> None:
@@ -236,9 +238,9 @@ def test_who_comes_goes_and_is_started_again_is_logged() -> None:
     assert [(level, text.split(":")[0]) for level, text in world.logs if "robot2" in text] == [
         ("debug", "robot2 is silent"),
         ("info", "robot2 is present"),
-        ("info", "robot2 is incarnation 1 now"),
+        ("info", "robot2 restarted as incarnation 1"),
         ("warning", "robot2 is silent"),
-        ("debug", "robot2 is gone"),
+        ("debug", "lost contact with robot2"),
     ]
 
 

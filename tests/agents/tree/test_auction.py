@@ -169,9 +169,9 @@ def test_an_offer_counts_only_if_its_chain_is_one_on_the_map(planner: Deployment
 @pytest.mark.parametrize(
     ("change", "sentence"),
     [
-        ({"standing": ("robot1", "robot1")}, "twice a relay"),
-        ({"standing": ("robot7",)}, "its place is not said"),
-        ({"shares": (0.5, 0.5)}, "1 places and 2 shares"),
+        ({"standing": ("robot1", "robot1")}, "twice among the relays"),
+        ({"standing": ("robot7",)}, "its position is missing"),
+        ({"shares": (0.5, 0.5)}, "1 positions and 2 shares"),
         ({"shares": (0.0,)}, "add up to 0 and not to 1"),
     ],
 )
@@ -293,4 +293,4 @@ def test_an_auction_that_makes_no_sense_is_said_to_make_none() -> None:
     scene = Scene("robot1", leads=False)
     unknown = AuctionLot(auction_lot.center, auction_lot.aims, auction_lot.robots, ("robot7",))
     scene.tell(heard("base", to_auction(unknown, 9, AUTHORITY, WARRANT)), 1.0)
-    assert not scene.said and "robot7 is a relay of the chain, and its place is not said" in scene.logs[0]
+    assert not scene.said and "robot7 is a relay of the chain, but its position is missing" in scene.logs[0]

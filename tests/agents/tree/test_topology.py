@@ -229,7 +229,7 @@ def test_links_whose_ends_will_not_see_each_other_are_not_even_proposed() -> Non
     away = motion((1.0, 2.0), (1.0, 9.0))
     team.carry_out("base", team.leader.propose(FAR, away, "optimum", "it is far", 0.2), 0.2)
     assert not team.leader.busy and not team.changes
-    assert any("does not propose the links robot1\N{EN DASH}agent" in text for text in team.logs)
+    assert any("cannot propose the links robot1\N{EN DASH}agent" in text for text in team.logs)
 
 
 def test_a_robot_refuses_what_the_leader_claims_and_is_not_so() -> None:
@@ -254,9 +254,9 @@ def test_links_that_cannot_be_judged_are_refused_and_not_judged_again() -> None:
         team.order(TO_THE_CORNER, now_s)
         team.pass_time(now_s, now_s + 0.3)
     assert [change.committed for change in team.changes] == [False, False]
-    assert "could not judge it: ValueError: no" in team.changes[0].reason
+    assert "could not check the link: ValueError: no" in team.changes[0].reason
     assert team.jobs.count(JUDGING) <= 4, "each end judges each proposal once"
-    said = [text for text in team.logs if "could not be judged" in text]
+    said = [text for text in team.logs if "could not be checked" in text]
     assert 1 <= len(said) <= 2, "each end says it once"
     team.fails.clear()
     team.carry_out("base", team.leader.propose(FAR, TO_THE_CORNER, "optimum", "it is far", 1.0), 1.0)
@@ -271,8 +271,8 @@ def test_why_a_tree_is_not_proposed_is_said_once() -> None:
     for now_s in (0.2, 0.3, 0.4):
         team.carry_out("base", team.leader.propose(FAR, None, "optimum", "it is far", now_s), now_s)
         assert not team.leader.busy
-    assert [text for text in team.logs if "does not propose" in text] == [
-        "does not propose the links base\N{EN DASH}robot1, robot1\N{EN DASH}agent: ValueError: no"
+    assert [text for text in team.logs if "cannot propose" in text] == [
+        "cannot propose the links base\N{EN DASH}robot1, robot1\N{EN DASH}agent: ValueError: no"
     ]
 
 
@@ -308,8 +308,8 @@ def test_a_tree_that_is_none_is_not_taken_and_that_is_said_once() -> None:
         fault = structs.replace(NO_TREE, authority=authority)
         team.carry_out("robot1", robot.handle(heard("base", fault), 0.4), 0.4)
     assert team.links("robot1") == ()
-    assert [text for text in team.logs if "does not take" in text] == [
-        "does not take the word of base: tree 1 of epoch 3 is invalid: agent is not joined to base"
+    assert [text for text in team.logs if "refused the tree" in text] == [
+        "refused the tree of base: tree 1 of epoch 3 is invalid: agent is not connected to base"
     ]
 
 

@@ -74,7 +74,7 @@ def test_a_page_sees_the_mission_and_the_team_obeys_it() -> None:
             assert answer == {"kind": "answer", "id": 7, "accepted": True, "text": "robot1 goes to 5.0, 3.0"}
             answer = await ask(page, 8, order={"what": "go", "robot": "robot1", "place": [50.0, 3.0]})
             assert not answer["accepted"]
-            assert "no robot can get to (50, 3) m" in answer["text"]
+            assert "no robot can reach (50.0, 3.0) m" in answer["text"]
             assert (await ask(page, 9, goal={"position": [3.0, 3.0]}))["accepted"]
             assert (await ask(page, 10, order={"what": "dance"}))["text"].startswith("not understood")
             unknown = await ask(page, 11, fault={"action": "kill", "who": "robot7"})

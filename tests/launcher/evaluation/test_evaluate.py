@@ -53,7 +53,7 @@ def test_a_run_goes_on_where_it_was(tmp_path: Path, monkeypatch: pytest.MonkeyPa
     ("arguments", "said"),
     [
         (["no_such"], "no map no_such: give a map file or one of"),
-        (["room1", "--policies", "convoi"], "--policies 'convoi' is no policy; did you mean 'convoy'"),
+        (["room1", "--policies", "convoi"], "--policies 'convoi' is not a known policy; did you mean 'convoy'"),
         (["room1", "--behaviours", "tuor+hiden@2"], "did you mean 'tour+hidden@2'"),
         (["room1", "--robots", "k-9"], "--robots 'k-9' makes -"),
         (["room1", "--record", "again.mp4"], "a recording is a .rrd file"),

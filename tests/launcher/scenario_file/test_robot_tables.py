@@ -62,7 +62,7 @@ def test_how_long_a_body_brakes_follows_from_latency_and_deceleration(tmp_path: 
     [
         (
             'driver = "no_carts:Cart"',
-            "robots.driver 'no_carts:Cart' names a module that is not there; put no_carts into",
+            "robots.driver 'no_carts:Cart' names a module that does not exist; put no_carts into",
         ),
         ('[robots.robot2]\ndriver = "cart_of_the_tables:Car"', "robots.robot2.driver 'cart_of_the_tables:Car' names a"),
         (f"{ALL}options = {{ speed = 1 }}", "does not fit its options: got an unexpected keyword argument 'speed'"),

@@ -73,7 +73,7 @@ FAULTS = {
     "unknown search": (GOOD + '\n[planning]\nsearch = "one_edge"\n', "planning.search", "did you mean 'one-edge'"),
     "misspelt policy": (
         GOOD + '\n[planning]\npolicy = "convoi"\n',
-        "planning.policy 'convoi' is no policy",
+        "planning.policy 'convoi' is not a known policy",
         "'convoy'",
     ),
     "search of another policy": (
@@ -394,4 +394,7 @@ def test_an_even_number_of_voters_is_told_what_a_majority_is(write: Write) -> No
     for count, told in ((3, True), (4, False)):
         said: list[str] = []
         prepare(write(GOOD.replace("count = 3", f"count = {count}")), said.append)
-        assert any(text.startswith("3 of 4 voters make a leader: if the team splits") for text in said) is told
+        assert (
+            any(text.startswith("3 of 4 voters are needed to elect a leader: if the team splits") for text in said)
+            is told
+        )

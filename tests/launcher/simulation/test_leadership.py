@@ -101,7 +101,11 @@ class Play:
 
     def leaders(self) -> list[tuple[float, str]]:
         """Who took office when."""
-        return [(time_s, peer) for time_s, peer, record in self.of(LogLine) if record.text.startswith("leads in epoch")]
+        return [
+            (time_s, peer)
+            for time_s, peer, record in self.of(LogLine)
+            if record.text.startswith("elected leader in epoch")
+        ]
 
     def plans(self) -> list[tuple[float, str, int, int]]:
         """When a plan was ordered first, by whom, in which epoch, and its number."""
@@ -146,7 +150,7 @@ def test_when_the_leader_dies_another_goes_on_and_the_base_station_comes_back_as
     assert numbers == list(range(1, len(numbers) + 1)), "each leader goes on with the numbers of the one before"
     obeying = {peer: term for peer, term, _, end_s in play.spans("obeys") if end_s == play.until_s}
     assert {term.leader for term in obeying.values()} == {second}
-    assert len(play.logs("robot4", "obeys nobody")) == 1
+    assert len(play.logs("robot4", "leader lease expired")) == 1
 
 
 def test_a_leader_that_hangs_is_replaced_and_what_it_says_late_is_refused() -> None:
@@ -154,7 +158,7 @@ def test_a_leader_that_hangs_is_replaced_and_what_it_says_late_is_refused() -> N
     (_, first), (taken_s, second) = play.leaders()
     assert first == "base"
     assert taken_s < 5.0 + 2 * LEASE_S
-    assert play.logs("base", "leads no more")
+    assert play.logs("base", "stepped down")
     assert all(term.leader == second for _, term, begin_s, _ in play.spans("obeys") if begin_s > 5.5)
     assert play.plans()[-1][1] == second
 
@@ -170,7 +174,7 @@ def test_the_next_leader_plans_as_soon_as_it_can_however_long_its_planning_perio
 def test_who_is_cut_off_with_less_than_half_holds_and_says_so_once() -> None:
     play = Play(Partition(at_s=5.0, for_s=5.0, group=("base", "robot1")), until_s=14.0)
     for name in ("base", "robot1"):
-        (lost_s,) = play.logs(name, "obeys nobody")
+        (lost_s,) = play.logs(name, "leader lease expired")
         assert 5.0 < lost_s < 5.0 + LEASE_S
     assert play.travelled_m("robot1", 5.0 + LEASE_S, 10.0) == 0.0
     (_, first), (_, second) = play.leaders()

@@ -146,8 +146,11 @@ def test_a_robot_goes_where_it_is_sent_and_stays_while_the_others_hold_the_chain
     assert trial.order is not None
     assert "robot3" not in {end for edge in trial.order.edges for end in edge}
     assert any(not other.spare for other in trial.order.placements)
-    assert trial.ask("b", what="go", robot="robot2", place=(2.5, 5.1)).reason == "robot3 is sent there already"
-    assert "no robot can get to (6, 6) m" in trial.ask("c", what="go", robot="robot2", place=(6.0, 6.0)).reason
+    assert (
+        trial.ask("b", what="go", robot="robot2", place=(2.5, 5.1)).reason
+        == "robot3 has already been sent to that position"
+    )
+    assert "no robot can reach (6.0, 6.0) m" in trial.ask("c", what="go", robot="robot2", place=(6.0, 6.0)).reason
 
 
 def test_the_team_waits_where_it_is_to_meet_the_agent_and_follows_it_from_there() -> None:
@@ -172,13 +175,11 @@ def test_an_order_that_cannot_be_followed_is_answered_with_why_and_the_same_agai
     trial.run(1.0)
     unknown = trial.ask("a", what="hold", robot="robot9")
     assert not unknown.accepted
-    assert unknown.reason == "robot9 is no robot of this team: say one of robot1, robot2, robot3"
-    assert "say which robot" in trial.ask("b", what="leave").reason
+    assert unknown.reason == "robot9 is not a robot of this team: choose one of robot1, robot2, robot3"
+    assert "needs a robot" in trial.ask("b", what="leave").reason
     back = trial.ask("c", what="come_back", robot="robot1")
     assert (back.accepted, back.reason[:32]) == (False, "Invalid enum value 'come_back' -")
-    assert back.reason.endswith(
-        "; an order is to hold, go, leave, meet or go_on, with robot and place where it needs them"
-    )
+    assert back.reason.endswith("; an order is hold, go, leave, meet or go_on, with 'robot' and 'place' where needed")
     assert "$.body.place" in trial.ask("d", what="meet", place="the door").reason
     trial.replies.clear()
     assert trial.ask("a", what="hold", robot="robot9") == unknown

@@ -20,7 +20,7 @@ SIGHT = RadioModel(model="sight")
 def test_a_leader_at_one_end_is_obeyed_at_the_other() -> None:
     play = Play(*NEXT_ONLY, until_s=6.0, radio=SIGHT)
     assert [leader for _, leader in play.leaders()] == ["base"]
-    assert all(len(play.logs(name, "obeys")) == 1 for name in TEAM), "and without a pause"
+    assert all(len(play.logs(name, "following leader")) == 1 for name in TEAM), "and without a pause"
     assert sum(play.travelled_m(robot, 0.0, 6.0) for robot in ROBOTS) > 0.5
     assert {peer: hearing.last_hops for _, peer, hearing in play.of(Hearing)} == {
         name: {other: ROW[place + (1 if at > place else -1)] for at, other in enumerate(ROW) if at != place}
@@ -43,11 +43,11 @@ def test_a_part_that_is_cut_off_holds_and_is_led_again_at_once() -> None:
     play = Play(*NEXT_ONLY, away, until_s=9.0, radio=SIGHT, retreat_after_s=2.0)
     assert len(play.leaders()) == 1
     for name in ("robot3", "robot4"):
-        (lost_s,) = play.logs(name, "obeys nobody")
+        (lost_s,) = play.logs(name, "leader lease expired")
         assert parted_s < lost_s < parted_s + LEASE_S
         assert play.travelled_m(name, lost_s, healed_s) == 0.0
-        assert play.logs(name, "waits to go back together with robot1, robot2")
-        assert healed_s < play.logs(name, "obeys base")[-1] < healed_s + 0.5 * LEASE_S
+        assert play.logs(name, "waiting to retreat together with robot1, robot2")
+        assert healed_s < play.logs(name, "following leader base")[-1] < healed_s + 0.5 * LEASE_S
 
 
 def test_what_a_part_that_is_cut_off_ranges_meanwhile_it_tells_when_it_is_back() -> None:

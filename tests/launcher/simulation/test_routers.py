@@ -82,7 +82,9 @@ def test_a_router_that_passes_nothing_on_is_named_and_a_robot_takes_its_place(
     assert any("router1" in edge for _, decision in trace.decisions for edge in decision.deployment.edges)
     last = trace.decisions[-1][1].deployment
     assert last.serves and last.relays and not any("router1" in edge for edge in last.edges)
-    assert sum("nobody is heard over router1" in line.text for _, _, line in trace.logs if line.level == "warning") == 1
+    assert (
+        sum("no messages arrive via router1" in line.text for _, _, line in trace.logs if line.level == "warning") == 1
+    )
 
 
 def test_peers_and_referee_agree_on_who_is_joined() -> None:

@@ -76,7 +76,7 @@ def test_the_group_goes_back_to_where_its_plan_began_and_stays_a_network() -> No
         state, before = body(stage, name), began[name]
         assert state.progress is not None and before is not None
         assert (state.progress.plan, state.progress.retreat, state.mode) == (before.plan, 0, "holding")
-        assert any("goes back together with" in text for text in said(stage, name))
+        assert any("retreating together with" in text for text in said(stage, name))
     assert not [record for _, _, record in stage.records if isinstance(record, LogLine) and record.level == "error"]
 
 
@@ -90,7 +90,7 @@ def test_who_falls_silent_is_left_behind_until_it_is_heard_again() -> None:
     driven_m = np.hypot(*(places(stage) - before).T)
     assert driven_m[0] > 0.5
     assert driven_m[1] == 0.0
-    assert any(text.endswith("goes back alone") for text in said(stage, "robot1"))
+    assert any(text.endswith("retreating alone") for text in said(stage, "robot1"))
     stage.run(silent_s + 8.0)
     assert np.hypot(*(places(stage) - before).T)[1] > 0.5
     assert stage.nearest_m > 0.4 - 1e-6
@@ -119,7 +119,7 @@ def test_a_robot_that_is_cut_off_alone_holds_then_goes_back() -> None:
     assert stage.team.peers["robot1"].place == stands
     stage.run(BACK_S + 2.5)
     assert math.dist(stage.team.peers["robot1"].place, stands) > 1.0
-    assert said(stage, "robot1")[-1].endswith("goes back alone")
+    assert said(stage, "robot1")[-1].endswith("retreating alone")
     stage.run(BACK_S + 10.0)  # by then it stands at its start, or where the dead ones may be in its way
 
 
@@ -128,4 +128,4 @@ def test_robots_refuse_a_way_through_one_that_the_leader_cannot_know_to_be_there
     again_s = BACK_S + 1.5
     stage = begin(Kill(at_s=LEADERLESS_S, for_s=again_s - LEADERLESS_S, who="base"), seed=5, **WHOLE_DEPLOYMENTS)
     stage.run(again_s + 8.0)
-    assert any("is not at its start, but in the way at" in text for name in GROUP for text in said(stage, name))
+    assert any("is not at its start, and blocks the path at" in text for name in GROUP for text in said(stage, name))

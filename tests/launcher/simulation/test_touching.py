@@ -117,7 +117,7 @@ def test_one_that_cannot_get_back_to_its_way_parts_although_nobody_else_has_to_m
     x, y = watched.team.peers["robot1"].place
     watched.team.peers["robot2"]._body._position = x + TOUCHING_M, y
     watched.run(12.0)
-    assert "off its way: everybody holds" in watched.warnings()
+    assert "off its path: all robots hold" in watched.warnings()
     assert watched.nearest_m[-1] > APART_M
 
 
@@ -128,7 +128,7 @@ def test_two_without_room_are_named_and_the_others_go_on() -> None:
     mission = make_mission((2.0, 0.0), (4.0, 0.0), starts, behaviour=walk, seed=1)
     watched = Watched(DEAD_END, mission, Timetable(faults=(Kill(at_s=0.0, who="robot3"),)))
     watched.run(15.0)
-    assert re.search(r"robot1 at [^;]+ is too near to another robot or a wall, has no room", watched.warnings())
+    assert re.search(r"robot1 at [^;]+ is too close to another robot or a wall to move", watched.warnings())
     robots = [watched.team.peers[name].part(Robot) for name in watched.names]
     assert [robot and robot.state and robot.state.mode for robot in robots] == [
         "holding", "holding", None, "arrived", "arrived",

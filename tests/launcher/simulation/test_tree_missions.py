@@ -73,7 +73,7 @@ def test_an_agent_that_nobody_sees_or_hears_is_found_and_linked() -> None:
     assert metrics.relays_at_most >= 1 and metrics.total_distance_m > 5.0
     # From the one corridor into the other it is some metres; then base, relay and agent are one chain to the end.
     assert metrics.whole_run.chain_connected > 0.3
-    assert not [line for _, _, line in trace.logs if "does not propose" in line.text]
+    assert not [line for _, _, line in trace.logs if "cannot propose" in line.text]
 
 
 def test_the_report_lists_them(trace: MissionTrace, method: TreeMethod) -> None:
@@ -82,4 +82,6 @@ def test_the_report_lists_them(trace: MissionTrace, method: TreeMethod) -> None:
     assert {proposal.method for proposal in metrics.trees} == {method}
     assert "came into force" in describe_trees(metrics.trees) and describe_trees(()) == "none negotiated"
     if method == "auction":
-        assert any("bid by" in proposal.reason or "the tree as it is" in proposal.reason for proposal in metrics.trees)
+        assert any(
+            "bid by" in proposal.reason or "the tree is unchanged" in proposal.reason for proposal in metrics.trees
+        )

@@ -42,4 +42,4 @@ def test_the_chain_is_made_to_an_announcing_agent_that_starts_where_nobody_hears
 def test_an_agent_that_stays_unheard_is_warned_of():
     mission = make_mission((0.5, 0.5), (24.5, 16.5), [(5.0, 0.5)], radio=SIGHT)
     logs = simulate(structs.replace(mission, control_hz=2.0), STAIRS, duration_s=12.0).logs
-    assert any(line.level == "warning" and "nobody has heard of agent yet" in line.text for _, _, line in logs)
+    assert any(line.level == "warning" and "no signal from the person yet" in line.text for _, _, line in logs)

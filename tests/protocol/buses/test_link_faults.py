@@ -41,7 +41,7 @@ def test_what_one_process_writes_another_reads_at_once(table: LinkTable, tmp_pat
 
 
 def test_a_table_of_another_team_is_refused(table: LinkTable, tmp_path: Path) -> None:
-    with pytest.raises(ValueError, match=r"links: is no table of the links of 2 peers"):
+    with pytest.raises(ValueError, match=r"links: is not a table of the links of 2 peers"):
         LinkTable(tmp_path / "links", NAMES[:2])
 
 

@@ -64,7 +64,7 @@ def test_everybody_may_say_what_is_theirs(guard: Guard) -> None:
 )
 def test_nobody_speaks_for_another(guard: Guard, name: str, key: str) -> None:
     refusal = guard.judge(key, PAYLOAD, SIGNERS[name].seal(key, PAYLOAD, NOW_S), NOW_S)
-    assert refusal == f"{name} has signed it, and may not say that"
+    assert refusal == f"{name} signed it, but may not publish on this key"
 
 
 def test_certificates_that_do_not_count_are_named(guard: Guard) -> None:
@@ -73,8 +73,8 @@ def test_certificates_that_do_not_count_are_named(guard: Guard) -> None:
 
     assert guard.judge(KEY, PAYLOAD, None, NOW_S) == guard.judge(KEY, PAYLOAD, b"\xc1", NOW_S) == "it is not signed"
     foreign = make_authority(int(1e9 * NOW_S), 100.0)
-    assert refusal(credential("robot1", foreign)) == "its certificate is of another authority"
-    assert refusal(foreign) == "its certificate is of another authority"
+    assert refusal(credential("robot1", foreign)) == "its certificate was issued by another authority"
+    assert refusal(foreign) == "its certificate was issued by another authority"
     assert refusal(AUTHORITY) != ""
     assert refusal(credential("robot1", made_s=NOW_S - 11 * 86400.0)) == "the certificate of robot1 has expired"
     assert refusal(credential("robot1", made_s=NOW_S + 2.0 * 86400.0)) == "the certificate of robot1 is not valid yet"
@@ -151,7 +151,7 @@ def test_an_order_needs_the_votes_of_a_majority() -> None:
             leader.hear_vote(*one)
         return Guard(AUTHORITY.certificate, VOTERS).judge(*order(leader, **of), NOW_S)
 
-    unelected = "no majority has elected its sender"
+    unelected = "its sender was not elected by a majority"
     assert refusal(vote("base", term), vote("robot2", term)) == ""  # with its own three of four
     assert refusal(vote("base", term), vote("robot2", term), vote("robot3", term)) == ""
     assert refusal() == refusal(vote("base", term)) == unelected
@@ -189,7 +189,7 @@ def test_votes_with_orders_are_checked_once_and_a_revocation_counts_at_once(monk
     assert votes_checked(NOW_S + 5.0) == 1, "another one takes its place"
     guard.revoked = {"base": int(1e9 * NOW_S), "robot2": int(1e9 * NOW_S)}
     sealed = leader.seal(key, payload, NOW_S + 5.1)
-    assert guard.judge(key, payload, sealed, NOW_S + 5.1) == "no majority has elected its sender"
+    assert guard.judge(key, payload, sealed, NOW_S + 5.1) == "its sender was not elected by a majority"
 
 
 def test_the_seal_is_what_the_documentation_says(guard: Guard) -> None:

@@ -75,7 +75,7 @@ def test_what_is_missing_or_damaged_is_said_with_a_remedy(folder: KeyFolder, tmp
     with pytest.raises(KeyFault, match=r"ada\.key is not the key of its certificate"):
         folder.credential("ada", time.time())
     (folder.path / "ada.crt").write_text("-----BEGIN CERTIFICATE-----\n")
-    with pytest.raises(KeyFault, match=r"ada\.crt is no certificate"):
+    with pytest.raises(KeyFault, match=r"ada\.crt is not a certificate"):
         folder.ends_s("ada")
     for name in ("operator", "authority", "../robot1", "Robot1", ""):
         with pytest.raises(KeyFault, match="cannot be a name"):

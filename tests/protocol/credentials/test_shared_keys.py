@@ -104,7 +104,7 @@ def test_all_other_checks_stay(team: tuple[Process, ...]) -> None:
     assert listener.judge(seal) == ""
     assert listener.judge(seal) == "it was replayed"
     false = speaker.say("office/v1/robot3/state")
-    assert listener.judge(false, "office/v1/robot3/state") == "robot1 has signed it, and may not say that"
+    assert listener.judge(false, "office/v1/robot3/state") == "robot1 signed it, but may not publish on this key"
     late = listener.guard.judge(KEY, PAYLOAD, encode_seal(speaker.say()), speaker.now_s + 11.0)
     assert "more than 10 s ago" in late
     listener.guard.revoked = {"robot1": int(1e9 * NOW_S)}

@@ -93,7 +93,7 @@ def test_a_full_disk_costs_the_vote_and_one_sentence() -> None:
         assert not votes(asked(voter, now_s + 0.1, request(5), disk="No space left on device"))[0].granted
         now_s += REST_AFTER_FAILURE_S
     assert len(said) == 1
-    assert re.search("robot1 does not vote.*No space left on device.*make room", said[0])
+    assert re.search("robot1 does not vote.*No space left on device.*free disk space", said[0])
     assert votes(asked(voter, now_s, request(5)))[0].granted, "room has been made"
 
 

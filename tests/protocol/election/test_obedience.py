@@ -99,15 +99,15 @@ def test_orders_that_are_not_taken() -> None:
     robot, mark = obedient()
     take = robot.obedience.take
     assert take("deployment", *order_of(order(mark, sequence=4)), 0.1) == ""
-    assert take("deployment", *order_of(order(mark, sequence=4)), 0.1) == "older than an order taken before"
+    assert take("deployment", *order_of(order(mark, sequence=4)), 0.1) == "a newer order has already been accepted"
     assert take("topology", *order_of(order(mark, sequence=3)), 0.1) == "", "kinds may overtake each other"
     assert take("deployment", *order_of(order("0.999", sequence=5)), 0.1).startswith("stale")
-    assert take("deployment", *order_of(order(mark, sequence=5, epoch=6)), 0.1).startswith(
-        "of a leader that it has not"
-    )
+    assert take("deployment", *order_of(order(mark, sequence=5, epoch=6)), 0.1).startswith("this peer has not voted")
     authority, warrant = order(mark, sequence=5)
-    assert take("deployment", authority, term(5, "robot2"), warrant, 0.1) == "of another leader than it names"
-    assert take("deployment", authority, term(5, incarnation=1), warrant, 0.1).startswith("of a leader that it has not")
+    assert (
+        take("deployment", authority, term(5, "robot2"), warrant, 0.1) == "its sender is not the leader that it names"
+    )
+    assert take("deployment", authority, term(5, incarnation=1), warrant, 0.1).startswith("this peer has not voted")
     other = Warrant(lease_s=0.6, marks=(LastHeard(peer="robot2", mark=mark),))
     assert take("deployment", authority, term(5), other, 0.1).startswith("stale"), (
         "it brings back nothing of this robot"

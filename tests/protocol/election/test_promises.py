@@ -41,7 +41,7 @@ def test_no_file_is_no_promise() -> None:
 
 @pytest.mark.parametrize("length", range(len(CONTENT)))
 def test_a_file_that_is_cut_short_anywhere_is_a_fault(length: int) -> None:
-    assert "is cut short" in fault(CONTENT[:length])
+    assert "is truncated" in fault(CONTENT[:length])
 
 
 @given(st.integers(0, len(CONTENT) - 1), st.integers(1, 255))
@@ -49,7 +49,7 @@ def test_a_file_with_a_wrong_byte_is_a_fault(place: int, change: int) -> None:
     damaged = bytearray(CONTENT)
     damaged[place] ^= change
     text = fault(bytes(damaged))
-    assert "damaged" in text or "cut short" in text
+    assert "damaged" in text or "truncated" in text
     assert "delete it" in text
 
 

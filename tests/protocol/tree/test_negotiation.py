@@ -161,12 +161,12 @@ def test_the_stage_from_which_a_link_holds_is_said() -> None:
 @pytest.mark.parametrize(
     ("members", "edges", "fault"),
     [
-        (("base", "robot1"), (), "robot1 is not joined to base"),
-        (("base", "robot1"), (("base", "robot1"), ("robot1", "base")), "circle"),
-        (("base", "base"), (("base", "base"),), "base is a member 2 times"),
-        (("base",), (("base", "robot1"),), "robot1 has a link and is no member"),
+        (("base", "robot1"), (), "robot1 is not connected to base"),
+        (("base", "robot1"), (("base", "robot1"), ("robot1", "base")), "cycle"),
+        (("base", "base"), (("base", "base"),), "base is listed 2 times as a member"),
+        (("base",), (("base", "robot1"),), "robot1 has a link, but is not a member"),
         (("base", "robot1"), (("base", "base"), ("base", "robot1")), "linked with itself"),
-        (("base", "agent", "other"), (("base", "agent"), ("agent", "other")), "nobody can confirm"),
+        (("base", "agent", "other"), (("base", "agent"), ("agent", "other")), "no peer can confirm"),
     ],
 )
 def test_what_is_no_tree_or_cannot_be_confirmed_is_not_proposed(
