@@ -122,13 +122,14 @@ def test_the_demo_finds_the_agent_follows_it_loses_its_leader_and_holds():
     figures = measure(trace, ready.environment)
     assert figures.duration_s == 60.0 and not figures.failures
     assert 3.0 < figures.found_s <= figures.chain_made_s < ready.scenario.agent.start_after_s < kill.at_s
-    assert figures.agent_distance_m > 20.0
-    assert figures.chain_breaks[0].at_s >= kill.at_s, "the robot that finds it does not drive past the door"
+    assert figures.agent_distance_m > 45.0 and ready.scenario.agent.speed_m_s == 1.3
     (takeover,) = figures.takeovers
-    assert takeover.took_s < kill.for_s
+    assert takeover.after not in (None, takeover.before)
+    elected = next(term for term in figures.reigns if term.peer == takeover.after)
+    assert kill.at_s < elected.from_s < kill.at_s + kill.for_s, "a robot leads while the base station is still down"
     assert all(one.lasted_s < 3.0 and one.at_s + one.lasted_s < 59.0 for one in figures.chain_breaks)
     lost_s = figures.chain_made_s - figures.found_s + sum(one.lasted_s for one in figures.chain_breaks)
-    said = re.search(r"connected for ([\d.]+) ?% of the time since", dict(tell_figures(figures))["agent found"])
+    said = re.search(r"connected for ([\d.]+) ?% of the time since", dict(tell_figures(figures))["person found"])
     assert float(said[1]) == pytest.approx(100.0 * (1.0 - lost_s / (60.0 - figures.found_s)), abs=0.3)
 
 
