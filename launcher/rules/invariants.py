@@ -91,7 +91,7 @@ class Invariants:
         message = read_shared(Received(key, payload))
         try:
             if isinstance(message, str):
-                raise BrokenRule("what is said can be read", f"what {peer.name} says under {key} is {message}")
+                raise BrokenRule("messages can be decoded", f"the message of {peer.name} under {key} is {message}")
             for rules in self._rules:
                 rules.hear(peer, message.envelope)
         except BrokenRule as violation:
@@ -102,7 +102,7 @@ class Invariants:
             raise self._found
         shell = peer.shell
         if shell is not None and shell.faults:
-            raise BrokenRule("roles fail on nothing", f"{peer.name} failed on an event: see its log")
+            raise BrokenRule("no event makes a role fail", f"{peer.name} failed on an event: see its log")
         for look in self._looks:
             look(peer)
 
@@ -112,7 +112,7 @@ class Invariants:
             parts += [(kind, peer.part(kind)) for kind in (Allegiance, SharedEstimate)]
             for kind, kept in parts:
                 if kept is not None and (count := count_kept(kept)) > MOST_KEPT[kind]:
-                    raise BrokenRule("memory is bounded", f"{kind.__name__} of {peer.name} keeps {count} things")
+                    raise BrokenRule("memory is bounded", f"{kind.__name__} of {peer.name} keeps {count} items")
         self._team.time.call_at(self._team.time.now_s + COUNT_S, self._look_at_memory)
 
 
@@ -160,17 +160,21 @@ class OfficeRules:
             if other is peer or other.allegiance is None:
                 continue
             if leads and holds_lease(other):
-                raise BrokenRule("one leads", f"{peer.name} and {other.name} hold leases")
+                raise BrokenRule("at most one peer leads", f"{peer.name} and {other.name} hold leases")
             follows = _obeyed(other)
             if leads and follows is not None and follows.leader != peer.name:
-                raise BrokenRule("who obeys obeys who leads", f"{other.name} obeys {follows.leader}, {peer.name} leads")
+                raise BrokenRule(
+                    "peers follow only the current leader", f"{other.name} follows {follows.leader}, {peer.name} leads"
+                )
             if obeyed is None:
                 continue
             if follows is not None and _process(follows) != _process(obeyed):
-                text = f"{peer.name} obeys {_process(obeyed)}, {other.name} obeys {_process(follows)}"
-                raise BrokenRule("all obey the same", text)
+                text = f"{peer.name} follows {_process(obeyed)}, {other.name} follows {_process(follows)}"
+                raise BrokenRule("all peers follow the same leader", text)
             if holds_lease(other) and obeyed.leader != other.name:
-                raise BrokenRule("who obeys obeys who leads", f"{peer.name} obeys {obeyed.leader}, {other.name} leads")
+                raise BrokenRule(
+                    "peers follow only the current leader", f"{peer.name} follows {obeyed.leader}, {other.name} leads"
+                )
 
     def _begin(self, term: Term | None) -> None:
         if self._keeps_disks and self._last is not None and term is not None and term.epoch <= self._last.epoch:

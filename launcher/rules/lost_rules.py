@@ -51,7 +51,7 @@ class LostRules:
             place = self._peers[robot].place
             if (off_m := _distance(place, ways)) > self._off_m:
                 text = f"{peer.name} keeps clear of where {robot} may be, which is {off_m:.2f} m from there"
-                raise BrokenRule("lost robots are where nobody else is sent", text)
+                raise BrokenRule("the team keeps clear of lost robots", text)
 
     def _goes_back(self, robot: str) -> bool:
         body = self._peers[robot].part(Robot)

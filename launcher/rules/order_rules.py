@@ -93,7 +93,9 @@ class OrderRules:
         if not isinstance(getattr(body, "warrant", None), Warrant):
             return
         if not holds_lease(peer):
-            raise BrokenRule("orders are given within a lease", f"{peer.name} says {envelope.kind} without one")
+            raise BrokenRule(
+                "orders are given within a lease", f"{peer.name} publishes {envelope.kind} without a lease"
+            )
         if isinstance(body, DeploymentOrder | Topology | Auction) and peer.allegiance is not None:
             authority = body.authority
             ends_s = peer.clock.when(peer.allegiance.election.lease_until_s)
@@ -121,16 +123,16 @@ class OrderRules:
     def _judge(self, peer: SimulatedPeer, kind: str, authority: Authority) -> None:
         before = self._taken.get((peer.name, kind))
         self._taken[peer.name, kind] = authority
-        what = f"{peer.name} takes {kind} {_order(authority)}"
+        what = f"{peer.name} accepts {kind} {_order(authority)}"
         if before is not None and self._keeps_disks and _order(authority) <= _order(before) and authority != before:
             raise BrokenRule("no older order after a newer one", f"{what} after {_order(before)}")
         ends_s = self._given.get((kind, authority.epoch, authority.leader, authority.sequence))
         if ends_s is None:
-            raise BrokenRule("orders taken have been given", f"{what}, which nobody gave")
+            raise BrokenRule("accepted orders were given", f"{what}, which no leader gave")
         late_s = peer.true_s - ends_s
         if late_s > ROUNDING_S:
             text = f"{what} {late_s:.3f} s after the lease that it was given in"
-            raise BrokenRule("no order is taken when its lease has ended", text)
+            raise BrokenRule("no order is accepted after its lease", text)
 
     def _forget(self, before_s: float) -> None:
         while self._given and (first := next(iter(self._given))) and self._given[first] < before_s:
@@ -194,7 +196,9 @@ class MotionRules:
             return
         late_s = peer.drives_until_s - peer.clock.when(peer.allegiance.election.obedience.until_s)
         if late_s > ROUNDING_S:
-            raise BrokenRule("nobody moves who obeys nobody", f"{peer.name} is to drive {late_s:.3f} s longer")
+            raise BrokenRule(
+                "no robot moves without a leader", f"{peer.name} is commanded to drive {late_s:.3f} s longer"
+            )
 
     def _judge_release(self, epoch: int, motion: OrderedMotion) -> None:
         """Whether all robots have accepted what is released: in this revision, or the same in the one they follow.
@@ -213,7 +217,7 @@ class MotionRules:
                 continue
             if accepted is None or not agree(accepted, motion):
                 text = f"stage {motion.released} of revision {motion.revision}, and {way.member} has not accepted it"
-                raise BrokenRule("nothing is released before all have accepted it", text)
+                raise BrokenRule("no stage is released before all have accepted it", text)
 
     def _judge(self, peer: SimulatedPeer, incarnation: int, progress: Progress, *, moves: bool) -> None:
         name = peer.name
@@ -221,15 +225,17 @@ class MotionRules:
         self._progress[name] = (incarnation, progress)
         self._finished[name, progress.epoch, progress.plan] = progress.finished
         if before is not None and before_incarnation == incarnation and _steps(progress) < _steps(before):
-            raise BrokenRule("nobody goes back", f"{name} goes from {_steps(before)} to {_steps(progress)}")
+            raise BrokenRule("progress never decreases", f"{name} goes from {_steps(before)} to {_steps(progress)}")
         motion = self._motions.get((progress.epoch, progress.plan, progress.revision))
         if motion is None:
             raise BrokenRule(
-                "motions accepted were ordered", f"{name} follows {_steps(progress)}, which nobody ordered"
+                "accepted motions were ordered", f"{name} follows {_steps(progress)}, which no leader ordered"
             )
         way = next((way for way in motion.ways if way.member == name), None)
         if way is None:
-            raise BrokenRule("motions accepted are one's own", f"{name} has no way in {_steps(progress)}")
+            raise BrokenRule(
+                "a robot accepts only motions that include it", f"{name} has no path in {_steps(progress)}"
+            )
         if progress.retreat is None:
             self._judge_place(peer, way, motion, progress, moves=moves)
 
@@ -245,10 +251,10 @@ class MotionRules:
             if motion is None or known is None or name == peer.name or self._is_clear(peer, ways, known, way, motion):
                 continue
             if (known.epoch, known.plan) == (progress.epoch, progress.plan) and known.retreat is None:
-                raise BrokenRule("nobody goes back before all have turned", f"{peer.name} before {name}")
+                raise BrokenRule("no robot retreats before all have turned", f"{peer.name} before {name}")
             if known.retreat is not None and known.retreat > stage + 1:
                 text = f"{peer.name} goes back before stage {stage}, {name} has come back to {known.retreat}"
-                raise BrokenRule("nobody goes back ahead of those who are farther", text)
+                raise BrokenRule("the farthest robots retreat first", text)
 
     def _is_clear(
         self,
@@ -279,9 +285,11 @@ class MotionRules:
             return
         name, number = peer.name, progress.finished
         if number == end_stage(motion) or _distance(place, piece(way, stage)) > self._off_m:
-            raise BrokenRule("everybody is on their way", f"{name} is at {place}, off stage {number}")
+            raise BrokenRule(
+                "every robot is on its path", f"{name} is at ({place[0]:.1f}, {place[1]:.1f}), off stage {number}"
+            )
         if number > self._released[progress.epoch, progress.plan]:
-            raise BrokenRule("nobody goes beyond what is released", f"{name} is in stage {number}")
+            raise BrokenRule("no robot drives beyond the released stage", f"{name} is in stage {number}")
         for other in motion.ways:
             if other.member == name or not other.scheduled or other.member not in self._peers:
                 continue
@@ -293,7 +301,7 @@ class MotionRules:
                 )
                 if mine.distance(theirs) < way.radius_m + other.radius_m - ROUNDING_M:
                     text = f"{name} is in stage {number}, {other.member} has finished {finished}"
-                    raise BrokenRule("nobody goes where others still are", text)
+                    raise BrokenRule("no robot enters a stage before the others have made room", text)
 
 
 def _line(places: Sequence[Point]) -> LineString:

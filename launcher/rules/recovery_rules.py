@@ -79,8 +79,8 @@ class RecoveryRules:
         if not lost:
             self.led_after_s = after_s
         elif after_s > self._led_within_s:
-            text = f"{after_s:.1f} s after the last fault {', '.join(lost)} obey nobody who leads"
-            raise BrokenRule("a team is led soon after the last fault", text)
+            text = f"{after_s:.1f} s after the last fault {', '.join(lost)} follow no current leader"
+            raise BrokenRule("the team has a leader soon after the last fault", text)
 
     def _lost(self) -> list[str]:
         """Who is there and not led. A process that has begun anew does not know which way its robot came."""
@@ -106,8 +106,8 @@ class RecoveryRules:
         elif after_s <= self._noticed_within_s and self._counts_on_the_dead():
             self._known_after_s = after_s
         elif after_s > (known_s := max(self.led_after_s, self._known_after_s)) + PLANNED_S + self._planning_s:
-            text = f"{after_s - known_s:.1f} s after all obey a leader {', '.join(idle)} have no plan"
-            raise BrokenRule("a team that is led has a plan soon", text)
+            text = f"{after_s - known_s:.1f} s after all follow a leader, {', '.join(idle)} have no plan"
+            raise BrokenRule("a team with a leader soon has a plan", text)
 
     def _counts_on_the_dead(self) -> bool:
         """Whether who leads has yet to notice that somebody has died, and waits for an answer."""

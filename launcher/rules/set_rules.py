@@ -68,4 +68,7 @@ class SetRules:
     def _judge(self, peer: SimulatedPeer, estimate: SharedEstimate) -> None:
         place = self._agent.place
         if not may_be_at(estimate, place, peer.now_s):
-            raise BrokenRule("the agent is inside every set", f"it is at {place}, and not for {peer.name}")
+            raise BrokenRule(
+                "the person is inside every estimate",
+                f"({place[0]:.1f}, {place[1]:.1f}) is outside that of {peer.name}",
+            )

@@ -95,10 +95,10 @@ class TreeRules:
             return
         self._held[peer.name] = peer.incarnation, tree
         if self._committed.get(tree.number) != tree:
-            raise BrokenRule("links kept are of a tree in force", f"{peer.name} keeps {tree.edges}")
+            raise BrokenRule("kept links belong to a committed tree", f"{peer.name} keeps {tree.edges}")
         if before is not None and incarnation == peer.incarnation and tree.number < before.number:
             text = f"{peer.name} keeps the links of {tree.number} after those of {before.number}"
-            raise BrokenRule("nobody goes back to an earlier tree", text)
+            raise BrokenRule("no peer returns to an earlier tree", text)
 
     def _propose(self, leader: SimulatedPeer, proposal: TreeProposal) -> None:
         """A proposal is said, for the first time or again."""
@@ -111,7 +111,7 @@ class TreeRules:
             raise BrokenRule("trees are numbered", f"two trees are proposed as number {number}")
         known.times += 1
         if known.times > ROUNDS:
-            raise BrokenRule("proposals are bounded", f"{number} is said {known.times} times")
+            raise BrokenRule("proposals are bounded", f"{number} is published {known.times} times")
         since = (link.since for link in proposal.links)
         self._open[number[0]] = frozenset((mark.plan, mark.revision) for mark in since if mark is not None)
 
@@ -131,17 +131,17 @@ class TreeRules:
         if number in self._committed:
             raise BrokenRule("trees are numbered", f"two trees are number {number}")
         if latest is not None and number < latest.number:
-            raise BrokenRule("trees are numbered", f"{number} comes into force after {latest.number}")
+            raise BrokenRule("trees are numbered", f"{number} is committed after {latest.number}")
         if not spans(tree.members, tree.edges):
             raise BrokenRule("trees span their members", f"{number}: {tree.edges} do not join {tree.members}")
         if known is not None and known.tree != tree:
-            raise BrokenRule("trees in force were proposed", f"{number} was another tree when it was")
+            raise BrokenRule("committed trees were proposed", f"{number} was proposed as another tree")
         kept = _links(latest.edges) if latest is not None else frozenset()
         for link in _links(tree.edges) - kept:
             for end in link & (self._voters if known is None else known.asked):
                 (other,) = link - {end}
                 if other not in self._confirmed.get((end, number), ()):
-                    text = f"{number} is in force, and {end} has not confirmed its link with {other}"
+                    text = f"{number} is committed, but {end} has not confirmed its link with {other}"
                     raise BrokenRule("links are released when their replacement is confirmed", text)
         self._committed[number] = self._latest[epoch] = tree
         _forget(self._committed)
@@ -160,13 +160,13 @@ class TreeRules:
         stage = f"stage {motion.released} of plan {motion.plan} is released"
         if latest is None or _links(latest.edges) != _links(orders.edges):
             raise BrokenRule(
-                "nobody goes where another tree is needed", f"{stage}, and {orders.edges} are not in force"
+                "no stage is released before its tree is committed", f"{stage}, and {orders.edges} are not committed"
             )
         # What the revision before has too was released on the way to the tree in force, and is only said now.
         is_new = not is_first or not self._is_of_the_revision_before(epoch, motion)
         if is_new and (motion.plan, motion.revision) in self._open.get(epoch, ()):
             text = f"{stage}, and the tree that revision {motion.revision} leads to is being negotiated"
-            raise BrokenRule("nobody goes where another tree is needed", text)
+            raise BrokenRule("no stage is released before its tree is committed", text)
 
     def _is_of_the_revision_before(self, epoch: int, motion: OrderedMotion) -> bool:
         """Whether all that is released of a motion is in the one that it revises, too."""

@@ -30,7 +30,7 @@ VOTERS = ("base", "robot1", "robot2")
 BLACKOUT: Final = tuple(Kill(at_s=4.0, for_s=1.0, who=name) for name in VOTERS)
 """All die at once, and begin again."""
 
-INSIDE: Final = "the agent is inside every set"
+INSIDE: Final = "the person is inside every estimate"
 
 OLD_VOTES: Final = (
     Delay(at_s=3.0, hearers=("base",), least_s=0.6, mean_s=0.0),
@@ -76,7 +76,7 @@ CASES: Final[dict[str, tuple[str, ChaosCase]]] = {
         ),
     ),
     "ignores_its_promise": (
-        "one leads",
+        "at most one peer leads",
         _case(
             8.0,
             Cut(at_s=3.0, speakers=("base",), hearers=("robot2",)),
@@ -84,7 +84,7 @@ CASES: Final[dict[str, tuple[str, ChaosCase]]] = {
         ),
     ),
     "votes_at_once_after_a_restart": (
-        "one leads",
+        "at most one peer leads",
         _case(
             8.0,
             Cut(at_s=3.0, speakers=("base",), hearers=("robot2",)),
@@ -92,11 +92,11 @@ CASES: Final[dict[str, tuple[str, ChaosCase]]] = {
             *(Kill(at_s=5.0 + 0.4 * n, for_s=0.05, who="robot1") for n in range(6)),
         ),
     ),
-    "counts_the_lease_from_the_reply": ("one leads", _case(8.0, *OLD_VOTES)),
-    "counts_votes_of_any_round": ("one leads", _case(8.0, *OLD_VOTES)),
-    "is_elected_by_a_minority": ("one leads", _case(8.0, Partition(at_s=3.0, group=("base",)))),
+    "counts_the_lease_from_the_reply": ("at most one peer leads", _case(8.0, *OLD_VOTES)),
+    "counts_votes_of_any_round": ("at most one peer leads", _case(8.0, *OLD_VOTES)),
+    "is_elected_by_a_minority": ("at most one peer leads", _case(8.0, Partition(at_s=3.0, group=("base",)))),
     "leads_on_when_its_lease_has_ended": (
-        "one leads",
+        "at most one peer leads",
         _case(8.0, Partition(at_s=3.0, group=("base",))),
     ),
     "gives_orders_after_its_lease": (
@@ -104,12 +104,12 @@ CASES: Final[dict[str, tuple[str, ChaosCase]]] = {
         _case(8.0, Partition(at_s=3.0, group=("base",))),
     ),
     "obeys_after_the_lease": (
-        "who obeys obeys who leads",
+        "peers follow only the current leader",
         _case(8.0, DEAF, Kill(at_s=3.0, who="base"), robots=4),
     ),
-    "obeys_without_a_warrant": ("no order is taken when its lease has ended", _case(8.0, LATE)),
-    "judges_validity_on_arrival": ("no order is taken when its lease has ended", _case(8.0, LATE)),
-    "takes_any_word_on_the_tree": ("no order is taken when its lease has ended", _case(8.0, LATE)),
+    "obeys_without_a_warrant": ("no order is accepted after its lease", _case(8.0, LATE)),
+    "judges_validity_on_arrival": ("no order is accepted after its lease", _case(8.0, LATE)),
+    "takes_any_word_on_the_tree": ("no order is accepted after its lease", _case(8.0, LATE)),
     "ignores_the_sequence": (
         "no older order after a newer one",
         _case(8.0, Delay(at_s=1.0, mean_s=0.1, overtaking=True)),
@@ -119,13 +119,13 @@ CASES: Final[dict[str, tuple[str, ChaosCase]]] = {
         _case(8.0, Delay(at_s=1.0, mean_s=0.1, overtaking=True)),
     ),
     "drives_on_when_it_obeys_nobody": (
-        "nobody moves who obeys nobody",
+        "no robot moves without a leader",
         _case(14.0, *(Kill(at_s=at_s, who=name) for at_s, name in ((7.5, "base"), (7.5, "robot2")))),
     ),
-    "begins_two_stages_ahead": ("nobody goes where others still are", _case(24.0, robots=3)),
-    "goes_beyond_what_is_released": ("nobody goes beyond what is released", _case(12.0, robots=3)),
+    "begins_two_stages_ahead": ("no robot enters a stage before the others have made room", _case(24.0, robots=3)),
+    "goes_beyond_what_is_released": ("no robot drives beyond the released stage", _case(12.0, robots=3)),
     "releases_before_all_have_accepted": (
-        "nothing is released before all have accepted it",
+        "no stage is released before all have accepted it",
         _case(
             20.0,
             *(Cut(at_s=3.0 + 1.6 * time, for_s=0.8, speakers=("base",), hearers=("robot1",)) for time in range(10)),
@@ -133,11 +133,11 @@ CASES: Final[dict[str, tuple[str, ChaosCase]]] = {
         ),
     ),
     "goes_back_on_its_own": (
-        "nobody goes back before all have turned",
+        "no robot retreats before all have turned",
         _case(16.0, *(Kill(at_s=7.5, who=name) for name in ("base", "robot2")), retreat_after_s=5.0),
     ),
     "goes_back_as_fast_as_it_can": (
-        "nobody goes back ahead of those who are farther",
+        "the farthest robots retreat first",
         _case(
             30.0,
             *(Kill(at_s=2.0, who=name) for name in ("robot3", "robot4")),
@@ -148,7 +148,7 @@ CASES: Final[dict[str, tuple[str, ChaosCase]]] = {
         ),
     ),
     "goes_back_to_where_it_may_meet_others": (
-        "nobody goes back before all have turned",
+        "no robot retreats before all have turned",
         _case(20.0, *(Kill(at_s=7.5, who=name) for name in ("base", "robot2")), retreat_after_s=5.0),
     ),
     "releases_links_first": ("links are released when their replacement is confirmed", _case(4.0)),
@@ -156,19 +156,19 @@ CASES: Final[dict[str, tuple[str, ChaosCase]]] = {
         "links are released when their replacement is confirmed",
         _case(22.0, *(Kill(at_s=15.0, who=name) for name in ("base", "robot2")), robots=4),
     ),
-    "takes_a_proposal_for_the_tree": ("links kept are of a tree in force", _case(4.0)),
+    "takes_a_proposal_for_the_tree": ("kept links belong to a committed tree", _case(4.0)),
     "counts_trees_anew": ("trees are numbered", _case(16.0, robots=3)),
     "puts_in_force_what_is_new": ("trees span their members", _case(20.0, robots=3)),
     "takes_an_earlier_tree": (
-        "nobody goes back to an earlier tree",
+        "no peer returns to an earlier tree",
         _case(16.0, Pause(at_s=4.0, for_s=3.0, who="base"), Kill(at_s=9.0, who="leader"), robots=4),
     ),
     "goes_before_the_tree_is_in_force": (
-        "nobody goes where another tree is needed",
+        "no stage is released before its tree is committed",
         _case(14.0, Delay(at_s=0.0, least_s=0.05, mean_s=0.0), Kill(at_s=8.0, who="leader"), robots=4),
     ),
     "goes_while_another_tree_is_negotiated": (
-        "nobody goes where another tree is needed",
+        "no stage is released before its tree is committed",
         _case(16.0, Delay(at_s=5.0, hearers=("base",), least_s=0.05, mean_s=0.0), robots=3, seed=2),
     ),
     "keeps_proposals_open": (
@@ -180,11 +180,11 @@ CASES: Final[dict[str, tuple[str, ChaosCase]]] = {
         ),
     ),
     "never_stands": (
-        "a team is led soon after the last fault",
+        "the team has a leader soon after the last fault",
         _case(12.0, Kill(at_s=3.0, for_s=0.5, who="leader")),
     ),
     "waits_for_everybody": (
-        "a team that is led has a plan soon",
+        "a team with a leader soon has a plan",
         _case(11.0, Kill(at_s=3.0, who="robot3"), Kill(at_s=6.0, who="leader"), robots=4),
     ),
     "remembers_everything": ("memory is bounded", _case(26.0, robots=1)),
@@ -219,17 +219,17 @@ CASES: Final[dict[str, tuple[str, ChaosCase]]] = {
     "folds_at_the_present_time": (INSIDE, _case(16.0, robots=1, announces=False)),
     "believes_a_lying_radio": (INSIDE, _case(10.0, robots=1, announces=False)),
     "keeps_clear_of_the_last_place_only": (
-        "lost robots are where nobody else is sent",
+        "the team keeps clear of lost robots",
         structs.replace(draw_cut_case(CUT_OFF), ends_s=10.0),
     ),
     "sends_all_to_one_lane": ("robots do not touch", _case(10.0)),
-    "fails_on_a_vanished_peer": ("roles fail on nothing", _case(4.0, Kill(at_s=3.0, who="agent"))),
+    "fails_on_a_vanished_peer": ("no event makes a role fail", _case(4.0, Kill(at_s=3.0, who="agent"))),
 }
 """By mutant: the rule that it breaks, and where."""
 
 FURTHER: Final[dict[str, tuple[str, ChaosCase]]] = {
     "obeys_after_the_lease": (  # robot2 hangs, so that the base station leads again, in another process
-        "all obey the same",
+        "all peers follow the same leader",
         _case(8.0, DEAF, Kill(at_s=3.0, for_s=0.1, who="base"), Pause(at_s=3.0, for_s=1.2, who="robot2")),
     ),
 }

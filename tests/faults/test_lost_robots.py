@@ -13,7 +13,7 @@ from tests.faults.chaos import run_chaos
 from tests.faults.chaos_mission import ChaosCase, draw_cut_case, write_case
 from tests.faults.real_team import draw_real_case, draw_real_cut_case
 
-RULE = "lost robots are where nobody else is sent"
+RULE = "the team keeps clear of lost robots"
 
 HASTY = (9, 49)
 """In these missions the leader is cut off while robots drive, and misses the others before its lease ends."""

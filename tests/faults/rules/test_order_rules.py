@@ -96,7 +96,7 @@ def test_who_goes_on_to_another_plan_has_still_finished_its_stages(finished: int
         return
     with pytest.raises(BrokenRule, match="robot1 is in stage 2, robot2 has finished 0") as broken:
         team.stand("robot1", 2.5, 1, 2)
-    assert broken.value.rule == "nobody goes where others still are"
+    assert broken.value.rule == "no robot enters a stage before the others have made room"
 
 
 def test_what_was_finished_in_one_plan_is_not_finished_in_the_next() -> None:
@@ -113,11 +113,11 @@ def test_what_was_finished_in_one_plan_is_not_finished_in_the_next() -> None:
 @pytest.mark.parametrize(
     ("rule", "x_m", "y_m", "epoch", "finished"),
     [
-        ("motions accepted were ordered", 0.0, 0.0, 2, 0),
-        ("nobody goes back", 0.0, 0.0, 1, 0),
-        ("everybody is on their way", 1.5, 0.1, 1, 1),
-        ("everybody is on their way", 2.5, 0.0, 1, 1),
-        ("nobody goes beyond what is released", 3.5, 0.0, 1, 3),
+        ("accepted motions were ordered", 0.0, 0.0, 2, 0),
+        ("progress never decreases", 0.0, 0.0, 1, 0),
+        ("every robot is on its path", 1.5, 0.1, 1, 1),
+        ("every robot is on its path", 2.5, 0.0, 1, 1),
+        ("no robot drives beyond the released stage", 3.5, 0.0, 1, 3),
     ],
 )
 def test_who_is_not_where_it_may_be_is_found(rule: str, x_m: float, y_m: float, epoch: int, finished: int) -> None:
@@ -135,7 +135,7 @@ def test_nobody_follows_a_motion_without_a_way_of_its_own() -> None:
     team.order(1, robot1=0.0)
     with pytest.raises(BrokenRule) as broken:
         team.stand("robot2", 0.0, 1, 0)
-    assert broken.value.rule == "motions accepted are one's own"
+    assert broken.value.rule == "a robot accepts only motions that include it"
 
 
 def test_another_process_may_begin_again() -> None:

@@ -112,7 +112,7 @@ def test_what_is_given_in_a_lease_is_taken_in_its_order_while_that_runs(kind: st
 
 def test_nothing_is_given_without_a_lease(kind: str) -> None:
     play = Play()
-    with pytest.raises(BrokenRule, match=f"base says {kind} without one") as broken:
+    with pytest.raises(BrokenRule, match=f"base publishes {kind} without a lease") as broken:
         play.give(kind, 1, at_s=1.0)
     assert broken.value.rule == "orders are given within a lease"
 
@@ -121,9 +121,9 @@ def test_what_comes_after_the_lease_is_not_taken_whatever_it_says_of_itself(kind
     """It says that 9 s of the lease are left, and 1 s is."""
     play = Play()
     late = play.give(kind, 1)
-    with pytest.raises(BrokenRule, match=rf"robot1 takes {kind} \(1, 1\) 0.250 s after the lease") as broken:
+    with pytest.raises(BrokenRule, match=rf"robot1 accepts {kind} \(1, 1\) 0.250 s after the lease") as broken:
         play.take(kind, late, 1.25)
-    assert broken.value.rule == "no order is taken when its lease has ended"
+    assert broken.value.rule == "no order is accepted after its lease"
 
 
 def test_a_later_round_does_not_make_an_earlier_order_fresh(kind: str) -> None:
@@ -133,7 +133,7 @@ def test_a_later_round_does_not_make_an_earlier_order_fresh(kind: str) -> None:
     play.take(kind, play.give(kind, 2, at_s=0.9), 1.9)
     play.robot.latest.clear()
     play.robot.role = object()  # another process, which has taken nothing yet
-    with pytest.raises(BrokenRule, match=rf"robot1 takes {kind} \(1, 1\) 0.900 s after the lease"):
+    with pytest.raises(BrokenRule, match=rf"robot1 accepts {kind} \(1, 1\) 0.900 s after the lease"):
         play.take(kind, first, 1.9)
 
 
@@ -142,7 +142,7 @@ def test_no_older_order_is_taken_after_a_newer_one(kind: str, epoch: int, sequen
     play = Play()
     old, new = play.give(kind, sequence, epoch=epoch), play.give(kind, 2)
     play.take(kind, new, 0.1)
-    with pytest.raises(BrokenRule, match=rf"robot1 takes {kind} \({epoch}, {sequence}\) after \(1, 2\)") as broken:
+    with pytest.raises(BrokenRule, match=rf"robot1 accepts {kind} \({epoch}, {sequence}\) after \(1, 2\)") as broken:
         play.take(kind, old, 0.2)
     assert broken.value.rule == "no older order after a newer one"
 
@@ -157,9 +157,9 @@ def test_orders_of_different_kinds_may_overtake(kind: str) -> None:
 def test_what_nobody_has_given_is_not_taken(kind: str) -> None:
     play = Play()
     play.give(kind, 1)
-    with pytest.raises(BrokenRule, match="which nobody gave") as broken:
+    with pytest.raises(BrokenRule, match="which no leader gave") as broken:
         play.take(kind, word(kind, 1, 2), 0.1)
-    assert broken.value.rule == "orders taken have been given"
+    assert broken.value.rule == "accepted orders were given"
 
 
 def test_where_disks_are_lost_only_the_lease_counts(kind: str) -> None:

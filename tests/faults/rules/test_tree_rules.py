@@ -191,7 +191,7 @@ def test_numbers_rise_within_a_term() -> None:
     play = Play()
     play.word(None, propose(tree(0), CHAIN))
     play.put_in_force(tree(1), CHAIN)
-    with pytest.raises(BrokenRule, match=r"\(1, 0\) comes into force after \(1, 1\)") as broken:
+    with pytest.raises(BrokenRule, match=r"\(1, 0\) is committed after \(1, 1\)") as broken:
         play.word(tree(0))
     assert broken.value.rule == "trees are numbered"
 
@@ -202,14 +202,14 @@ def test_what_is_in_force_is_what_was_proposed() -> None:
     play.confirm((1, 0), CHAIN)
     with pytest.raises(BrokenRule) as broken:
         play.word(tree(0, STAR))
-    assert broken.value.rule == "trees in force were proposed"
+    assert broken.value.rule == "committed trees were proposed"
 
 
 def test_a_proposal_is_said_so_often_and_no_more_whatever_round_it_says_it_is() -> None:
     play = Play()
     for _ in range(ROUNDS):
         play.word(None, propose(tree(0), CHAIN))
-    with pytest.raises(BrokenRule, match=f"is said {ROUNDS + 1} times") as broken:
+    with pytest.raises(BrokenRule, match=f"is published {ROUNDS + 1} times") as broken:
         play.word(None, propose(tree(0), CHAIN))
     assert broken.value.rule == "proposals are bounded"
 
@@ -224,10 +224,10 @@ def test_links_are_kept_of_trees_in_force_only_and_nobody_goes_back() -> None:
     play.look("robot1", tree(1, STAR), incarnation=1)
     with pytest.raises(BrokenRule, match=r"robot1 keeps the links of \(1, 0\) after those of \(1, 1\)") as broken:
         play.look("robot1", tree(0), incarnation=1)
-    assert broken.value.rule == "nobody goes back to an earlier tree"
+    assert broken.value.rule == "no peer returns to an earlier tree"
     with pytest.raises(BrokenRule) as broken:
         play.look("robot2", tree(2))
-    assert broken.value.rule == "links kept are of a tree in force"
+    assert broken.value.rule == "kept links belong to a committed tree"
 
 
 def test_nobody_is_let_go_on_to_a_tree_that_is_not_in_force() -> None:
@@ -235,7 +235,7 @@ def test_nobody_is_let_go_on_to_a_tree_that_is_not_in_force() -> None:
     play.release(-1, ())
     with pytest.raises(BrokenRule, match="stage 0 of plan 0 is released") as broken:
         play.release(0, CHAIN)
-    assert broken.value.rule == "nobody goes where another tree is needed"
+    assert broken.value.rule == "no stage is released before its tree is committed"
 
 
 def test_nothing_more_is_released_of_a_motion_while_the_tree_that_it_leads_to_is_negotiated() -> None:
