@@ -91,7 +91,7 @@ def draw_steiner(timings: Sequence[Timing], folder: Path) -> dict[str, list[tupl
     for cells in _cells(timings):
         some = [t for t in timings if t.cells == cells]
         by_cells[cells] = fit_exponential([t.size for t in some], [t.mean_s for t in some])
-    spread = "mean, least and most of the trials"
+    spread = "mean, minimum and maximum of the trials"
 
     figure = drawing.new_figure(11.5, 5.4)
     figure.suptitle(f"Fig. 44: exact Steiner trees by cells; {spread}", fontsize=11, x=0.01, ha="left")
@@ -106,7 +106,7 @@ def draw_steiner(timings: Sequence[Timing], folder: Path) -> dict[str, list[tupl
         if logarithmic:
             _count_cells(axes)
             _draw_slope(axes, [(t.cells, t.mean_s) for t in _large(some)], 2)
-        drawing.dress_series(axes, "logarithmic" if logarithmic else "as they are", "cells N", "seconds")
+        drawing.dress_series(axes, "logarithmic" if logarithmic else "linear", "cells N", "seconds")
         axes.legend(fontsize=7, frameon=False)
     drawing.write_figure(figure, folder / "fig44-steiner-by-cells.png")
 
@@ -123,7 +123,7 @@ def draw_steiner(timings: Sequence[Timing], folder: Path) -> dict[str, list[tupl
             sizes = np.array(list(by_size))
             start = max(t.mean_s for t in timings if t.size == sizes[0])
             axes.plot(sizes, start * 3.0 ** (sizes - sizes[0]), "--", color=drawing.INK, label="base 3 (thesis)")
-        drawing.dress_series(axes, "logarithmic" if logarithmic else "as they are", "terminals", "seconds")
+        drawing.dress_series(axes, "logarithmic" if logarithmic else "linear", "terminals", "seconds")
         axes.legend(fontsize=7, frameon=False)
     drawing.write_figure(figure, folder / "fig45-steiner-by-terminals.png")
     return {"cells": list(by_size.items()), "terminals": list(by_cells.items())}
@@ -147,7 +147,7 @@ def draw_redeployment(timings: Sequence[Timing], folder: Path) -> dict[str, dict
         (46, one, "by cells", "fig46-one-tree-by-cells"),
         (47, one, "by nodes", "fig47-one-tree-by-nodes"),
         (48, all_of_them, "by cells", "fig48-redeployment-by-cells"),
-        (49, all_of_them, "by nodes, as they are", "fig49-redeployment-by-nodes"),
+        (49, all_of_them, "by nodes, linear", "fig49-redeployment-by-nodes"),
         (50, all_of_them, "by nodes", "fig50-redeployment-by-nodes"),
     )
     for number, algorithms, how, file in figures:

@@ -43,14 +43,14 @@ def sum_up(
         f"Times are processor times of one thread, the shortest of a few runs each, on {describe_machine()}. The whole "
         f"study took {seconds:.0f} s. The thesis' times are those of a computer of 2009: compare how they grow.\n",
         "## Table 1: counts\n",
-        "In brackets the thesis' number, where ours is another. The last maps have the bitangents that the thesis left "
-        "out of them.\n",
+        "Where our number differs, the thesis' number is in brackets. The last maps include "
+        "the bitangents that the thesis left out.\n",
         _table(("map", *COUNTS), [(run.name, *(_beside(run, name) for name in COUNTS)) for run in runs]),
     ]
     if rebuilt:
         parts.append(
-            f"The maps are rebuilt to the counts of the table; {', '.join(rebuilt)} could not be brought to all of "
-            "them.\n"
+            f"The maps are rebuilt to the counts of the table; {', '.join(rebuilt)} could not be made to match "
+            "every count.\n"
         )
     parts += [
         "## Table 2: what is computed once\n",
@@ -64,13 +64,13 @@ def sum_up(
         _table(
             ("step", "thesis says", "its own times", f"ours, from {LARGE} cells on"), _growth(once, trees, searches)
         ),
-        "Exponents, unless a base is named. What the thesis' own times say is fitted to its Tables 1 and 2. In "
-        "brackets the standard error; for trees and searches, of which each number of nodes and each map has a fit of "
-        "its own, the median, and in brackets the least and the greatest. All are in `fits.csv`.\n",
+        "The numbers are exponents, unless a base is named. The thesis' own times are fitted to its Tables 1 and 2. "
+        "Brackets give the standard error. Trees and searches have a fit for each map and number of nodes; for them "
+        "the table gives the median, and the range in brackets. All fits are in `fits.csv`.\n",
         "## Where they differ, and why\n",
         "".join(f"- {reason}\n" for reason in _reasons(runs)),
-        f"Steiner trees: {TRIALS} sets of random terminals each. Redeployments: base, agent and robots at random "
-        "places, in a line, which of all trees has the most modifications; lengths between centroids, μ = "
+        f"Steiner trees: {TRIALS} sets of random terminals each. Redeployments: base, person and robots at random "
+        "positions, linked in a line, which is the tree with the most modifications; lengths between centroids, μ = "
         f"{MU:g} m.\n",
     ]
     return "\n".join(parts)
@@ -117,19 +117,20 @@ def _reasons(runs: Sequence[MapRun]) -> list[str]:
     expected = fit_power(NODES, [k * number for k, number in zip(NODES, trees, strict=True)])
     return [
         "**Decomposition.** The thesis intersects all pairs of segments, L², and draws a line of slope 2; its table "
-        "says less. Ours takes time by the cells that come of it. Their number differs most between maps with "
+        "grows more slowly. Our time depends on the number of cells. That number differs most between maps with "
         "bitangents, and so do the times at equal L.",
-        "**Mutual visibility.** Pairs of cells, as in the thesis. What a pair costs differs between maps: a hidden one "
-        "is mostly decided by the wall that hid the neighbour, and aspect cells inherit from inflection cells.",
-        "**All pairs.** The algorithm of Floyd and Warshall takes N³ steps, however many links there are, but those of "
-        "few cells stay in the processor's cache. The thesis runs Dijkstra's from each cell.",
+        "**Mutual visibility.** All pairs of cells are tested, as in the thesis. The cost of a pair differs between "
+        "maps: a hidden pair is mostly decided by the wall that hid the neighbouring cell, and aspect cells inherit "
+        "results from inflection cells.",
+        "**All pairs.** The algorithm of Floyd and Warshall takes N³ steps, however many links there are, but small "
+        "matrices stay in the processor's cache. The thesis runs Dijkstra's algorithm from each cell.",
         "**Adjacency paths.** The graph is sparse; Dijkstra's algorithm with a heap takes N² log N there, and not N³.",
-        "**Steiner trees.** Labels that cannot be part of an optimal tree are dropped, and one step leads on from all "
-        "placements together: so the base stays below 3, and some terminals take several times as long as others.",
+        "**Steiner trees.** Labels that cannot be part of an optimal tree are dropped, and one step expands all "
+        "placements together. So the base stays below 3, and some terminal sets take several times as long as others.",
         "**Searches, over N.** Products run over the pairs that see each other. Their share of N² is "
         f"{min(dense):.0%} to {max(dense):.0%}, and on the maps that are fitted their number grows with slope "
-        f"{links.slope:.2f} ({links.error:.2f}) over N. With so little work, calls count too, and their time does not "
-        "grow.",
+        f"{links.slope:.2f} ({links.error:.2f}) over N. With so little work, the constant overhead of calls "
+        "matters too.",
         f"**Tree by tree, over k.** A line of k nodes has (k³ − 7k)/6 + 1 modifications. With the line these are "
         f"{trees[0]} trees for k = {NODES[0]} and {trees[-1]} for k = {NODES[-1]}; times k for the nodes of each, that "
         f"grows with slope {expected.slope:.2f} in this range, and not with the 4 that is the limit for large k. So a "

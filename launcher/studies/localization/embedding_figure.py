@@ -16,10 +16,10 @@ def draw_embedding(folder: Path) -> Path:
     """Draw figure 10. On the map, an ellipsoid in (x, y, x² + y²) is an annulus, two regions, or one."""
     target = np.array([1.6, 2.0])
     anchors = [(-1.5, 0.0), (1.0, 0.0), (0.0, -1.0), (3.0, -0.5), (3.2, 1.5), (0.2, 3.0)]
-    stages = ((1, "one range: an annulus"), (2, "two places: two regions"), (6, "six places: one region"))
+    stages = ((1, "one range: an annulus"), (2, "two positions: two regions"), (6, "six positions: one region"))
     figure = drawing.new_figure(11, 7.4)
     figure.suptitle(
-        "Fig. 10: the ellipsoid in (x, y, x² + y²), and what it means on the map, after ranges from 1, 2 and 6 places",
+        "Fig. 10: the ellipsoid in (x, y, x² + y²), and its set on the map, after ranges from 1, 2 and 6 positions",
         fontsize=11, x=0.01, ha="left",
     )  # fmt: skip
     rows: list[tuple[int, int, int, float, float]] = []

@@ -159,7 +159,7 @@ def draw_fusion(run: RangingRun, title: str, file: Path, close_up: tuple[int, in
                     step - 0.5, step + 0.5, color=drawing.FEASIBLE, alpha=0.1, linewidth=0,
                     label="thesis' E bounds no set" if number == 0 else "_",
                 )  # fmt: skip
-        drawing.dress_series(upper, "weight λ of every range: 1 keeps the estimate, 0 throws it away", "step", "λ")
+        drawing.dress_series(upper, "weight λ of every range: 1 keeps the estimate, 0 discards it", "step", "λ")
         drawing.dress_series(
             lower, "determinant of E (at the set for ours: it does not depend on the frame)", "step", "det E [m⁻⁸]"
         )
@@ -221,7 +221,7 @@ def draw_laws(runs: Mapping[str, Mapping[str, Sequence[RangingRun]]], titles: Ma
         file: a .png; the CSV file is beside it.
     """
     figure = drawing.new_figure(4.3 * len(runs), 7.2)
-    figure.suptitle("What each law is worth: median and middle half", fontsize=11, x=0.01, ha="left")
+    figure.suptitle("The control laws compared: median and middle half", fontsize=11, x=0.01, ha="left")
     columns: list[str] = []
     table: list[Floats] = []
     for column, (experiment, by_law) in enumerate(runs.items()):

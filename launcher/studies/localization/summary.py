@@ -60,7 +60,7 @@ def sum_up(runs: Runs, through: Sequence[RangingRun], corrupt: Sequence[RangingR
         "# Localisation study\n",
         f"{len(corrupt)} runs each, {STEPS} steps of {STEP_M} m, ranges off by up to ±{BOUND_M} m, target at rest. "
         "Thesis' law: eq. 17 with the corrected weight and predicted range, circling where nothing pulls aside.\n",
-        f"## Steps until the tight set is below {RESOLVED_M2} m² and in one place\n",
+        f"## Steps until the tight set is below {RESOLVED_M2} m² and connected\n",
         "Median (middle half).\n",
         _table(
             ("law", *(experiment.title for experiment in EXPERIMENTS)),
@@ -69,10 +69,10 @@ def sum_up(runs: Runs, through: Sequence[RangingRun], corrupt: Sequence[RangingR
                 for law in runs[EXPERIMENTS[0].name]
             ],
         ),
-        "## Holding the target\n",
-        "Share of runs whose estimate held it at every step, all laws and experiments; and at the end after a corrupt "
-        f"measurement in step {CORRUPT_STEP + 1} (a position {FLAW_M:g} m off along the line of sight; one robot, "
-        "thesis' law).\n",
+        "## Containing the target\n",
+        "Share of runs whose estimate contained it at every step, all laws and experiments; and at the end after a "
+        f"corrupt measurement in step {CORRUPT_STEP + 1} (a position {FLAW_M:g} m off along the line of sight; one "
+        "robot, thesis' law).\n",
         _table(
             ("estimate", "every step, no corrupt measurement", "at the end, after a corrupt one"),
             [
@@ -93,11 +93,11 @@ def sum_up(runs: Runs, through: Sequence[RangingRun], corrupt: Sequence[RangingR
 def _kinds_of_set(corrupt: Sequence[RangingRun]) -> str:
     two = [bool(split_steps(run)) for run in corrupt]
     one = [len(run.scenes[-1].feasible.regions) == 1 for run in corrupt]
-    shown = "The figures show a typical run of those with two in which the thesis' filter held a set again at the end."
+    shown = "The figures show a typical run with two regions in which the thesis' filter had a set again at the end."
     if not any(is_like_the_thesis(run) for run in corrupt):
-        shown = "None of the runs is like the thesis': the figures show any."
+        shown = "No run resembles the one in the thesis, so the figures show an arbitrary run."
     return (
-        "**One range leaves an annulus, more leave two regions, then one (fig. 12).** Two regions on the way came in "
+        "**One range leaves an annulus, more leave two regions, then one (fig. 12).** Two regions appeared in "
         f"{_share(two)} of runs; in the others the annulus opened to one region at once. One region at the last step "
         f"in {_share(one)}. {shown}"
     )
@@ -126,7 +126,7 @@ def _closed_loop(runs: Runs, through: Sequence[RangingRun]) -> str:
         areas = [b["area_m2"][-1] / a["area_m2"][-1] for a, b in pairs]
         told.append(f"against {title} det E {_ratio(dets)} times and the feasible set {_ratio(areas)} times smaller")
         higher.append(np.median(dets) > ORDERS_OF_MAGNITUDE)
-    verdict = ("does not come out", "comes out against one of two lines", "comes out")[sum(higher)]
+    verdict = ("not reproduced", "reproduced against one of two lines", "reproduced")[sum(higher)]
     near = np.array([run["distance_m"].min() < NEAR_M for run in closed])
     ends = np.array([run["log10_det"][-1] for run in closed])
     groups = [
@@ -139,8 +139,8 @@ def _closed_loop(runs: Runs, through: Sequence[RangingRun]) -> str:
         f"**Closed loop has det E orders of magnitude above the straight line (fig. 14)**: {verdict}. At the end, "
         f"{'; '.join(told)}. The determinant is the square of an inverse volume in three dimensions and rewards being "
         f"near: {', '.join(groups)}. (In the thesis' own filter a line never gives three independent strips, and det E "
-        f"stays 0.) What counts is that the mirror image goes: the target was found in {found[0]} of runs, on the line "
-        f"past it in {found[1]}, on the line through it in {found[2]}."
+        f"stays 0.) What counts is that the mirror image vanishes: the target was found in {found[0]} of runs, on "
+        f"the line past it in {found[1]}, on the line through it in {found[2]}."
     )
 
 

@@ -27,7 +27,7 @@ def share_kept(answers: Sequence[MotionAnswer], method: str) -> float:
 def draw_kept(found: Found, file: Path) -> None:
     """Draw the share of redeployments that keep the network throughout."""
     figure, panels = drawing.new_panels(
-        len(found), "Redeployments that keep the whole network and all discs apart, throughout"
+        len(found), "Redeployments that stay connected and free of collisions throughout"
     )
     for axes, (name, by_nodes) in zip(panels, found.items(), strict=True):
         for method in METHODS:
@@ -62,7 +62,7 @@ def draw_times(found: Found, file: Path) -> None:
     for axes in (longer, slower):
         axes.set_xscale("symlog", linthresh=1.0)
     drawing.dress_series(times, "planning takes at least", "milliseconds", "share of redeployments [%]")
-    drawing.dress_series(longer, "ways longer than geodesics by at least", "%", "share of those that are kept [%]")
+    drawing.dress_series(longer, "paths longer than geodesics by at least", "%", "share of those that are kept [%]")
     drawing.dress_series(slower, "slower than all at once by at least", "%", "share of those that are kept [%]")
     drawing.legend_below(figure, len(everything))
     drawing.write_figure(figure, file)

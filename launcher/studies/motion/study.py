@@ -117,10 +117,10 @@ def sum_up(found: Mapping[str, Mapping[int, Answers]], varied: Mapping[str, Mapp
     everything = [one for answers in by_nodes.values() for one in answers]
     parts = [
         "# Motion study\n",
-        f"{number} random redeployments for each map and k: a base, an agent and k − 2 robots, discs of {RADIUS_M:g} m "
+        f"{number} random redeployments for each map and k: a base, a person and k − 2 robots, discs of {RADIUS_M:g} m "
         f"at {SPEED_M_S:g} m/s, go from one deployment of least cost on cells to the next, {WALK} with each base. A "
         "motion *keeps* the network if the certificate finds no overlap and all k members in one network of lines of "
-        "sight throughout, the agent included, which moves by the schedule as the others do.\n",
+        "sight throughout, including the person, who moves by the schedule as the robots do.\n",
         "## Kept throughout, in %\n",
         f"{AT_ONCE} · {HYBRID} · {OURS}\n",
         _table(
@@ -144,9 +144,10 @@ def sum_up(found: Mapping[str, Mapping[int, Answers]], varied: Mapping[str, Mapp
             ),
             [(str(nodes), *_costs(answers), *_ways(answers)) for nodes, answers in by_nodes.items()],
         ),
-        "Longer and slower are of the motions that are kept; the last columns are the share of all. Times are "
+        "Longer and slower refer to the motions that keep the network; the last columns are shares of all. "
+        " Times are "
         f"processor times of one thread of {describe_machine()}.\n",
-        f"## Otherwise, k = {VARIED}: kept in %\n",
+        f"## Variations, k = {VARIED}: kept in %\n",
         f"{max(2, number // VARIED_LESS)} redeployments for each map.\n",
         _table(
             ("map", "as above", *VARIATIONS),
@@ -155,8 +156,8 @@ def sum_up(found: Mapping[str, Mapping[int, Answers]], varied: Mapping[str, Mapp
                 for name, some in varied.items()
             ],
         ),
-        "An *independent agent* goes as it pleases: base and robots are to be one network without it, and cases in "
-        "which they are not, before or afterwards, are drawn again.\n",
+        "An *independent agent* is a person who ignores the schedule. Base and robots must then be connected without "
+        "the person; cases in which they are not, at the start or at the goal, are drawn again.\n",
     ]
     return "\n".join(parts)
 
@@ -171,7 +172,7 @@ def _describe(answers: Answers) -> str:
     broken = [one.broken_s / one.duration_s for one in once if one.broken_s > 0.0]
     refused = Counter(one.way for one in hybrid if not one.kept)
     return (
-        f"*At once*, robots collide in {collided:.0%} of the redeployments, and the network is parted in "
+        f"*At once*, robots collide in {collided:.0%} of the redeployments, and the network splits in "
         f"{len(broken) / len(once):.0%}, for {np.median(broken or [0.0]):.0%} of the time in the median of these. "
         f"*Hybrid* finds no schedule for the links before nor for those afterwards in "
         f"{refused['proven'] / len(hybrid):.0%}, and gives up in {refused['given up'] / len(hybrid):.0%}.\n"

@@ -91,8 +91,8 @@ def draw_tasks(graph: PlacementGraph, question: TaskKind, number: int, seed: int
         if drawn == number:
             return
     raise NothingToJoin(
-        f"{question.nodes} nodes join hardly any places of the map {graph.environment.name!r}, or have no room there: "
-        "ask for more, or for another map"
+        f"{question.nodes} nodes join hardly any positions of the map {graph.environment.name!r}, or have no room "
+        "there: ask for more, or for another map"
     )
 
 

@@ -95,7 +95,7 @@ def read_range_data(folder: Path) -> RangeData:
     times, names, ranges, has_unit, of_logs = _read_ranges(
         folder, beacons, (float(path[0, 0]), float(path[-1, 0])), changes
     )
-    guessed += [*of_logs, "places in mm"] if is_fast else of_logs
+    guessed += [*of_logs, "positions in mm"] if is_fast else of_logs
     order = np.argsort(times, kind="stable")
     order = order[(times[order] >= path[0, 0] - ROUNDING_S) & (times[order] <= path[-1, 0] + ROUNDING_S)]
     if not len(order):
@@ -205,7 +205,7 @@ def _logs(folder: Path, beacons: dict[str, Floats]) -> list[tuple[Table, str]]:
     said = [(table.file.name, set(table.texts("beacon"))) for table, beacon in named if not beacon]
     if sum(len(some) for _, some in said) > len(set().union(*(some for _, some in said))):
         raise BadData(
-            f"{folder}: {' and '.join(name for name, _ in said)} are logs of a tag each; leave one of them there"
+            f"{folder}: {' and '.join(name for name, _ in said)} are logs of different tags; keep only one there"
         )
     return [(require(table, "t", "range"), beacon) for table, beacon in named]
 
@@ -226,5 +226,7 @@ def _named(file: Path, beacons: dict[str, Floats]) -> str:
     stem = file.stem
     ends = [name for name in beacons if re.search(rf"(^|[^0-9A-Za-z]|(?<=[A-Za-z])(?=[0-9])){re.escape(name)}$", stem)]
     if not ends:
-        raise BadData(f"{file}: no beacon of beacons.csv is called so; name the file after one, or add a column beacon")
+        raise BadData(
+            f"{file}: no beacon of beacons.csv has that name; name the file after one, or add a column beacon"
+        )
     return max(ends, key=len)

@@ -104,12 +104,12 @@ def study_target(
     ]
     if is_faster:
         lines.append(
-            f"  The path is at up to {fastest_m_s:.2f} m/s, faster than v, so the sets may lose the node: say --speed "
+            f"  The path is at up to {fastest_m_s:.2f} m/s, faster than v, so the sets may lose the node: use --speed "
             f"{math.ceil(11.0 * fastest_m_s) / 10.0:g}"
         )
     if len(found.untold_areas):
         lines.append(
-            f"  a team that knows no path and is told ε = {found.untold_bound_m:g} m, from 10 s on: outside "
+            f"  a team that knows no path and assumes ε = {found.untold_bound_m:g} m, from 10 s on: outside "
             f"{1 - found.untold_inside.mean():.2%} of the times, median area {np.median(found.untold_areas):.2f} m² "
             f"(v = {found.untold_speed_m_s:.3g} m/s)"
         )
@@ -141,7 +141,7 @@ def _name_rejected(folder: Path, data: RangeData, indices: list[int]) -> list[st
     off = np.abs(data.ranges - data.distances)[indices]
     named = [rows[i] for i in np.sort(np.argsort(-off, kind="stable")[:MOST_NAMED])]
     worst = ", ".join(f"{z:.2f} m to {beacon} at {t:.2f} s" for t, beacon, z in named)
-    return [f"  rejected: {len(rows)} of {len(data.ranges)} ranges (rejected.csv), the furthest off {worst}"]
+    return [f"  rejected: {len(rows)} of {len(data.ranges)} ranges (rejected.csv), the largest errors: {worst}"]
 
 
 def _worry(verdict: Verdict) -> str:
@@ -164,7 +164,7 @@ def _finish(folder: Path, data: RangeData, lines: list[str], misplaced: list[Mis
     if data.changes:
         lines = [*lines, f"  as read: {'; '.join(data.changes)}"]
     if data.guessed:
-        lines = [*lines, f"  units guessed: {', '.join(data.guessed)}. A column's name can say its unit, as range_mm"]
+        lines = [*lines, f"  units guessed: {', '.join(data.guessed)}. A column's name can give its unit: range_mm"]
     text = "\n".join(lines) + "\n"
     (folder / "summary.txt").write_text(text, encoding="utf-8")
     return text

@@ -30,7 +30,7 @@ def dearer(answers: Sequence[SearchResults], search: str) -> Floats:
 def draw_costs(found: Mapping[str, Mapping[int, Sequence[SearchResults]]], file: Path) -> None:
     """Draw how many redeployments cost how much more than the optimum. Results are by map and k."""
     figure, panels = drawing.new_panels(
-        len(found), f"What {' and '.join(SEARCHES[1::2])} search cost beside the optimum"
+        len(found), f"Cost of {' and '.join(SEARCHES[1::2])} search relative to the optimum"
     )
     for axes, (name, by_nodes) in zip(panels, found.items(), strict=True):
         for nodes, answers in by_nodes.items():
@@ -43,7 +43,7 @@ def draw_costs(found: Mapping[str, Mapping[int, Sequence[SearchResults]]], file:
         axes.set(xscale="log", yscale="log", xlim=(0.1, 1e3), ylim=(0.4, 115))
         axes.set_yticks([1, 10, 100], ["1 %", "10 %", "100 %"])
         axes.set_xticks([0.1, 1, 10, 100, 1000], ["0.1", "1", "10", "100", "none"])
-        drawing.dress_series(axes, name, "dearer by at least [%]", "share of redeployments")
+        drawing.dress_series(axes, name, "costlier by at least [%]", "share of redeployments")
     drawing.legend_below(figure, len(next(iter(found.values()))))
     drawing.write_figure(figure, file)
 
@@ -65,12 +65,12 @@ def draw_times(found: Mapping[str, Mapping[int, Sequence[SearchResults]]], file:
 def draw_example(ground: PlacementGraph, task: Task, question: RedeploymentTask, file: Path) -> None:
     """Draw a redeployment by one-edge search beside the optimum: the deployments before and after, and the ways."""
     figure = drawing.new_figure(12.5, 5.6)
-    title = f"{ground.environment.name}: one redeployment of base B, agent A and {question.nodes - 2} robots"
+    title = f"{ground.environment.name}: one redeployment of base B, person A and {question.nodes - 2} robots"
     figure.suptitle(f"{title}, μ = {question.mu_m:g} m", fontsize=11, x=0.01, ha="left")
     for number, (name, found) in enumerate(
         (
             (
-                "one edge away from the tree before",
+                "one edge away from the previous tree",
                 redeploy(task.move, ground.weights, question.mu_m, "one-edge", task.tree),
             ),
             ("exact: over all trees", redeploy(task.move, ground.weights, question.mu_m)),
@@ -107,7 +107,7 @@ def _draw_redeployment(axes: Axes, ground: PlacementGraph, task: Task, found: Re
             color=colour,
             linewidth=1.1,
             zorder=5,
-            label=("_", "the agent's way", "robots' ways")[min(i, 2)] if i < 3 else "_",
+            label=("_", "the person's path", "robots' paths")[min(i, 2)] if i < 3 else "_",
         )
         if i:
             axes.plot(*before[i], "o", markerfacecolor="white", markeredgecolor=colour, markersize=6, zorder=6)

@@ -49,7 +49,7 @@ TRIES = 2000
 
 
 class NothingToJoin(ValueError):
-    """So few nodes can join hardly any places on this map. The text names it."""
+    """So few nodes can join hardly any positions on this map. The text names it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,7 +130,7 @@ def draw_tasks(ground: PlacementGraph, question: RedeploymentTask, number: int, 
                 break
         else:
             raise NothingToJoin(
-                f"{question.nodes} nodes join hardly any places of the map {ground.environment.name!r}: ask for more"
+                f"{question.nodes} nodes join hardly any positions of the map {ground.environment.name!r}: ask for more"
             )
 
 

@@ -147,17 +147,17 @@ def sum_up(
     drawn = np.mean([one.drawn for one in everything])
     parts = [
         "# Redeployment study\n",
-        f"{number} random redeployments for each map and k: a base, an agent and k − 2 robots of radius {RADIUS_M:g} m "
-        "are deployed at the least cost from random places; then the agent is at another random place. Robots pay "
-        f"their geodesic ways in metres, links μ = {MU_M:g} m times their virtual weight (1.01 to 2.01). *One-edge* "
-        "starts from the tree before, as the thesis does; *repeated* goes on until no edge makes it cheaper; *fixed* "
-        f"keeps the tree. Places that k nodes cannot join were drawn again ({drawn:.2f} draws each).\n",
+        f"{number} random redeployments for each map and k: a base, a person and k − 2 robots of radius {RADIUS_M:g} m "
+        "are deployed at the least cost from random positions; then the person moves to another. Moves cost "
+        f"their geodesic length in metres, links μ = {MU_M:g} m times their virtual weight (1.01 to 2.01). *One-edge* "
+        "starts from the previous tree, as in the thesis; *repeated* continues until no edge makes it cheaper; *fixed* "
+        f"keeps the tree. Positions that k nodes cannot join were drawn again ({drawn:.2f} draws each).\n",
     ]
     for search in SEARCHES[1:]:
         parts += [
-            f"## {search.capitalize()}: dearer than the optimum\n",
+            f"## {search.capitalize()}: cost above the optimum\n",
             "Median · 90 % · worst, in % of the optimum; in brackets the share where it found no deployment, although "
-            "there is one (∞ where these are so many).\n",
+            "there is one (∞ where such cases reach that quantile).\n",
             _table(
                 ("map", *(f"k = {nodes}" for nodes in NODES)),
                 [(name, *(_told(by_nodes[nodes], search) for nodes in NODES)) for name, by_nodes in found.items()],
@@ -171,9 +171,9 @@ def sum_up(
         ),
         "Times are of one thread of "
         + describe_machine()
-        + ", the links made beforehand, median of the ratios; by map "
+        + ", with links computed beforehand, median of the ratios; by map "
         "and k in `statistics.csv`.\n",
-        f"## One-edge search, k = {VARIED}, otherwise\n",
+        f"## One-edge search, k = {VARIED}, variations\n",
         _table(
             ("map", "as above", *VARIATIONS),
             [

@@ -50,9 +50,11 @@ def count_work(nodes: int) -> dict[str, float]:
 
 
 def _draw_branches(axes: Axes) -> None:
-    axes.set_title("1. What hangs below a node in v falls into branches", fontsize=10, loc="left")
+    axes.set_title("1. The subtree below a node in v splits into branches", fontsize=10, loc="left")
     axes.plot([0, 0.9], [0, 1.0], "--", color="#7b8794", linewidth=1.2)
-    axes.annotate("the rest of the tree,\nwhich knows of v only", (1.0, 0.95), fontsize=8, color="#59636d", va="center")
+    axes.annotate(
+        "the rest of the tree,\nwhich depends only on v", (1.0, 0.95), fontsize=8, color="#59636d", va="center"
+    )
     _enclose(axes, (1, 3, 5), BRANCH, "A: holds the lowest label", (-2.45, -2.95))
     _enclose(axes, (2, 6), REST, "B∖A", (1.08, -2.95))
     _draw_nodes(axes, {4: HELD, 1: BRANCH, 3: BRANCH, 5: BRANCH, 2: REST, 6: REST})
@@ -61,11 +63,11 @@ def _draw_branches(axes: Axes) -> None:
 
 
 def _draw_hanging(axes: Axes) -> None:
-    axes.set_title("2. A branch is a tree with a root, hung by one edge", fontsize=10, loc="left")
+    axes.set_title("2. A branch is a rooted tree, attached by one edge", fontsize=10, loc="left")
     _enclose(axes, (3, 5), BRANCH, "hangs below i in u:  F(A∖i, u)", (-2.45, -2.95))
     _draw_nodes(axes, {4: HELD, 1: BRANCH, 3: BRANCH, 5: BRANCH})
     axes.annotate("in v", (-0.3, 0.12), fontsize=10, ha="right", style="italic")
-    axes.annotate("i, in u:  it pays C_i(u)", (-1.0, -1.15), fontsize=9, va="center", color=BRANCH)
+    axes.annotate("i, in u:  cost C_i(u)", (-1.0, -1.15), fontsize=9, va="center", color=BRANCH)
     axes.annotate("μ W[u, v]", (-0.5, -0.75), fontsize=9, color=BRANCH)
     _say(axes, "h(A, v) = min over u of  μ W[u, v] + min over i in A of  C_i(u) + F(A∖i, u)")
 

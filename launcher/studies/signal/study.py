@@ -97,7 +97,7 @@ def _draw_losses(ranges_m: Floats, losses_db: Floats, measured_db: Floats, sees:
     figure.suptitle("Fig. 71: loss between base station and receiver", fontsize=11, x=0.01, ha="left")
     numbers = np.arange(1.0, len(ranges_m) + 1.0)
     for column, (across, title, label) in enumerate(
-        ((numbers, "place by place", "place"), (ranges_m, "by range", "range [m]")), 1
+        ((numbers, "by position", "position"), (ranges_m, "by range", "range [m]")), 1
     ):
         axes = figure.add_subplot(1, 2, column)
         _mark(axes, np.repeat(across, MEASURED), measured_db.ravel(), np.repeat(sees, MEASURED), faint=True)
@@ -131,8 +131,8 @@ def _sum_up(radio: RadioModel, ranges_m: Floats, losses_db: Floats, sees: Bools)
                 for name, some in (("in sight", sees), ("not in sight", ~sees))
             ),
             "",
-            f"- **Fig. 71: a substantial drop when sight is lost.** From place {last + 1}, the last in sight, to "
-            f"{first + 1} the loss grows by {step_db:.0f} dB; over all places out of sight it is {rise_db:.0f} dB "
+            f"- **Fig. 71: a substantial drop when sight is lost.** From position {last + 1}, the last in sight, to "
+            f"{first + 1} the loss grows by {step_db:.0f} dB; over all positions out of sight it is {rise_db:.0f} dB "
             "more.",
             "",
         ]

@@ -150,9 +150,9 @@ def sum_up(outcomes: Sequence[MissionOutcome], seeds: int, duration_s: float) ->
     """The text of ``summary.md``."""
     parts = [
         "# Topology study\n",
-        f"{seeds} missions of {duration_s:g} s for each scenario, loss and method; the agent wanders and announces its "
-        "way. Means, but for the worst.\n",
-        "| scenario | loss | method | joined, % (worst) | changes | given up | new links a change | cost, m "
+        f"{seeds} missions of {duration_s:g} s for each scenario, loss and method; the person wanders and announces "
+        "the route. Figures are means, unless they are marked as worst.\n",
+        "| scenario | loss | method | contact, % (worst) | changes | aborted | new links per change | cost, m "
         "| driven, m | to commit, ms (worst) | rounds | messages/s | kB/s |",
         "|---|---|---|---|---|---|---|---|---|---|---|---|---|",
     ]

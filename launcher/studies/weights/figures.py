@@ -126,7 +126,7 @@ def draw_mixtures(one: Weighed, folder: Path, bars: Bars) -> None:
 def draw_maps(weighed: Sequence[Weighed], folder: Path, bars: Bars) -> None:
     """Draw the normalised costs of all maps in metres, which are the ones in use."""
     figure = drawing.new_figure(14.5, 5.8)
-    title = "The normalised costs of all maps, in metres as packaged: what deployments are planned with, less 1.01"
+    title = "The normalised costs of all maps, in metres as packaged: the planner's weights minus 1.01"
     figure.suptitle(title, fontsize=11, x=0.01, ha="left")
     for number, one in enumerate(weighed):
         axes = figure.add_subplot(2, 5, number + 1)

@@ -91,7 +91,7 @@ def _sum_up(weighed: Sequence[Weighed], example: Weighed) -> str:
         [
             "# Study of virtual edge weights\n",
             "All pairs of different cells that see each other, on the thesis' maps. exp(−area) depends on the unit of "
-            "length, and the thesis does not say its own; at the *unit* below, exp(−area) + exp(−area) has the mean of "
+            "length, which the thesis does not state; at the *unit* below, exp(−area) + exp(−area) has the mean of "
             f"fig. 26, {EXPONENTIAL_AREA[0]:g}. The other columns up to the first skewness are at that unit, the last "
             "two in metres as packaged.\n",
             "| map | pairs | unit | exp: deviation | inverse: mean | inverse: deviation | normalised: skewness | exp "
@@ -104,14 +104,14 @@ def _sum_up(weighed: Sequence[Weighed], example: Weighed) -> str:
             "Which aspect decomposition Fig. 21 shows is not known, as the figure is lost in the text we have. By the "
             f"deviation of exp the nearest is {nearest.name}; the inverse is decided by the smallest slivers, which "
             "rebuilt maps do not share.\n",
-            f"Figures 25 to 30 are drawn of {example.name}, at that unit; `maps.png` of all maps, in metres.\n",
-            "- **Fig. 25: the inverse area has a heavy tail.** It has: with aspect cells the deviation is "
+            f"Figures 25 to 30 show {example.name}, at that unit; `maps.png` shows all maps, in metres.\n",
+            "- **Fig. 25: the inverse area has a heavy tail.** Reproduced: with aspect cells the deviation is "
             f"{min(_tail(one) for one in aspect):.1f} to {max(_tail(one) for one in aspect):.1f} times the mean "
             f"(thesis {INVERSE_AREA[1] / INVERSE_AREA[0]:.1f}).",
             "- **Fig. 26: the exponential is smooth and at most 2.** It is at most 2, and smooth at the right "
             "unit. It says little where all areas are far above 1, or far below: see its mean in metres.",
-            "- **Fig. 27: distance alone takes many small hops.** So it does; the figure counts them.",
-            "- **Fig. 29: as k_b grows, the mixture goes over from distance to area.** Correlations with both: "
+            "- **Fig. 27: distance alone takes many small hops.** Reproduced; the figure counts them.",
+            "- **Fig. 29: as k_b grows, the mixture shifts from distance to area.** Correlations with both: "
             + ", ".join(f"k_b = {weight:g} {a:.2f} and {b:.2f}" for weight, (a, b) in mixed.items())
             + f". They are nearest at k_b = {balanced:g}; that number depends on the map and its unit.",
             f"- **Fig. 30: normalised, the result is almost Gaussian.** Skewness {balance[2]:.2f}, excess "

@@ -84,7 +84,7 @@ def test_logs_of_kits_are_read_as_they_are_written(made, kit):
     read = read_range_data(made)
     assert read.times == pytest.approx(sorted(float(t) for t, _, _ in rows), abs=1e-3)
     assert (read.names == plain.names).all()
-    guessed = {"a tag's file": (), "few ranges": (), "all in millimetres": ("places in mm", "ranges in mm")}
+    guessed = {"a tag's file": (), "few ranges": (), "all in millimetres": ("positions in mm", "ranges in mm")}
     assert read.guessed == guessed.get(kit, ("times of ranges in ms", "ranges in mm"))
     for name in ("times", "ranges", "places", "distances"):
         assert getattr(read, name) == pytest.approx(getattr(plain, name), abs=1e-3), name
@@ -122,7 +122,7 @@ def test_messages_saved_by_ros_are_read_as_they_are(made):
     for name in ("times", "ranges", "places"):
         assert getattr(read, name) == pytest.approx(getattr(plain, name), abs=1e-3), name
     (made / "a2.csv").write_text((made / "a.csv").read_text())
-    with pytest.raises(BadData, match=r"a\.csv and a2\.csv and .* are logs of a tag each"):
+    with pytest.raises(BadData, match=r"a\.csv and a2\.csv and .* are logs of different tags"):
         read_range_data(made)
 
 
@@ -214,9 +214,9 @@ def test_what_people_and_spreadsheets_add_to_tables_does_no_harm(tmp_path, head,
 def test_logs_that_do_not_tell_their_beacon_are_refused(made):
     (made / "ranges.csv").rename(made / "tag1.csv")
     (made / "tag2.csv").write_bytes((made / "tag1.csv").read_bytes())
-    with pytest.raises(BadData, match=r"tag1.csv and tag2.csv are logs of a tag each; leave one"):
+    with pytest.raises(BadData, match=r"tag1.csv and tag2.csv are logs of different tags; keep only one"):
         read_range_data(made)
     (made / "tag1.csv").unlink()
     rewrite(made, "tag2.csv", ["t,range", "1,2"])
-    with pytest.raises(BadData, match=r"tag2.csv: no beacon of beacons.csv is called so; name the file after one"):
+    with pytest.raises(BadData, match=r"tag2.csv: no beacon of beacons.csv has that name; name the file after one"):
         read_range_data(made)
