@@ -73,11 +73,15 @@ def simulate_prepared(
     *,
     duration_s: float | None = None,
     record: Path | None = None,
+    report: Path | None = None,
     more_faults: Timetable | None = None,
     loss: float = 0.0,
     conduct: Callable[[SimulatedTeam, float], float] | None = None,
 ) -> Metrics:
-    """Run and measure one mission of a checked scenario. Arguments as in :func:`launcher.simulation.simulate`."""
+    """Run and measure one mission of a checked scenario, and write its report as an HTML page if a file is given.
+
+    The other arguments are those of :func:`launcher.simulation.simulate`.
+    """
     faults = preparation.scenario.faults + (() if more_faults is None else more_faults.faults)
     trace = record_simulation(
         record,
@@ -95,4 +99,11 @@ def simulate_prepared(
             conduct=conduct,
         ),
     )
-    return measure(trace, preparation.environment)
+    metrics = measure(trace, preparation.environment)
+    if report is not None:
+        from launcher.pages.run_page import RunPage
+        from launcher.review.conclusion import MeasuredRun
+
+        run = MeasuredRun(preparation.mission, preparation.environment, trace, metrics)
+        report.write_text(RunPage(preparation.mission.team, run, complete=True, seed=seed).write(), encoding="utf-8")
+    return metrics

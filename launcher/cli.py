@@ -30,7 +30,7 @@ from launcher.usage import PlainGroup
 app = typer.Typer(
     name="sightline",
     cls=PlainGroup,
-    help="A team of robots keeps an unbroken line-of-sight chain between a base station and a walking agent.",
+    help="A team of robots keeps an unbroken line-of-sight chain between a base station and a walking person.",
     no_args_is_help=True,
     add_completion=False,
     pretty_exceptions_enable=False,
@@ -69,7 +69,7 @@ def _print_version(wanted: bool) -> None:
 @app.callback()
 def _main(
     version: Annotated[
-        bool, typer.Option("--version", callback=_print_version, is_eager=True, help="Print the version and end.")
+        bool, typer.Option("--version", callback=_print_version, is_eager=True, help="Print the version and exit.")
     ] = False,
 ) -> None:
     """Options of ``sightline`` itself; ``--version`` acts in its callback."""

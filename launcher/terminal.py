@@ -47,7 +47,7 @@ def plainly() -> Iterator[None]:
     except BrokenPipeError as problem:
         raise typer.Exit(1) from problem
     except OSError as problem:
-        complain(f"{problem.filename or 'the machine'}: {problem.strerror or problem}; see to that and try again")
+        complain(f"{problem.filename or 'the machine'}: {problem.strerror or problem}; fix that and try again")
         raise typer.Exit(1) from problem
     except KeyboardInterrupt as problem:
         complain("interrupted")
@@ -103,9 +103,9 @@ def read_point(text: str, place: str) -> Point:
     except ValueError:
         x = y = math.nan
     if not (math.isfinite(x) and math.isfinite(y)):
-        raise ScenarioFault(f"{place}: '{text}' is no place; write it in metres as X,Y, for example 3.5,-2")
+        raise ScenarioFault(f"{place}: '{text}' is not a position; write it in metres as X,Y, for example 3.5,-2")
     if max(abs(x), abs(y)) > FARTHEST_M:
-        raise ScenarioFault(f"{place}: '{text}' is farther off than any map; write it in metres as X,Y")
+        raise ScenarioFault(f"{place}: '{text}' lies beyond any map; write it in metres as X,Y")
     return x, y
 
 

@@ -63,7 +63,7 @@ def describe(problem: Any, asked: str = "sightline") -> str:
         return f"{place}: {problem.message.removesuffix('.')}; {asking}"
     kind, given = causes[0]["type"], causes[0]["input"]
     if kind in _NUMBERS:
-        return f"{place} {given!r} is no {_NUMBERS[kind]}; give one, or {asking}"
+        return f"{place} {given!r} is not a {_NUMBERS[kind]}; give one, or {asking}"
     if parameter.min is not None and parameter.max is not None:
         return f"{place} {given} is out of range; give a number from {parameter.min:g} to {parameter.max:g}"
     if parameter.min is not None:

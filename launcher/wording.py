@@ -18,6 +18,11 @@ def counted(number: int, noun: str) -> str:
     return f"{number} {noun}" + "s" * (number != 1)
 
 
+def in_prose(peer: str) -> str:
+    """The name of a peer in a sentence, where the peer ``agent`` is called "the person"."""
+    return "the person" if peer == "agent" else peer
+
+
 def text_of(point: Point) -> str:
     """A place as scenario files write it."""
     return f"[{point[0]:g}, {point[1]:g}]"

@@ -79,7 +79,7 @@ MAY_USE = {
     "agents/recording": "agents agents/driving planning/environment protocol/messages",
     # Beside its folders, launcher has the command line, the Python API, and how it words things.
     "launcher": "maps launcher launcher/commands launcher/scenario_file launcher/review launcher/simulation"
-    " planning/map_files protocol/messages",
+    " launcher/pages planning/map_files protocol/messages",
     "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
     "launcher/hosts": "launcher launcher/scenario_file agents agents/drivers agents/policies agents/ros2"
     " planning/environment protocol/buses protocol/credentials protocol/messages",

@@ -55,7 +55,7 @@ def _verdict(file: Path, preparation: Preparation) -> str:
     driven = len(mission.drivers.keys() - {mission.base_station.name})
     team = counted(len(mission.robots), "robot") + (f", {driven} of them with drivers" if driven else "")
     if not_live and not_virtual:
-        raise ScenarioFault(f"{file} can be neither run nor simulated: {not_live}. And {not_virtual}")
+        raise ScenarioFault(f"{file} can be neither run nor simulated: {not_live}. Also, {not_virtual}")
     if not_live:
         return f"{file} is for `sightline simulate` only: {team}. `sightline run` cannot run it: {not_live}."
     if not_virtual:

@@ -18,17 +18,21 @@ def console(
         typer.Argument(help="Folder or name of the run, or a copy of its mission.json; the latest run if not given."),
     ] = None,
     keys: Annotated[
-        Path | None, typer.Option(help="Folder of the team's keys, if it has any; as in mission.json if not given.")
+        Path | None, typer.Option(help="Folder of the team's keys, if it has any. Default: the folder in mission.json.")
     ] = None,
-    operator: Annotated[str, typer.Option("--as", help="Whose keys to use.")] = "launcher",
+    operator: Annotated[str, typer.Option("--as", help="Name of the operator whose keys are used.")] = "launcher",
     listen: Annotated[
         str,
-        typer.Option(metavar="ADDRESS", help="IP address of this machine. Others can reach it if the team has keys."),
+        typer.Option(
+            metavar="ADDRESS", help="IP address of this machine. Other machines may connect only if the team has keys."
+        ),
     ] = "127.0.0.1",
-    port: Annotated[int | None, typer.Option(min=1, max=65535, help="A free one if not given.")] = None,
+    port: Annotated[
+        int | None, typer.Option(min=1, max=65535, help="Port of the page; a free port if not given.")
+    ] = None,
     browser: Annotated[bool, typer.Option("--open/--no-open", help="Open the page in a browser.")] = True,
 ) -> None:
-    """Show a running mission in a browser, and give orders there; also from another machine."""
+    """Show a running mission in a browser, where you can give orders. This also works from another machine."""
     with plainly():
         from launcher.console.live_team import Operator, join_from_elsewhere, join_run
         from launcher.console.showing import show
@@ -47,7 +51,7 @@ def console(
         if exposed and not team.has_keys:
             team.close()
             raise ScenarioFault(
-                f"--listen {listen}: anybody there could steer a team without keys; give it some first (docs/keys.md)"
+                f"--listen {listen}: anybody on that network could steer this team; make keys first (docs/keys.md)"
             )
         show(team, host=listen, port=port, note=note, browser=browser)
 

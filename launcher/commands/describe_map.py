@@ -61,23 +61,24 @@ class TeamQuestion:
 def show(
     name: Annotated[
         str | None,
-        typer.Argument(metavar="MAP", help="A map that comes with Sightline, a map file, or a picture; none: a list."),
+        typer.Argument(metavar="MAP", help="A packaged map, a map file, or a picture of a floor plan."),
     ] = None,
     decomposition: Decomposition = "inflection",
     max_bitangent_m: MaxBitangent = None,
     radius_m: Radius = 0.2,
     patience_s: Annotated[
-        float, typer.Option("--patience", help="Leave out what would take more seconds than this.")
+        float, typer.Option("--patience", help="Skip any computation that would take more seconds than this.")
     ] = 20.0,
     tolerance_m: Tolerance = None,
     base: Annotated[
         str | None,
         typer.Option(
-            metavar="X,Y", help="Where the base station stands: says how many robots hold an agent whatever it does."
+            metavar="X,Y",
+            help="Position of the base station. Also prints how many robots can guarantee contact from there.",
         ),
     ] = None,
     speed_m_s: Annotated[
-        float | None, typer.Option("--speed", help="With --base: the agent's greatest speed, m/s; 0.5 if not given.")
+        float | None, typer.Option("--speed", help="With --base: the person's top speed, m/s; 0.5 if not given.")
     ] = None,
     robot_speed_m_s: Annotated[
         float | None, typer.Option("--robot-speed", help="With --base: the robots' speed, m/s; 1 if not given.")
@@ -85,10 +86,10 @@ def show(
     picture: Picture = None,
     as_json: AsJson = False,
     resolution_m: Annotated[
-        float | None, typer.Option("--resolution", help="For a picture of a plan: the metres along a pixel.")
+        float | None, typer.Option("--resolution", help="For a picture of a floor plan: metres per pixel.")
     ] = None,
 ) -> None:
-    """Describe a map, count the robots that it asks for, and draw it. Without MAP: list the maps."""
+    """Describe a map, count the robots that it needs, and draw it. Without MAP: list the maps."""
     with plainly():
         if name is None:
             _list_maps(as_json)
@@ -103,7 +104,7 @@ def show(
         if base is not None:
             question = TeamQuestion(read_point(base, "--base"), speed_m_s or 0.5, robot_speed_m_s or 1.0)
         elif speed_m_s is not None or robot_speed_m_s is not None:
-            raise ScenarioFault("speeds matter only with --base X,Y, the place of the base station: give it, too")
+            raise ScenarioFault("speeds matter only with --base X,Y, the position of the base station: give it, too")
         options = PlacementOptions("cells", radius_m, decomposition, max_bitangent_m)
         options.check()
         _describe(
@@ -123,7 +124,7 @@ def _at_resolution(named: Path, resolution_m: float | None) -> Path:
         return named
     file, choices = split_level(named)
     if not is_plan(file):
-        raise ScenarioFault(f"--resolution is for pictures, and {file.name} is none: leave it out")
+        raise ScenarioFault(f"--resolution is for pictures, and {file.name} is not a picture: leave it out")
     return Path(f"{named}{'#' if choices is None else ','}resolution={resolution_m:g}")
 
 
@@ -254,7 +255,7 @@ def _be_patient(seconds: float, patience_s: float) -> LeftOut | None:
     if seconds <= patience_s:
         return None
     return LeftOut(
-        left_out=f"it would take about {seconds:,.0f} s, longer than --patience {patience_s:g}: say --patience "
+        left_out=f"it would take about {seconds:,.0f} s, longer than --patience {patience_s:g}: use --patience "
         f"{2 * seconds:.0f} for it"
     )
 
@@ -268,7 +269,7 @@ def _count_relays(
     from planning.trees.relays import most_relays
 
     try:
-        with busy("Looking who sees whom ..."):
+        with busy("Computing mutual visibility ..."):
             graph, _ = place(file, environment, options, None, announce)
             most = most_relays(graph.visible)
     except (NothingLeft, NoPlacement) as problem:
@@ -285,7 +286,7 @@ def _ask_team(
     from planning.environment.inflation import NothingLeft
 
     try:
-        with busy("Looking how many robots hold the agent ..."):
+        with busy("Computing the team size ..."):
             graph, _ = place(file, environment, replace(options, kind="points"), question.base, announce)
             return ask_team(graph, question.base, question.agent_speed_m_s, question.robot_speed_m_s)
     except NothingLeft as problem:

@@ -29,7 +29,7 @@ def doctor(
         ),
     ] = None,
 ) -> None:
-    """Look for what keeps a team from running: a line for each thing, with what to do if it is wrong."""
+    """Check whether a team can run here. Prints a line for each check, with a remedy if the check fails."""
     with plainly():
         check_option("--wait", wait_s, 0, 600, "seconds")
         if stop_test is not None:

@@ -25,30 +25,33 @@ MOST_SEEDS = 10000
 def evaluate(
     maps: Annotated[
         list[str],
-        typer.Argument(help="Scenarios, maps, or folders of them. A packaged scenario wins over the map of its name."),
+        typer.Argument(
+            help="Scenarios, maps, or folders of them. A name of both a scenario and a map means the scenario."
+        ),
     ],
     policies: Annotated[
-        str, typer.Option(help="Separated by commas: foresight, convoy, thesis, or package.module:Class.")
+        str, typer.Option(help="Policies, separated by commas: foresight, convoy, thesis, or package.module:Class.")
     ] = "foresight,convoy,thesis",
     robots: Annotated[
-        str, typer.Option(help="Team sizes: numbers, or k, k+1, k-1 ..., where k is as many as the map can need.")
+        str,
+        typer.Option(help="Team sizes: numbers, or k, k+1, k-1 ..., where k is the longest chain that the map needs."),
     ] = "k,k+1",
     behaviours: Annotated[
         str,
         typer.Option(
-            help="tour, wander, evade; tour+announces if it says its way; tour+hidden if it has to be found; "
-            "tour@1.5: faster than robots."
+            help="What the person does: tour, wander or evade. Add +announces if the person announces the route, "
+            "+hidden if the person has to be found, and @1.5 for 1.5 times the robots' speed."
         ),
     ] = "tour",
-    seeds: Annotated[int, typer.Option(help="Missions of each cell, 1 to 10000.")] = 20,
-    first_seed: Annotated[int, typer.Option(help="Seed of the first of them.")] = 0,
+    seeds: Annotated[int, typer.Option(help="Missions for each combination, 1 to 10000.")] = 20,
+    first_seed: Annotated[int, typer.Option(help="Seed of the first mission.")] = 0,
     duration_s: Annotated[float, typer.Option("--duration", help="Seconds of each mission, 10 to 3600.")] = 90.0,
-    output: Annotated[Path, typer.Option(help="Folder; what has been run there is not run again.")] = Path(
-        "runs/evaluation"
-    ),
+    output: Annotated[
+        Path, typer.Option(help="Output folder. Missions that it already holds are not run again.")
+    ] = Path("runs/evaluation"),
     record: Annotated[Path | None, typer.Option(help="Write the recording of the first mission (.rrd).")] = None,
 ) -> None:
-    """Run missions in virtual time on all cores, and say in a report how long each policy keeps the chain."""
+    """Simulate many missions on all cores, and write a report on how long each policy keeps contact."""
     with plainly():
         check_option("--seeds", seeds, 1, MOST_SEEDS)
         check_option("--first-seed", first_seed, 0, 2**53)
@@ -119,7 +122,9 @@ def _parts(text: str) -> list[str]:
 def _check_names(names: list[str]) -> None:
     twice = {name for name in names if names.count(name) > 1}
     if twice:
-        raise ScenarioFault(f"two maps are called {min(twice)}; rename a file, for the report goes by names")
+        raise ScenarioFault(
+            f"two maps are called {min(twice)}; rename one file, because the report tells maps apart by name"
+        )
 
 
 def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Path, record: Path | None) -> None:
@@ -148,7 +153,7 @@ def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Pat
         tell(f"Recording  {record}")
     if failed := [outcome for outcome in outcomes if outcome.failures]:
         first = f"{name_mission(failed[0])}: {'; '.join(failed[0].failures)}"
-        tell(f"{counted(len(failed), 'mission')} had what must not happen; the first is {first}", err, "red")
+        tell(f"{counted(len(failed), 'mission')} failed; the first is {first}", err, "red")
         raise typer.Exit(1)
 
 
@@ -172,9 +177,9 @@ def _summarise(outcomes: list[Outcome], groups: dict[str, list[str]]) -> Any:
             table.add_row(*head, policy, *(f"{100 * it.value:.1f} ({100 * it.least:.0f}){mark}" for it, mark in means))
         optima = [describe_optimum(cell) for cell in cells]
         has_range = has_range or any(" to " in text for text in optima)
-        table.add_row(*head, "knows the way", *optima)
+        table.add_row(*head, "offline optimum", *optima)
     table.caption = (
-        "% of the time that base station and agent are joined, mean (worst mission); knows the way: the best team "
-        f"that knows the agent's way beforehand{', between the two figures where there are two' if has_range else ''}"
+        "% of the time in contact, mean (worst mission); offline optimum: the best team that knows the person's "
+        f"path in advance{'; it lies between the two figures where there are two' if has_range else ''}"
     )
     return table

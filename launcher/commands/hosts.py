@@ -16,7 +16,7 @@ def prepare(
     scenario: ScenarioName,
     folder: Annotated[Path, typer.Argument(help="Where to write a folder for each host.")],
 ) -> None:
-    """Write what each other host of a scenario needs to take part: a small folder to copy there."""
+    """Write a small folder for each other host of a scenario. Copy it to that host, and run `sightline join` there."""
     with plainly():
         file = find_scenario(scenario)
         from launcher.scenario_file.ground import read_with_map
@@ -44,14 +44,14 @@ def prepare(
             install = " and ".join(packages_to_install(mission, peers))
             todo = f"copy it to {network.hosts[peers[0]]}, "
             todo += f"install {install} there as it is here, " if install else ""
-            tell(f"{folder / name}: {todo}and say there: sightline join {name} {' '.join(peers)}")
+            tell(f"{folder / name}: {todo}and run there: sightline join {name} {' '.join(peers)}")
 
 
 def join(
-    folder: Annotated[Path, typer.Argument(help="What `sightline prepare` has written for this host.")],
+    folder: Annotated[Path, typer.Argument(help="The folder that `sightline prepare` has written for this host.")],
     peers: Annotated[list[str], typer.Argument(metavar="PEER...", help="Names of the peers that run here.")],
 ) -> None:
-    """Run peers of a team here, for `sightline run` on another host. Waits for it, and ends with it."""
+    """Run some peers of a team on this host. Waits for `sightline run` on the main host, and ends with that run."""
     with plainly():
         from launcher.live.join import join_team
 

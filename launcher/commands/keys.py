@@ -18,7 +18,7 @@ KEYS: Final = "keys"
 app = typer.Typer(
     name="keys",
     cls=PlainGroup,
-    help="Keys that protect a team on several machines: who may speak, and as whom.",
+    help="Manage the keys that authenticate the peers and operators of a team on several machines.",
     no_args_is_help=True,
 )
 
@@ -26,7 +26,7 @@ HolderName = Annotated[
     str,
     typer.Argument(
         metavar="NAME",
-        help="base, agent, robot1 …: that peer; robot1_driver: the program that moves its body; others: an operator.",
+        help="A peer (base, agent, robot1 …), a robot's driver (robot1_driver), or any other name for an operator.",
     ),
 ]
 KeysPlace = Annotated[
@@ -36,7 +36,7 @@ KeysPlace = Annotated[
 
 @app.command()
 def init(place: KeysPlace = KEYS) -> None:
-    """Make an authority, and keys for the launcher and for all peers of a scenario."""
+    """Make a certificate authority, and keys for the launcher and for all peers of a scenario."""
     from protocol.credentials.holders import LAUNCHER
     from protocol.credentials.key_folder import KeyFolder
 
@@ -46,8 +46,8 @@ def init(place: KeysPlace = KEYS) -> None:
         folder.create()
         for name in names:
             folder.add(name)
-        tell(f"{folder.path} has an authority, and keys for {', '.join(names)}.")
-        tell("Keep authority.key to yourself: whoever has it can make keys.")
+        tell(f"{folder.path} has a certificate authority, and keys for {', '.join(names)}.")
+        tell("Keep authority.key secret: anybody who has it can make keys.")
 
 
 @app.command()
@@ -63,19 +63,19 @@ def add(name: HolderName, place: KeysPlace = KEYS) -> None:
             f"{folder.path / name}.key is for {holder_named(name).office} {name}, until {as_day(folder.ends_s(name))}."
         )
         if holder_named(name).office == "peer":
-            tell("If it runs on another host, say `sightline prepare` again, and copy its folder there.")
+            tell("If this peer runs on another host, run `sightline prepare` again, and copy its folder there.")
 
 
 @app.command(name="list")
 def show(place: KeysPlace = KEYS) -> None:
-    """Show who has a certificate, until when, and whether it still counts."""
+    """List the certificates, when they expire, and whether they are valid."""
     from protocol.credentials.holders import holder_named
     from protocol.credentials.key_folder import KeyFolder, as_day
 
     with plainly():
         folder = KeyFolder(_folder(place))
         folder.authority()
-        table = Table("name", "is", "until", "state")
+        table = Table("name", "role", "expires", "state")
         for name in folder.names():
             doubt = folder.doubt(name, time.time()).removeprefix(f"the certificate of {name} ")
             table.add_row(name, holder_named(name).office, as_day(folder.ends_s(name)), doubt or "valid")
@@ -84,13 +84,13 @@ def show(place: KeysPlace = KEYS) -> None:
 
 @app.command()
 def revoke(name: HolderName, place: KeysPlace = KEYS) -> None:
-    """Make all keys of a name void, for example of a robot that was stolen."""
+    """Revoke all keys of a name, for example of a robot that was stolen."""
     from protocol.credentials.key_folder import REVOKED, KeyFolder
 
     with plainly():
         folder = KeyFolder(_folder(place))
         folder.revoke(name)
-        tell(f"The keys of {name} are void here within a second. Copy {folder.path / REVOKED} to the other hosts.")
+        tell(f"The keys of {name} are refused here within a second. Copy {folder.path / REVOKED} to the other hosts.")
         tell(f"`sightline keys add {name} {place}` makes a new one.")
 
 

@@ -10,9 +10,10 @@ from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
-from launcher.commands.options import DurationOption, FaultFile, ScenarioName, WithConsole
+from launcher.commands.ending import REPORT, conclude_with_report, print_failures, print_verdict
+from launcher.commands.options import DurationOption, FaultFile, ScenarioName, Verbose, WithConsole
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario
-from launcher.terminal import LONGEST_S, busy, check_option, complain, out, plainly, read_point, tell
+from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, read_point, tell
 
 if TYPE_CHECKING:
     from launcher.live.run import RunOutcome
@@ -20,18 +21,23 @@ if TYPE_CHECKING:
 
 DEMO = "rescue"
 
-WithViewer = Annotated[
-    bool, typer.Option("--live", help="Stream to rerun's viewer, which shows what the recording will hold.")
-]
+WithViewer = Annotated[bool, typer.Option("--live", help="Stream the recording to rerun's viewer during the run.")]
 RunName = Annotated[str | None, typer.Option(help="Name of the run's folder in runs/; scenario and time if not given.")]
 
 
 def demo(
-    name: RunName = None, duration_s: DurationOption = None, console: WithConsole = False, live: WithViewer = False
+    name: RunName = None,
+    duration_s: DurationOption = None,
+    console: Annotated[
+        bool,
+        typer.Option(help="Show the mission in a browser. Without a display, the address of that page is printed."),
+    ] = True,
+    live: WithViewer = False,
+    verbose: Verbose = False,
 ) -> None:
-    """Run the embedded scenario: robots find an agent in an office, and keep it linked to the base station."""
+    """Run the demo: six simulated robots find a person in an office, follow, and survive the loss of their leader."""
     with plainly():
-        _run(find_scenario(DEMO), name, duration_s, console=console, live=live)
+        _run(find_scenario(DEMO), name, duration_s, console=console, live=live, verbose=verbose)
 
 
 def run(
@@ -41,17 +47,18 @@ def run(
     chaos: FaultFile = None,
     console: WithConsole = False,
     live: WithViewer = False,
+    verbose: Verbose = False,
 ) -> None:
-    """Run a scenario with a process for each peer, watch it live, and leave a recording in runs/."""
+    """Run a scenario in real time, with a process for each peer. Leaves a recording and a report in runs/."""
     with plainly():
-        _run(find_scenario(scenario), name, duration_s, chaos, console=console, live=live)
+        _run(find_scenario(scenario), name, duration_s, chaos, console=console, live=live, verbose=verbose)
 
 
 def goal(
-    place: Annotated[str, typer.Argument(metavar="X,Y", help="Where to go, in metres.")],
+    place: Annotated[str, typer.Argument(metavar="X,Y", help="The goal, in metres.")],
     run: Annotated[str | None, typer.Option(help="Folder or name of the run; the latest if not given.")] = None,
 ) -> None:
-    """Send the agent of a running team somewhere."""
+    """Send the simulated person of a running mission to a goal."""
     from agents.mission_clock import MissionClock
     from launcher.live.operator import send_goal
     from launcher.scenario_file.run_folder import RunFolder
@@ -62,8 +69,8 @@ def goal(
         mission = folder.read_mission()
         reply = send_goal(mission, (x, y), MissionClock(folder.path, mission.epoch_unix_s).unix_s)
         if not reply.accepted:
-            raise ScenarioFault(f"the agent refuses {x:g},{y:g}: {reply.reason}")
-        tell(f"The agent goes to {x:g}, {y:g}.")
+            raise ScenarioFault(f"the person cannot go to ({x:.1f}, {y:.1f}): {reply.reason}")
+        tell(f"The person goes to ({x:.1f}, {y:.1f}).")
 
 
 def fault(
@@ -76,21 +83,22 @@ def fault(
         list[str] | None,
         typer.Argument(
             metavar="[PEER]...",
-            help="Names on the roster, or leader. cut: one peer, or two to cut off from each other; heal: one, or none "
-            "for all links; start: one without a process.",
+            help="Names of peers, or leader. cut takes one peer, or two to cut off from each other. heal takes one "
+            "peer, or none for all links. start takes a peer that has no process.",
         ),
     ] = None,
     for_s: Annotated[
-        float | None, typer.Option("--for", help="Seconds. If not given, kills and cuts last, and a pause takes 3 s.")
+        float | None, typer.Option("--for", help="Duration in seconds. Default: a pause lasts 3 s, other faults stay.")
     ] = None,
     at: Annotated[
         str | None,
         typer.Option(
-            metavar="X,Y", help="start: another robot of that name is here. If not given, the same one goes on."
+            metavar="X,Y",
+            help="For start: the position of a replacement robot. If not given, the same robot continues.",
         ),
     ] = None,
 ) -> None:
-    """Cause a fault in a running team: kill or pause a peer, or cut links; or heal links, or start a peer again."""
+    """Inject a fault into a running team (kill, pause, cut), or end a fault (heal, start)."""
     from launcher.live.fault_order import FaultOrder, give_order
     from launcher.scenario_file.run_folder import RunFolder
 
@@ -103,7 +111,14 @@ def fault(
 
 
 def _run(
-    file: Path, name: str | None, duration_s: float | None, chaos: Path | None = None, *, console: bool, live: bool
+    file: Path,
+    name: str | None,
+    duration_s: float | None,
+    chaos: Path | None = None,
+    *,
+    console: bool,
+    live: bool,
+    verbose: bool,
 ) -> None:
     """Run a team, then merge and measure its recordings."""
     check_option("--duration", duration_s, 1, LONGEST_S, "seconds")
@@ -121,27 +136,31 @@ def _run(
         outcome = run_team(file, read, name, duration_s, out, chaos, beside)
     else:
         outcome = run_team(file, read, name, duration_s, out, chaos)
-    failures = [*_conclude(outcome).failures, *([outcome.failure] if outcome.failure else [])]
-    for failure in failures:
-        complain(failure)
+    failures = _conclude(outcome, verbose=verbose).failures
+    print_failures(failures, verbose=verbose)
     if failures:
         raise typer.Exit(1)
     if outcome.interrupted:
         raise typer.Exit(130)
 
 
-def _conclude(outcome: RunOutcome) -> Metrics:
-    """Merge and measure the recordings of a run; print the figures and where the files are."""
-    from launcher.review.conclusion import conclude
+def _conclude(outcome: RunOutcome, *, verbose: bool) -> Metrics:
+    """Merge and measure the recordings of a run; print the verdict and where the files are."""
+    from msgspec import structs
+
     from launcher.review.report_table import render
 
     folder = outcome.folder
     with busy("Merging the recordings ..."):
-        metrics = conclude(folder)
-    out.print(render(metrics))
-    tell(f"Recording  {folder.recording}")
-    tell(f"Metrics    {folder.metrics_file}")
-    tell(f"Open it    {_command()} review {folder.path}")
+        run = conclude_with_report(folder)
+    metrics = run.metrics
+    if outcome.failure:
+        metrics = structs.replace(metrics, failures=(outcome.failure, *metrics.failures))
+    if verbose:
+        out.print(render(metrics))
+    review = f"{_command()} review {folder.path}"
+    files = [("Report", str(folder.path / REPORT)), ("Replay", f"{review} --console"), ("Details", review)]
+    print_verdict({run.mission.seed: metrics}, files)
     return metrics
 
 

@@ -92,7 +92,7 @@ def tell_map(facts: MapFacts, demand: MapDemand, cost: str, picture: Path | None
         tell(f"  cells      {demand.cells} ({demand.decomposition})")
         tell("  counts     " + ", ".join(f"{key} {value}" for key, value in demand.counts.items()))
     tell(f"  robots     {_describe_robots(demand.robots.cells, 'cells')}")
-    tell(f"  robots     {_describe_robots(demand.robots.points, 'points', '; other places at most 2 more')}")
+    tell(f"  robots     {_describe_robots(demand.robots.points, 'points', '; other positions need at most 2 more')}")
     if demand.team is not None:
         _tell_team(demand.team)
     if demand.source:
@@ -103,7 +103,7 @@ def tell_map(facts: MapFacts, demand: MapDemand, cost: str, picture: Path | None
 
 def _describe_robots(robots: RelaysNeeded | LeftOut, placements: str, note: str = "") -> str:
     if isinstance(robots, LeftOut):
-        return f"not looked at: {robots.left_out}"
+        return f"not computed: {robots.left_out}"
     if robots.placements == 1:
         return f"a single one of the {placements} sees everything: no relay is needed{note}"
     most = f"at most {counted(robots.most_relays, 'relay')}" if robots.most_relays else "no relay"
@@ -115,7 +115,7 @@ def _describe_robots(robots: RelaysNeeded | LeftOut, placements: str, note: str 
 
 def _tell_team(team: TeamDemand | LeftOut) -> None:
     if isinstance(team, LeftOut):
-        tell(f"  team       not looked at: {team.left_out}")
+        tell(f"  team       not computed: {team.left_out}")
         return
     from launcher.offline.team_demand import describe_team
 

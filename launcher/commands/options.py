@@ -18,15 +18,18 @@ DurationOption = Annotated[
 ]
 FaultFile = Annotated[
     Path | None,
-    typer.Option(help="TOML file of faults on a timetable, besides the scenario's own; see docs/faults.md."),
+    typer.Option(help="TOML file with a timetable of faults, added to those of the scenario; see docs/faults.md."),
 ]
 WithConsole = Annotated[
-    bool, typer.Option("--console", help="Show the mission in a browser, and take orders there; see docs/console.md.")
+    bool,
+    typer.Option("--console", help="Show the mission in a browser, where you can give orders; see docs/console.md."),
 ]
-AsJson = Annotated[bool, typer.Option("--json", help="Write JSON for programs.")]
+Verbose = Annotated[bool, typer.Option("--verbose", help="Print all figures and tables before the verdict.")]
+AsJson = Annotated[bool, typer.Option("--json", help="Print JSON instead of text.")]
 
 Decomposition = Annotated[
-    Literal["inflection", "aspect"], typer.Option(help="Cells by inflection lines, or also by bitangents.")
+    Literal["inflection", "aspect"],
+    typer.Option(help="Cut the map into cells along inflection lines, or also along bitangents."),
 ]
 MaxBitangent = Annotated[
     float | None, typer.Option("--max-bitangent", help="Aspect cells: leave out longer bitangents, in metres.")
@@ -79,7 +82,7 @@ def check_recording(record: Path | None) -> None:
     if record is None:
         return
     if record.suffix != ".rrd":
-        raise ScenarioFault(f"--record {record}: a recording is a .rrd file; name it so")
+        raise ScenarioFault(f"--record {record}: a recording is a .rrd file; use that suffix")
     check_folder(record, "--record")
 
 

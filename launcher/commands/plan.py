@@ -36,30 +36,30 @@ GREATEST = 1e9
 USUAL_BUDGET_DB = RadioModel().power_dbm - RadioModel().sensitivity_dbm
 
 _PLACES = "Where robots may stand"
-_WEIGHTS = "What links weigh"
-_MOVES = "Robots that are somewhere already"
+_WEIGHTS = "Link weights"
+_MOVES = "Redeployment from given positions"
 
 
 def plan(
     name: Annotated[str, typer.Argument(metavar="MAP", help="A map that comes with Sightline, or a map file.")],
-    base: Annotated[str, typer.Option(metavar="X,Y", help="Where the base station stands, in metres.")],
-    agent: Annotated[list[str], typer.Option(metavar="X,Y", help="Where an agent is, in metres; may be repeated.")],
+    base: Annotated[str, typer.Option(metavar="X,Y", help="Position of the base station, in metres.")],
+    agent: Annotated[list[str], typer.Option(metavar="X,Y", help="Position of a person, in metres; may be repeated.")],
     robots: Annotated[int | None, typer.Option(help="Number of robots; as many as needed if not given.")] = None,
     router: Annotated[
         list[str] | None,
-        typer.Option(metavar="X,Y", help="Where a router is, a relay that is no robot; may be repeated."),
+        typer.Option(metavar="X,Y", help="Position of a router, which is a fixed relay; may be repeated."),
     ] = None,
     redundancy: Annotated[
-        int, typer.Option(help="2: two ways to the agent that share no relay, so that any one may fail.")
+        int, typer.Option(help="2 asks for two chains that share no relay, so that any one relay may fail.")
     ] = 1,
     radius_m: Radius = 0.2,
     method: Annotated[TreeMethodOption, typer.Option(help="How the tree is found.")] = "exact",
     vertices: Annotated[
-        int | None, typer.Option(help="A tree of exactly so many nodes: base station, agents, robots.")
+        int | None, typer.Option(help="A tree of exactly this many nodes, counting base station, persons and robots.")
     ] = None,
     placements: Annotated[
         Literal["cells", "points"],
-        typer.Option(help="Cells that wholly see each other, or points with exact sight.", rich_help_panel=_PLACES),
+        typer.Option(help="Cells that fully see each other, or points in line of sight.", rich_help_panel=_PLACES),
     ] = "points",
     spacing_m: Annotated[
         float | None,
@@ -70,37 +70,46 @@ def plan(
     weights: Annotated[
         Literal["normalised", "combined", "radio"],
         typer.Option(
-            help="Distance and area as shares of the greatest, or by weight; or radio transmissions, between points.",
+            help="normalised: distance and area, each divided by its maximum; combined: their weighted sum; "
+            "radio: expected transmissions (for points only).",
             rich_help_panel=_WEIGHTS,
         ),
     ] = "normalised",
     budget_db: Annotated[
         float | None,
         typer.Option(
-            "--budget", help="Power less sensitivity of the radios, dB; 97 if not given.", rich_help_panel=_WEIGHTS
+            "--budget",
+            help="Link budget (transmit power minus sensitivity), dB; 97 if not given.",
+            rich_help_panel=_WEIGHTS,
         ),
     ] = None,
-    distance_weight: Annotated[float, typer.Option(help="k_a, if combined.", rich_help_panel=_WEIGHTS)] = 1.0,
-    area_weight: Annotated[float, typer.Option(help="k_b, if combined.", rich_help_panel=_WEIGHTS)] = 1.0,
+    distance_weight: Annotated[
+        float, typer.Option(help="Weight k_a of distance in combined weights.", rich_help_panel=_WEIGHTS)
+    ] = 1.0,
+    area_weight: Annotated[
+        float, typer.Option(help="Weight k_b of area in combined weights.", rich_help_panel=_WEIGHTS)
+    ] = 1.0,
     area_cost: Annotated[
         Literal["negative-exponential", "inverse"], typer.Option(help="Cost of small cells.", rich_help_panel=_WEIGHTS)
     ] = "negative-exponential",
     robot_penalty: Annotated[
         str | None,
         typer.Option(
-            metavar="Z", help="Of each link: a number, 'pairwise', or 'fewest' robots first.", rich_help_panel=_WEIGHTS
+            metavar="Z",
+            help="Penalty for each link: a number, 'pairwise', or 'fewest' to minimise the number of robots first.",
+            rich_help_panel=_WEIGHTS,
         ),
     ] = None,
     robot: Annotated[
         list[str] | None,
-        typer.Option(metavar="X,Y", help="Where a robot is; may be repeated.", rich_help_panel=_MOVES),
+        typer.Option(metavar="X,Y", help="Start position of a robot; may be repeated.", rich_help_panel=_MOVES),
     ] = None,
     agent_from: Annotated[
         list[str] | None,
         typer.Option(
             metavar="X,Y",
-            help="Where an agent comes from; once for each agent. It moves by the schedule, as robots do. If not "
-            "given, agents stay where they are.",
+            help="Start position of a person; once for each --agent. The person then moves by the schedule, as robots "
+            "do. If not given, persons stand still.",
             rich_help_panel=_MOVES,
         ),
     ] = None,
@@ -108,7 +117,7 @@ def plan(
         SearchOption,
         typer.Option(
             help="exact: least cost over all trees; one-edge: over those one link away from the present one; "
-            "fixed: over the present one; chain: over chains; tree: the cheapest tree, then who goes where in it.",
+            "fixed: over the present one; chain: over chains; tree: the cheapest tree, then an assignment of robots.",
             rich_help_panel=_MOVES,
         ),
     ] = "exact",
@@ -123,11 +132,18 @@ def plan(
     ] = None,
     mu: Annotated[float, typer.Option(help="Weight of links relative to movement.", rich_help_panel=_MOVES)] = 1.0,
     movement: Annotated[
-        Movement, typer.Option(help="Round walls, straight, or by adjacent cells.", rich_help_panel=_MOVES)
+        Movement,
+        typer.Option(
+            help="How distance is measured: around walls, straight, or through adjacent cells.", rich_help_panel=_MOVES
+        ),
     ] = "geodesic",
     jump_penalty_m: Annotated[
         float,
-        typer.Option("--jump-penalty", help="Metres that one jump less may cost (adjacency).", rich_help_panel=_MOVES),
+        typer.Option(
+            "--jump-penalty",
+            help="With --movement adjacency: the detour in metres that one jump less is worth.",
+            rich_help_panel=_MOVES,
+        ),
     ] = 0.0,
     speed_m_s: Annotated[
         float | None,
@@ -136,7 +152,7 @@ def plan(
     deadline_s: Annotated[
         float | None, typer.Option("--deadline", help="Seconds in which robots must arrive.", rich_help_panel=_MOVES)
     ] = None,
-    idle: Annotated[bool, typer.Option("--idle", help="Robots may be left out.", rich_help_panel=_MOVES)] = False,
+    idle: Annotated[bool, typer.Option("--idle", help="Allow robots to stay unused.", rich_help_panel=_MOVES)] = False,
     tolerance_m: Tolerance = None,
     picture: Picture = None,
     diagram: Annotated[
@@ -148,10 +164,10 @@ def plan(
     ] = None,
     as_json: AsJson = False,
 ) -> None:
-    """Find places for robots so that lines of sight join the base station to all agents, and say who goes where.
+    """Find robot positions so that lines of sight join the base station to one or more persons.
 
-    For robots that stand somewhere already, find the order of their moves too: nobody collides, and the network holds
-    on the way.
+    With --robot, also assign the robots to these positions and schedule their moves, so that they do not collide and
+    the network stays connected.
     """
     with plainly():
         check_option("--robots", robots, 0, MOST_ROBOTS)
@@ -173,7 +189,7 @@ def plan(
         check_option("--redundancy", redundancy, 1, 2)
         check_option("--budget", budget_db, 0, 200, "dB")
         if budget_db is not None and weights != "radio":
-            raise ScenarioFault("--budget is of radios: say --weights radio, or leave it out")
+            raise ScenarioFault("--budget applies only to radio weights: add --weights radio, or leave it out")
         if weights == "radio":
             budget_db = USUAL_BUDGET_DB if budget_db is None else budget_db
         form = "normalised" if weights == "radio" else weights
@@ -247,6 +263,8 @@ def _read_penalty(text: str | None) -> RobotPenalty | None:
     try:
         value = float(text)
     except ValueError:
-        raise ScenarioFault(f"--robot-penalty '{text}' is no penalty; give a number, 'pairwise' or 'fewest'") from None
+        raise ScenarioFault(
+            f"--robot-penalty '{text}' is not a penalty; give a number, 'pairwise' or 'fewest'"
+        ) from None
     check_option("--robot-penalty", value, 0, GREATEST)
     return value

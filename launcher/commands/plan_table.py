@@ -26,10 +26,10 @@ LISTED_MOVES = 24
 """The table lists so many moves and counts the rest."""
 
 WAYS = {
-    "direct": "direct, all by shortest ways",
+    "direct": "direct, all on shortest paths",
     "detour": "with detours",
     "stepwise": "step by step",
-    "bridge": "over a deployment in between",
+    "bridge": "via an intermediate deployment",
     "parted": "best effort",
 }
 
@@ -48,16 +48,20 @@ def _tell_tree(request: Request, demand: RelayDemand, facts: TreeFacts) -> None:
     spare = "" if facts.spares is None else f", {facts.spares} to spare"
     count = _count(demand, facts)
     if request.redundancy > 1:
-        single = f"({demand.relays_needed} for a single one)"
-        count = f"{counted(len(facts.relays), 'relay')} for two ways that share none {single}"
+        single = f"({demand.relays_needed} for a single chain)"
+        count = f"{counted(len(facts.relays), 'relay')} for two chains that share none {single}"
         if not facts.relays:
-            count = "0 relays: routers do" if len(facts.links) > 1 else "0 relays: base and agent see each other"
+            count = (
+                "0 relays: the routers suffice"
+                if len(facts.links) > 1
+                else "0 relays: base station and person see each other"
+            )
     tell(f"{count}{spare}; virtual cost {facts.cost:.3f}")
     _tell_places([("base", demand.base)])
     relays = enumerate(facts.relays, 1)
     for (x, y), shared in groupby(relays, key=lambda relay: relay[1]):
         numbers = [number for number, _ in shared]
-        several = "" if len(numbers) == 1 else f"  and the next {len(numbers) - 1} there, too"
+        several = "" if len(numbers) == 1 else f"  and the next {len(numbers) - 1} at the same position"
         tell(f"  relay {numbers[0]:<3} {x:8.3f}, {y:8.3f}{several}")
     _tell_places([*name_agents(demand.agents), *name_routers(demand.routers)])
 
@@ -73,10 +77,10 @@ def _tell_redeployment(request: Request, demand: RelayDemand, facts: Redeploymen
     )
     if bound is not None:
         among = "" if request.moves.idle or facts.search == "chain" else " that leaves no robot out"
-        reached = "reached: this is the least" if cost - bound <= 1e-9 * cost else "not reached"
+        reached = "reached: this plan is optimal" if cost - bound <= 1e-9 * cost else "not reached"
         tell(f"  bound     {bound:.3f} for any plan{among}; {reached}")
     if facts.present_tree is not None:
-        assumed = "" if request.moves.links else ", taken for the present tree; give --link for another"
+        assumed = "" if request.moves.links else ", assumed to be the present tree; give --link for another"
         tell(f"  from      {' '.join(facts.present_tree)}{assumed}")
     _tell_places([("base", demand.base), *name_agents(demand.agents), *name_routers(demand.routers)])
     for number, robot in enumerate(facts.robots, 1):
@@ -87,20 +91,22 @@ def _tell_redeployment(request: Request, demand: RelayDemand, facts: Redeploymen
 def _tell_motion(motion: MotionFacts) -> None:
     """Print how the motion was found, what is certified about it, and the order of moves."""
     if not motion.moves:
-        tell("Motion: nobody has to move")
+        tell("Motion: no robot has to move")
         return
     stages = len(motion.schedule[0].stages) - 1
     tell(
         f"Motion: {WAYS[motion.way]}; {motion.duration_s:.1f} s at {motion.speed_m_s:g} m/s, "
-        f"{motion.length_m:.1f} m driven, {motion.geodesic_m:.1f} m by shortest ways; {counted(stages, 'stage')}"
+        f"{motion.length_m:.1f} m driven, {motion.geodesic_m:.1f} m on shortest paths; {counted(stages, 'stage')}"
     )
     if not motion.certified:
         tell(f"  broken    for {motion.break_s:.1f} s: {motion.violations[0]}")
     elif len(motion.joined) > 1:
         kept = ", ".join(motion.joined)
-        tell(f"  certified {kept} are one network throughout, and no discs overlap, whoever is late")
+        tell(f"  certified {kept} stay connected, and no discs overlap, even if robots are late")
     else:
-        tell("  certified no discs overlap, whoever is late; nothing of sight, as the base sees nobody before")
+        tell(
+            "  certified no discs overlap, even if robots are late; no link is certified, as the base starts with none"
+        )
     for move in motion.moves[:LISTED_MOVES]:
         tell(_describe_move(move))
     if len(motion.moves) > LISTED_MOVES:
@@ -120,8 +126,8 @@ def _count(demand: RelayDemand, facts: TreeFacts | RedeploymentFacts) -> str:
     """Number of relays, and how many would suffice."""
     relays, needed = len(facts.relays), demand.relays_needed
     if not demand.relays_needed_is_least:
-        return f"{counted(relays, 'relay')} (at most {min(relays, needed)} would do; the least is not known)"
-    return counted(relays, "relay") + ("" if relays == needed else f" ({needed} would do)")
+        return f"{counted(relays, 'relay')} (at most {min(relays, needed)} would suffice; the minimum is not known)"
+    return counted(relays, "relay") + ("" if relays == needed else f" ({needed} would suffice)")
 
 
 def _tell_places(places: Sequence[tuple[str, Point]]) -> None:
@@ -137,12 +143,12 @@ def _tell_end(request: Request, demand: RelayDemand, facts: TreeFacts | Redeploy
     for crowd in facts.crowds:
         more = f" and {len(crowd) - LISTED_NAMES} more" if len(crowd) > LISTED_NAMES else ""
         tell(
-            f"Too near: {', '.join(crowd[:LISTED_NAMES])}{more} share a place, or stand less than "
+            f"Too near: {', '.join(crowd[:LISTED_NAMES])}{more} share a position, or stand less than "
             f"{2 * demand.robot_radius_m:g} m apart; {stand_apart}."
         )
     most = counted(demand.most_relays_needed, "relay")
-    elsewhere = "" if demand.placements == "cells" else ", elsewhere in their sight at most one more"
-    tell(f"An agent at any of the {demand.placements} needs at most {most} from this base station{elsewhere}.")
+    elsewhere = "" if demand.placements == "cells" else ", and at most one more anywhere in sight of them"
+    tell(f"A person at any of the {demand.placements} needs at most {most} from this base station{elsewhere}.")
     for title, file in (("Picture", request.picture), ("Diagram", request.diagram and request.diagram[1])):
         if file is not None:
             tell(f"{title}: {file}")

@@ -7,9 +7,10 @@ from typing import Annotated
 
 import typer
 
+from launcher.commands.ending import conclude_with_report, print_failures, print_verdict
 from launcher.commands.options import AsJson, check_page
 from launcher.scenario_file.scenario import ScenarioFault
-from launcher.terminal import busy, complain, out, plainly, print_json, tell
+from launcher.terminal import busy, out, plainly, print_json, tell
 
 
 def review(
@@ -18,21 +19,25 @@ def review(
     ] = None,
     others: Annotated[
         list[Path] | None,
-        typer.Argument(metavar="[FOLDER]...", help="Folders of the same run from other hosts, to be taken in."),
+        typer.Argument(
+            metavar="[FOLDER]...", help="Folders of the same run from other hosts. They are merged into it."
+        ),
     ] = None,
     as_json: AsJson = False,
     report: Annotated[
-        Path | None, typer.Option(metavar="FILE.html", help="Write a page with pictures, for whoever has no Sightline.")
+        Path | None, typer.Option(metavar="FILE.html", help="Write a page with pictures that any browser shows.")
     ] = None,
     show: Annotated[
         bool | None,
-        typer.Option("--open/--no-open", help="Open the recording in the viewer; done unless a page is written."),
+        typer.Option(
+            "--open/--no-open", help="Open the recording in the viewer. Default: yes, unless --report is given."
+        ),
     ] = None,
     console: Annotated[
         bool, typer.Option("--console", help="Play the recording in a browser instead; see docs/console.md.")
     ] = False,
 ) -> None:
-    """Print the figures of a run and why its chain changed; open its recording, or write a page about it."""
+    """Print all figures of a run, and open its recording or write a page about it."""
     from launcher.scenario_file.run_folder import RECORDINGS, RunFolder
 
     with plainly():
@@ -45,12 +50,12 @@ def review(
         folder = RunFolder.find(run)
         new = sum(folder.take_in(RunFolder(other)) for other in others or ())
         with busy("Measuring ..."):
-            from launcher.review.conclusion import conclude, review_run
+            from launcher.review.conclusion import review_run
             from launcher.review.recordings import open_viewer
             from launcher.review.report_table import render
 
             if new:
-                conclude(folder)
+                conclude_with_report(folder)
             reviewed = review_run(folder)
             metrics = reviewed.metrics
         merged = folder.recording.is_file()
@@ -63,12 +68,13 @@ def review(
         if as_json:
             print_json({"run": str(folder.path), "recording": str(recording)}, metrics)
             return
-        tell(f"Run {folder.path}" + ("" if merged else ", which is still going or was killed: the figures so far"))
+        tell(
+            f"Run {folder.path}"
+            + ("" if merged else ", which is still running or was killed: these are the figures so far")
+        )
         out.print(render(metrics))
-        for failure in metrics.failures:
-            complain(f"failed: {failure}")
-        if report is not None:
-            tell(f"{report} shows this in any browser, without a network.")
+        print_verdict({reviewed.mission.seed: metrics}, [] if report is None else [("Report", str(report))])
+        print_failures([f"failed: {failure}" for failure in metrics.failures], verbose=True)
         if console:
             from launcher.console.player import Player
             from launcher.console.recorded_film import RecordedFilm
@@ -85,8 +91,8 @@ def _open_alone(recording: Path, *, needs_run: bool) -> None:
     """Open a recording that has no run folder, such as that of a simulation."""
     if needs_run:
         raise ScenarioFault(
-            f"{recording} is a recording without the mission and map of a run, so only the viewer shows it: say "
-            f"`sightline review {recording}` and no more; `sightline simulate` has figures, --json and --console itself"
+            f"{recording} is a recording without the mission and map of a run, so only the viewer shows it: run "
+            f"`sightline review {recording}` without options; `sightline simulate` has --json, --report and --console"
         )
     from launcher.review.recordings import open_viewer
 

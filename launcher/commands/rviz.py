@@ -14,7 +14,8 @@ from launcher.terminal import plainly
 def rviz(
     run: Annotated[str | None, typer.Argument(help="Folder or name of the run; the latest if not given.")] = None,
     domain: Annotated[
-        int | None, typer.Option(min=0, max=232, help="ROS_DOMAIN_ID of RViz; that variable here, or 0, if not given.")
+        int | None,
+        typer.Option(min=0, max=232, help="ROS_DOMAIN_ID of RViz. Default: the environment variable, or else 0."),
     ] = None,
     interface: Annotated[
         str, typer.Option(metavar="ADDRESS", help="Address of the network interface to RViz.")
@@ -24,7 +25,7 @@ def rviz(
         str, typer.Option(metavar="ENDPOINT", help="If RViz uses rmw_zenoh: its router, such as tcp/127.0.0.1:7447.")
     ] = "",
 ) -> None:
-    """Show the map, the chain and the agent of a running mission in RViz, the viewer of ROS 2."""
+    """Show the map, the chain and the person of a running mission in RViz, the viewer of ROS 2."""
     with plainly():
         from launcher.live.rviz import show_in_rviz
         from launcher.scenario_file.run_folder import RunFolder

@@ -9,9 +9,19 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from launcher.commands.options import AsJson, DurationOption, FaultFile, ScenarioName, WithConsole, check_recording
+from launcher.commands.ending import print_failures, print_verdict
+from launcher.commands.options import (
+    AsJson,
+    DurationOption,
+    FaultFile,
+    ScenarioName,
+    Verbose,
+    WithConsole,
+    check_page,
+    check_recording,
+)
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario
-from launcher.terminal import LONGEST_S, busy, check_option, complain, err, out, plainly, print_json, tell
+from launcher.terminal import LONGEST_S, busy, check_option, err, out, plainly, print_json, tell
 
 if TYPE_CHECKING:
     from launcher.review.report import Metrics
@@ -22,24 +32,33 @@ MOST_SEEDS = 10000
 
 def simulate(
     scenario: ScenarioName,
-    seeds: Annotated[int, typer.Option(help="Missions with this many seeds, 1 to 10000, from the scenario's on.")] = 1,
+    seeds: Annotated[
+        int, typer.Option(help="Number of missions, 1 to 10000. Their seeds count up from the scenario's.")
+    ] = 1,
     duration_s: DurationOption = None,
     record: Annotated[Path | None, typer.Option(help="Write the recording of the first mission (.rrd).")] = None,
     faults: FaultFile = None,
     loss: Annotated[float | None, typer.Option(help="Share of messages that each peer misses, 0 to 1.")] = None,
     as_json: AsJson = False,
     console: WithConsole = False,
+    report: Annotated[
+        Path | None, typer.Option(metavar="FILE.html", help="Write a page with pictures about the first mission.")
+    ] = None,
+    verbose: Verbose = False,
 ) -> None:
-    """Run the roles of the live system in virtual time, and print the figures."""
+    """Simulate a scenario in virtual time, with the same code as a live run, and print a verdict."""
     with plainly():
         file = find_scenario(scenario)
         check_option("--seeds", seeds, 1, MOST_SEEDS)
         check_option("--duration", duration_s, 1, LONGEST_S, "seconds")
         check_option("--loss", loss, 0, 1)
         check_recording(record)
+        check_page(report)
         if console and (seeds != 1 or as_json):
-            raise ScenarioFault("--console shows a single mission to people; leave out --seeds and --json")
-        _simulate(file, seeds, duration_s, record, faults, loss or 0.0, as_json, console=console)
+            raise ScenarioFault("--console shows a single mission; leave out --seeds and --json")
+        _simulate(
+            file, seeds, duration_s, record, report, faults, loss or 0.0, as_json, console=console, verbose=verbose
+        )
 
 
 def _simulate(
@@ -47,11 +66,13 @@ def _simulate(
     seeds: int,
     duration_s: float | None,
     record: Path | None,
+    report: Path | None,
     timetable: Path | None,
     loss: float,
     as_json: bool,
     *,
     console: bool,
+    verbose: bool,
 ) -> None:
     from launcher.scenario_file.ground import read_with_map
 
@@ -61,7 +82,6 @@ def _simulate(
     from rich.progress import MofNCompleteColumn, Progress
 
     from launcher.api import simulate_prepared
-    from launcher.review.report_table import render
     from launcher.scenario_file.drivers import check_virtual
     from launcher.scenario_file.fault_timetable import read_timetable
     from launcher.scenario_file.preparation import prepare
@@ -88,6 +108,7 @@ def _simulate(
             seed,
             duration_s=length_s,
             record=record if seed == mission.seed else None,
+            report=report if seed == mission.seed else None,
             more_faults=faults,
             loss=loss,
             conduct=conduct,
@@ -98,47 +119,59 @@ def _simulate(
     missions = run_seeds(run, numbers)
     with Progress(*Progress.get_default_columns(), MofNCompleteColumn(), console=err, transient=True) as progress:
         metrics = progress.track(missions, total=seeds, description="Simulating ...")
-        results = list(zip(numbers, metrics, strict=True))
+        results = dict(zip(numbers, metrics, strict=True))
     took_s = time.perf_counter() - begun_s
     if as_json:
-        figures = [{"seed": seed, **to_builtins(metrics)} for seed, metrics in results]
+        figures = [{"seed": seed, **to_builtins(metrics)} for seed, metrics in results.items()]
         print_json({"scenario": str(file), "took_s": round(took_s, 3), "missions": figures})
-        _judge(results)
-        return
-    if seeds == 1:
-        out.print(render(results[0][1], "--record FILE keeps them" if record is None else "in the recording"))
     else:
-        out.print(_compare(results))
-    if not console:
-        speed = seeds * length_s / took_s
-        tell(f"{seeds * length_s:.0f} s of missions in {took_s:.1f} s: {speed:.0f} times faster than real time")
-    if record is not None:
-        tell(f"Recording  {record}")
-    _judge(results)
-
-
-def _judge(results: list[tuple[int, Metrics]]) -> None:
-    """Print what must not happen and did; exit with status 1 then."""
-    failures = [f"failed with seed {seed}: {failure}" for seed, metrics in results for failure in metrics.failures]
-    for failure in failures:
-        complain(failure)
+        if verbose:
+            _print_details(results, None if console else took_s)
+        print_verdict(results, _name_files(report, record, verbose=verbose))
+    failures = [f"failed with seed {seed}: {failure}" for seed, one in results.items() for failure in one.failures]
+    print_failures(failures, verbose=verbose or as_json)
     if failures:
         raise typer.Exit(1)
 
 
-def _compare(results: list[tuple[int, Metrics]]) -> Any:
+def _name_files(report: Path | None, record: Path | None, *, verbose: bool) -> list[tuple[str, str]]:
+    """The last lines of the verdict: where more can be read."""
+    files = [("Report", "add --report FILE.html for a page with pictures" if report is None else str(report))]
+    if record is not None:
+        files.append(("Recording", str(record)))
+    if not verbose:
+        files.append(("Details", "add --verbose or --json for all figures"))
+    return files
+
+
+def _print_details(results: dict[int, Metrics], took_s: float | None) -> None:
+    """Print all figures of one mission, or a row for each of several. ``took_s`` is None if a viewer set the pace."""
+    from launcher.review.figures_in_words import SIMULATED_LOGS
+    from launcher.review.report_table import render
+
+    first, *others = results.values()
+    out.print(_compare(results) if others else render(first, SIMULATED_LOGS))
+    if took_s is not None:
+        simulated_s = sum(metrics.duration_s for metrics in results.values())
+        tell(f"Simulated {simulated_s:.0f} s in {took_s:.1f} s: {simulated_s / took_s:.1f} times as fast as real time")
+
+
+def _compare(results: dict[int, Metrics]) -> Any:
     """A table with a row per seed, and their mean."""
     from rich.table import Table
 
+    from launcher.review.verdict import counted_shares
+
     table = Table(
-        *("seed", "agent visible", "chain", "team", "relays", "exchanged", "driven", "per metre"),
-        *("robots overlap", "robot drove", "agent walked"),
+        *("seed", "person visible", "contact", "team", "relays", "swaps", "driven", "per metre"),
+        *("overlaps", "robot drove", "person walked"),
         box=None,
         pad_edge=False,
+        padding=(0, 0, 0, 1),
     )
     rows = []
-    for seed, metrics in results:
-        shares = metrics.since_found or metrics.since_first_deployment or metrics.whole_run
+    for seed, metrics in results.items():
+        shares, _ = counted_shares(metrics)
         row = (
             _percent(shares.agent_visible),
             _percent(shares.chain_connected),
@@ -157,12 +190,12 @@ def _compare(results: list[tuple[int, Metrics]]) -> Any:
     mean = tuple(None if None in column else sum(column) / len(rows) for column in zip(*rows, strict=True))
     table.add_section()
     table.add_row("mean", *_cells(mean))
-    found_s = [one.found_s or 0.0 for _, one in results if one.since_found is not None]
-    since = f"the agent was found, after {max(found_s):.1f} s at worst" if found_s else "the first deployment"
+    searched = any(one.since_found is not None for one in results.values())
     table.caption = (
-        f"agent visible, chain and team connected: % of the time since {since}; exchanged: relays for "
-        "other robots; driven: by all robots, also per metre of the agent's way; robot drove, agent walked: into the "
-        "other"
+        f"person visible, contact, whole team connected: % of the time since "
+        f"{'the person was found' if searched else 'the first deployment'}; swaps: relays replaced by another robot; "
+        "driven: by all robots, in total and per metre that the person walked; overlaps: of two robots; robot drove, "
+        "person walked: into the other"
     )
     return table
 

@@ -11,11 +11,11 @@ import typer
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import plainly, tell
 
-app = typer.Typer(no_args_is_help=True, help="Run an experiment; leave figures, and the CSV files they are drawn from.")
+app = typer.Typer(no_args_is_help=True, help="Run an experiment, and write its figures with their data as CSV files.")
 
 Output = Annotated[Path | None, typer.Option(help="Folder to write to; runs/studies/NAME if not given.")]
 Redeployments = Annotated[int, typer.Option(min=2, max=10_000, help="Redeployments of each map and team size.")]
-Seed = Annotated[int, typer.Option(min=0, help="Seed of what is random.")]
+Seed = Annotated[int, typer.Option(min=0, help="Seed of the random numbers.")]
 
 
 @app.command()
@@ -38,11 +38,12 @@ def ranges(
         Literal["beacons", "target"], typer.Option(help="What to localise: the beacons, or the node that moves.")
     ] = "beacons",
     bound_m: Annotated[
-        float | None, typer.Option("--bound", min=1e-3, max=1e3, help="Largest error of a range, metres; else learned.")
+        float | None,
+        typer.Option("--bound", min=1e-3, max=1e3, help="Largest error of a range, metres; learned if not given."),
     ] = None,
     speed_m_s: Annotated[
         float | None,
-        typer.Option("--speed", min=0.0, max=1e3, help="Most that the moving node does, m/s; else learned."),
+        typer.Option("--speed", min=0.0, max=1e3, help="Top speed of the moving node, m/s; learned if not given."),
     ] = None,
     output: Output = None,
 ) -> None:
@@ -63,7 +64,9 @@ def ranges(
 
 @app.command()
 def complexity(
-    quick: Annotated[bool, typer.Option("--quick", help="Only maps of at most 200 cells; some seconds.")] = False,
+    quick: Annotated[
+        bool, typer.Option("--quick", help="Only maps of at most 200 cells, which takes seconds.")
+    ] = False,
     output: Output = None,
 ) -> None:
     """Count cells and time every planning algorithm: thesis §4.1, Tables 1 to 3 and figures 41 to 50."""
@@ -77,7 +80,8 @@ def complexity(
 @app.command()
 def weights(
     shown: Annotated[
-        Literal["room1", "room2", "room3", "l457mod"], typer.Option("--map", help="Whose aspect cells are drawn.")
+        Literal["room1", "room2", "room3", "l457mod"],
+        typer.Option("--map", help="The map whose aspect cells are drawn."),
     ] = "room3",
     output: Output = None,
 ) -> None:
@@ -119,7 +123,7 @@ def motion(
     seed: Seed = 0,
     output: Output = None,
 ) -> None:
-    """Count how often a team keeps its network while it redeploys: at once, by the thesis' hybrid, by our planner."""
+    """Count how often a team stays connected while it redeploys: unscheduled, by the thesis' method, and by ours."""
     with plainly():
         folder = _made(output, "motion", "planning")
         from launcher.studies.motion.study import study_motion
@@ -135,7 +139,7 @@ def topology(
     ] = 60.0,
     output: Output = None,
 ) -> None:
-    """Compare trees by the leader's optimum with trees by auction, over the same simulated missions."""
+    """Compare the leader's optimal trees with trees found by auction, in the same simulated missions."""
     with plainly():
         folder = _made(output, "topology", "planning")
         from launcher.studies.topology.study import study_topology

@@ -32,7 +32,7 @@ class Walk:
         words = {"tour": "visits far rooms", "wander": "explores", "evade": "hides from the team"}[self.behaviour]
         pace = "" if self.ratio == 1.0 else f", {self.ratio:g} times as fast as the robots"
         words = f"starts out of sight, {words}" if self.hidden else words
-        return f"{words}, {'announces the way' if self.announces else 'tells nothing'}{pace}"
+        return f"{words}, {'announces the route' if self.announces else 'announces no route'}{pace}"
 
 
 def read_walk(text: str) -> Walk:
@@ -44,10 +44,10 @@ def read_walk(text: str) -> Walk:
     found = re.fullmatch(_WALK, text)
     if found is None or not 0.1 <= float(found[3] or 1.0) <= 10.0:
         if (meant := _respell(text)) != text and re.fullmatch(_WALK, meant):
-            raise ScenarioFault(f"--behaviours '{text}' is none; did you mean '{meant}'")
+            raise ScenarioFault(f"--behaviours '{text}' is unknown; did you mean '{meant}'")
         raise ScenarioFault(
-            f"--behaviours '{text}' is none; write tour, wander or evade, then +announces if the agent says its way "
-            "or +hidden if it starts out of sight, and @1.5 if it walks 1.5 times as fast as the robots (0.1 to 10)"
+            f"--behaviours '{text}' is unknown; write tour, wander or evade, then +announces for an announced route "
+            "or +hidden for a start out of sight, and @1.5 for 1.5 times the robots' speed (0.1 to 10)"
         )
     return Walk(text, cast(Roaming, found[1]), found[2] == "+announces", float(found[3] or 1.0), found[2] == "+hidden")
 
@@ -83,7 +83,7 @@ class TeamSize:
 
 
 def read_size(text: str) -> TeamSize:
-    """Read a number, or ``k``, ``k+1``, ``k-1``, where k is as many as the map can need.
+    """Read a number, or ``k``, ``k+1``, ``k-1``, where k robots form the longest chain that the map needs.
 
     Raises:
         ScenarioFault: it is something else, or too many.
@@ -91,7 +91,7 @@ def read_size(text: str) -> TeamSize:
     found = re.fullmatch(r"k([+-][0-9]{1,2})?|([0-9]{1,2})", text)
     if found is None or (found[2] and not 1 <= int(found[2]) <= MOST_ROBOTS):
         raise ScenarioFault(
-            f"--robots '{text}' is no team; write a number from 1 to {MOST_ROBOTS}, or k, k+1, k-1 and so on, where "
-            "k is as many as the map can need"
+            f"--robots '{text}' is not a team size; write a number from 1 to {MOST_ROBOTS}, or k, k+1, k-1 and so on, "
+            "where k is the number of robots in the longest chain that the map needs"
         )
     return TeamSize(text, int(found[1] or found[2] or 0))

@@ -39,7 +39,7 @@ def draw_missions(rows: Sequence[MissionRow]) -> str:
     least = min(0.9, *(min(row.shares) for row in rows))
     least = np.floor(least * 10.0) / 10.0
     height = _ROW * len(rows) + 52
-    parts = [_open(height, "Share of time that base station and agent are joined, a dot for each mission")]
+    parts = [_open(height, "Share of the time in contact, a dot for each mission")]
     parts += _grid(least, 6, _ROW * len(rows) + 6)
     for number, row in enumerate(rows):
         middle = 6 + _ROW * number + _ROW / 2
@@ -62,10 +62,10 @@ def draw_missions(rows: Sequence[MissionRow]) -> str:
 
 
 def draw_curves(rows: Sequence[MissionRow]) -> str:
-    """How many missions keep the chain for at least so much of the time."""
+    """How many missions keep contact for at least a given share of the time."""
     least = np.floor(10.0 * min(0.9, *(min(row.shares) for row in rows))) / 10.0
     top, bottom = 10, 210
-    parts = [_open(bottom + 46, "Share of missions that keep the chain for at least so much of the time")]
+    parts = [_open(bottom + 46, "Share of missions that keep contact for at least a given share of the time")]
     parts += _grid(least, top, bottom)
     for share in (0.0, 0.5, 1.0):
         y = bottom - share * (bottom - top)
@@ -96,7 +96,7 @@ def _x(share: float, least: float) -> float:
 def _grid(least: float, top: float, bottom: float) -> list[str]:
     """Lines, figures and title of the axis for the share of time."""
     step = 0.1 if least > 0.35 else 0.2
-    middle, title = (_LEFT + WIDTH - _RIGHT) / 2, "share of the time with a chain"
+    middle, title = (_LEFT + WIDTH - _RIGHT) / 2, "share of the time in contact"
     parts = [f'<text x="{middle:.1f}" y="{bottom + 38}" text-anchor="middle">{title}</text>']
     for share in np.arange(1.0, least - 1e-9, -step):
         x = _x(share, least)

@@ -139,7 +139,9 @@ def read_floor(named: str) -> Floor:
         file, kind = find_scenario(named), "packaged scenario" if named in packaged() else "scenario"
         scenario, ground = read_with_map(file)
         if not scenario.agent.simulated:
-            raise ScenarioFault(f"{file}: agent.simulated is false, and nobody can evaluate a person; remove it")
+            raise ScenarioFault(
+                f"{file}: agent.simulated is false, but an evaluation needs a simulated person; remove it"
+            )
     else:
         map_file, kind = find_map(named, Path()), "bare map"
         environment = load_map(map_file, map_file, None, None)

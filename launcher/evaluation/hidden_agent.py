@@ -58,6 +58,6 @@ def _describe_search(times_s: Sequence[float], ratios: Sequence[float]) -> str:
     if math.isinf(middle):
         return text
     return (
-        f"{text}; in the median {middle:.1f} times as long as the farthest robot needs to drive to where the agent "
-        f"starts{', with misses ranked last' if missed else ''}"
+        f"{text}; in the median {middle:.1f} times as long as the farthest robot needs to drive to the person's "
+        f"start{', with misses ranked last' if missed else ''}"
     )

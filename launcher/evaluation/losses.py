@@ -22,7 +22,7 @@ MOST_SHOWN: Final = 6
 """The worst missions that are told."""
 
 CAUSES: Final = (
-    "chain not yet made", "the agent went out of sight", "a robot went out of sight", "both ends moved", "other",
+    "chain not yet made", "the person went out of sight", "a robot went out of sight", "both ends moved", "other",
 )  # fmt: skip
 """Each second without a chain has one of them."""
 
@@ -46,19 +46,19 @@ def _counted_s(one: ChainBreak, outcome: Outcome) -> float:
 def tabulate_losses(outcomes: Sequence[Outcome]) -> Iterator[str]:
     """A section on how much time was lost, by whose motion and at which link."""
     yield "<section><h2>Why there was no chain</h2><div class='wide'><table><thead><tr><th rowspan='2'></th>"
-    yield "<th rowspan='2'>driven for a metre of the agent's way</th><th rowspan='2'>time lost in a mission</th>"
+    yield "<th rowspan='2'>driven per metre that the person walked</th><th rowspan='2'>time lost in a mission</th>"
     yield f"<th colspan='{len(CAUSES)}' class='first'>share of the time lost</th>"
     yield "<th colspan='3' class='first'>breaks</th></tr><tr>"
-    yield _cells("th", CAUSES) + _cells("th", ("number", "at the link to the agent", "one robot was too far away by"))
+    yield _cells("th", CAUSES) + _cells("th", ("number", "at the link to the person", "one robot was too far away by"))
     yield "</tr></thead><tbody>"
     walks = distinct(outcomes, "behaviour")
     for walk, policy, team in product(walks, distinct(outcomes, "policy"), distinct(outcomes, "team")):
         if found := [one for one in outcomes if one.cell[1:] == (walk, policy, team)]:
             title = f"{walk + ', ' if len(walks) > 1 else ''}{short_policy(policy)}, {team}"
             yield f"<tr><th>{escape(title)}</th>{_figures(found)}</tr>"
-    yield "</tbody></table></div><p class='note'>Other: somebody was gone, or the chain broke for less than "
-    yield f"{LEAST_S:g} s, which counts as no break. At the link to the agent: share of the time of breaks. The last "
-    yield "column is the median of how far the nearest robot was from where it alone would have kept the chain.</p>"
+    yield "</tbody></table></div><p class='note'>Other: a peer was down, or the chain broke for less than "
+    yield f"{LEAST_S:g} s, which counts as no break. At the link to the person: share of the break time. The last "
+    yield "column is the median distance of the nearest robot from a position that closes the gap.</p>"
     yield "</section>"
 
 
@@ -104,7 +104,7 @@ def show_worst(
         return
     yield f"<section><h2>The worst missions of {escape(short_policy(first))}</h2><p>A picture shows the moment at "
     yield "which the longest break began. A command repeats its mission, from the folder in which this report was "
-    yield "asked for; <code>sightline review again.rrd</code> then opens the recording.</p><div class='cards'>"
+    yield "made; <code>sightline review again.rrd</code> then opens the recording.</p><div class='cards'>"
     for one in sorted(worst, key=lambda one: one.chain)[:MOST_SHOWN]:
         picture, text = "", _describe_start(one)
         if one.moment is not None:
@@ -121,7 +121,7 @@ def show_worst(
 def _describe_start(one: Outcome) -> str:
     """How much was lost in all, and before the chain was first made."""
     if one.chain_made_s is None:
-        return f"The chain was never made{', and nobody saw the agent' if one.found_s is None else ''}."
+        return f"The chain was never made{', and the person was never found' if one.found_s is None else ''}."
     lost = f"The chain was missing for {one.lost_s:.1f} s"
     if one.unmade_s == 0.0:
         return f"{lost}. "

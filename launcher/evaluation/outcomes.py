@@ -117,6 +117,6 @@ class OutcomeFile:
                 yield msgspec.json.decode(line, type=Outcome)
             except msgspec.DecodeError as problem:
                 raise ScenarioFault(
-                    f"{self._file}: line {number} is no outcome of this version ({problem}); name another folder by "
-                    "--output, or remove the file"
+                    f"{self._file}: line {number} is not an outcome of this version ({problem}); name another folder "
+                    "with --output, or remove the file"
                 ) from problem

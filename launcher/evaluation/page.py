@@ -34,9 +34,9 @@ MOST_SHOWN: Final = 6
 """Failed missions that are named."""
 
 POLICIES: Final = {
-    "foresight": "Sightline's own policy, whose robots go ahead to where the agent may need them",
-    "convoy": "robots follow the agent, and stay behind where the chain needs them",
-    "thesis": "a deployment for each goal of the agent, as in E. Stump's thesis (2009)",
+    "foresight": "Sightline's own policy, whose robots go ahead to where the person may need them",
+    "convoy": "robots follow the person, and stay behind where the chain needs them",
+    "thesis": "a deployment for each goal of the person, as in E. Stump's thesis (2009)",
 }
 
 WIDEST: Final = 0.3
@@ -79,8 +79,8 @@ class ReportPage:
             '<!doctype html><html lang="en"><head><meta charset="utf-8"><title>How long teams keep the chain</title>',
             '<meta name="viewport" content="width=device-width, initial-scale=1">',
             f"<style>{STYLE}</style></head><body><main><h1>How long teams keep the chain</h1><p>{what}. "
-            "Figures are shares of the time since the first deployment in which lines of sight join base station and "
-            f"agent.</p><pre>{escape(self._command)}</pre>",
+            "Figures are shares of the time since the first deployment in which the person is in contact "
+            f"with the base station.</p><pre>{escape(self._command)}</pre>",
             *self._legend(),
             *self._failures(),
         ]
@@ -101,17 +101,18 @@ class ReportPage:
         """What a reader needs who has not typed the command."""
         lines = [f"{policy}: {POLICIES[policy]}" for policy in self._policies if policy in POLICIES]
         if not all(team.isdigit() for team in self._teams):
-            lines.append("k: as many robots as a chain from the base station to the worst place of the map needs")
+            lines.append("k: the number of robots in the longest chain that any position on the map needs")
         lines.append(
-            "best team that knows the way: between what ways found in hindsight keep, if robots may pass through each "
-            "other and the agent, and the share of time for which any robot can have got within sight of the agent"
+            "offline optimum: the best team that knows the person's path in advance. The lower figure is reached by "
+            "robot paths found in hindsight, where robots may pass through each other and the person. The upper figure "
+            "is the share of the time in which any robot could have come within sight of the person"
         )
         yield f"<ul class='note'>{''.join(f'<li>{escape(line)}</li>' for line in (*lines, *self._described))}</ul>"
 
     def _failures(self) -> Iterator[str]:
         failed = [outcome for outcome in self._all if outcome.failures]
         if failed:
-            yield f'<div class="alarm"><b>{counted(len(failed), "mission")} with what must not happen</b><ul>'
+            yield f'<div class="alarm"><b>{counted(len(failed), "mission")} failed</b><ul>'
             for one in failed[:MOST_SHOWN]:
                 yield f"<li>{escape(name_mission(one))}: {escape('; '.join(one.failures))}</li>"
             yield "</ul></div>"
@@ -119,14 +120,14 @@ class ReportPage:
     # --- How the agent walks
 
     def _section(self, walk: str) -> Iterator[str]:
-        yield f"<section><h2>The agent {escape(str(read_walk(walk)))}</h2>"
+        yield f"<section><h2>The person {escape(str(read_walk(walk)))}</h2>"
         yield from self._table(walk)
         yield from (f"<p>{escape(text)}</p>" for text in describe_searches(self._of(behaviour=walk)))
         rows = list(self._rows(walk))
         yield f"<figure><div class='wide'>{draw_missions(rows)}</div><figcaption>A dot for each mission; the line is "
-        yield "the mean with its 95&nbsp;% interval. ◇ what a team that knew the whole way could have kept at "
-        yield f"least.</figcaption></figure><figure><div class='wide'>{draw_curves(rows)}</div><figcaption>How many "
-        yield "missions keep the chain for at least so much of the time. "
+        yield "the mean with its 95&nbsp;% interval. ◇ is the lower bound of the offline "
+        yield f"optimum.</figcaption></figure><figure><div class='wide'>{draw_curves(rows)}</div><figcaption>How many "
+        yield "missions keep contact for at least a given share of the time. "
         keys = (
             f'<span class="{"key faint" if row.faint else "key"}" style="--c:{row.colour}">{escape(row.label)}</span>'
             for row in rows
@@ -142,7 +143,7 @@ class ReportPage:
         for policy in self._policies:
             short = escape(short_policy(policy))
             yield f'<th colspan="{len(teams)}" class="first" title="{escape(policy)}">{short}</th>'
-        yield f'<th colspan="{len(teams)}" class="first">best team that knows the way</th></tr><tr>'
+        yield f'<th colspan="{len(teams)}" class="first">offline optimum</th></tr><tr>'
         for _ in range(len(self._policies) + 1):
             yield "".join(
                 f"<th{_edge(place)}>{escape(team)}{' robots' if team.isdigit() else ''}</th>"
@@ -201,7 +202,7 @@ class ReportPage:
         if not lines:
             return
         yield '<div class="wide"><table class="pairs"><thead><tr><th>same maps and seeds</th>'
-        yield "<th>points more</th><th>95 % interval</th><th>pairs</th></tr></thead><tbody>"
+        yield "<th>gain, percentage points</th><th>95 % interval</th><th>pairs</th></tr></thead><tbody>"
         for text, mean in lines:
             if mean is not None:
                 kind = ("better" if mean.value > 0.0 else "worse") if mean.is_clear else "unclear"

@@ -37,7 +37,7 @@ def compare_with_thesis(outcomes: Sequence[Outcome], environments: Mapping[str, 
     if not ours:
         return
     policies, teams = distinct(ours, "policy"), distinct(ours, "team")
-    yield "<section><h2>Beside the thesis</h2><p>Share of the time in which anybody of the team sees the agent. That "
+    yield "<section><h2>Beside the thesis</h2><p>Share of the time in which a robot or the base sees the person. That "
     yield "hides broken chains, and is the measure of figures 72 to 75 of the thesis.</p><div class='wide'>"
     yield "<table><thead><tr><th>%</th><th>as printed</th>"
     for policy, team in product(policies, teams):
@@ -58,7 +58,7 @@ def compare_with_thesis(outcomes: Sequence[Outcome], environments: Mapping[str, 
         if missions and name in environments:
             yield from _figure(number, missions, environments[name])
     yield f"<p class='note'>Moments at which the links change. {PEERS} Solid lines: the deployment up to then. Dashed: "
-    yield "the next one. Arrows: who goes where; rings: the new places.</p></section>"
+    yield "the next one. Arrows: the robots' moves. Rings: their new positions.</p></section>"
 
 
 def _figure(number: int, missions: Sequence[Outcome], environment: Environment) -> Iterator[str]:

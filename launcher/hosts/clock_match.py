@@ -68,6 +68,6 @@ class ClockMatch:
 
     def _at(self, now_s: float) -> tuple[float, float]:
         if self._span is None:
-            raise ValueError("no exchange has told anything about the other clock")
+            raise ValueError("no exchange has measured the other clock yet")
         drifted_s = DRIFT * max(now_s - self._at_s, 0.0)
         return self._span[0] - drifted_s, self._span[1] + drifted_s

@@ -20,14 +20,14 @@ def describe_guest(mission: Mission, guest: Guest) -> tuple[str, str]:
     error_s, ahead_s = guest.report.clock_error_s, guest.wall_ahead_s
     known = "mission time is not known there yet"
     if error_s is not None:
-        known = f"mission time is known there to {1e3 * error_s:.1f} ms"
+        known = f"mission time is known there to within {1e3 * error_s:.1f} ms"
     wall = "" if abs(ahead_s) < STEP_S else f"; its wall clock is {_describe_lead(ahead_s)}, which changes nothing"
     odd = ""
     bound_s = mission.ranging.clock_bound_s
     if guest.report.version != (own := version("sightline")):
-        odd = f"it has version {guest.report.version}, and here is {own}: install one on all hosts"
+        odd = f"it has version {guest.report.version}, and this host has {own}: install the same version on all hosts"
     elif not mission.announces and (error_s is None or error_s > bound_s / 2):
-        odd = f"make ranging.clock_bound_s, {1e3 * bound_s:g} ms, more than twice of that, or the network quicker"
+        odd = f"make ranging.clock_bound_s, {1e3 * bound_s:g} ms, more than twice that error, or use a faster network"
     return (
         f"{names} joined from {address_of(mission.entry(guest.report.peers[0].name).endpoint)[0]}; {known}{wall}",
         odd,
@@ -37,7 +37,7 @@ def describe_guest(mission: Mission, guest: Guest) -> tuple[str, str]:
 def describe_missing(mission: Mission, missing: Sequence[str]) -> str:
     """Who has not joined, and what to do there."""
     places = [f"{name} at {address_of(mission.entry(name).endpoint)[0]}" for name in missing]
-    return f"{', '.join(places)}: say `sightline join FOLDER {missing[0]}` there"
+    return f"{', '.join(places)}: run `sightline join FOLDER {missing[0]}` there"
 
 
 def describe_deaf(mission: Mission, unheard: Sequence[tuple[str, str]]) -> tuple[str, str]:

@@ -119,13 +119,13 @@ class GuestBook:
         names = [peer.name for peer in report.peers]
         for name in names:
             if name not in self.peers:
-                return f"network.hosts of the scenario that runs does not name {name}"
+                return f"network.hosts of the running scenario does not name {name}"
             guest = self.guest(name, now_s)
             if guest is not None and guest.report.joined != report.joined:
                 return f"{name} has joined already, from another process"
         if report.mission != self._mission:
             return (
-                "its folder was prepared for another scenario, or an earlier state of it, its map or its drivers; say "
-                "`sightline prepare` again, and copy the folder anew"
+                "its folder was prepared for another scenario, or the scenario, map or drivers have changed since; run "
+                "`sightline prepare` again, and copy the new folder"
             )
         return ""

@@ -104,8 +104,8 @@ def read_host_folder(folder: Path) -> Mission:
         return read_mission(folder / MISSION)
     except (OSError, msgspec.DecodeError) as problem:
         raise ScenarioFault(
-            f"{folder / MISSION} is no mission of this version ({problem}): install the same version on all hosts, and "
-            "say `sightline prepare` again"
+            f"{folder / MISSION} is not a mission of this version ({problem}): install the same version on all "
+            "hosts, and run `sightline prepare` again"
         ) from problem
 
 
@@ -124,8 +124,8 @@ def check_keys(mission: Mission, names: Sequence[str]) -> None:
             folder.credential(name, time.time())
         except KeyFault as problem:
             raise ScenarioFault(
-                f"{problem.fault}; where `sightline run` is called, see `sightline keys list`, say `sightline prepare` "
-                "again, and copy the folder of this host anew"
+                f"{problem.fault}; on the main host, check `sightline keys list`, run `sightline prepare` "
+                "again, and copy the new folder to this host"
             ) from problem
 
 

@@ -17,32 +17,32 @@ SILENT_S: Final = 10.0
 
 KNOCK_S: Final = 2.0
 
-ANEW: Final = "say `sightline prepare` again, and copy its folder anew"
+ANEW: Final = "run `sightline prepare` again, and copy the new folder to that host"
 
 
 def knock(mission: Mission, name: str) -> Finding:
     """Find out why a peer has not joined: is its host there, and does anybody listen?"""
     address, port = address_of(mission.entry(name).endpoint)
     where = f"{address}, port {port}"
-    join = f"say `sightline join FOLDER {name}` there"
+    join = f"run `sightline join FOLDER {name}` there"
     try:
         with socket.create_connection((address, port), timeout=KNOCK_S) as door:
             if mission.keys and (doubt := _doubt(door, Path(mission.keys))):
-                return Finding(name, f"listens at {where}, and its keys do not fit those here ({doubt})", ANEW)
+                return Finding(name, f"listens at {where}, but its keys do not fit those here ({doubt})", ANEW)
             return Finding(
                 name,
-                f"listens at {where}, and does not reach this machine",
-                "let its host connect to {}, port {}: look at the firewall here, and at network.address".format(
+                f"listens at {where}, but does not reach this machine",
+                "let its host connect to {}, port {}: check the firewall here, and network.address".format(
                     *address_of(mission.meeting)
                 ),
             )
     except ConnectionRefusedError:
-        return Finding(name, f"has not joined, though {address} is there", join)
+        return Finding(name, f"has not joined, although {address} is reachable", join)
     except OSError as problem:
         return Finding(
             name,
             f"no answer from {where} ({problem.strerror or problem})",
-            f"look at cable or Wi-Fi, at the address in network.hosts, and at the firewall there; then {join}",
+            f"check cable or Wi-Fi, the address in network.hosts, and the firewall there; then {join}",
         )
 
 
@@ -67,4 +67,4 @@ def distrust(mission: Mission) -> str:
             doubt = _doubt(door, Path(mission.keys)) if mission.keys else ""
     except OSError:
         return ""
-    return f"{address} is there, and its keys do not fit those here ({doubt}): {ANEW}" if doubt else ""
+    return f"{address} is reachable, but its keys do not fit those here ({doubt}): {ANEW}" if doubt else ""

@@ -30,7 +30,7 @@ def check_machine() -> Iterator[Finding]:
             except PackageNotFoundError:
                 lacking.append(name)
     zenoh, python = version("eclipse-zenoh"), platform.python_version()
-    remedy = f"install {', '.join(lacking)}: say `pip install` for Sightline again" if lacking else ""
+    remedy = f"install {', '.join(lacking)}: run `pip install` for Sightline again" if lacking else ""
     yield Finding("versions", f"Sightline {version('sightline')}, zenoh {zenoh}, Python {python}", remedy)
     if are_compiled(["planning.mission", "estimation.mission"]):
         yield Finding("kernels", "compiled on this machine")

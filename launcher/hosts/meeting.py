@@ -76,13 +76,15 @@ class Meeting:
         try:
             report = msgspec.json.decode(asked, type=HostReport)
         except msgspec.DecodeError as problem:
-            word = HostWord(heard_s=heard_s, said_s=heard_s, refused=f"install one version on all hosts ({problem})")
+            word = HostWord(
+                heard_s=heard_s, said_s=heard_s, refused=f"install the same version on all hosts ({problem})"
+            )
             return msgspec.json.encode(word)
         doubt, may = speaker.doubt, self._represented(speaker)
         if doubt:
-            doubt += "; say `sightline prepare` again, and copy its folder anew"
+            doubt += "; run `sightline prepare` again, and copy the new folder to that host"
         elif false := [peer.name for peer in report.peers if peer.name in self.book.peers and peer.name not in may]:
-            doubt = f"{speaker.name} has signed it, and may not speak for {false[0]}"
+            doubt = f"{speaker.name} signed the message, but may not publish as {false[0]}"
         with self.lock:
             word = self.book.answer(report, heard_s, time.time(), doubt)
         return msgspec.json.encode(msgspec.structs.replace(word, said_s=since_start_s()))

@@ -46,7 +46,7 @@ def check_network(mission: Mission, environment: Environment, within_s: float) -
     if mission.keys:
         folder = KeyFolder(Path(mission.keys))
         first_s = min(folder.ends_s(name) for name in folder.names())
-        yield Finding("keys", f"{folder.path} has those of all peers; the first ends on {as_day(first_s)}")
+        yield Finding("keys", f"{folder.path} has the keys of all peers; the first expires on {as_day(first_s)}")
 
     def is_whole() -> bool:
         now_s = since_start_s()
@@ -72,11 +72,11 @@ def _judge(mission: Mission, meeting: Meeting, sounding: Sounding) -> Iterator[F
             text, odd = describe_guest(mission, guests[name])
             yield Finding(name, text, odd)
         elif name in refused:
-            yield Finding(name, "asks to join, and cannot", refused[name])
+            yield Finding(name, "asks to join, but is refused", refused[name])
         else:
             yield knock(mission, name)
     if unheard:
         said, remedy = describe_deaf(mission, unheard)
         yield Finding("messages", said, remedy)
     elif len(guests) == len(elsewhere(mission)):
-        yield Finding("messages", "every host hears every other")
+        yield Finding("messages", "every host receives messages from every other host")

@@ -59,8 +59,8 @@ def own_address(other: str) -> str:
             probe.connect((other, _ANY_PORT))
         except OSError as problem:
             raise ScenarioFault(
-                f"this machine has no way to {other} ({problem.strerror}): connect it to that network, or say which of "
-                "its addresses the other hosts reach, as network.address"
+                f"this machine has no route to {other} ({problem.strerror}): connect it to that network, or set "
+                "network.address to an address of this machine that the other hosts can reach"
             ) from problem
         return str(probe.getsockname()[0])
 

@@ -28,14 +28,14 @@ def check_stopping(file: Path, robot: str, wait_s: float) -> Iterator[Finding]:
         ScenarioFault: the scenario has no such ROS 2 robot, or the test cannot be made with it on this machine.
     """
     options = _options_of(file, robot)
-    plan = f"will be told on {options.commands_to} to creep forwards, at {SPEED_M_S} m/s for up to {SILENCE_S:g} s"
+    plan = f"will be commanded on {options.commands_to} to creep forwards, at {SPEED_M_S} m/s for up to {SILENCE_S:g} s"
     yield Finding(robot, plan, careful=True)
     try:
         with closing(open_node(options.domain, options.interface, options.zenoh_router, "sightline_doctor")) as node:
             stopping = try_stopping(node, options, wait_s)
     except (NoRosDomain, Inconclusive) as problem:
         why, _, remedy = str(problem).partition("; ")
-        yield Finding(robot, f"is not known to stop by itself, as {why}", remedy)
+        yield Finding(robot, f"is not known to stop by itself, because {why}", remedy)
         return
     moved = f"{100.0 * stopping.moved_m:.1f} cm"
     if stopping.after_s is None:
@@ -44,7 +44,7 @@ def check_stopping(file: Path, robot: str, wait_s: float) -> Iterator[Finding]:
     else:
         yield Finding(robot, f"stopped by itself {stopping.after_s:.1f} s after the last command, within {moved}")
     if not stopping.stands_now:
-        yield Finding(robot, "was told to stop, and its odometry does not show that it stands", "stop it by hand, now")
+        yield Finding(robot, "was commanded to stop, but its odometry shows no standstill", "stop it by hand, now")
 
 
 def _options_of(file: Path, robot: str) -> Ros2Options:

@@ -63,6 +63,6 @@ def reserve_endpoints(file: Path, preparation: Preparation) -> list[str]:
             except OSError as problem:
                 raise ScenarioFault(
                     f"{file}: network.base_port: port {port} on 127.0.0.1 is taken; choose another base_port "
-                    f"({count} ports from it on are used), or leave it out and free ones are found"
+                    f"({count} consecutive ports are used), or leave it out to use free ports"
                 ) from problem
     return [f"tcp/127.0.0.1:{port}" for port in range(base_port, base_port + count)]

@@ -51,12 +51,12 @@ def check_live(timetable: Sequence[Fault]) -> tuple[LiveFault, ...]:
     for place, fault in enumerate(timetable):
         if not isinstance(fault, LiveFault):
             raise ScenarioFault(
-                f"faults[{place}].kind is '{fault.kind}', which only `sightline simulate` knows; "
-                "of a live team use kill, pause, partition, cut, loss, stuck and slow"
+                f"faults[{place}].kind is '{fault.kind}', which only `sightline simulate` supports; "
+                "in a live run use kill, pause, partition, cut, loss, stuck and slow"
             )
         if isinstance(fault, Loss) and fault.burst > 1.0:
             raise ScenarioFault(
-                f"faults[{place}].burst is {fault.burst:g}, and live teams lose one publication at a time; leave it out"
+                f"faults[{place}].burst is {fault.burst:g}, but only simulations lose messages in bursts; leave it out"
             )
         if isinstance(fault, Kill) and fault.disk == "lost" and fault.for_s is None:
             raise ScenarioFault(f"faults[{place}] loses the disk of a peer that does not come back; add for_s = 5.0")
@@ -158,7 +158,7 @@ class Chaos:
     def _end(self, fault: LiveFault) -> None:
         """End a fault, unless it has been ended before."""
         if isinstance(fault, Pause):
-            self._tell(fault, f"{fault.who} goes on", over=True)
+            self._tell(fault, f"{fault.who} resumes", over=True)
         elif isinstance(fault, Stuck | Slow):
             self._hampered = [other for other in self._hampered if other is not fault]
             self._write_pace(fault.who)

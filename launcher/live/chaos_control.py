@@ -47,7 +47,7 @@ def obey(order: FaultOrder, chaos: Chaos, replacements: Replacements, names: Seq
         return FaultReply(done=False, text=str(problem))
     leader = chaos.leader()
     if LEADER in order.who and leader is None:
-        return FaultReply(done=False, text="nobody is known to lead at the moment; try again in a second")
+        return FaultReply(done=False, text="no leader is known at the moment; try again in a second")
     who = tuple(leader if name == LEADER and leader else name for name in order.who)
     if order.action == "heal":
         healed = chaos.heal(who[0] if who else None)

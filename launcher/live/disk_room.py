@@ -43,8 +43,8 @@ def check_room(folder: Path, peers: int, duration_s: float | None) -> str:
     beginning_b = _needed_b(peers, min(duration_s or BEGINNING_S, BEGINNING_S))
     if free_b < beginning_b:
         raise ScenarioFault(
-            f"the disk of {folder.resolve()} has {_megabytes(free_b)} left, and the run takes "
-            f"{_megabytes(beginning_b)} to begin with; make room, or change to a folder on another disk"
+            f"the disk of {folder.resolve()} has {_megabytes(free_b)} left, and the run needs "
+            f"{_megabytes(beginning_b)} to start; make room, or change to a folder on another disk"
         )
     whole_b = _needed_b(peers, duration_s or BEGINNING_S)
     if free_b < whole_b:
@@ -74,8 +74,8 @@ class RoomWatch:
         if free_b < NEARLY_FULL_B and not self._said:
             self._said = True
             self._say(
-                f"only {_megabytes(free_b)} left on the disk of {self._folder}: make room, or recordings end, and "
-                "voters that cannot write vote no more"
+                f"only {_megabytes(free_b)} left on the disk of {self._folder}: make room, or recordings will end, and "
+                "peers that cannot store their votes will stop voting"
             )
         elif free_b > LEAST_B:
             self._said = False

@@ -56,7 +56,7 @@ def check_order(order: FaultOrder, names: Sequence[str]) -> None:
     """Check an order against the roster.
 
     Raises:
-        ScenarioFault: a name is not on the roster, the number of names is wrong, or an option does not go with the
+        ScenarioFault: a name is not on the roster, the number of names is wrong, or an option does not apply to the
             action.
     """
     known = [*names] if order.action == "start" else [*names, LEADER]
@@ -76,9 +76,9 @@ def check_order(order: FaultOrder, names: Sequence[str]) -> None:
     if len({*order.who}) < len(order.who):
         raise ScenarioFault(f"cut: {order.who[0]} cannot be cut off from itself; name two peers")
     if order.for_s is not None and order.action in ("heal", "start"):
-        raise ScenarioFault(f"--for does not go with {order.action}; leave it out")
+        raise ScenarioFault(f"--for does not apply to {order.action}; leave it out")
     if order.at is not None and order.action != "start":
-        raise ScenarioFault(f"--at does not go with {order.action}; leave it out")
+        raise ScenarioFault(f"--at does not apply to {order.action}; leave it out")
 
 
 def faults_of(order: FaultOrder, who: Sequence[str]) -> tuple[Kill | Pause | Partition | Cut, ...]:

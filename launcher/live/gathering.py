@@ -75,10 +75,10 @@ def _wait(mission: Mission, meeting: Meeting, sounding: Sounding, console: Conso
         if missing:
             text = f"Waiting for {describe_missing(mission, missing)}"
             text += "".join(
-                f"; {name} was there and cannot join: {refused[name]}" for name in missing if name in refused
+                f"; {name} is reachable but cannot join: {refused[name]}" for name in missing if name in refused
             )
         elif unheard and now_s - whole_s > DEAF_AFTER_S:
-            text = f"Waiting, as {': '.join(describe_deaf(mission, unheard))}"
+            text = f"Waiting, because {': '.join(describe_deaf(mission, unheard))}"
         if text != told:
             told = text
             tell(text, console)
@@ -159,6 +159,6 @@ def dismiss(meeting: Meeting | None, run: Path) -> str:
     if not left:
         return ""
     return (
-        f"{', '.join(left)} may go on, and their recordings are missing: end `sightline join` there, fetch the folders "
-        f"of this run, and say `sightline review {run} FOLDER...`"
+        f"{', '.join(left)} may still be running, and their recordings are missing: end `sightline join` there, "
+        f"fetch the folders of this run, and run `sightline review {run} FOLDER...`"
     )

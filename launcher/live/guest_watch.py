@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable
 
 from agents.body_places import BodyPlaces
 from agents.mission import Mission
 from agents.mission_clock import since_start_s
 from launcher.hosts.meeting import Meeting
+from launcher.hosts.places import address_of
 
 
 class GuestWatch:
@@ -21,6 +23,7 @@ class GuestWatch:
     """
 
     def __init__(self, mission: Mission, meeting: Meeting, bodies: BodyPlaces, say: Callable[[str], None]) -> None:
+        self._mission = mission
         self._meeting = meeting
         self._bodies = bodies
         self._say = say
@@ -35,22 +38,26 @@ class GuestWatch:
             book = self._meeting.book
             peers = {name: (book.there(name), book.guest(name, now_s)) for name in book.peers}
             refused = dict(book.refused)
+        # A host may run several peers, and an event of that host is one message.
+        news: dict[tuple[str, str], list[str]] = defaultdict(list)
         for name, (there, guest) in peers.items():
+            host = address_of(self._mission.entry(name).endpoint)[0]
             if there is not None and there.place is not None:
                 self._bodies.put(name, there.place)
             if guest is None and there is not None and there.runs and name not in self._away:
                 self._away.add(name)
-                why = (
-                    f"is refused: {refused[name]}" if name in refused else "is out of reach; its peer goes on by itself"
-                )
-                self._say(f"the host of {name} {why}")
+                why = f"is refused: {refused[name]}" if name in refused else "is unreachable; peers there keep running"
+                news[host, why].append(name)
             elif guest is not None and name in self._away:
                 self._away.remove(name)
-                self._say(f"the host of {name} is back")
+                news[host, "is back"].append(name)
             error_s = None if guest is None else guest.report.clock_error_s
             if error_s is not None and error_s > self._most_s and name not in self._late:
                 self._late.add(name)
-                self._say(
-                    f"mission time is known to {name} to {1e3 * error_s:.0f} ms only, more than half of "
-                    "ranging.clock_bound_s: the estimate of where the agent is may be wrong"
-                )
+                news[
+                    host,
+                    f"knows mission time only to within {1e3 * error_s:.0f} ms, more than half of "
+                    "ranging.clock_bound_s: the estimate of the person's position may be wrong",
+                ].append(name)
+        for (_, text), names in news.items():
+            self._say(f"the host of {' and '.join(names)} {text}")

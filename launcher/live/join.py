@@ -65,7 +65,7 @@ def join_team(folder: Path, names: Sequence[str], console: Console) -> int:
     mission = read_host_folder(home)
     for name in names:
         if name not in elsewhere(mission):
-            raise ScenarioFault(f"{name} does not join: choose one of {', '.join(elsewhere(mission))}")
+            raise ScenarioFault(f"{name} is not a peer of another host: choose one of {', '.join(elsewhere(mission))}")
     check_keys(mission, names)
     for name in names:
         if (choice := mission.drivers.get(name)) is not None:
@@ -132,7 +132,7 @@ class _Guest:
                     if why := await loop.run_in_executor(None, distrust, self._mission):
                         self._tell(f"{why}.")
                 if word is None and self._is_overdue():
-                    self._tell("The run is over by its duration, and its launcher is out of reach.")
+                    self._tell("The run's duration is over, and its launcher is unreachable.")
                     return 0
                 with contextlib.suppress(TimeoutError):
                     await asyncio.wait_for(stop.wait(), max(asked_s + ASK_EVERY_S - since_start_s(), 0.01))
@@ -141,7 +141,9 @@ class _Guest:
             if self._team is not None:
                 self._tell("Stopping ...")
                 await self._meanwhile(asyncio.ensure_future(self._team.stop()))
-                self._tell(f"What was recorded here is in {self._team.folder}{await self._deliver(self._team.folder)}.")
+                self._tell(
+                    f"The recordings of this host are in {self._team.folder}{await self._deliver(self._team.folder)}."
+                )
             for open_one in (self._sounding, self._bus):
                 if open_one is not None:
                     open_one.close()
@@ -187,7 +189,7 @@ class _Guest:
             self._team.launch()
             self._tell(f"The run has begun, with {' and '.join(self._names)} here, for {self._team.folder}.")
         elif word.missing:
-            self._tell(f"{self._host} is there, and waits for {', '.join(word.missing)}.")
+            self._tell(f"{self._host} is reachable, and waits for {', '.join(word.missing)}.")
         return False
 
     def _ask(self) -> HostWord | None:

@@ -61,7 +61,7 @@ class Journal:
                 self._recorder = self._open()
             self._recorder.record(now_s, self._name, mishap)
         except (OSError, RuntimeError) as problem:  # rerun has no exceptions of its own
-            tell(f"Warning: that is not recorded: {problem}", self._console, "yellow")
+            tell(f"Warning: this event could not be recorded: {problem}", self._console, "yellow")
 
     def close(self) -> None:
         """Close the file, if there is one."""

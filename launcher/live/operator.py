@@ -34,7 +34,7 @@ def send_goal(mission: Mission, goal: Point, clock: Callable[[], float] = time.t
         ScenarioFault: the team does not run, or the agent does not answer within :data:`ANSWER_WITHIN_S`.
     """
     if not mission.agent_simulated:
-        raise ScenarioFault(f"the agent of team '{mission.team}' is a person without a program; tell them yourself")
+        raise ScenarioFault(f"team '{mission.team}' follows a real person, who takes no goals; tell them yourself")
     endpoints = mission.endpoints
     if not any(_listens(endpoint) for endpoint in endpoints):
         raise ScenarioFault(
@@ -69,8 +69,8 @@ def send_goal(mission: Mission, goal: Point, clock: Callable[[], float] = time.t
     finally:
         bus.close()
     raise ScenarioFault(
-        f"the agent of team '{mission.team}' did not answer within {ANSWER_WITHIN_S:g} s; "
-        "it may be restarting: look at the run's status, and try again"
+        f"the simulated person of team '{mission.team}' did not answer within {ANSWER_WITHIN_S:g} s; "
+        "its process may be restarting: look at the run's status, and try again"
     )
 
 

@@ -53,12 +53,16 @@ class Replacements:
                 self._check_place(name, at)
         except ScenarioFault as problem:
             return str(problem)
-        return "" if self._processes.start(name, at) else f"{name} has a process; start those that have none"
+        return (
+            ""
+            if self._processes.start(name, at)
+            else f"{name} has a process already; only a peer without a process can be started"
+        )
 
     def _check_place(self, name: str, at: Point) -> None:
         mission = self._mission
         if name not in {robot.name for robot in mission.robots}:
-            raise ScenarioFault(f"{AT} {text_of(at)} is for robots, and {name} is none; leave it out")
+            raise ScenarioFault(f"{AT} {text_of(at)} is for robots, and {name} is not a robot; leave it out")
         self._ground.check_walk(
             "robots.radius_m", {AT: at}, mission.clear_radius_m, mission.base_station.start, "base.position"
         )
@@ -69,5 +73,5 @@ class Replacements:
             if entry.name != name and math.dist(at, place) < least_m:
                 raise ScenarioFault(
                     f"{AT} {text_of(at)} is {math.dist(at, place):.2f} m from {entry.name}, which may be driving; "
-                    f"keep {least_m:.2f} m away from everybody"
+                    f"keep {least_m:.2f} m away from every robot and the person"
                 )

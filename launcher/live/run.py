@@ -118,7 +118,7 @@ def run(
     radio = None if mission.radio.model == "ideal" else RadioProcess(mission)  # it listens, so nothing is refused now
     mission = structs.replace(mission if radio is None else radio.mission, epoch_unix_s=time.time())
     folder.write(file, mission, preparation.environment, preparation.casting.true_floor)
-    team = f"base station, {'agent, ' if mission.agent_simulated else ''}{counted(len(mission.robots), 'robot')}"
+    team = f"base station, {'person, ' if mission.agent_simulated else ''}{counted(len(mission.robots), 'robot')}"
     tell(
         f"Starting {len(here)} process{'es' * (len(here) != 1)} ({team}) for {folder.path}; Ctrl-C stops them.",
         console,
@@ -150,7 +150,11 @@ def run(
             asyncio.run(_accompany(running, faults, outcome, stop, console))
     finally:
         if radio is not None and not radio.stop():
-            tell(f"Warning: nobody heard anybody any more: {folder.path / RADIO_LOG} says why.", console, "yellow")
+            tell(
+                f"Warning: the simulated radio stopped, so no messages passed: see {folder.path / RADIO_LOG}.",
+                console,
+                "yellow",
+            )
         journal.close()
     return outcome
 
@@ -321,7 +325,7 @@ def _note_step(team: RunningTeam) -> None:
     step_s = team.clock.find_step_s()
     if step_s:
         way = "forward" if step_s > 0.0 else "back"
-        text = f"the wall clock was set {abs(step_s):.1f} s {way}; mission time goes on as before"
+        text = f"the wall clock was set {abs(step_s):.1f} s {way}; mission time is not affected"
         team.journal.note(Mishap(kind="clock", who=(), text=text))
 
 
@@ -330,4 +334,4 @@ def _irreplaceable_loss(peers: PeerProcesses, mission: Mission) -> str:
     agent = mission.tracked_agent.name
     if not mission.agent_simulated or not (why := peers.gone(agent)):
         return ""
-    return f"the run ended because {agent} {why}, and without it nothing is left to do"
+    return f"the run ended because {agent} {why}, so there is no person to follow"

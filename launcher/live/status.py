@@ -65,7 +65,7 @@ def describe(status: Status, mission: Mission, now_s: float) -> str:
     else:
         parts += [_leads(status, mission), counted(status.relays, "relay"), f"person {_person(status, mission)}"]
     if strays := ", ".join(peer.name for peer in status.peers if peer.up and peer.mode == "lost"):
-        parts.append(f"{strays} without a position (logs/ says why)")
+        parts.append(f"{strays} without a position (see logs/)")
     return f"{_contact(status).plain} · now {now_s:.1f} s · {', '.join(parts)}"
 
 
@@ -83,7 +83,7 @@ def draw(status: Status, mission: Mission, now_s: float) -> Table:
         pad_edge=False,
         expand=True,  # else title and caption wrap at the columns' width
     )
-    for heading in ("peer", "does", "position", "task"):
+    for heading in ("peer", "state", "position", "task"):
         table.add_column(heading, min_width=10)
     spare = (
         {placement.robot: placement.spare for placement in status.deployment.placements} if status.deployment else {}
@@ -93,7 +93,7 @@ def draw(status: Status, mission: Mission, now_s: float) -> Table:
         if entry.role == "robot" and peer.name in spare:
             task = "spare" if spare[peer.name] else "relay"
         if peer.mode == "lost":
-            task = f"logs/{peer.name}.log says why"
+            task = f"see logs/{peer.name}.log"
         table.add_row(peer.name, Text(peer.mode, _COLOURS.get(peer.mode, "")), _place(peer.position), task)
     return table
 
@@ -125,8 +125,8 @@ def _leads(status: Status, mission: Mission) -> str:
     voters = mission.voters
     there = sum(peer.up for peer in status.peers if peer.name in voters.voters)
     if there >= voters.majority:
-        return "nobody leads"
-    return f"nobody leads ({there} of {len(voters.voters)} voters up, {voters.majority} needed)"
+        return "no leader"
+    return f"no leader ({there} of {len(voters.voters)} voters up, {voters.majority} needed)"
 
 
 def _person(status: Status, mission: Mission) -> str:
@@ -134,7 +134,8 @@ def _person(status: Status, mission: Mission) -> str:
     if mission.announces:
         return f"walks to ({_place(status.goal)})" if status.goal else "has no goal"
     if (known := status.whereabouts) is None:
-        return "not found yet"
+        # The first report of contact can arrive before the first estimate.
+        return "not located yet" if status.contact is not None and status.contact.holds else "not found yet"
     return f"within {math.ceil(10.0 * known.radius_m) / 10.0:.1f} m of ({_place(known.center)})"
 
 

@@ -201,7 +201,7 @@ class Supervisor:
     def gone(self, name: str) -> str:
         """Why a peer will not come back by itself; empty if it will, or is there."""
         peer = self.peers[name]
-        return "" if not peer.gone else "could not be kept alive" if peer.given_up else "was killed for good"
+        return "" if not peer.gone else "crashed too often" if peer.given_up else "was killed and not restarted"
 
     async def stop(self) -> None:
         """Ask all processes to end, kill those that still run after :data:`TERMINATE_S`, and wait for them."""
@@ -235,7 +235,7 @@ class Supervisor:
                 return self._forks.fork_peer(arguments, self.log(peer))
             except ServerGone:
                 self._forks = None
-                self._announce("the process that forks peers is gone: those started from now on take seconds longer")
+                self._announce("the process that forks peers has ended: restarting a peer will take seconds longer")
         # -P keeps modules in the current folder from hiding ours
         return spawn([sys.executable, "-P", "-m", "agents.runtime", *arguments], self.log(peer))
 

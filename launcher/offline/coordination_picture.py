@@ -1,8 +1,8 @@
 """Pictures of coordination diagrams: how far two members are on their paths, and which pairs of places they must avoid.
 
-Each axis is metres of one path. The picture shows where the two discs overlap (thesis §4.3.1), the boxes around that
-which planners avoid, where the two do not see each other, and the schedule: its line if nobody is late, and the region
-in which the two can be, whoever is late.
+Each axis is metres of one path. The picture shows where the two discs overlap (thesis §4.3.1), the bounding boxes
+that planners avoid, where the two do not see each other, and the schedule: its line if no robot is late, and the region
+in which the two can be if either is late.
 """
 
 from __future__ import annotations
@@ -157,7 +157,7 @@ def _borders(schedule: Schedule, member: int) -> list[float]:
 
 
 def _draw_nominal(axes: Axes, schedule: Schedule, pair: tuple[int, int]) -> None:
-    """Draw the schedule if nobody is late, and lines where stages end."""
+    """Draw the schedule if no robot is late, and lines where stages end."""
     paths = [schedule.paths[member] for member in pair]
     times = np.unique(np.concatenate([path.times_s for path in paths]))
     nominal = np.stack([np.interp(times, path.times_s, cover_path(path.waypoints)) for path in paths], axis=1)
@@ -175,12 +175,14 @@ def _explain(axes: Axes, height_in: float, *, hidden: bool, stages: bool, near: 
     from matplotlib.lines import Line2D
     from matplotlib.patches import Patch
 
-    entries: list[Artist] = [Line2D([], [], color=WALL, linewidth=1.8, label="schedule, if nobody is late")]
+    entries: list[Artist] = [Line2D([], [], color=WALL, linewidth=1.8, label="schedule, if no robot is late")]
     if stages:
-        entries.append(Patch(facecolor=_PROGRESS, alpha=0.25, label="where the two may be, whoever is late"))
+        entries.append(Patch(facecolor=_PROGRESS, alpha=0.25, label="where the two may be if either is late"))
     if near:
         entries.append(Patch(facecolor=_COLLISION, alpha=0.75, label="discs overlap"))
-        entries.append(Patch(facecolor="none", edgecolor=_COLLISION, linestyle="--", label="boxes around that"))
+        entries.append(
+            Patch(facecolor="none", edgecolor=_COLLISION, linestyle="--", label="bounding boxes of overlaps")
+        )
     if hidden:
         entries.append(Patch(facecolor=_HIDDEN, label="no line of sight between the two"))
     axes.legend(

@@ -161,11 +161,11 @@ def _draw_members(axes: Axes, schedule: Schedule, markers: Mapping[str, str], co
         if text == "B":
             kind, marker, colour = "base", "s", BASE
         elif text.startswith("A"):
-            kind, marker, colour = "agent", "D", AGENT
+            kind, marker, colour = "person", "D", AGENT
         elif not text:
             kind, marker, colour = "router", "^", ROUTER
         elif member in colours:
-            kind, colour = "robot, where it is to go", colours[member]
+            kind, colour = "robot at its goal", colours[member]
         if member in colours:
             axes.plot(
                 *schedule.paths[member].waypoints[0], "o", markerfacecolor="white", markeredgecolor=colours[member],
@@ -196,7 +196,7 @@ def _draw_order(axes: Axes, schedule: Schedule, moves: Sequence[Move], colours: 
     axes.tick_params(labelsize=8, length=0)
     axes.tick_params(axis="x", length=3)
     axes.set_xlabel(
-        "seconds, if nobody is late; numbers are stages: nobody begins one before all have ended the last but one",
+        "seconds, if no robot is late; numbers are stages: stage n begins only after all have finished stage n − 2",
         fontsize=8,
     )
     axes.grid(axis="x", alpha=0.3, linewidth=0.6)

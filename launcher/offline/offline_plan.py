@@ -126,7 +126,7 @@ class Terminals:
             try:
                 return Need(len(fewest_relays(self._graph.visible, seen, direct).relays), True)
             except InvalidRequest as problem:
-                raise self._too_many("say --method takahashi-matsuyama or --method mst") from problem
+                raise self._too_many("use --method takahashi-matsuyama or --method mst") from problem
         tree = steiner_tree(np.where(np.isfinite(self.weights), 1.0, np.inf), self.nodes, method, None, self._standing)
         relays = int(np.count_nonzero(tree.nodes < len(self._graph)))
         return Need(relays, relays == 0)
@@ -144,23 +144,23 @@ class Terminals:
         """
         try:
             if vertices is not None:
-                remedy = "leave out --vertices, and say --method takahashi-matsuyama"
+                remedy = "leave out --vertices, and use --method takahashi-matsuyama"
                 return self._ordered(steiner_tree(self.weights, self.nodes, "exact", vertices, self._standing))
-            remedy = "say --method takahashi-matsuyama or --method mst"
+            remedy = "use --method takahashi-matsuyama or --method mst"
             tree = steiner_tree(self.weights, self.nodes, method, None, self._standing)
             count = len(tree.nodes) - len(self.nodes)
             if robots is not None and count > robots:
-                remedy = f"give --robots {count}, which the tree by --method {method} takes, or move the agents"
+                remedy = f"give --robots {count}, which the tree by --method {method} takes, or move the persons"
                 tree = steiner_tree(self.weights, self.nodes, "exact", len(self.nodes) + robots, self._standing)
         except NoTree as problem:
-            raise NoPlan(f"no tree joins the base station and all agents: {problem}") from problem
+            raise NoPlan(f"no tree joins the base station and all persons: {problem}") from problem
         except InvalidRequest as problem:
             raise self._too_many(remedy) from problem
         return self._ordered(tree)
 
     def _too_many(self, remedy: str) -> NoPlan:
         return NoPlan(
-            f"{len(self.nodes) - 1} agents and the base station on {len(self._graph)} placements are too many for an "
+            f"{len(self.nodes) - 1} persons and the base station on {len(self._graph)} placements are too many for an "
             f"exact tree; {remedy}"
         )
 
@@ -218,7 +218,7 @@ class Terminals:
         try:
             tree = steiner_tree(self.weights, self.nodes, method, None, self._standing)
         except InvalidRequest as problem:
-            raise self._too_many("say --method takahashi-matsuyama or --method mst") from problem
+            raise self._too_many("use --method takahashi-matsuyama or --method mst") from problem
         relays = tree.nodes[tree.nodes < len(self._graph)]
         chosen = identify_robots(movement[:, relays])
         placements: list[int | None] = [None] * len(movement)
@@ -260,9 +260,9 @@ class Terminals:
         if found.tree is None:
             remedy = "give more of them, or more time"
             if search in ("one-edge", "fixed"):
-                remedy = "say --search exact, or tell the present tree by --link"
+                remedy = "use --search exact, or give the present tree with --link"
             raise NoPlan(
-                f"from where the {k} robots are, --search {search} finds no way to join all agents to the base; "
+                f"from where the {k} robots are, --search {search} finds no tree that joins all persons to the base; "
                 f"{remedy}"
             )
         cells = [None if cell < 0 else int(cell) for cell in found.cells]

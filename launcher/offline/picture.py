@@ -107,7 +107,7 @@ def draw_plan(
     kinds = [
         ("s", BASE, "base", [base], ["B"]),
         ("o", RELAY, "relay", relays, [str(number) for number in range(1, len(relays) + 1)]),
-        ("D", AGENT, "agent", agents, ["A"] if len(agents) == 1 else [f"A{i}" for i in range(1, len(agents) + 1)]),
+        ("D", AGENT, "person", agents, ["A"] if len(agents) == 1 else [f"A{i}" for i in range(1, len(agents) + 1)]),
         ("^", ROUTER, "router", routers, [""] * len(routers)),
     ]
     places = np.array([place for *_, these, _ in kinds for place in these], dtype=float)

@@ -52,16 +52,18 @@ class PlacementOptions:
             ScenarioFault: options contradict each other.
         """
         if self.kind == "cells" and self.spacing_m is not None:
-            raise ScenarioFault("--spacing is of points: say --placements points, or leave it out")
+            raise ScenarioFault("--spacing applies only to points: add --placements points, or leave it out")
         if self.kind == "points" and self.weighting != Weighting():
-            raise ScenarioFault("the weights of links between points are fixed: say --placements cells to choose them")
+            raise ScenarioFault("the weights of links between points are fixed: use --placements cells to choose them")
         if self.kind == "cells" and self.budget_db is not None:
-            raise ScenarioFault("--weights radio is of points: say --placements points, or other weights")
+            raise ScenarioFault("--weights radio applies only to points: add --placements points, or use other weights")
         coefficients = (self.weighting.distance_weight, self.weighting.area_weight)
         if self.weighting.form == "normalised" and coefficients != (1.0, 1.0):
-            raise ScenarioFault("normalised weights have no coefficients: say --weights combined to choose them")
+            raise ScenarioFault("normalised weights have no coefficients: use --weights combined to choose them")
         if self.max_bitangent_m is not None and self.decomposition != "aspect":
-            raise ScenarioFault("--max-bitangent is of aspect cells: say --decomposition aspect, or leave it out")
+            raise ScenarioFault(
+                "--max-bitangent applies only to aspect cells: add --decomposition aspect, or leave it out"
+            )
 
 
 def place(
@@ -133,4 +135,4 @@ def price(forecast: Forecast) -> str:
     memory = f"{gibibytes:,.1f} GiB" if gibibytes >= 0.1 else "less than 0.1 GiB"
     if forecast.cells == 1:
         return "A single cell"
-    return f"About {forecast.cells:,} cells; to find which see each other takes {time} and {memory}"
+    return f"About {forecast.cells:,} cells; their mutual visibility takes {time} and {memory}"

@@ -50,23 +50,25 @@ class Moves:
             ScenarioFault: they do.
         """
         if not self.robots and self != Moves():
-            raise ScenarioFault("how robots move is asked, and not where they are: give --robot X,Y for each of them")
+            raise ScenarioFault(
+                "options for movement need the robots' start positions: give --robot X,Y for each of them"
+            )
         if self.agents and len(self.agents) != agents:
             raise ScenarioFault(
-                f"--agent-from is given {counted(len(self.agents), 'time')} for {counted(agents, 'agent')}: give it "
+                f"--agent-from is given {counted(len(self.agents), 'time')} for {counted(agents, 'person')}: give it "
                 "once for each, in their order, or not at all"
             )
         if self.deadline_s is not None and self.speed_m_s is None:
             raise ScenarioFault("--deadline needs to know how fast robots are: give --speed, too")
         if self.jump_penalty_m and self.movement != "adjacency":
-            raise ScenarioFault("--jump-penalty is of paths through adjacent cells: say --movement adjacency")
+            raise ScenarioFault("--jump-penalty applies only to paths through adjacent cells: add --movement adjacency")
         if self.links and self.search in ("tree", "chain"):
             raise ScenarioFault(
-                f"--search {self.search} looks at no present tree: leave out --link, or say --search one-edge"
+                f"--search {self.search} ignores the present tree: leave out --link, or use --search one-edge"
             )
         if self.search == "chain" and agents > 1:
             raise ScenarioFault(
-                f"--search chain joins one agent, and there are {agents}: say --search exact, with --idle if "
+                f"--search chain joins one person, and there are {agents}: use --search exact, with --idle if "
                 "robots may be left out"
             )
 
@@ -102,19 +104,19 @@ class Request:
         self.moves.check(len(self.agents))
         if self.redundancy > 1 and (len(self.agents) > 1 or self.moves.robots or self.vertices is not None):
             raise ScenarioFault(
-                "--redundancy finds places for the relays of one agent: leave it out, or --robot, --vertices and all "
+                "--redundancy positions the relays for one person: leave it out, or --robot, --vertices and all "
                 "but one --agent"
             )
         if self.vertices is not None and (self.moves.robots or self.robots is not None):
             raise ScenarioFault("--vertices fixes the number of robots: leave out --robots and --robot")
         if self.vertices is not None and self.method != "exact":
-            raise ScenarioFault("a tree of so many --vertices is always exact: leave out --method")
+            raise ScenarioFault("a tree with a given number of --vertices is always exact: leave out --method")
         if self.diagram is not None and not self.moves.robots:
-            raise ScenarioFault("--diagram is of two that move: give --robot X,Y for each of them")
+            raise ScenarioFault("--diagram needs two robots that move: give --robot X,Y for each of them")
         if self.moves.robots and self.robots is not None:
-            raise ScenarioFault("each --robot is one of the robots there are: leave out --robots")
+            raise ScenarioFault("the --robot options already give the number of robots: leave out --robots")
         if self.moves.movement == "adjacency" and self.placements.kind == "points":
-            raise ScenarioFault("--movement adjacency leads through cells: say --placements cells, too")
+            raise ScenarioFault("--movement adjacency leads through cells: add --placements cells")
 
 
 def check_robots(request: Request, need: Need) -> None:
@@ -130,21 +132,21 @@ def check_robots(request: Request, need: Need) -> None:
     if not need.least:
         return
     needed, agents = need.relays, len(request.agents)
-    who = f"the agent at {request.agents[0][0]:g},{request.agents[0][1]:g} needs"
+    who = f"the person at ({request.agents[0][0]:.1f}, {request.agents[0][1]:.1f}) needs"
     if agents > 1:
-        who = f"the {agents} agents need"
+        who = f"the {agents} persons need"
     lack = f"{request.file}: {who} {counted(needed, 'robot')}, and"
     if request.robots is not None and request.robots < needed:
-        raise ScenarioFault(f"{lack} --robots says {request.robots}; give at least {needed}, or move the agents")
+        raise ScenarioFault(f"{lack} --robots says {request.robots}; give at least {needed}, or move the persons")
     if request.vertices is not None and request.vertices < 1 + agents + needed:
         raise ScenarioFault(
             f"{lack} of --vertices {request.vertices} only {max(0, request.vertices - 1 - agents)} can be robots; give "
-            f"at least {1 + agents + needed}, or move the agents"
+            f"at least {1 + agents + needed}, or move the persons"
         )
     if 0 < len(request.moves.robots) < needed:
         raise ScenarioFault(
             f"{lack} --robot was given {counted(len(request.moves.robots), 'time')}; give at least {needed}, or move "
-            "the agents"
+            "the persons"
         )
 
 
@@ -156,6 +158,6 @@ def check_two_ways(request: Request, needed: int) -> None:
     """
     if request.robots is not None and request.robots < needed:
         raise ScenarioFault(
-            f"{request.file}: two ways to the agent need {counted(needed, 'robot')}, and --robots says "
+            f"{request.file}: two chains to the person need {counted(needed, 'robot')}, and --robots says "
             f"{request.robots}; give at least {needed}, or leave out --redundancy"
         )

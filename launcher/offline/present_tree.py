@@ -33,10 +33,10 @@ def read_links(texts: Sequence[str], agents: int, robots: int, idle: bool) -> Tr
         first, _, second = (word.strip() for word in text.partition("-"))
         for name in (first, second):
             if name not in names:
-                raise ScenarioFault(f"--link: '{text}' is no link; write A-B with two of {', '.join(names)}")
+                raise ScenarioFault(f"--link: '{text}' is not a link; write A-B with two of {', '.join(names)}")
         u, v = names[first], names[second]
         if part[u] == part[v]:
-            raise ScenarioFault(f"--link {text} joins what is joined already, and a tree has no rings; leave it out")
+            raise ScenarioFault(f"--link {text} joins what is joined already, and a tree has no cycles; leave it out")
         joined, gone = sorted((part[u], part[v]))
         part = [joined if number == gone else number for number in part]
         links.append((u, v))
@@ -56,7 +56,7 @@ def read_pair(text: str, agents: int, robots: int) -> tuple[int, int]:
     names = name_nodes(agents, robots)
     first, _, second = (word.strip() for word in text.partition("-"))
     if first not in names or second not in names or first == second:
-        raise ScenarioFault(f"--diagram: '{text}' is no pair; write A-B with two of {', '.join(names)}")
+        raise ScenarioFault(f"--diagram: '{text}' is not a pair; write A-B with two of {', '.join(names)}")
     return names.index(first), names.index(second)
 
 

@@ -44,7 +44,7 @@ def plan_two_ways(graph: PlacementGraph, base: Point, agent: Point, routers: Seq
         ways = two_ways(weights, first, first + 1)
     if ways is None:
         raise NoPlan(
-            "every chain to the agent passes one and the same place, so no second way can do without its relay; leave "
+            "every chain to the person passes the same position, so two chains would share a relay; leave "
             "out --redundancy, give a --router, or a finer --spacing"
         )
     stops: list[Point] = [(x, y) for x, y in graph.positions.tolist()] + places

@@ -76,7 +76,7 @@ def move_team(request: Request, plan: MovePlan, terminals: Terminals, graph: Pla
     if still:
         movers = [name for row, name in enumerate(team.names) if not planned.stays(row)]
         raise ScenarioFault(
-            f"{request.file}: a --diagram is of two that move, and {still[0]} stays where it is; choose two of "
-            f"{', '.join(movers) or 'other places'}"
+            f"{request.file}: a --diagram needs two members that move, and {still[0]} stays where it is; choose two of "
+            f"{', '.join(movers) or 'other positions'}"
         )
     return planned

@@ -90,21 +90,21 @@ def _name(sizes: TeamSizes, lookouts: list[int]) -> tuple[Point, ...]:
 def describe_team(demand: TeamDemand) -> list[tuple[str, str]]:
     """Lines for people, each with its heading."""
     if demand.enough == 0:
-        return [("team", "the base station sees every place: no robot is needed")]
-    lines = [("team", f"at least {counted(demand.needed, 'robot')}: fewer cannot join every place to the base station")]
+        return [("team", "the base station sees the whole map: no robot is needed")]
+    lines = [("team", f"at least {counted(demand.needed, 'robot')}: fewer cannot connect every position")]
     if demand.enough is None or demand.standing is None:
-        return [*lines, ("team", "no number is proven to hold the agent whatever it does: some corners no robot sees")]
+        return [*lines, ("team", "no team size is proven to keep contact: no robot can see some corners")]
     lines.append((
         "team",
-        f"{counted(demand.enough, 'robot')} at {demand.robot_speed_m_s:g} m/s can hold the agent whatever it does, at "
-        f"up to {demand.agent_speed_m_s:g} m/s, if they know where it is",
+        f"{counted(demand.enough, 'robot')} at {demand.robot_speed_m_s:g} m/s can keep contact on any path that the "
+        f"person walks at up to {demand.agent_speed_m_s:g} m/s, if they know the person's position",
     ))  # fmt: skip
-    lines.append(("team", f"{counted(demand.standing, 'robot')} can hold it without moving, however fast it is"))
+    lines.append(("team", f"{counted(demand.standing, 'robot')} can keep contact without moving, at any speed"))
     for weak in demand.weak[:MOST_SIZES]:
         named = "; ".join(f"{x:.1f},{y:.1f}" for x, y in weak.places[:MOST_NAMED])
         more = len(weak.places) - MOST_NAMED
         rest = f" and {more} more" if more > 0 else ""
-        lines.append(("weak", f"with {counted(weak.robots, 'robot')}, not proven for an agent near {named}{rest}"))
+        lines.append(("weak", f"with {counted(weak.robots, 'robot')}, not proven for a person near {named}{rest}"))
     return lines
 
 
@@ -116,7 +116,7 @@ def _draw(answer: TeamAnswer, environment: Environment, file: Path, name: str) -
     demand, sizes = answer.demand, answer.sizes
     title = f"{name}: {counted(demand.needed, 'robot')} at least"
     if demand.enough is not None:
-        title += f", {demand.enough} can hold the agent whatever it does"
+        title += f", {demand.enough} can guarantee contact"
     figure, axes = draw_floor(environment, None, file, title)
     for number, (robots, lookouts) in enumerate(list(sizes.left_out.items())[:MOST_SIZES]):
         zones = [piece for lookout in lookouts for piece in shapely.get_parts(sizes.zones[lookout])]

@@ -18,12 +18,12 @@ from protocol.messages import Point
 RADIUS: Final = 7.5
 """Of somebody's disc, in units of a picture."""
 
-PEERS: Final = "B: base station. A: agent. Numbers: robots. A disc that would cover another stands beside its place."
+PEERS: Final = "B: base station. A: the person. Numbers: robots. A disc that would hide another is moved aside."
 """How to read :func:`draw_peers`."""
 
 KEY: Final = (
-    f"{PEERS} Dashed red: the link that broke. Amber: links that still joined others to its ends. Solid red: "
-    f"the agent's way {SHOWN_S:g} s before and after."
+    f"{PEERS} Dashed red: the link that broke. Amber: links that still led to its ends. Solid red: "
+    f"the person's path {SHOWN_S:g} s before and after."
 )
 """How to read :func:`draw_moment`."""
 
@@ -31,7 +31,7 @@ KEY: Final = (
 def draw_moment(
     environment: Environment, moment: BrokenMoment, link: tuple[str, str], colours: Mapping[str, str] | None = None
 ) -> str:
-    """Draw who was joined to either end of the broken link, that link, and the agent's way around that moment.
+    """Draw who was joined to either end of the broken link, that link, and the person's path around that moment.
 
     Args:
         environment: the map.

@@ -19,12 +19,15 @@ from launcher.review.broken_moment import moment_at
 from launcher.review.chain_breaks import ChainBreak, describe_break
 from launcher.review.figures_in_words import (
     CHANGES,
+    LIVE_LOGS,
     SHARES,
+    SIMULATED_LOGS,
     tell_changes,
     tell_figures,
     tell_shares,
     tell_succession,
 )
+from launcher.review.verdict import counted_shares
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -41,10 +44,11 @@ class RunPage:
         name: of the run.
         run: what is known of it.
         complete: whether it has ended, and its recordings are merged.
+        seed: of a simulation; None for a live run.
     """
 
-    def __init__(self, name: str, run: MeasuredRun, complete: bool) -> None:
-        self._name, self._run, self._complete = name, run, complete
+    def __init__(self, name: str, run: MeasuredRun, complete: bool, seed: int | None = None) -> None:
+        self._name, self._run, self._complete, self._seed = name, run, complete, seed
         self._metrics, self._trace = run.metrics, run.trace
         self._breaks = run.metrics.chain_breaks or ()
         self._colours = colours_of(run.trace)
@@ -70,14 +74,17 @@ class RunPage:
     def _summary(self) -> Iterator[str]:
         mission, metrics = self._run.mission, self._metrics
         begun = datetime.fromtimestamp(mission.epoch_unix_s, UTC)
-        yield f"<header><h1>{escape(self._name)}</h1><p>{counted(metrics.robots, 'robot')} and a base station, which "
-        yield "are to keep a chain of lines of sight to an agent that goes where it likes. The run began on "
-        yield f"{begun:%Y-%m-%d at %H:%M} UTC and lasted {metrics.duration_s:.1f} s."
+        yield f"<header><h1>{escape(self._name)}</h1><p>The task of {counted(metrics.robots, 'robot')} was to keep a "
+        yield "line-of-sight chain between a base station and a walking person."
+        if self._seed is None:
+            yield f"The run began on {begun:%Y-%m-%d at %H:%M} UTC and lasted {metrics.duration_s:.1f} s."
+        else:
+            yield f"The mission was simulated for {metrics.duration_s:.1f} s with seed {self._seed}."
         if not self._complete:
-            yield " <b>The run was still going, or had been killed: these are the figures so far.</b>"
+            yield " <b>The run was still running, or had been killed: these are the figures so far.</b>"
         yield "</p>"
         if metrics.failures:
-            yield '<div class="alarm"><b>What must not happen, and did</b><ul>'
+            yield '<div class="alarm"><b>Failures</b><ul>'
             yield "".join(f"<li>{escape(failure)}</li>" for failure in metrics.failures)
             yield "</ul></div>"
         yield '<dl class="tiles">'
@@ -88,58 +95,54 @@ class RunPage:
     def _tiles(self) -> Iterator[tuple[str, str]]:
         """The figures that matter most, as the summary has them."""
         metrics = self._metrics
-        _, (_, whole_run, since), _ = tell_shares(metrics)
-        if metrics.chain_breaks is None:
-            yield whole_run, "is whether the chain held, as the agent is a person without a program"
-        elif metrics.since_found is not None:
-            yield f"{metrics.found_s:.1f} s", "it took to find the agent"
-            held = metrics.since_found.chain_connected or 0.0
-            yield f"{100.0 * held:.1f} %", "of the time from then on the chain held"
-        elif metrics.since_first_deployment is None:
-            yield whole_run, "of the time the chain held"
+        shares, period = counted_shares(metrics)
+        if shares.chain_connected is None:
+            yield "unknown", "time in contact: the true position of a real person is not known"
         else:
-            yield since, "of the time since the first deployment the chain held"
+            yield f"{100.0 * shares.chain_connected:.1f} %", f"of {period}, the person was in contact"
+        if metrics.since_found is not None:
+            yield f"{metrics.found_s:.1f} s", "until the person was found"
         if metrics.chain_breaks:
             longest_s = max(one.lasted_s for one in metrics.chain_breaks)
             number = len(metrics.chain_breaks)
-            yield f"{longest_s:.1f} s", f"was the longest of {number} breaks" if number > 1 else "it was broken, once"
+            yield f"{longest_s:.1f} s", f"longest of {number} breaks" if number > 1 else "length of the only break"
         if metrics.estimate is not None and metrics.estimate.error_median_m is not None:
-            yield f"{metrics.estimate.error_median_m:.2f} m", "off was the agent's estimated place, in the median"
+            yield f"{metrics.estimate.error_median_m:.2f} m", "median error of the person's estimated position"
         took = [one.took_s for one in metrics.takeovers if one.took_s is not None]
         if took:
-            yield f"{max(took):.2f} s", "after a leader was lost, at most, all others obeyed the next"
+            yield f"{max(took):.2f} s", "longest time from the loss of a leader until all followed the next"
         yield f"{metrics.total_distance_m:.0f} m", "driven by all robots"
 
     # --- How it went
 
     def _strip(self) -> Iterator[str]:
-        yield "<section><h2>How it went</h2>"
+        yield "<section><h2>Timeline</h2>"
         yield from Timeline(self._trace, self._metrics, self._colours).draw()
         yield f'<p class="note">{" ".join(self._remarks())}</p></section>'
 
     def _remarks(self) -> Iterator[str]:
         """What the strip shows, and what is missing in it and why."""
         if self._metrics.chain_breaks is None:
-            yield "Nobody knows where the agent truly was, and so whether the chain held."
+            yield "The person's true position is unknown, so it is also unknown whether the chain held."
         else:
-            yield "Chain: thin while lines of sight joined base station and agent, red where it was broken."
+            yield "Chain: a thin line while the person was in contact, and red during a break."
         if self._trace.estimates:
-            yield "Region: the area in which the team knew the agent to be."
+            yield "Region: the area of the team's estimate of the person's position."
         elif self._run.mission.announces:
-            yield "The agent announced its place, so there is no region in which it may have been."
+            yield "The person announced their position, so the team needed no estimate."
         else:
-            yield "Nobody ever measured a range to the agent, so the team knew nothing of its place."
+            yield "No peer ever measured a range to the person, so the team had no estimate."
         if not self._metrics.reigns:
-            yield "Nobody ever led."
+            yield "No leader was ever elected."
 
     def _map(self) -> Iterator[str]:
         picture = WaysPicture(self._trace, self._run.true_floor, self._colours)
-        yield f"<section class='map'><h2>Who went where</h2><figure>{picture.draw(self._breaks)}</figure>"
-        yield f"{picture.key()}<p class='note'>Discs: where everybody was last; rings: where they began."
+        yield f"<section class='map'><h2>Paths</h2><figure>{picture.draw(self._breaks)}</figure>"
+        yield f"{picture.key()}<p class='note'>Rings: start positions. Discs: last positions."
         if self._breaks:
-            yield "Crosses: where the agent was when the chain broke."
+            yield "Crosses: where the person was when the chain broke."
         if not self._trace.agent_known:
-            yield "Dashed: where the team took the agent to be."
+            yield "Dashed: the person's estimated path."
         yield "</p></section>"
 
     # --- What went wrong
@@ -181,7 +184,7 @@ class RunPage:
             return
         followed = {(one.at_s, one.what): tell_succession(one) for one in self._metrics.takeovers}
         columns, title = (3, "What failed, and who took over") if followed else (2, "What failed")
-        heads = ("time", "what happened", "who led then")[:columns]
+        heads = ("time", "what happened", "takeover")[:columns]
         rows = [(f"{at_s:.1f} s", one.text, followed.get((at_s, one.text), ""))[:columns] for at_s, one in mishaps]
         yield f"<section><h2>{title}</h2>{_table(heads, rows)}</section>"
 
@@ -189,7 +192,7 @@ class RunPage:
 
     def _figures(self) -> Iterator[str]:
         yield f"<section><h2>All figures</h2>{_table(SHARES, tell_shares(self._metrics))}"
-        yield _table((), tell_figures(self._metrics))
+        yield _table((), tell_figures(self._metrics, LIVE_LOGS if self._seed is None else SIMULATED_LOGS))
         if self._metrics.topology_changes:
             yield "<details><summary>Decisions that changed the links</summary>"
             yield f"{_table(CHANGES, tell_changes(self._metrics))}</details>"

@@ -80,10 +80,10 @@ class Timeline:
             return
         since_s = made_s
         for one in breaks:
-            yield self._box("held", since_s, one.at_s, f"joined from {since_s:.1f} to {one.at_s:.1f} s")
+            yield self._box("held", since_s, one.at_s, f"in contact from {since_s:.1f} to {one.at_s:.1f} s")
             since_s = one.at_s + one.lasted_s
         if self._duration_s - since_s > 1.0 / self._trace.control_hz:
-            yield self._box("held", since_s, self._duration_s, f"joined from {since_s:.1f} s on")
+            yield self._box("held", since_s, self._duration_s, f"in contact from {since_s:.1f} s on")
         for number, one in enumerate(breaks, 1):
             text = str(number) if len(breaks) <= MOST_NUMBERS else ""
             until_s = one.at_s + one.lasted_s
@@ -104,8 +104,8 @@ class Timeline:
             for power in range(low, high, max(1, (high - low + 1) // 2))
         )
         return (
-            f'{lines}<svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label="Area in which the '
-            f'agent was known to be"><polyline points="{points}"/></svg>'
+            f'{lines}<svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label="Area of the '
+            f'estimate of the person"><polyline points="{points}"/></svg>'
         )
 
     def _leaders(self) -> Iterator[str]:

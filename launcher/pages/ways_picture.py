@@ -59,7 +59,7 @@ class WaysPicture:
         sheet = self._sheet
         parts = [
             f'<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" '
-            'aria-label="The map, and the ways that everybody went">',
+            'aria-label="The map, with the paths of the robots and the person">',
             sheet.floor(self._environment),
             *(f'<g class="of{place}">{self._way(trail)}</g>' for place, trail in enumerate(self._trails)),
         ]

@@ -78,16 +78,16 @@ def describe_belief(one: TeamBelief) -> str:
     """Half a sentence about what the team went by."""
     parts = []
     if one.region_m2 is not None:
-        held = {True: " that contained it", False: " that missed it", None: ""}[one.inside]
-        off = "" if one.off_m is None else f" (its middle was {one.off_m:.1f} m from the agent)"
-        parts.append(f"the team placed the agent in a region of {one.region_m2:.1f} m²{held}{off}")
+        held = {True: " and contained the person", False: " and missed the person", None: ""}[one.inside]
+        off = "" if one.off_m is None else f" (its centre was {one.off_m:.1f} m off)"
+        parts.append(f"the estimate covered {one.region_m2:.1f} m²{held}{off}")
     if one.planned_s is None:
-        parts.append("nobody had planned yet")
+        parts.append("no leader had planned yet")
     elif one.missing:
         late = ", ".join(f"{robot} ({short_m:.1f} m)" for robot, short_m in one.missing.items())
-        parts.append(f"not yet at the places that the leader had wanted for {one.planned_s:.1f} s: {late}")
+        parts.append(f"relays had not yet reached the positions ordered {one.planned_s:.1f} s earlier: {late}")
     elif one.relays:
-        parts.append(f"all relays stood at the places that the leader had wanted for {one.planned_s:.1f} s")
+        parts.append(f"all relays were at the positions ordered {one.planned_s:.1f} s earlier")
     else:
         parts.append(f"the leader had ordered no relay for the last {one.planned_s:.1f} s")
     return "; ".join(parts)

@@ -19,6 +19,7 @@ import shapely
 
 from launcher.review.beliefs import TeamBelief, describe_belief
 from launcher.review.contacts import STANDING_M_S
+from launcher.wording import in_prose
 from planning.arrays import Bools, Floats
 
 if TYPE_CHECKING:
@@ -54,6 +55,8 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     """What the team went by; None if it knew nothing."""
     in_sight: bool = False
     """Whether the two still saw each other, and their link carried nothing."""
+    gone: tuple[str, ...] = ()
+    """The ends of the link whose processes were down, or that reported no position."""
 
 
 def find_breaks(
@@ -107,6 +110,7 @@ def find_breaks(
             short_m=None if late is None else late[1],
             stood_s=stood_s,
             in_sight=bool(moved) and bool(links.floor.line_of_sight(places[now, a], places[now, b])),
+            gone=tuple(trails[index].peer for index in (a, b) if not there[now, index]),
         )
 
 
@@ -173,22 +177,28 @@ def _stood_s(places: Floats, times_s: Floats, lengths_s: Floats) -> float:
     return float(lengths_s[1:][recent & (speeds_m_s < STANDING_M_S)].sum())
 
 
+def describe_cause(one: ChainBreak) -> str:
+    """Which link broke, and why."""
+    a, b = map(in_prose, one.link)
+    if one.gone:
+        return f"{' and '.join(map(in_prose, one.gone))} {'was' if len(one.gone) == 1 else 'were'} down"
+    if not one.moved:  # stored outcomes may lack `gone`
+        return f"{a} or {b} was down"
+    if one.in_sight:
+        return f"{a} and {b} saw each other, but their link carried no messages"
+    if len(one.moved) == 2:
+        return f"{a} and {b} lost sight of each other"
+    mover = in_prose(one.moved[0])
+    return f"{mover} went out of sight of {a if mover == b else b}"
+
+
 def describe_break(one: ChainBreak) -> str:
-    """A sentence about a break."""
-    a, b = one.link
-    if not one.moved:
-        text = f"{a} or {b} was gone"
-    elif one.in_sight:
-        text = f"{a} and {b} saw each other, but their link carried nothing"
-    elif len(one.moved) == 2:
-        text = f"{a} and {b} lost sight of each other"
-    else:
-        text = f"{one.moved[0]} went out of sight of {a if one.moved[0] == b else b}"
+    """When the chain broke and why, which robot could have prevented it, and what the team believed."""
     if one.short_m is None:
-        missing = "no single robot of the team could have joined them"
+        missing = "no single robot could have closed the gap"
     else:
-        missing = f"{one.late} was {one.short_m:.1f} m short of where it would have kept the chain"
+        missing = f"{one.late} was {one.short_m:.1f} m from a position that would have closed the gap"
         if one.stood_s is not None and one.stood_s >= 0.5:
-            missing += f", and had stood for {one.stood_s:.1f} of the last {BEFORE_S:g} s"
+            missing += f", and had stood still for {one.stood_s:.1f} of the last {BEFORE_S:g} s"
     believed = "" if one.believed is None else f"; {describe_belief(one.believed)}"
-    return f"{one.at_s:.1f} s, for {one.lasted_s:.1f} s: {text}; {missing}{believed}"
+    return f"{one.at_s:.1f} s, for {one.lasted_s:.1f} s: {describe_cause(one)}; {missing}{believed}"

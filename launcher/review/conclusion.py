@@ -40,6 +40,11 @@ class MeasuredRun:
 
 
 def conclude(folder: RunFolder) -> Metrics:
+    """The figures that :func:`conclude_run` finds and writes."""
+    return conclude_run(folder).metrics
+
+
+def conclude_run(folder: RunFolder) -> MeasuredRun:
     """Merge the recordings of a run, measure them, and write ``metrics.json``.
 
     Call this after the processes have ended. The run counts as lasting until their last record.
@@ -54,7 +59,7 @@ def conclude(folder: RunFolder) -> Metrics:
         merge(folder.path, folder.recording)
     metrics = _measure(mission, environment, trace)
     folder.metrics_file.write_bytes(json.format(json.encode(metrics), indent=1) + b"\n")
-    return metrics
+    return MeasuredRun(mission, environment, trace, metrics)
 
 
 def measure_run(folder: RunFolder) -> Metrics:

@@ -24,15 +24,18 @@ UNKNOWN: Final = "unknown"
 SHARES: Final = ("share of time", "whole run", "since first deployment")
 """Heads of the columns of :func:`tell_shares`."""
 
-CHANGES: Final = ("time", "decision", "reason", "cost", "at least")
+CHANGES: Final = ("time", "decision", "reason", "cost", "lower bound")
 """Heads of the columns of :func:`tell_changes`."""
+
+LIVE_LOGS: Final = "the recording and logs/ have all lines"
+SIMULATED_LOGS: Final = "a recording (--record FILE) has all lines"
 
 OVERLOADED_S = 0.2
 """Peers that wake so late miss a whole round of votes."""
 
 OVERLOADED = (
-    "too slow for this team, so leaders may not last: end other programs, use more hosts, or in [ranging] lower "
-    "rate_hz, and say needs_sight = true if walls stop ranges"
+    "too slow for this team, so leases may expire: end other programs, use more hosts, or in [ranging] lower "
+    "rate_hz, and set needs_sight = true if walls stop ranges"
 )
 
 
@@ -42,14 +45,14 @@ def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
     return [
         (title, _percent(metrics.whole_run, key), "-" if since is None else _percent(since, key))
         for title, key in (
-            ("agent visible to some robot or the base", "agent_visible"),
-            ("agent-base chain connected", "chain_connected"),
+            ("person visible to a robot or the base", "agent_visible"),
+            ("in contact (chain connected)", "chain_connected"),
             ("whole team connected", "team_connected"),
         )
     ]
 
 
-def tell_figures(metrics: Metrics, log: str = "in the recording and in logs/") -> list[tuple[str, str]]:
+def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]]:
     """All other figures, each with what it is.
 
     Args:
@@ -64,23 +67,27 @@ def tell_figures(metrics: Metrics, log: str = "in the recording and in logs/") -
         ),
         *_describe_search(metrics),
         *_describe_breaks(metrics.chain_made_s, metrics.chain_breaks),
-        *([] if metrics.two_ways is None else [("outlives any relay", f"{metrics.two_ways:.1%} of the time")]),
+        *(
+            []
+            if metrics.two_ways is None
+            else [("chain survives any relay's loss", f"{metrics.two_ways:.1%} of the time")]
+        ),
         (
             "robots used as relays",
             f"{metrics.robots_used} of {metrics.robots}, {metrics.relays_at_most} at most at a time",
         ),
         (
             "distance driven",
-            f"{metrics.total_distance_m:.1f} m in all{_describe_effort(metrics)}: "
+            f"{metrics.total_distance_m:.1f} m in total{_describe_effort(metrics)}: "
             + ", ".join(f"{peer} {metres:.1f} m" for peer, metres in metrics.distance_m.items()),
         ),
-        ("distance of the agent", UNKNOWN if metrics.agent_distance_m is None else f"{metrics.agent_distance_m:.1f} m"),
+        ("distance walked", UNKNOWN if metrics.agent_distance_m is None else f"{metrics.agent_distance_m:.1f} m"),
         ("planning", _describe_planning(metrics)),
         *_describe_lateness(metrics.lateness),
         (
             "decisions",
             f"{metrics.decisions}, {len(metrics.topology_changes)} of them changed the links; "
-            f"{counted(metrics.relay_exchanges, 'relay')} exchanged for another robot",
+            f"{counted(metrics.relay_exchanges, 'relay')} replaced by another robot",
         ),
         ("tree", describe_trees(metrics.trees)),
         ("motion", _describe_motion(metrics)),
@@ -89,12 +96,12 @@ def tell_figures(metrics: Metrics, log: str = "in the recording and in logs/") -
         *(("takeover", _describe_takeover(takeover)) for takeover in metrics.takeovers),
         *(("driver", text) for text in metrics.driver_troubles),
         *(("clock", text) for text in metrics.clock_steps),
-        *(("rules of leading", text) for text in _describe_rules(metrics)),
+        *(("protocol rules", text) for text in _describe_rules(metrics)),
         ("overlapping robots", _describe_contacts(metrics.overlaps)),
-        ("robots that drove into the agent", _describe_contacts(metrics.robot_drove)),
-        ("robots that the agent walked into", _describe_contacts(metrics.agent_walked)),
+        ("robots that drove into the person", _describe_contacts(metrics.robot_drove)),
+        ("robots that the person walked into", _describe_contacts(metrics.agent_walked)),
         *_describe_wall_contacts(metrics.wall_contacts),
-        ("log", f"{metrics.warnings} warnings, {metrics.errors} errors, {log}"),
+        ("log", f"{counted(metrics.warnings, 'warning')}, {counted(metrics.errors, 'error')}; {log}"),
         *(("error", text) for text in metrics.first_errors),
         *(("warning", text) for text in metrics.first_warnings),
     ]
@@ -118,8 +125,8 @@ def tell_succession(takeover: Takeover) -> str:
     """Who led after a leader's mishap, and how soon."""
     back = "" if takeover.back_after_s is None else f"; {takeover.before} was back after {takeover.back_after_s:.1f} s"
     if takeover.took_s is None:
-        return f"nobody was obeyed by all others from then on{back}"
-    return f"all others obeyed {takeover.after} after {takeover.took_s:.2f} s{back}"
+        return f"the other peers did not agree on a leader again{back}"
+    return f"all other peers followed {takeover.after} after {takeover.took_s:.2f} s{back}"
 
 
 def _describe_search(metrics: Metrics) -> list[tuple[str, str]]:
@@ -127,7 +134,7 @@ def _describe_search(metrics: Metrics) -> list[tuple[str, str]]:
     if metrics.since_found is None:
         return []
     held = _percent(metrics.since_found, "chain_connected")
-    return [("agent found", f"at {metrics.found_s:.1f} s; the chain was connected for {held} of the time since")]
+    return [("person found", f"at {metrics.found_s:.1f} s; the chain was connected for {held} of the time since")]
 
 
 def _describe_breaks(made_s: float | None, breaks: tuple[ChainBreak, ...] | None) -> list[tuple[str, str]]:
@@ -142,13 +149,13 @@ def _describe_breaks(made_s: float | None, breaks: tuple[ChainBreak, ...] | None
     longest = sorted(sorted(breaks, key=lambda one: -one.lasted_s)[:MOST_BREAKS], key=lambda one: one.at_s)
     seconds = sum(one.lasted_s for one in breaks)
     shown = "" if len(breaks) == len(longest) else f"; the {len(longest)} longest:"
-    sums = f"{made}, broken {counted(len(breaks), 'time')}, {seconds:.1f} s in all{shown}"
+    sums = f"{made}, broken {counted(len(breaks), 'time')}, {seconds:.1f} s in total{shown}"
     return [("chain", sums), *(("chain broken", describe_break(one)) for one in longest)]
 
 
 def _describe_effort(metrics: Metrics) -> str:
     effort = metrics.driven_per_agent_metre
-    return "" if effort is None else f", {effort:.1f} m for each metre of the agent's way"
+    return "" if effort is None else f", {effort:.1f} m per metre that the person walked"
 
 
 def _describe_planning(metrics: Metrics) -> str:
@@ -170,7 +177,7 @@ def _describe_lateness(figures: LatenessFigures | None) -> list[tuple[str, str]]
     return [
         (
             "control loops",
-            f"woke at most {1e3 * figures.p99_s:.1f} ms late 99 % of the time; the latest was {figures.latest} by "
+            f"99 % woke at most {1e3 * figures.p99_s:.1f} ms late; the worst was {figures.latest} with "
             f"{1e3 * figures.max_s:.0f} ms, near {figures.latest_at_s:.0f} s",
         ),
         *([("host", OVERLOADED)] if figures.p99_s > OVERLOADED_S else []),
@@ -182,31 +189,33 @@ def _describe_motion(metrics: Metrics) -> str:
         return "none"
     certified = metrics.certified
     plans = f"{counted(metrics.plans, 'plan')}, {counted(metrics.motions - metrics.plans, 'revision')}"
-    text = f"{plans}; certified as one network {100 * certified.team:.1f} % of the time"
+    text = f"{plans}; base station and robots certified to stay connected {100 * certified.team:.1f} % of the time"
     if metrics.estimate is not None:  # nobody knows the agent's next moments
         return text
-    return f"{text}, with the agent's next moments {100 * certified.agent:.1f} %"
+    return f"{text}, together with the person's predicted trajectory {100 * certified.agent:.1f} %"
 
 
 def _describe_estimate(figures: EstimateFigures | None) -> list[tuple[str, str]]:
     """Rows about the estimate; none if the agent announces its place."""
     if figures is None:
         return []
-    equal = "" if figures.equal is None else f"; all peers' equal {100.0 * figures.equal:.1f} % of the time"
+    equal = (
+        "" if figures.equal is None else f"; all peers had the same ranges {100.0 * figures.equal:.1f} % of the time"
+    )
     off, inside = "", UNKNOWN
     if figures.contained is not None:
-        off = f"{figures.error_median_m:.2f} m off in the median, 95 % within {figures.error_p95_m:.2f} m; "
-        inside = f"{100.0 * figures.contained:.1f} % of {figures.records} sets of all peers"
+        off = f"median error {figures.error_median_m:.2f} m, 95 % within {figures.error_p95_m:.2f} m; "
+        inside = f"{100.0 * figures.contained:.1f} % of {figures.records} estimates of all peers"
     return [
         (
-            "estimate of the agent",
-            f"{off}{figures.area_median_m2:.1f} m² in the median, 95 % within {figures.area_p95_m2:.1f} m²; "
+            "estimate of the person",
+            f"{off}median area {figures.area_median_m2:.1f} m², 95 % within {figures.area_p95_m2:.1f} m²; "
             f"95 % no older than {figures.age_p95_s:.1f} s",
         ),
-        ("agent inside it", f"{inside}{equal}"),
+        ("person inside the estimate", f"{inside}{equal}"),
         (
             "ranges",
-            f"{figures.ranges} measured, a peer lacks {100.0 * figures.unshared:.1f} % at the end; "
+            f"{figures.ranges} measured; at the end a peer lacked {100.0 * figures.unshared:.1f} % on average; "
             f"{figures.late} came too late",
         ),
     ]
@@ -224,8 +233,8 @@ def _describe_rules(metrics: Metrics) -> list[str]:
     if metrics.leading_faults:
         return [f"broken {counted(len(metrics.leading_faults), 'time')}: {metrics.leading_faults[0]}"]
     return [
-        "kept: one leader at a time, which alone gave orders; these were taken in time and in their order; each tree "
-        "joined its members, and came into force when both ends of each new link had confirmed it, not before"
+        "kept: there was one leader at a time, and only the leader gave orders; orders were accepted in time and in "
+        "sequence; each tree joined its members, and was committed only after both ends had confirmed each new link"
     ]
 
 
@@ -240,7 +249,7 @@ def _describe_contacts(contacts: tuple[Overlap, ...] | None) -> str:
         return "never"
     seconds = sum(contact.seconds for contact in contacts)
     times = counted(sum(contact.episodes for contact in contacts), "time")
-    return f"{times}, {seconds:.1f} s in all, {counted(len(contacts), 'pair')}"
+    return f"{times}, {seconds:.1f} s in total, {counted(len(contacts), 'pair')}"
 
 
 def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None) -> list[tuple[str, str]]:
@@ -252,7 +261,9 @@ def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None) -> list[tu
         first = min(contacts, key=lambda contact: contact.first_s)
         times, (x, y) = counted(sum(contact.episodes for contact in contacts), "time"), first.first_position
         seconds = sum(contact.seconds for contact in contacts)
-        text = f"{times}, {seconds:.1f} s in all; first {first.robot} at {first.first_s:.1f} s, at ({x:.1f}, {y:.1f}) m"
+        text = (
+            f"{times}, {seconds:.1f} s in total; first {first.robot} at {first.first_s:.1f} s, at ({x:.1f}, {y:.1f}) m"
+        )
     return [("robots that hit a wall", text)]
 
 

@@ -55,7 +55,7 @@ def merge(run_folder: Path, merged: Path | None = None) -> Path:
         RecordingFault: there is nothing to merge, or merging failed.
     """
     if not run_folder.is_dir():
-        raise RecordingFault(f"{run_folder}: there is no such folder; name the folder of a run, e.g. runs/latest")
+        raise RecordingFault(f"{run_folder}: there is no such folder; name the folder of a run, such as runs/latest")
     pieces = sorted((run_folder / RECORDINGS).glob("*.rrd"))
     if not pieces:
         raise RecordingFault(f"{run_folder}: no recording in it ({RECORDINGS}/*.rrd); did its processes ever start?")
@@ -76,7 +76,7 @@ def merge(run_folder: Path, merged: Path | None = None) -> Path:
             problem = (done.stderr.strip().splitlines() or ["no reason given"])[-1]
             raise RecordingFault(
                 f"{run_folder}: rerun could not merge its recordings, which are kept: {problem}; "
-                f"see to that, then say `sightline review {run_folder}`"
+                f"fix that, then run `sightline review {run_folder}`"
             )
         if not RrdReader(partial).recordings():
             raise RecordingFault(f"{run_folder / RECORDINGS}: none of its {len(pieces)} files can be read")

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Sequence
-from itertools import islice, pairwise
+from itertools import pairwise
 from typing import Final
 
 import msgspec
@@ -19,6 +19,7 @@ from agents.team.self_report import silence_s
 from launcher.review.beliefs import belief_at
 from launcher.review.chain_breaks import ChainBreak, find_breaks
 from launcher.review.contacts import Overlap, find_agent_contacts, find_overlaps
+from launcher.review.log_events import describe_first, find_events
 from launcher.review.report_estimate import EstimateFigures, failures_of, measure_estimates
 from launcher.review.report_lateness import LatenessFigures, measure_lateness
 from launcher.review.report_trees import SettledProposal, settled_proposals
@@ -156,6 +157,7 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     failures: tuple[str, ...]
     """What must not happen and did, a sentence each."""
     warnings: int
+    """Events that peers logged as warnings. An event that several peers logged counts once, also among the errors."""
     errors: int
     first_errors: tuple[str, ...]
     """The first errors of the log, at most :data:`MOST_ERRORS`."""
@@ -199,6 +201,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     since_found = None
     if found_s is not None and first_s is not None and found_s > first_s:
         since_found = _shares(trace, judged, _after(found_s, edges_s))
+    warnings, errors = find_events(trace.logs, "warning"), find_events(trace.logs, "error")
     return Metrics(
         duration_s=trace.duration_s,
         first_deployment_s=first_s,
@@ -257,21 +260,21 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         failures=(
             *(
                 f"{' and '.join(overlap.peers)} overlapped {counted(overlap.episodes, 'time')}, "
-                f"{overlap.seconds:.1f} s in all"
+                f"{overlap.seconds:.1f} s in total"
                 for overlap in overlaps
             ),
             *(
-                f"{contact.peers[1]} drove into {contact.peers[0]} {counted(contact.episodes, 'time')}, "
-                f"{contact.seconds:.1f} s in all"
+                f"{contact.peers[1]} drove into the person {counted(contact.episodes, 'time')}, "
+                f"{contact.seconds:.1f} s in total"
                 for contact in told_apart.robot_drove
             ),
             *failures_of(estimate),
             *_failed_jobs(trace),
         ),
-        warnings=sum(line.level == "warning" for _, _, line in trace.logs),
-        errors=sum(line.level == "error" for _, _, line in trace.logs),
-        first_errors=_first_lines(trace, "error"),
-        first_warnings=_first_lines(trace, "warning"),
+        warnings=len(warnings),
+        errors=len(errors),
+        first_errors=describe_first(errors, MOST_ERRORS),
+        first_warnings=describe_first(warnings, MOST_ERRORS),
     )
 
 
@@ -286,15 +289,6 @@ def _failed_jobs(trace: MissionTrace) -> Iterator[str]:
         failures = [(at_s, peer, failure) for at_s, peer, failure in trace.failed_jobs if failure.job == job]
         at_s, peer, first = failures[0]
         yield f"{job} failed {counted(len(failures), 'time')}, first at {at_s:.2f} s by {peer}: {first.why}"
-
-
-def _first_lines(trace: MissionTrace, level: str) -> tuple[str, ...]:
-    """Each text once: what all peers say alike would crowd out the rest."""
-    lines: dict[str, str] = {}
-    for at_s, peer, line in trace.logs:
-        if line.level == level:
-            lines.setdefault(line.text, f"{at_s:.2f} s, {peer}: {line.text}")
-    return tuple(islice(lines.values(), MOST_ERRORS))
 
 
 def sample(trace: MissionTrace, times_s: Floats) -> tuple[Bools, Floats]:

@@ -142,5 +142,5 @@ def failures_of(figures: EstimateFigures | None) -> tuple[str, ...]:
     """What must not happen to an estimate and did, a sentence each."""
     if figures is None or figures.contained in (None, 1.0):
         return ()
-    text = f"the agent was outside of {100.0 * (1.0 - figures.contained):.2f} % of the sets that are to contain it"
+    text = f"the person was outside {100.0 * (1.0 - figures.contained):.2f} % of the estimates"
     return (text if figures.outside_until_s is None else f"{text}, last at {figures.outside_until_s:.1f} s",)

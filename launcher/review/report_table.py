@@ -6,19 +6,19 @@ from rich.console import Group
 from rich.markup import escape
 from rich.table import Table
 
-from launcher.review.figures_in_words import CHANGES, SHARES, tell_changes, tell_figures, tell_shares
+from launcher.review.figures_in_words import CHANGES, LIVE_LOGS, SHARES, tell_changes, tell_figures, tell_shares
 from launcher.review.report import Metrics
 from launcher.review.report_trees import tabulate_trees
 
 
-def render(metrics: Metrics, log: str = "in the recording and in logs/") -> Group:
+def render(metrics: Metrics, log: str = LIVE_LOGS) -> Group:
     """Make tables of the figures.
 
     Args:
         metrics: of one mission.
         log: says where its warnings and errors can be read.
     """
-    shares = Table(*SHARES, title="Connected by links that truly held")
+    shares = Table(*SHARES, title="Connectivity, from true positions and walls")
     for share in tell_shares(metrics):
         shares.add_row(*share)
     figures = Table.grid(padding=(0, 2))

@@ -53,7 +53,7 @@ def describe_trees(proposals: tuple[SettledProposal, ...]) -> str:
     rounds = max(proposal.rounds for proposal in proposals)
     longest_s = max((proposal.duration_s for proposal in made), default=0.0)
     return (
-        f"{len(made)} of {len(proposals)} proposals came into force, the slowest after {1e3 * longest_s:.0f} ms; "
+        f"{len(made)} of {len(proposals)} proposals were committed, the slowest after {1e3 * longest_s:.0f} ms; "
         f"at most {rounds} round{'' if rounds == 1 else 's'}"
     )
 
@@ -71,7 +71,7 @@ def tabulate_trees(proposals: tuple[SettledProposal, ...]) -> Table:
         table.add_row(
             f"{proposal.time_s:.2f} s",
             f"{proposal.epoch}.{proposal.number} by {proposal.leader}",
-            links if proposal.in_force else f"{in_words(proposal.new)} given up: {proposal.reason}",
+            links if proposal.in_force else f"{in_words(proposal.new)} aborted: {proposal.reason}",
             str(proposal.rounds),
             f"{1e3 * proposal.duration_s:.0f} ms",
         )

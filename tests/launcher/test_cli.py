@@ -164,8 +164,8 @@ def test_plan_takes_negative_places_and_geojson(tmp_path: Path) -> None:
         (["map", "room1", "--picture", "absent/room1.png"], ["--picture", "no folder absent"]),
         (["map", "room1", "--tolerance", "0.1"], ["room1.json: a tolerance of 0.1 m", "leave it out"]),
         (["map", "room1", "--tolerance", "nan"], ["--tolerance nan", "0 to 100 metres"]),
-        (["plan", "room1", "--base", "5", "--agent", "8,10"], ["--base: '5' is no place", "X,Y"]),
-        (["plan", "room1", "--base", "nan,1", "--agent", "8,10"], ["--base: 'nan,1' is no place"]),
+        (["plan", "room1", "--base", "5", "--agent", "8,10"], ["--base: '5' is not a position", "X,Y"]),
+        (["plan", "room1", "--base", "nan,1", "--agent", "8,10"], ["--base: 'nan,1' is not a position"]),
         (
             ["plan", "room1", "--base", "0,0", "--agent", "8,10"],
             ["room1.json: --base [0, 0] is inside a wall", "move it"],
@@ -181,8 +181,8 @@ def test_plan_takes_negative_places_and_geojson(tmp_path: Path) -> None:
         (["plan", "room1", "--base", "5,10", "--agent", "8,10", "--radius", "-1"], ["--radius -1.0", "0 to 100"]),
         (["plan", "room1", "--base", "5,10", "--agent", "8,10", "--robots", "-1"], ["--robots -1", "0 to 40"]),
         (["plan", "room1", "--base", "5,10", "--agent", "55,15", "--robots", "1"], ["needs 2 robots, and", "says 1"]),
-        (["plan", "room1", "--base", "1e300,1", "--agent", "8,10"], ["--base: '1e300,1' is farther off"]),
-        (["plan", "room1", "--base", "1,nan", "--agent", "8,10"], ["--base: '1,nan' is no place"]),
+        (["plan", "room1", "--base", "1e300,1", "--agent", "8,10"], ["--base: '1e300,1' lies beyond any map"]),
+        (["plan", "room1", "--base", "1,nan", "--agent", "8,10"], ["--base: '1,nan' is not a position"]),
         (["map", "r" * 300], ["no map rrr", "give a map file"]),
         (["map", "ro\nom\x07"], [r"no map ro\nom\x07"]),
         (["run", "a" * 300], ["no scenario aaa", "give a TOML file"]),
@@ -196,19 +196,20 @@ def test_plan_takes_negative_places_and_geojson(tmp_path: Path) -> None:
         (["run", "office", "--name", "../up"], ["--name '../up' cannot name a run"]),
         (["simulate", "absent.toml"], ["no scenario absent.toml", "give a TOML file"]),
         (["simulate", "room1", "--record", "film.mp4"], ["--record film.mp4", ".rrd"]),
-        (["goal", "-3;4"], ["X,Y: '-3;4' is no place"]),
+        (["simulate", "room1", "--report", "page.pdf"], ["--report page.pdf", ".html"]),
+        (["goal", "-3;4"], ["X,Y: '-3;4' is not a position"]),
         (["goal", "-3,4"], ["there is no run in runs/", "sightline run"]),
         (["goal", "1,1", "--run", "absent"], ["absent is no run", "mission.json"]),
         (["review", "absent"], ["absent is no run", "mission.json"]),
         (["prepare", "room1", "folders"], ["names no other host", "[network.hosts]"]),
         (["join", "absent", "robot1"], ["absent holds no mission.json", "`sightline prepare`"]),
         (["doctor", "--wait", "-1"], ["--wait -1", "from 0 to 600 seconds"]),
-        (["simulate", "office", "--duration", "abc"], ["--duration 'abc' is no number", "simulate --help"]),
-        (["run", "office", "--duration", "abc"], ["--duration 'abc' is no number", "run --help"]),
-        (["demo", "--duration", ""], ["--duration '' is no number"]),
-        (["simulate", "office", "--seeds", "2.5"], ["--seeds '2.5' is no whole number"]),
-        (["map", "room1", "--radius", "wide"], ["--radius 'wide' is no number", "map --help"]),
-        (["plan", "room1", "--base", "5,10", "--agent", "8,10", "--mu", "\n"], [r"--mu '\n' is no number"]),
+        (["simulate", "office", "--duration", "abc"], ["--duration 'abc' is not a number", "simulate --help"]),
+        (["run", "office", "--duration", "abc"], ["--duration 'abc' is not a number", "run --help"]),
+        (["demo", "--duration", ""], ["--duration '' is not a number"]),
+        (["simulate", "office", "--seeds", "2.5"], ["--seeds '2.5' is not a whole number"]),
+        (["map", "room1", "--radius", "wide"], ["--radius 'wide' is not a number", "map --help"]),
+        (["plan", "room1", "--base", "5,10", "--agent", "8,10", "--mu", "\n"], [r"--mu '\n' is not a number"]),
         (["study", "localization", "--seeds", "1"], ["--seeds 1 is out of range", "from 2 to 1000"]),
         (["study", "redeployment", "--seed", "-1"], ["--seed -1 is out of range", "at least 0"]),
         (
@@ -249,10 +250,43 @@ def test_simulate_prints_figures_and_json_the_same_twice(scenario: Path, tmp_pat
     assert once["missions"] == again["missions"]
     assert [mission["seed"] for mission in once["missions"]] == [3]
     recording = tmp_path / "simulated.rrd"
-    table = sightline("simulate", str(scenario), "--seeds", "2", "--record", str(recording))
+    table = sightline("simulate", str(scenario), "--seeds", "2", "--record", str(recording), "--verbose")
     assert table.exit_code == 0, table.output
-    assert "times faster than real time" in table.stdout
+    assert "times as fast as real time" in table.stdout
     assert recording.stat().st_size > 0
+
+
+@pytest.mark.parametrize("seeds", ["1", "2"])
+def test_simulate_ends_with_a_verdict_and_writes_the_page_of_its_first_mission(
+    scenario: Path, tmp_path: Path, seeds: str
+) -> None:
+    page, words = tmp_path / "page.html", ("simulate", str(scenario), "--duration", "3", "--seeds", seeds)
+    lines = sightline(*words, "--report", str(page)).stdout.strip().splitlines()
+    missions = json.loads(sightline(*words, "--json").stdout)["missions"]
+    held = [100.0 * mission["since_first_deployment"]["chain_connected"] for mission in missions]
+    assert lines[0].startswith(f"Contact    {sum(held) / len(held):.1f} % of the time")
+    assert len(lines) <= 15 and f"Report     {page}" in lines
+    assert "simulated for 3.0 s with seed 3." in page.read_text() and f"{held[0]:.1f} %" in page.read_text()
+
+
+def test_a_verdict_stays_short_however_much_fails(scenario: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    collisions = [Overlap(peers=("robot1", "robot2"), episodes=number, seconds=0.4) for number in range(1, 21)]
+    monkeypatch.setattr("launcher.review.report.find_overlaps", lambda *_: iter(collisions))
+    result = sightline("simulate", str(scenario), "--duration", "1")
+    assert result.exit_code == 1
+    assert len(result.output.strip().splitlines()) <= 15
+    assert "Failures   20" in result.stdout and "and 18 more failures" in result.stderr
+    assert sightline("simulate", str(scenario), "--duration", "1", "--verbose").stderr.count("overlapped") == 20
+
+
+@pytest.mark.parametrize(("options", "shown"), [([], True), (["--console"], True), (["--no-console"], False)])
+def test_the_demo_has_a_console_unless_told_otherwise(
+    options: list[str], shown: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    asked = {}
+    monkeypatch.setattr("launcher.commands.live._run", lambda *_, **settings: asked.update(settings))
+    assert sightline("demo", *options).exit_code == 0
+    assert asked["console"] is shown
 
 
 @pytest.mark.parametrize("options", [[], ["--json"]])
@@ -261,10 +295,10 @@ def test_robots_that_overlap_are_a_failure(scenario: Path, options: list[str], m
     monkeypatch.setattr("launcher.review.report.find_overlaps", lambda *_: iter([collision]))
     result = sightline("simulate", str(scenario), "--duration", "2", *options)
     assert result.exit_code == 1
-    assert "sightline: failed with seed 3: robot1 and robot2 overlapped 2 times, 0.4 s in all" in result.stderr
+    assert "sightline: failed with seed 3: robot1 and robot2 overlapped 2 times, 0.4 s in total" in result.stderr
     if options:
         assert json.loads(result.stdout)["missions"][0]["failures"] == [
-            "robot1 and robot2 overlapped 2 times, 0.4 s in all"
+            "robot1 and robot2 overlapped 2 times, 0.4 s in total"
         ]
 
 
@@ -277,7 +311,7 @@ def test_a_failed_planning_job_is_shown_and_fails_the_command(scenario: Path, mo
         return plan(planner, request)
 
     monkeypatch.setattr(TeamPlanner, "plan", fail_later)
-    result = sightline("simulate", str(scenario), "--duration", "4")
+    result = sightline("simulate", str(scenario), "--duration", "4", "--verbose")
     assert result.exit_code == 1
     assert re.search(r"planning failed \d+ times, first at \d\.\d\d s by base: ZeroDivisionError: \[/", result.stderr)
     assert "the last deployment stays in force" in " ".join(result.stdout.split())

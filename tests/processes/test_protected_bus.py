@@ -225,9 +225,9 @@ def test_nobody_joins_for_another_host_or_with_a_revoked_key(
 
     wait_for(lambda: refusal("robot1") == "", "an answer")
     assert refusal("robot1", of="robot2") is None, "another one has answered"
-    assert refusal("robot2") == "robot1 has signed it, and may not speak for robot2"
+    assert refusal("robot2") == "robot1 signed the message, but may not publish as robot2"
     ours.revoke("robot1")
-    assert "the certificate of robot1 was revoked; say `sightline prepare`" in str(refusal("robot1"))
+    assert "the certificate of robot1 was revoked; run `sightline prepare`" in str(refusal("robot1"))
 
 
 def test_a_program_elsewhere_moves_the_body_that_its_key_is_for(

@@ -190,7 +190,7 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     request.addfinalizer(shown.kill)
     refused = run.sightline("goal", "8.5,5")
     assert refused.returncode == 2
-    assert refused.stderr.startswith("sightline: the agent refuses 8.5,5")
+    assert refused.stderr.startswith("sightline: the person cannot go to (8.5, 5.0)")
     example = subprocess.run(
         [sys.executable, EXAMPLE, "--mission", "runs/trial/mission.json", "--goal", "7,5", "--seconds", "2"],
         cwd=run.folder,
@@ -202,7 +202,7 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     assert example.returncode == 0, example.stdout + example.stderr
     accepted = run.sightline_here("goal", "14,5", "--run", "runs/trial")
     assert (accepted.exit_code, accepted.stderr) == (0, "")
-    assert "14, 5" in accepted.stdout
+    assert "(14.0, 5.0)" in accepted.stdout
 
     def shows(pattern: str) -> bool:
         return re.search(pattern, (run.folder / "state.txt").read_text()) is not None
@@ -255,7 +255,9 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     wait_for(lambda: not processes_of(run.folder), "all peers to end")
     assert TERMINATE_S <= 2.0, "all are gone 3 s after Ctrl-C: this long for an orderly end, then SIGKILL"
     assert run.launcher.wait(PATIENCE_S) == 130, run.output
-    assert "share of time" in run.output
+    verdict = run.output[run.output.rindex("\n\nContact ") :].strip()
+    assert len(verdict.splitlines()) <= 15 and "Report     runs/trial/report.html" in verdict
+    assert f"Leader     {leader} was lost at " in verdict
     assert "Traceback" not in run.output
     for file in ("run.rrd", "mission.json", "scenario.toml", "map.json", "versions.json", "metrics.json"):
         assert (run.files / file).stat().st_size > 0, file
@@ -265,7 +267,7 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     assert (takeover["before"], takeover["what"]) == (leader, f"{leader} is killed")
     assert takeover["after"] in {"base", "robot1", "robot2"} - {leader}
     assert metrics["leading_faults"] == []
-    assert "one leader at a time" in run.output
+    assert "one leader at a time" in (run.files / "report.html").read_text()
     assert metrics["since_first_deployment"]["agent_visible"] > 0.3
     assert metrics["agent_distance_m"] > 1.0
     for log in (run.files / "logs").glob("*.log"):

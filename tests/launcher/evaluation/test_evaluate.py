@@ -59,7 +59,7 @@ def test_a_run_goes_on_where_it_was(tmp_path: Path, monkeypatch: pytest.MonkeyPa
         (["room1", "--record", "again.mp4"], "a recording is a .rrd file"),
         (["room1", "--policies", ","], "nothing to run: name at least one policy"),
         (["room1", "--seeds", "0"], "--seeds 0 is out of range"),
-        (["room1", "--behaviours", "run"], "--behaviours 'run' is none"),
+        (["room1", "--behaviours", "run"], "--behaviours 'run' is unknown"),
     ],
 )
 def test_what_cannot_be_run_is_one_sentence(tmp_path: Path, arguments: list[str], said: str) -> None:
@@ -182,7 +182,7 @@ def test_the_command_of_a_worst_mission_repeats_it_and_review_opens_its_recordin
     opened = CliRunner().invoke(app, ["review", "again.rrd"])
     assert opened.exit_code == 0 and "`rerun again.rrd` shows the recording" in opened.output
     refused = CliRunner().invoke(app, ["review", "again.rrd", "--json"])
-    assert refused.exit_code == 2 and "say `sightline review again.rrd` and no more" in refused.output
+    assert refused.exit_code == 2 and "run `sightline review again.rrd` without options" in refused.output
     assert "there is no file other.rrd" in CliRunner().invoke(app, ["review", "other.rrd"]).output
 
 

@@ -90,7 +90,7 @@ def test_a_line_that_was_cut_off_is_dropped_and_all_others_are_kept(tmp_path: Pa
     file.add(known[-1])
     assert (tmp_path / "missions.jsonl").read_bytes() == whole
     (tmp_path / "missions.jsonl").write_text("{}\n")
-    with pytest.raises(ScenarioFault, match=r"line 1 is no outcome of this version .*; name another folder"):
+    with pytest.raises(ScenarioFault, match=r"line 1 is not an outcome of this version .*; name another folder"):
         file.read()
 
 
@@ -102,7 +102,7 @@ def test_the_page_is_whole_loads_nothing_and_takes_names_for_text() -> None:
     assert WholePage(page).links == []
     worst = min((one for one in found if one.policy == "foresight"), key=lambda one: one.chain)
     assert f"<h3>{100 * worst.chain:.0f} %" in page
-    assert "agent went out of sight of robot1; robot1 was 1.5 m short" in page
+    assert "the person went out of sight of robot1; robot1 was 1.5 m from" in page
     ours = [one.chain for one in found if (one.policy, one.team) == ("foresight", "k")]
     assert f"<b>{100 * np.mean(ours):.1f}</b> ({100 * min(ours):.0f})" in page
 
@@ -112,7 +112,7 @@ def test_a_single_mission_without_a_break_makes_a_page_too() -> None:
     assert "nan" not in " ".join(WholePage(page).texts)
     assert "The worst missions" not in page
     assert "1 map, seed 0." in page
-    assert page.count(">share of the time with a chain<") == 2
+    assert page.count(">share of the time in contact<") == 2
 
 
 def test_tables_hold_every_mission_and_every_cell(tmp_path: Path) -> None:
@@ -136,10 +136,10 @@ def test_behaviours_and_team_sizes_are_read_or_refused_in_one_sentence() -> None
         with pytest.raises(ScenarioFault, match=f"makes {count} robots on hall, where k is 4; choose"):
             read_size(text).robots(4, "hall")
     for text in ("tour@0", "tour@", "script"):
-        with pytest.raises(ScenarioFault, match=f"--behaviours '{text}' is none; write tour, wander or evade"):
+        with pytest.raises(ScenarioFault, match=f"--behaviours '{text}' is unknown; write tour, wander or evade"):
             read_walk(text)
     for text in ("", "0", "41", "k+", "x"):
-        with pytest.raises(ScenarioFault, match="is no team; write a number from 1 to 40, or k"):
+        with pytest.raises(ScenarioFault, match="is not a team size; write a number from 1 to 40, or k"):
             read_size(text)
 
 
@@ -183,7 +183,9 @@ def test_all_time_without_a_chain_has_a_cause() -> None:
     assert "missing for 14.0 s, 8.0 s of them before it was first made at 10.0 s" in page
     never = structs.replace(ONE, chain=0.0, chain_made_s=None, breaks=(), moment=None)
     assert split_loss([never]) == [30.0, 0.0, 0.0, 0.0, 0.0]
-    assert "The chain was never made, and nobody saw the agent." in ReportPage([never], {"hall": HALL}, "").write()
+    assert (
+        "The chain was never made, and the person was never found." in ReportPage([never], {"hall": HALL}, "").write()
+    )
 
 
 def test_a_search_that_fails_gives_lower_bounds_and_ranks_last() -> None:

@@ -131,7 +131,7 @@ def test_a_host_gets_the_private_keys_of_its_own_peers_alone(tmp_path: Path) -> 
         check_keys(there, ["robot2"])
     keys.revoke("robot1")
     shutil.copy(keys.path / REVOKED, there.keys)
-    with pytest.raises(ScenarioFault, match=r"robot1 was revoked; where .* say `sightline prepare` again"):
+    with pytest.raises(ScenarioFault, match=r"robot1 was revoked; on the main host.* run `sightline prepare` again"):
         check_keys(there, ["robot1"])
     assert digest_mission(there, ROOM) == digest_mission(mission, ROOM)
 

@@ -69,7 +69,7 @@ def test_each_host_is_said_to_be_there_or_deaf_or_missing() -> None:
     assert "joined from 127.0.0.2" in found["robot1"].text
     assert "3.0 h ahead, which changes nothing" in found["robot1"].text
     assert not found["robot1"].remedy
-    assert "has not joined, though 127.0.0.4 is there" in found["robot3"].text
+    assert "has not joined, although 127.0.0.4 is reachable" in found["robot3"].text
     assert "sightline join FOLDER robot3" in found["robot3"].remedy
     assert "no answer from robot2" in found["messages"].text, "robot2 looks connected, and exchanges nothing"
     assert f"tcp ports {port} to {port + 5}" in found["messages"].remedy
@@ -111,7 +111,7 @@ def test_a_host_with_the_keys_of_another_authority_is_named(tmp_path: Path) -> N
         assert said in said_of_robot1()
         other.close()
     assert distrust(mission) == "", "nobody listens there"
-    for keys, said in ((old, "127.0.0.1 is there, and its keys do not fit those here"), (ours, "")):
+    for keys, said in ((old, "127.0.0.1 is reachable, but its keys do not fit those here"), (ours, "")):
         run = QuestionBus(mission.meeting, [], Identity(keys.path, LAUNCHER, ()))
         assert distrust(mission).startswith(said)
         assert bool(distrust(mission)) is bool(said)

@@ -40,7 +40,7 @@ def doctor(folder: Path, monkeypatch: pytest.MonkeyPatch, base: Base, robot: str
     [
         (0.5, 0, "good   robot2    stopped by itself 0.5 s after the last command, within 2.5 cm"),
         (math.inf, 1, "or run examples/ros2_watchdog.py"),
-        (0.0, 1, "wrong  robot2    is not known to stop by itself, as the robot did not move"),
+        (0.0, 1, "wrong  robot2    is not known to stop by itself, because the robot did not move"),
     ],
 )
 def test_the_verdict(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, timeout_s: float, status: int, said: str) -> None:

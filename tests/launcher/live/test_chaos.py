@@ -200,8 +200,8 @@ def test_an_end_that_was_healed_away_does_not_end_a_later_fault(rig: Rig) -> Non
 @pytest.mark.parametrize(
     ("fault", "sentence"),
     [
-        (Delay(at_s=1.0, mean_s=0.1), "faults[0].kind is 'delay', which only `sightline simulate` knows; "),
-        (Loss(at_s=1.0, share=0.5, burst=4.0), "faults[0].burst is 4, and live teams lose one publication at a time; "),
+        (Delay(at_s=1.0, mean_s=0.1), "faults[0].kind is 'delay', which only `sightline simulate` supports; "),
+        (Loss(at_s=1.0, share=0.5, burst=4.0), "faults[0].burst is 4, but only simulations lose messages in bursts; "),
         (Kill(at_s=1.0, who="base", disk="lost"), "faults[0] loses the disk of a peer that does not come back; "),
     ],
 )
@@ -232,17 +232,17 @@ def test_who_is_not_on_the_roster_is_refused(mission: Mission) -> None:
         (FaultOrder(action="cut", who=NAMES[:3]), "cut: name one peer to cut off, or two"),
         (FaultOrder(action="cut", who=("base", "base")), "cut: base cannot be cut off from itself"),
         (FaultOrder(action="heal", who=("base", "agent")), "heal: name one peer at most"),
-        (FaultOrder(action="heal", for_s=2.0), "--for does not go with heal; leave it out"),
+        (FaultOrder(action="heal", for_s=2.0), "--for does not apply to heal; leave it out"),
         (FaultOrder(action="start"), "start: name one peer"),
         (
             FaultOrder(action="start", who=("leader",)),
             "no peer is called leader: choose one of base, agent, robot1, robot2",
         ),
-        (FaultOrder(action="start", who=("robot1",), for_s=2.0), "--for does not go with start; leave it out"),
-        (FaultOrder(action="kill", who=("base",), at=(1.0, 2.0)), "--at does not go with kill; leave it out"),
+        (FaultOrder(action="start", who=("robot1",), for_s=2.0), "--for does not apply to start; leave it out"),
+        (FaultOrder(action="kill", who=("base",), at=(1.0, 2.0)), "--at does not apply to kill; leave it out"),
         (
             FaultOrder(action="start", who=("base",), at=(1.0, 2.0)),
-            "--at [1, 2] is for robots, and base is none; leave",
+            "--at [1, 2] is for robots, and base is not a robot; leave",
         ),
     ],
 )
@@ -276,7 +276,7 @@ def test_orders(rig: Rig) -> None:
     assert rig.stand.done == [("kill", "base", 2.0, False), ("pause", "robot1", chaos_control.PAUSE_S)]
     rig.leader = None
     assert obey(FaultOrder(action="kill", who=("leader",)), rig.chaos, rig.replacements, NAMES).text.startswith(
-        "nobody is known to lead"
+        "no leader is known"
     )
 
 
@@ -284,13 +284,18 @@ def test_a_peer_that_is_gone_is_started_where_there_is_room_for_it(rig: Rig) -> 
     def start(at: Point | None) -> FaultReply:
         return obey(FaultOrder(action="start", who=("robot2",), at=at), rig.chaos, rig.replacements, NAMES)
 
-    assert start(None) == FaultReply(done=False, text="robot2 has a process; start those that have none")
+    assert start(None) == FaultReply(
+        done=False, text="robot2 has a process already; only a peer without a process can be started"
+    )
     rig.stand.down = {"robot2"}
     rig.stand.done.clear()
     for at, sentence in (
         ((7.0, 1.0), "map.json: --at [7, 1] is inside a wall or off the map (x 0 to 6, y 0 to 6); move it"),
         ((5.9, 3.0), "map.json: --at [5.9, 3] is 0.10 m from a wall, nearer than its radius of 0.2 m; move it"),
-        ((2.0, 4.5), "--at [2, 4.5] is 1.12 m from robot1, which may be driving; keep 1.40 m away from everybody"),
+        (
+            (2.0, 4.5),
+            "--at [2, 4.5] is 1.12 m from robot1, which may be driving; keep 1.40 m away from every robot",
+        ),
     ):
         answer = start(at)
         assert not answer.done

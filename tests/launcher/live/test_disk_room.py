@@ -41,7 +41,7 @@ def test_a_run_needs_room_for_its_first_minute_and_is_warned_where_the_rest_has_
     with pytest.raises(ScenarioFault) as refused:
         check_room(tmp_path, 5, 3600.0)
     assert str(refused.value) == (
-        f"the disk of {tmp_path} has 14.4 MB left, and the run takes 14.6 MB to begin with; make room, or change to a "
+        f"the disk of {tmp_path} has 14.4 MB left, and the run needs 14.6 MB to start; make room, or change to a "
         "folder on another disk"
     )
     assert check_room(tmp_path, 5, 20.0) == ""
@@ -92,4 +92,4 @@ def test_what_befell_the_team_is_said_though_it_cannot_be_recorded(mission: Miss
     journal.close()
     said = paper.getvalue().splitlines()
     assert said[0].endswith("s  robot1 is started again")
-    assert said[1].startswith("Warning: that is not recorded: ")
+    assert said[1].startswith("Warning: this event could not be recorded: ")

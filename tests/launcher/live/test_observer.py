@@ -101,7 +101,7 @@ def test_a_robot_that_does_not_know_where_it_is_is_named(view: TeamView, mission
     view.handle(said("robot1", structs.replace(state((1.0, 2.0)), lost=True), 1), 1.1)
     status = view.status(1.1)
     assert (status.up, status.peers[2].mode) == (2, "lost")
-    assert "robot1 without a position (logs/ says why)" in describe(status, mission, 1.1)
+    assert "robot1 without a position (see logs/)" in describe(status, mission, 1.1)
 
 
 def test_whoever_is_silent_is_not_up_whatever_the_token_says(view: TeamView) -> None:
@@ -187,8 +187,8 @@ def test_the_display_says_it_in_a_line_and_in_a_table(view: TeamView, mission: M
         assert word in text
     view.handle(PeerVanished("base"), 0.1)
     assert view.leader(0.1) == "base", "its lease runs"
-    nobody = "nobody leads (0 of 3 voters up, 2 needed)"
+    nobody = "no leader (0 of 3 voters up, 2 needed)"
     assert nobody in describe(view.status(0.1), mission, 0.1)
     for robot in ("robot1", "robot2"):
         view.handle(said(robot, state((1.0, 2.0))), 0.1)
-    assert ", nobody leads, 1 relay" in describe(view.status(0.1), mission, 0.1), "they will elect one of them"
+    assert ", no leader, 1 relay" in describe(view.status(0.1), mission, 0.1), "they will elect one of them"

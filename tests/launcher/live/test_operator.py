@@ -11,5 +11,5 @@ from launcher.scenario_file.scenario import ScenarioFault
 
 
 def test_a_person_without_a_program_cannot_be_sent(mission: Mission) -> None:
-    with pytest.raises(ScenarioFault, match="is a person without a program; tell them yourself"):
+    with pytest.raises(ScenarioFault, match="follows a real person, who takes no goals; tell them yourself"):
         send_goal(structs.replace(mission, agent_simulated=False), (1.0, 1.0))

@@ -62,7 +62,7 @@ class Screen:
         while True:
             before = len(self.text)
             os.write(self.keyboard, key.encode())
-            found = self.shows(f"{pattern}|Nobody is known to lead", before)
+            found = self.shows(f"{pattern}|No leader is known", before)
             if not found[0].startswith("Nobody"):
                 return found
 

@@ -315,7 +315,7 @@ def test_a_fork_server_that_does_not_answer_is_done_without(
     peer = Peer("robot1", incarnation=1)
     pids = [team.start_process(peer) for _ in range(2)]
     assert [asyncio.run(wait_for_end(pid)) for pid in pids] == [1, 1], "for want of a mission"
-    assert said == ["the process that forks peers is gone: those started from now on take seconds longer"]
+    assert said == ["the process that forks peers has ended: restarting a peer will take seconds longer"]
     heads = [line for line in logged(tmp_path, "robot1") if line.startswith("---")]
     assert sorted(heads) == sorted(f"--- robot1, incarnation 1, process {pid}" for pid in pids)
     assert not exists(server.pid)

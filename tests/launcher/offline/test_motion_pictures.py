@@ -104,9 +104,9 @@ def test_a_diagram_is_written_with_what_it_explains(tmp_path: Path) -> None:
     text = (tmp_path / "pair.svg").read_text(encoding="utf-8")
     for words in (
         "discs overlap",
-        "boxes around that",
+        "bounding boxes of overlaps",
         "no line of sight",
-        "whoever is late",
+        "if either is late",
         "robot 2: metres of its 7.7",
     ):
         assert f"<!-- {words}" in text or words in text, words
@@ -114,7 +114,7 @@ def test_a_diagram_is_written_with_what_it_explains(tmp_path: Path) -> None:
     far = Schedule(["a", "b"], [TimedPath([(1, 1), (2, 1)], [0, 1]), TimedPath([(9, 1), (9, 7)], [0, 6])], 0.2)
     draw_coordination(open_room, far, (0, 1), ("a", "b"), tmp_path / "far.svg", "far")
     text = (tmp_path / "far.svg").read_text(encoding="utf-8")
-    for words in ("discs overlap", "no line of sight", "whoever is late"):
+    for words in ("discs overlap", "no line of sight", "if either is late"):
         assert words not in text
     with pytest.raises(picture.BadPicture, match="give a name that ends so"):
         draw_coordination(open_room, far, (0, 1), ("a", "b"), tmp_path / "far.bmp", "far")

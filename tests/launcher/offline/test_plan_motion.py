@@ -66,7 +66,7 @@ def test_words_and_pictures_of_a_motion(tmp_path: Path) -> None:
     result = sightline(*TEAM, "--picture", str(files[0]), "--diagram", "agent-4", str(files[1]))
     assert result.exit_code == 0, result.output
     assert "  certified base, agent, " in result.stdout
-    assert "are one network throughout, and no discs overlap, whoever is late" in result.stdout
+    assert "stay connected, and no discs overlap, even if robots are late" in result.stdout
     for name in ("agent", "robot 4"):
         assert f"  {name:9} " in result.stdout
     assert f"Diagram: {files[1]}" in result.stdout
@@ -96,7 +96,7 @@ def test_of_a_base_that_sees_nobody_nothing_is_said_to_be_certified() -> None:
     robots = [word for place in places for word in ("--robot", place)]
     result = sightline("plan", "room3", "--base", "10,36", "--agent", "70,10", *robots)
     assert (
-        "\n  certified no discs overlap, whoever is late; nothing of sight, as the base sees nobody before\n"
+        "\n  certified no discs overlap, even if robots are late; no link is certified, as the base starts with none\n"
         in result.stdout
     )
 
@@ -119,11 +119,11 @@ def test_robots_that_are_sent_to_one_place_stand_beside_each_other() -> None:
     [
         (
             ["--diagram", "1-9", "d.svg"],
-            "--diagram: '1-9' is no pair; write A-B with two of base, agent, 1, 2, 3, 4",
+            "--diagram: '1-9' is not a pair; write A-B with two of base, agent, 1, 2, 3, 4",
         ),
         (["--diagram", "base-agent", "d.svg"], "base stays where it is; choose two of agent, "),
         (["--diagram", "1-2", "d.bmp"], "--diagram d.bmp: cannot draw '.bmp'"),
-        (["--agent-from", "70,9"], "--agent-from is given 2 times for 1 agent"),
+        (["--agent-from", "70,9"], "--agent-from is given 2 times for 1 person"),
         (["--robot", "20.8,33.8"], "overlaps --robot"),
         (["--agent-from", "0,0", "--agent", "74,35"], "--agent-from [0, 0] is inside a wall"),
     ],

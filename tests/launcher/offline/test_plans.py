@@ -127,11 +127,11 @@ def test_words_say_what_the_bound_is_of_and_how_to_need_fewer() -> None:
     whole, idle, chain = (
         sightline(*ROOM3, *ROBOTS, *options).stdout for options in ([], ["--idle"], ["--search", "chain"])
     )
-    assert "4 relays (3 would do), 0 idle; --idle leaves robots out; cost" in whole
-    assert "for any plan that leaves no robot out; reached: this is the least" in whole
+    assert "4 relays (3 would suffice), 0 idle; --idle leaves robots out; cost" in whole
+    assert "for any plan that leaves no robot out; reached: this plan is optimal" in whole
     for text in (idle, chain):
         assert "leaves" not in text
-        assert "for any plan; reached: this is the least" in text
+        assert "for any plan; reached: this plan is optimal" in text
 
 
 def test_robots_take_the_places_that_are_nearest_together() -> None:
@@ -179,27 +179,30 @@ def test_speed_makes_seconds_of_metres_and_a_deadline_forbids() -> None:
         (["--vertices", "3"], "of --vertices 3 only 1 can be robots; give at least 5"),
         ([*ROBOTS, "--robots", "5"], "leave out --robots"),
         ([*ROBOTS, "--deadline", "5"], "give --speed"),
-        ([*ROBOTS, "--jump-penalty", "5"], "say --movement adjacency"),
-        ([*ROBOTS, "--movement", "adjacency"], "say --placements cells"),
-        ([*ROBOTS, "--agent", "30,45", "--search", "chain"], "joins one agent, and there are 2"),
+        ([*ROBOTS, "--jump-penalty", "5"], "add --movement adjacency"),
+        ([*ROBOTS, "--movement", "adjacency"], "--placements cells"),
+        ([*ROBOTS, "--agent", "30,45", "--search", "chain"], "joins one person, and there are 2"),
         (["--robot", "12,36"], "--robot was given 1 time; give at least 3"),
         (["--robot", "0,0"], "--robot [0, 0] is inside a wall"),
-        (["--robot", "north"], "--robot: 'north' is no place"),
-        (["--spacing", "1", "--placements", "cells"], "--spacing is of points"),
+        (["--robot", "north"], "--robot: 'north' is not a position"),
+        (["--spacing", "1", "--placements", "cells"], "--spacing applies only to points"),
         (["--spacing", "0.01"], "a spacing of 0.01 m makes about"),
         (["--spacing", "0"], "--spacing 0.0 is out of range"),
-        (["--weights", "combined"], "say --placements cells"),
+        (["--weights", "combined"], "--placements cells"),
         (["--placements", "cells", "--area-weight", "2"], "normalised weights have no coefficients"),
         (["--placements", "cells", "--robot-penalty", "many"], "give a number, 'pairwise' or 'fewest'"),
-        (["--placements", "cells", "--max-bitangent", "5"], "say --decomposition aspect"),
+        (["--placements", "cells", "--max-bitangent", "5"], "add --decomposition aspect"),
         (["--agent", "0,0"], "--agent [0, 0] is inside a wall"),
-        (["--agent", "30,45", *ROBOTS, "--search", "fixed"], "say --search exact"),
+        (["--agent", "30,45", *ROBOTS, "--search", "fixed"], "use --search exact"),
         (["--link", "base-agent"], "give --robot X,Y"),
-        ([*ROBOTS, "--link", "base-5"], "--link: 'base-5' is no link; write A-B with two of base, agent, 1, 2, 3, 4"),
+        (
+            [*ROBOTS, "--link", "base-5"],
+            "--link: 'base-5' is not a link; write A-B with two of base, agent, 1, 2, 3, 4",
+        ),
         ([*ROBOTS, *LINE, "--link", "1-agent"], "--link 1-agent joins what is joined already"),
         ([*ROBOTS, *LINE[2:]], "no --link joins agent to the base station"),
         ([*ROBOTS, *LINE[:-2]], "no --link joins agent to the base station"),
-        ([*ROBOTS, *LINE, "--search", "chain"], "leave out --link, or say --search one-edge"),
+        ([*ROBOTS, *LINE, "--search", "chain"], "leave out --link, or use --search one-edge"),
     ],
 )
 def test_what_cannot_be_planned_is_refused_in_a_sentence(options: list[str], words: str) -> None:
@@ -224,7 +227,7 @@ def test_a_map_says_what_it_asks_for_and_what_it_costs() -> None:
     assert facts["forecast"]["cells"] == pytest.approx(facts["cells"], rel=0.2)
     text = sightline("map", "room3").stdout
     assert "any two of 98 cells need at most 7 relays" in text
-    assert "need at most 4 relays; other places at most 2 more" in text
+    assert "need at most 4 relays; other positions need at most 2 more" in text
 
 
 def test_a_map_says_how_many_robots_hold_an_agent_whatever_it_does(tmp_path: Path) -> None:
@@ -237,7 +240,7 @@ def test_a_map_says_how_many_robots_hold_an_agent_whatever_it_does(tmp_path: Pat
     assert "lookout" in picture.read_text(encoding="utf-8")
     text = sightline(*asked).stdout
     assert f"at least {team['needed']} robot" in text
-    assert f"{team['enough']} robots at 1 m/s can hold the agent whatever it does" in text
+    assert f"{team['enough']} robots at 1 m/s can keep contact on any path" in text
     assert answer("map", "room1")["team"] is None
     assert "give it, too" in sightline("map", "room1", "--speed", "1").stderr
 
@@ -279,7 +282,7 @@ def test_pictures_show_movement_and_idle_robots(tmp_path: Path) -> None:
     for picture, robots in zip(pictures, ([], [*ROBOTS, "--idle"]), strict=True):
         assert sightline(*ROOM3, *robots, "--picture", str(picture)).exit_code == 0
     still, moving = (picture.read_text() for picture in pictures)
-    for words in ("start", "robot that stays", "lines of sight before", "lines of sight after", "seconds, if nobody"):
+    for words in ("start", "robot that stays", "lines of sight before", "lines of sight after", "seconds, if no robot"):
         assert f"<!-- {words}" in moving, words
         assert f"<!-- {words}" not in still
     assert "<!-- line of sight -->" in still
@@ -301,7 +304,7 @@ def test_the_present_tree_is_the_one_that_is_given() -> None:
     places = [crossed["base"], *(robot["to"] for robot in reversed(crossed["robots"])), crossed["agents"][0]]
     assert crossed["links"] == [list(link) for link in pairwise(places)]
     assumed, told = (sightline(*ROOM3, *ROBOTS, "--search", "one-edge", *links).stdout for links in ([], LINE))
-    assert "base-1 1-2 2-3 3-4 4-agent, taken for the present tree; give --link for another" in assumed
+    assert "base-1 1-2 2-3 3-4 4-agent, assumed to be the present tree; give --link for another" in assumed
     assert "base-1 1-2 2-3 3-4 4-agent\n" in told
 
 
@@ -371,18 +374,18 @@ def test_many_agents_are_joined_as_the_refusal_advises() -> None:
     arguments = ["plan", "room3", "--base", "10,36", *MANY, "--agent", "70,10"]
     refused = sightline(*arguments)
     assert refused.exit_code == 2
-    assert "room3.json: 26 agents and the base station on" in refused.stderr
-    assert "say --method takahashi-matsuyama or --method mst" in refused.stderr
+    assert "room3.json: 26 persons and the base station on" in refused.stderr
+    assert "use --method takahashi-matsuyama or --method mst" in refused.stderr
     for method in ("takahashi-matsuyama", "mst"):
         plan = answer(*arguments, "--method", method)
         check_tree(plan)
         assert not plan["relays_needed_is_least"]
         enough = answer(*arguments, "--method", method, "--robots", str(len(plan["relays"])))
         assert enough["spares"] == 0
-    assert "the least is not known" in sightline(*arguments, "--method", "mst").stdout
+    assert "the minimum is not known" in sightline(*arguments, "--method", "mst").stdout
     few = sightline(*arguments, "--method", "mst", "--robots", "1")
     assert few.exit_code == 2
     assert f"give --robots {len(plan['relays'])}" in few.stderr
     size = sightline(*arguments, "--vertices", "40")
     assert size.exit_code == 2
-    assert "leave out --vertices, and say --method takahashi-matsuyama" in size.stderr
+    assert "leave out --vertices, and use --method takahashi-matsuyama" in size.stderr

@@ -27,4 +27,4 @@ def test_two_ways_outlive_any_relay() -> None:
         assert len(plan["relays"]) + len(plan["routers"]) == len(net) - 2
         assert len(plan["relays"]) >= 2 * answer(*ROOM3)["relays_needed"] - len(plan["routers"])
     words = sightline(*ROOM3, "--redundancy", "2", "--robots", "5").output
-    assert "two ways to the agent need" in " ".join(words.split())
+    assert "two chains to the person need" in " ".join(words.split())

@@ -54,11 +54,11 @@ def test_the_page_says_what_the_summary_says_and_takes_all_else_for_text() -> No
         if len(text) < 60 and text != "Decisions that changed the links":
             assert text in summary
     assert f"{100 * run.metrics.since_first_deployment.chain_connected:.1f} %" in page.texts
-    assert "all others obeyed robot1 after 1.20 s; base was back after 4.0 s" in page.texts
+    assert "all other peers followed robot1 after 1.20 s; base was back after 4.0 s" in page.texts
     assert {*page.links} == {"break1"}
     assert 'class="base gone"' in source
     assert "break1" in page.ids
-    assert "Base or agent was gone; no single robot of the team could have joined them." in " ".join(page.texts)
+    assert "Base was down; no single robot could have closed the gap." in " ".join(page.texts)
 
 
 def test_the_strip_is_as_long_as_the_chain_held() -> None:
@@ -73,13 +73,13 @@ def test_the_strip_is_as_long_as_the_chain_held() -> None:
 @pytest.mark.parametrize(
     ("changes", "records", "says"),
     [
-        ({"announces": False}, a_mission()[:0], "Nobody ever measured a range to the agent"),
+        ({"announces": False}, a_mission()[:0], "No peer ever measured a range to the person"),
         ({"announces": False}, [*tracks("base", (3.0, 9.0))], "The chain was never made."),
-        ({"announces": True}, [*tracks("base", (3.0, 9.0)), *tracks("agent", (1.0, 1.0))], "announced its place"),
+        ({"announces": True}, [*tracks("base", (3.0, 9.0)), *tracks("agent", (1.0, 1.0))], "announced their position"),
         (
             {"announces": False, "agent_simulated": False},
             [entry for entry in a_mission() if entry[1] != "agent"],
-            "Dashed: where the team took the agent to be.",
+            "Dashed: the person's estimated path.",
         ),
     ],
     ids=["nothing recorded", "no agent", "announces", "person without a program"],

@@ -23,22 +23,22 @@ def test_the_latest_estimate_and_decision_before_the_moment_count() -> None:
     assert (believed.region_m2, believed.off_m, believed.planned_s) == (4.0, pytest.approx(0.3), 1.0)
     assert (believed.relays, believed.missing) == (2, {"robot1": pytest.approx(2.0)})
     assert describe_belief(believed) == (
-        "the team placed the agent in a region of 4.0 m² that contained it (its middle was 0.3 m from the agent); "
-        "not yet at the places that the leader had wanted for 1.0 s: robot1 (2.0 m)"
+        "the estimate covered 4.0 m² and contained the person (its centre was 0.3 m off); "
+        "relays had not yet reached the positions ordered 1.0 s earlier: robot1 (2.0 m)"
     )
     arrived = belief_at(trace, 4.9)
     assert arrived is not None and arrived.missing == {}
-    assert describe_belief(arrived).endswith("all relays stood at the places that the leader had wanted for 2.9 s")
+    assert describe_belief(arrived).endswith("all relays were at the positions ordered 2.9 s earlier")
     alone = belief_at(trace, 6.0)
     assert alone == TeamBelief(region_m2=4.0, off_m=pytest.approx(2.0224, abs=1e-4), inside=True, planned_s=1.0)
     assert describe_belief(alone).endswith("the leader had ordered no relay for the last 1.0 s")
-    assert describe_belief(TeamBelief(region_m2=1.0)).endswith("; nobody had planned yet")
+    assert describe_belief(TeamBelief(region_m2=1.0)).endswith("; no leader had planned yet")
 
 
-@pytest.mark.parametrize(("near_x", "said"), [(3.0, "contained it"), (13.0, "missed it")])
+@pytest.mark.parametrize(("near_x", "said"), [(3.0, "contained"), (13.0, "missed")])
 def test_a_region_whose_middle_is_far_may_contain_the_agent_or_not(near_x: float, said: str) -> None:
     pieces = an_estimate(3.0, center=(23.0, 5.0), rings=(around(near_x, 5.0), around(43.0, 5.0)))
     records = [*tracks("agent", lambda time_s: (time_s, 5.0)), (3.0, "base", pieces)]
     believed = belief_at(MissionTrace.of(records, make_mission()), 3.0)
     assert believed is not None
-    assert f"that {said} (its middle was 20.0 m from the agent)" in describe_belief(believed)
+    assert f"and {said} the person (its centre was 20.0 m off)" in describe_belief(believed)

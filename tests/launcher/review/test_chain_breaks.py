@@ -28,8 +28,8 @@ def test_a_relay_that_drives_on_leaves_the_agent_behind() -> None:
     assert one.stood_s == 0.0
     assert "chain broken" in shown(metrics)
     assert describe_break(one) == (
-        f"{one.at_s:.1f} s, for {one.lasted_s:.1f} s: robot1 went out of sight of agent; "
-        f"robot1 was {one.short_m:.1f} m short of where it would have kept the chain"
+        f"{one.at_s:.1f} s, for {one.lasted_s:.1f} s: robot1 went out of sight of the person; "
+        f"robot1 was {one.short_m:.1f} m from a position that would have closed the gap"
     )
 
 
@@ -53,13 +53,13 @@ def test_a_relay_that_is_gone_is_named() -> None:
     (one,) = judge([*records, *tracks("robot1", (1.0, 1.0), 0.0, 4.0)]).chain_breaks
     assert (one.link, one.moved) == (("base", "robot1"), ())
     assert one.late == "robot2"
-    assert describe_break(one).startswith("4.1 s, for 5.9 s: base or robot1 was gone; robot2 was ")
+    assert describe_break(one).startswith("4.1 s, for 5.9 s: robot1 was down; robot2 was ")
 
 
 def test_where_one_robot_is_not_enough_that_is_said() -> None:
     one = ChainBreak(at_s=1.0, lasted_s=2.0, link=("a", "b"), moved=("a", "b"))
     assert describe_break(one) == (
-        "1.0 s, for 2.0 s: a and b lost sight of each other; no single robot of the team could have joined them"
+        "1.0 s, for 2.0 s: a and b lost sight of each other; no single robot could have closed the gap"
     )
 
 

@@ -146,7 +146,7 @@ def test_overlaps_of_robots_are_failures_and_those_of_an_agent_that_walked_are_n
     records = [*tracks("base", (1.0, 1.0)), *tracks("robot1", (3.0, 1.0)), *tracks("robot2", (3.0, 1.3))]
     metrics = judge([*records, *tracks("agent", (3.0, 1.0))])
     assert [contact.peers for contact in metrics.overlaps] == [("robot1", "robot2")]
-    assert metrics.failures == ("robot1 and robot2 overlapped 1 time, 10.0 s in all",)
+    assert metrics.failures == ("robot1 and robot2 overlapped 1 time, 10.0 s in total",)
     assert {frozenset(contact.peers) for contact in metrics.agent_contacts} == {
         frozenset(("agent", "robot1")),
         frozenset(("agent", "robot2")),
@@ -177,15 +177,15 @@ def test_who_moved_towards_whom_tells_contacts_apart(
     metrics = judge([*records, *tracks("robot2", (1.0, 9.0))])
     (contact,) = metrics.agent_contacts
     assert (metrics.robot_drove, metrics.agent_walked) == (((contact,), ()) if drove else ((), (contact,)))
-    seconds = f"{contact.seconds:.1f} s in all"
-    assert metrics.failures == ((f"robot1 drove into agent 1 time, {seconds}",) if drove else ())
+    seconds = f"{contact.seconds:.1f} s in total"
+    assert metrics.failures == ((f"robot1 drove into the person 1 time, {seconds}",) if drove else ())
 
 
 def test_driven_metres_are_counted_for_each_of_the_agent() -> None:
     records = [*tracks("base", (1.0, 1.0)), *tracks("robot1", stops(1.0, 1.0, 6.0)), *tracks("robot2", (1.0, 9.0))]
     metrics = judge([*records, *tracks("agent", lambda time_s: (1.0, 3.0 + 0.2 * time_s))])
     assert metrics.driven_per_agent_metre == pytest.approx(6.0 / 2.0)
-    assert "3.0 m for each metre of the agent's way" in shown(metrics)
+    assert "3.0 m per metre that the person walked" in shown(metrics)
     assert judge([*records, *tracks("agent", (1.0, 3.0))]).driven_per_agent_metre is None
 
 
@@ -226,7 +226,7 @@ def test_certificates_count_for_as_long_as_their_motions() -> None:
     assert (metrics.plans, metrics.motions) == (2, 4)
     assert metrics.certified == CertifiedShares(seconds=8.0, agent=0.25, team=0.625, chain=0.875)
     assert metrics.agent_certain == 0.25  # plans are due every half second
-    assert "2 plans, 2 revisions; certified as one network 62.5 % of" in shown(metrics)
+    assert "2 plans, 2 revisions; base station and robots certified to stay connected 62.5 % of" in shown(metrics)
 
 
 def test_distance_is_that_of_the_path_and_restarts_are_no_journeys() -> None:
@@ -277,7 +277,7 @@ def test_relays_that_others_replace_are_counted(chains: list[tuple[str, ...]], e
     records = [entry for peer in ("base", "agent", "robot1", "robot2") for entry in tracks(peer, (1.0, 1.0))]
     metrics = judge([*records, *(decide(float(number), number, relays) for number, relays in enumerate(chains, 1))])
     assert metrics.relay_exchanges == exchanged
-    assert f"{exchanged} relays exchanged for another robot" in shown(metrics)
+    assert f"{exchanged} relays replaced by another robot" in shown(metrics)
 
 
 def test_a_run_that_never_began_has_no_shares_and_no_faults() -> None:
@@ -292,7 +292,7 @@ def test_figures_survive_json_and_can_be_shown() -> None:
     records += [decide(1.0, 1, ()), decide(2.0, 2, ("robot1",), changed=True)]
     for metrics in (judge(records), judge([])):
         assert msgspec.json.decode(msgspec.json.encode(metrics), type=Metrics) == metrics
-        assert "agent-base chain connected" in shown(metrics)
+        assert "in contact (chain connected)" in shown(metrics)
         assert f"{100 * metrics.whole_run.chain_connected:.1f} %" in shown(metrics)
 
 
@@ -305,9 +305,7 @@ def test_who_woke_latest_is_told_with_what_is_usual() -> None:
     figures = judge(records).lateness
     assert figures is not None
     assert (figures.count, figures.median_s, figures.p99_s, figures.max_s) == (200, 0.001, 0.001, 0.030)
-    assert "woke at most 1.0 ms late 99 % of the time; the latest was robot2 by 30 ms, near 7 s" in shown(
-        judge(records)
-    )
+    assert "99 % woke at most 1.0 ms late; the worst was robot2 with 30 ms, near 7 s" in shown(judge(records))
     assert "control loops" not in shown(judge([])), "in virtual time nobody is late"
     assert "too slow" not in shown(judge(records))
     assert "too slow for this team" in shown(judge([*records, (8.0, "base", Lateness(late_s=(0.7,) * 5))]))

@@ -61,7 +61,7 @@ def test_an_agent_outside_of_a_set_is_a_failure() -> None:
     in_the_hole = an_estimate(5.5, rings=(around(5.5, 5.0), around(5.5, 5.0, HOLE)))
     found = figures(*both(4.5), (5.0, "base", outside), (5.5, "base", in_the_hole))
     assert found is not None and found.contained == 0.5
-    assert failures_of(found) == ("the agent was outside of 50.00 % of the sets that are to contain it, last at 5.5 s",)
+    assert failures_of(found) == ("the person was outside 50.00 % of the estimates, last at 5.5 s",)
 
 
 def test_a_place_between_two_samples_of_the_track_is_judged_with_care() -> None:

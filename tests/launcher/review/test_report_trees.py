@@ -34,5 +34,5 @@ def test_a_proposal_takes_few_lines_that_name_all_its_links_and_says_why_it_was_
     cells = " ".join(cell.strip() for line in lines[4:-1] if (cell := line.split("│")[3]))
     assert cells == (
         "base–robot5, robot5–robot4, robot4–agent instead of base–robot4 "
-        "base–robot5 given up: robot5 refuses: a wall is between"
+        "base–robot5 aborted: robot5 refuses: a wall is between"
     ), paper.getvalue()

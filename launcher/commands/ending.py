@@ -1,0 +1,49 @@
+"""How ``demo``, ``run``, ``simulate`` and ``review`` end: with the verdict, the files, and the failures."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Final
+
+from launcher.terminal import complain, tell
+from launcher.wording import counted
+
+if TYPE_CHECKING:
+    from launcher.review.conclusion import MeasuredRun
+    from launcher.review.verdict import MeasuredMissions
+    from launcher.scenario_file.run_folder import RunFolder
+
+REPORT: Final = "report.html"
+"""The page in the folder of a run."""
+
+MOST_FAILURES: Final = 3
+"""Lines for failures. With eight of the verdict, three for files and an empty one, an ending has at most 15."""
+
+
+def print_verdict(missions: MeasuredMissions, files: Sequence[tuple[str, str]] = ()) -> None:
+    """Print the verdict, and below it where to find more: a heading and a text for each line."""
+    from launcher.review.verdict import tell_verdict
+
+    tell("")
+    for heading, text in (*tell_verdict(missions), *files):
+        tell(f"{heading:10} {text}")
+
+
+def print_failures(failures: Sequence[str], *, verbose: bool) -> None:
+    """Print on stderr what must not happen and did: all of it if verbose, else the first."""
+    if not verbose and len(failures) > MOST_FAILURES:
+        first = failures[: MOST_FAILURES - 1]
+        failures = [*first, f"and {counted(len(failures) - len(first), 'more failure')}; the details list all"]
+    for failure in failures:
+        complain(failure)
+
+
+def conclude_with_report(folder: RunFolder) -> MeasuredRun:
+    """Merge and measure the recordings of a run that has ended, and write its report into its folder."""
+    from launcher.pages.run_page import RunPage
+    from launcher.review.conclusion import conclude_run
+
+    run = conclude_run(folder)
+    page = RunPage(folder.path.resolve().name, run, complete=True).write()
+    (folder.path / REPORT).write_text(page, encoding="utf-8")
+    return run

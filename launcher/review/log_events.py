@@ -1,0 +1,59 @@
+"""Groups the log lines of all peers into events, so that an event which six peers report counts once."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass
+from itertools import islice
+from typing import Final
+
+from agents.records import LogLine
+
+SAME_EVENT_S: Final = 3.0
+"""Peers notice an event at different times, because each of them waits for a timeout of its own."""
+
+_NUMBER: Final = re.compile(r"(?<![\w.-])-?\d+(\.\d+)?")
+"""A measured value. The digits of a name, such as ``robot3``, do not match."""
+
+
+@dataclass
+class LogEvent:
+    """An event, with the time and the text of its first log line, and all peers that logged it."""
+
+    at_s: float
+    text: str
+    peers: list[str]
+
+
+def find_events(logs: Iterable[tuple[float, str, LogLine]], level: str) -> list[LogEvent]:
+    """The events of one log level, by time.
+
+    Lines are one event if different peers wrote them within :data:`SAME_EVENT_S`, and their texts differ at most in
+    measured values. A peer that repeats its own line reports a new event.
+
+    Args:
+        logs: mission time in seconds, peer and line; by time.
+        level: such as ``warning``.
+    """
+    events: list[LogEvent] = []
+    latest: dict[str, LogEvent] = {}
+    for at_s, peer, line in logs:
+        if line.level != level:
+            continue
+        kind = _NUMBER.sub("", line.text)
+        event = latest.get(kind)
+        if event is None or at_s - event.at_s > SAME_EVENT_S or peer in event.peers:
+            latest[kind] = event = LogEvent(at_s, line.text, [])
+            events.append(event)
+        event.peers.append(peer)
+    return events
+
+
+def describe_first(events: Iterable[LogEvent], most: int) -> tuple[str, ...]:
+    """A line for each of the first events. An event that recurs is listed once, so that it leaves room for others."""
+    lines: dict[str, str] = {}
+    for event in events:
+        who = event.peers[0] if len(event.peers) == 1 else f"{len(event.peers)} peers"
+        lines.setdefault(event.text, f"{event.at_s:.2f} s, {who}: {event.text}")
+    return tuple(islice(lines.values(), most))

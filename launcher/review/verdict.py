@@ -1,0 +1,123 @@
+"""The verdict of one mission, or of several that differ in their seeds: a few lines on how it went."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from statistics import fmean
+from typing import Final, TypeAlias
+
+from launcher.review.chain_breaks import describe_cause
+from launcher.review.figures_in_words import OVERLOADED_S
+from launcher.review.report import Metrics, Shares
+from launcher.wording import counted
+
+MeasuredMissions: TypeAlias = Mapping[int, Metrics]
+"""Seed → the figures of that mission. It is not empty."""
+
+_UNKNOWN: Final = "unknown, because the true position of a real person is not known"
+
+
+def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
+    """At most eight lines, each a heading and a text. The first gives the share of the time in contact."""
+    return [*_contact(missions), *_leader(missions), *_troubles(missions)]
+
+
+def counted_shares(metrics: Metrics) -> tuple[Shares, str]:
+    """The shares of time by which a mission is judged, and the words for that time. The search is not part of it."""
+    if metrics.since_found is not None:
+        return metrics.since_found, "the time since the person was found"
+    if metrics.since_first_deployment is not None:
+        return metrics.since_first_deployment, "the time since the first deployment"
+    return metrics.whole_run, "the time"
+
+
+def _contact(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    shares = {seed: counted_shares(metrics) for seed, metrics in missions.items()}
+    held = {seed: share.chain_connected for seed, (share, _) in shares.items() if share.chain_connected is not None}
+    if not held:
+        yield "Contact", _UNKNOWN
+        return
+    # If the person had to be found in any mission, the words are those of that mission.
+    share, period = shares[max(missions, key=lambda seed: missions[seed].since_found is not None)]
+    text = f"{100.0 * fmean(held.values()):.1f} % of {period}"
+    worst = min(held, key=held.__getitem__)
+    if len(missions) == 1:
+        yield "Contact", f"{text} ({held[worst] * share.seconds:.1f} of {share.seconds:.1f} s)"
+    else:
+        yield "Contact", f"{text} (mean of {len(missions)} missions)"
+        yield "Worst", f"{100.0 * held[worst]:.1f} % with seed {worst}"
+    yield "Start", _start(missions)
+    yield from _breaks(missions)
+
+
+def _start(missions: MeasuredMissions) -> str:
+    """When the person was found, and when contact began. The time between the two counts as no break."""
+    found_s = [metrics.found_s for metrics in missions.values() if metrics.found_s is not None]
+    made_s = [metrics.chain_made_s for metrics in missions.values() if metrics.chain_made_s is not None]
+    for times_s, never in ((found_s, "the person was never found"), (made_s, "contact was never made")):
+        if missed := len(missions) - len(times_s):
+            return never if len(missions) == 1 else f"{never} in {missed} of {len(missions)} missions"
+    at = "at" if len(missions) == 1 else "by"
+    if any(metrics.since_found is not None for metrics in missions.values()):
+        return f"the person was found {at} {max(found_s):.1f} s, and was in contact {at} {max(made_s):.1f} s"
+    return f"contact began {at} {max(made_s):.1f} s"
+
+
+def _breaks(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    breaks = [(seed, one) for seed, metrics in missions.items() for one in metrics.chain_breaks or ()]
+    if breaks:
+        seed, longest = max(breaks, key=lambda found: found[1].lasted_s)
+        which = f"{len(breaks)}; the longest" if len(breaks) > 1 else "1; it"
+        when = f"at {longest.at_s:.1f} s{_with_seed(missions, seed)}"
+        yield "Breaks", f"{which} lasted {longest.lasted_s:.1f} s, {when}: {describe_cause(longest)}"
+    elif any(metrics.chain_made_s is not None for metrics in missions.values()):
+        yield "Breaks", "none"
+
+
+def _leader(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """A line if a fault took a leader away."""
+    takeovers = [takeover for metrics in missions.values() for takeover in metrics.takeovers]
+    took_s = [takeover.took_s for takeover in takeovers if takeover.took_s is not None]
+    if len(takeovers) == 1:
+        yield "Leader", _takeover(next(metrics for metrics in missions.values() if metrics.takeovers))
+    elif takeovers:
+        parts = [f"lost {len(takeovers)} times"]
+        if took_s:
+            parts.append(f"all followed the next leader within {max(took_s):.1f} s")
+        if failed := len(takeovers) - len(took_s):
+            parts.append(f"{counted(failed, 'time')} the team did not agree on a leader again")
+        yield "Leader", "; ".join(parts)
+
+
+def _takeover(metrics: Metrics) -> str:
+    """The only takeover of a mission. Peers that are cut off follow the new leader later than it is elected."""
+    (one,) = metrics.takeovers
+    lost = f"{one.before} was lost at {one.at_s:.1f} s"
+    if one.took_s is None:
+        return f"{lost}; the team did not agree on a leader again"
+    begins_s = (term.from_s - one.at_s for term in metrics.reigns if term.peer == one.after and term.from_s >= one.at_s)
+    leads = "led again" if one.after == one.before else "took over"
+    elected_s = min(begins_s, default=one.took_s)
+    return f"{lost}; {one.after} {leads} after {elected_s:.1f} s, and all followed after {one.took_s:.1f} s"
+
+
+def _troubles(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """What the logs hold, what else deserves a look, and whether anything happened that must not happen."""
+    every = missions.values()
+    warnings, errors = sum(metrics.warnings for metrics in every), sum(metrics.errors for metrics in every)
+    yield "Log", f"{counted(warnings, 'warning')}, {counted(errors, 'error')}"
+    notes = []
+    if hits := sum(contact.episodes for metrics in every for contact in metrics.wall_contacts or ()):
+        notes.append(f"robots hit a wall {counted(hits, 'time')}")
+    if troubles := sum(len(metrics.driver_troubles) for metrics in every):
+        notes.append(f"drivers reported {counted(troubles, 'fault')}")
+    if any(metrics.lateness is not None and metrics.lateness.p99_s > OVERLOADED_S for metrics in every):
+        notes.append("the host was too slow for this team")
+    if notes:
+        yield "Note", "; ".join(notes)
+    failures = sum(len(metrics.failures) for metrics in every)
+    yield "Failures", str(failures or "none")
+
+
+def _with_seed(missions: MeasuredMissions, seed: int) -> str:
+    return f" with seed {seed}" if len(missions) > 1 else ""
