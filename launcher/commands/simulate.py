@@ -163,11 +163,10 @@ def _compare(results: dict[int, Metrics]) -> Any:
     from launcher.review.verdict import counted_shares
 
     table = Table(
-        *("seed", "person visible", "contact", "team", "relays", "swaps", "driven", "per metre"),
-        *("overlaps", "robot drove", "person walked"),
+        *("seed", "seen", "contact", "team", "relays", "swaps", "driven", "per\nmetre"),
+        *("robots\noverlap", "robot\ndrove", "person\nwalked"),
         box=None,
         pad_edge=False,
-        padding=(0, 0, 0, 1),
     )
     rows = []
     for seed, metrics in results.items():
@@ -192,10 +191,10 @@ def _compare(results: dict[int, Metrics]) -> Any:
     table.add_row("mean", *_cells(mean))
     searched = any(one.since_found is not None for one in results.values())
     table.caption = (
-        f"person visible, contact, whole team connected: % of the time since "
+        f"seen (the person), contact, team (all connected): % of the time since "
         f"{'the person was found' if searched else 'the first deployment'}; swaps: relays replaced by another robot; "
-        "driven: by all robots, in total and per metre that the person walked; overlaps: of two robots; robot drove, "
-        "person walked: into the other"
+        "driven: by all robots, in total and per metre that the person walked; robot drove, person walked: "
+        "into the other"
     )
     return table
 

@@ -99,7 +99,7 @@ class RunPage:
         if shares.chain_connected is None:
             yield "unknown", "time in contact: the true position of a real person is not known"
         else:
-            yield f"{100.0 * shares.chain_connected:.1f} %", f"of {period}, the person was in contact"
+            yield f"{100.0 * shares.chain_connected:.1f} %", f"in contact, as a share of {period}"
         if metrics.since_found is not None:
             yield f"{metrics.found_s:.1f} s", "until the person was found"
         if metrics.chain_breaks:

@@ -14,6 +14,7 @@ from launcher.pages.map_sheet import MapSheet
 from launcher.pages.moment_picture import draw_peer
 from launcher.pages.page_style import HUES
 from launcher.pages.timeline import estimates_of_one, ticks_of
+from launcher.wording import in_prose
 
 if TYPE_CHECKING:
     from launcher.review.chain_breaks import ChainBreak
@@ -78,7 +79,7 @@ class WaysPicture:
         """A box for each way, to switch it off, and the rules of style that do so."""
         boxes = "".join(
             f'<label style="--c:{self._colours[trail.peer]}"><input type="checkbox" checked id="of{place}">'
-            f"{escape(trail.peer)}</label>"
+            f"{escape(in_prose(trail.peer))}</label>"
             for place, trail in enumerate(self._trails)
         )
         rules = "".join(

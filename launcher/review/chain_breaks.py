@@ -197,7 +197,8 @@ def describe_break(one: ChainBreak) -> str:
     if one.short_m is None:
         missing = "no single robot could have closed the gap"
     else:
-        missing = f"{one.late} was {one.short_m:.1f} m from a position that would have closed the gap"
+        short = f"{one.short_m:.1f} m" if one.short_m >= 0.05 else "less than 0.1 m"
+        missing = f"{one.late} was {short} from a position that would have closed the gap"
         if one.stood_s is not None and one.stood_s >= 0.5:
             missing += f", and had stood still for {one.stood_s:.1f} of the last {BEFORE_S:g} s"
     believed = "" if one.believed is None else f"; {describe_belief(one.believed)}"
