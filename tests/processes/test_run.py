@@ -208,7 +208,8 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
         return re.search(pattern, (run.folder / "state.txt").read_text()) is not None
 
     wait_for(
-        lambda: shows(r"(base|robot1|robot2) leads; held for .* person in a region .* heard 0\.\d s ago"), "the state"
+        lambda: shows(r"(base|robot1|robot2) leads; connected for .* person in a region .* heard 0\.\d s ago"),
+        "the state",
     )
 
     def order(*words: str) -> str:

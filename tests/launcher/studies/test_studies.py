@@ -120,7 +120,7 @@ def test_a_path_that_is_faster_than_stated_is_named_as_the_cause(made, monkeypat
     monkeypatch.setattr(drawing, "DOTS_PER_IN", 40)
     data = read_range_data(made)  # it goes at up to 0.79 m/s
     slow = ranges.study_target(made / "slow", data, 0.4, None, lambda _: None)
-    assert re.search(r"path is at up to 0\.7\d m/s, faster than v, .*: say --speed 0\.9\n", slow)
+    assert re.search(r"path is at up to 0\.7\d m/s, faster than v, .*: use --speed 0\.9\n", slow)
     assert "too small" not in slow
     assert "path is at up to" not in ranges.study_target(made / "right", data, 0.9, None, lambda _: None)
 
