@@ -205,4 +205,4 @@ class Membership:
 def _why_present(before: Presence, restarted: bool) -> str:
     if before is Presence.UNKNOWN:
         return "first message received"
-    return "contact restored after a restart" if restarted else "contact restored"
+    return "contact restored after a restart" if restarted else "its messages arrive"
