@@ -50,15 +50,15 @@ DIALECT: Final = "https://json-schema.org/draft/2020-12/schema"
 SPEAKERS: Final = {
     "heartbeat": ("every peer", "at `heartbeat_hz`, unless it has sent `state` or `intent` since the last one was due"),
     "state": ("base station, robots", "at `control_hz`, and with every change of progress"),
-    "intent": ("an agent that announces", "at `control_hz`"),
-    "goal": ("an operator", "once, then repeated until the agent replies"),
-    "goal_reply": ("agent", "for each goal"),
-    "deployment": ("the leader", "with every decision; repeated while it holds"),
+    "intent": ("`agent`, if the person announces a route", "at `control_hz`"),
+    "goal": ("an operator", "once, then repeated until `agent` replies"),
+    "goal_reply": ("`agent`", "for each goal"),
+    "deployment": ("the leader", "with every decision; repeated while it is in force"),
     "vote_request": (
         "candidates, and the leader",
-        "eight times in a lease; the leader four times if all answer, sixteen times if too few do",
+        "eight times per lease; the leader sends four if all voters reply, and sixteen if too few do",
     ),
-    "vote": ("every peer, to the asker", "for each vote request"),
+    "vote": ("every peer, to the requester", "for each vote request"),
     "topology": ("the leader", "four times a second, and with every change"),
     "confirmation": (
         "base station, robots",
@@ -66,19 +66,19 @@ SPEAKERS: Final = {
     ),
     "auction": ("the leader", "before a plan by auction; repeated until it closes"),
     "bid": ("base station, robots", "for each auction"),
-    "range_request": ("base station, robots", "at `ranging.rate_hz`, if the agent does not announce"),
-    "range_reply": ("an agent that does not announce, to the asker", "for each request from within its line of sight"),
+    "range_request": ("base station, robots", "at `ranging.rate_hz`, if the person announces no route"),
+    "range_reply": ("`agent`, to the requester", "for each request from a position with line of sight"),
     "ranges": ("base station, robots", "with each range measured, and when another peer lacks some"),
     "range_digest": ("base station, robots", "once a second"),
-    "range_base": ("base station, robots", "when another peer lacks ranges that nobody keeps any more"),
-    "estimate": ("the leader; the base station while nobody leads", "twice a second"),
-    "chain": ("the same", "twice a second, and with every change"),
-    "alarm": ("the same", "twice a second"),
+    "range_base": ("base station, robots", "when another peer lacks ranges that no peer stores any more"),
+    "estimate": ("the leader; the base station while there is no leader", "twice a second"),
+    "chain": ("as for `estimate`", "twice a second, and with every change"),
+    "alarm": ("as for `estimate`", "twice a second"),
     "map": ("base station", "once; later it answers queries for this key"),
     "order": ("an operator", "once, then repeated until the leader replies"),
     "order_reply": ("the leader", "for each order"),
 }
-"""Kind → who says it, how often."""
+"""Kind → its publisher, and how often it is published."""
 
 PARTS: Final = (
     "Authority", "Progress", "OrderedMotion", "MemberWay", "Placement", "Router", "ChainReason", "Term", "Warrant",
@@ -95,15 +95,16 @@ PAGE: Final = """\
 
 Every peer is a zenoh peer. All that it publishes under `<team>/{version}` is JSON (encoding `application/json`).
 To listen or to send a goal you need zenoh and a JSON reader; [examples](../../examples/README.md) do both.
-Connect to each peer that you want to hear: `runs/<name>/mission.json` lists their endpoints. One connection suffices
+Connect to each peer whose messages you want: `runs/<name>/mission.json` lists their endpoints. One connection suffices
 if the peers [relay messages](../relaying.md).
 
-How does the mission stand? [estimate](#estimate), [chain](#chain) and [alarm](#alarm) say it without the map; the other
-messages are those by which the team works.
+[estimate](#estimate), [chain](#chain) and [alarm](#alarm) give the state of the mission, and you need no map to read
+them. The other messages coordinate the team. The person's peer is named `agent`.
 
-A team with [keys](../keys.md) hears only who has one, and each message bears a signature beside the payload.
+A team with [keys](../keys.md) accepts only senders that have a key. Each message then carries a signature beside the
+payload.
 
-A program that moves a robot's body speaks with that robot alone: [its messages](bodies.md).
+A program that drives a robot exchanges [its own messages](bodies.md) with that robot's peer.
 
 ## Keys
 
@@ -111,13 +112,13 @@ A program that moves a robot's body speaks with that robot alone: [its messages]
 
 `<team>`, `<peer>`, `<to>` and `<name>` are up to 32 lower-case letters, digits and `_`, a letter first; no peer is
 called `{operator}`. Peers ignore a message whose `sender` is not the one in its key. A key that ends in `<to>`
-addresses one peer; you hear these messages too if you subscribe to `<team>/{version}/**`. *Latest only*: each message
+addresses one peer; a subscriber to `<team>/{version}/**` receives these messages too. *Latest only*: each message
 replaces the one before, so a slow reader may skip to the last. The mission file states the rates.
 
-## Asking
+## Queries
 
-A latecomer need not wait for repetitions. Every peer answers queries on its own keys with its latest message of each
-standing kind, if that is at most {stands_for:g} seconds old: {standing}.
+A subscriber that joins late need not wait for repetitions. Every peer answers queries on its own keys with its latest
+message of each of these kinds, if that is at most {stands_for:g} seconds old: {standing}.
 
 ```python
 config = zenoh.Config()
@@ -127,10 +128,10 @@ with zenoh.open(config) as session:
         print(reply.ok.key_expr, json.loads(reply.ok.payload.to_bytes())["body"])
 ```
 
-The answers are the original messages, with their keys, `incarnation` and `sequence`. Peers ask in the same way when
+The answers are the original messages, with their keys, `incarnation` and `sequence`. Peers query in the same way when
 they see another peer's liveliness token.
 
-The map is said only once, and stays true: ask for `<team>/{version}/*/map` at any time.
+The map is published only once, and never changes: query `<team>/{version}/*/map` at any time.
 
 ## Envelope
 
@@ -138,8 +139,8 @@ Each payload is one envelope ([schema]({envelope}.schema.json)), at most {limit}
 
 {envelope_fields}
 
-Messages can be lost or arrive twice, and kinds can overtake one another. To tell old from new, compare (`incarnation`,
-`sequence`) with the last message of the same sender *and kind*.
+Messages can be lost or arrive twice, and messages of different kinds can arrive out of order.
+To tell old from new, compare (`incarnation`, `sequence`) with the last message of the same sender *and kind*.
 
 ## Bodies
 
@@ -155,19 +156,19 @@ Messages can be lost or arrive twice, and kinds can overtake one another. To tel
 
 ## Versions
 
-The `{version}` in the keys and `schema` in the envelope are one number. It rises when a change would mislead an older
-reader: when a field goes, or changes its meaning. New kinds, and new fields with a default, come without a new number.
-So ignore kinds and fields that you do not know, as the peers do, and subscribe to `{version}` only.
+The `{version}` in the keys and `schema` in the envelope are one number. It increases when a change would mislead an
+older reader: when a field is removed, or changes its meaning. New kinds, and new fields with a default, come without a
+new number. So ignore kinds and fields that you do not know, as the peers do, and subscribe to `{version}` only.
 """
 
 
 BODIES_PAGE: Final = """\
-# Messages of a robot's body
+# Messages between a robot and its driver program
 
 `make docs` writes this page from `protocol/messages/bodies.py`: change it there.
 
 A robot with the driver `zenoh` is moved by a program of your own ([how](../drivers.md#a-program-in-any-language)).
-Program and driver have a connection of their own. They publish plain JSON, without an envelope, under `{key}`.
+The program and the driver have their own connection. They publish plain JSON, without an envelope, under `{key}`.
 
 {messages}
 """
@@ -228,7 +229,12 @@ def _page() -> str:
         rows.append((f"`{_key(kind)}`", speaker, f"{rate}{latest}", f"[{_first_sentence(body)}](#{kind})"))
     alive = keys.Address("<team>", "<peer>", keys.ALIVE).key
     rows.append(
-        (f"`{alive}`", "every peer", "a liveliness token", "Its process is up: gone at its end, or 1 s after a cut")
+        (
+            f"`{alive}`",
+            "every peer",
+            "a liveliness token",
+            "Gone when the peer exits, or 1 s after its link is cut",
+        )
     )
     bodies = [
         f"### {kind}\n\n{_plain(inspect.getdoc(body) or '')} [Schema]({kind}.schema.json).\n\n"
@@ -245,7 +251,7 @@ def _page() -> str:
         for name, meaning in _aliases()
     ]
     return PAGE.format(
-        keys=_table(("key", "who", "how often", "what"), rows),
+        keys=_table(("key", "publisher", "rate", "content"), rows),
         operator=keys.OPERATOR,
         version=keys.VERSION,
         standing=", ".join(f"`{kind}`" for kind in BODIES if kind in messages.STANDING_KINDS),

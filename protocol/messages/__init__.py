@@ -1,7 +1,7 @@
-"""What do the peers say to one another?
+"""The messages that peers exchange.
 
-Start with :mod:`protocol.messages.envelope`, which defines what all messages share. One file for each subject holds the
-bodies. This package exports everything.
+Start with :mod:`protocol.messages.envelope`, which defines what all messages share. Each other file holds the message
+bodies of one subject. This package exports everything.
 """
 
 from protocol.messages.bodies import (

@@ -1,6 +1,6 @@
-"""What a robot's peer and a program that moves its body say to each other (docs/drivers.md); never sent to the team.
+"""Messages between a robot's peer and the program that drives the robot (docs/drivers.md).
 
-These messages have no envelope: the key names robot and kind, and only the two are connected.
+They are never sent to the team, and have no envelope: the key names the robot and the kind.
 """
 
 from __future__ import annotations
@@ -13,46 +13,47 @@ from protocol.messages.wire_types import Coordinate, Count, Extent, Name, Point,
 
 
 class BodyPose(msgspec.Struct, frozen=True, kw_only=True):
-    """Where the body is. Send it at least ten times a second: after a second of silence the body counts as lost."""
+    """The robot's pose. Send it at least ten times a second: after one second without it, the robot counts as lost."""
 
     x_m: Coordinate
     y_m: Coordinate
     heading_rad: float | None = None
     """Counter-clockwise from the x axis."""
     error_m: Extent = 0.0
-    """Greatest distance between this place and where the body truly is."""
+    """Upper bound on the distance between this position and the true one."""
     blocked: Text = ""
-    """What keeps the body from going on; empty if nothing does."""
+    """What blocks the robot, in words; empty if nothing does."""
 
 
 class BodyRange(msgspec.Struct, frozen=True, kw_only=True):
-    """Its radio has measured a distance. Send it at once."""
+    """A range that the robot's radio has measured. Send it at once."""
 
     range_m: Extent
     bound_m: Extent
     """The true distance lies in [range_m - bound_m, range_m + bound_m]."""
     to: Name = "agent"
-    """The person, or a team member that stands."""
+    """The other end of the range: the person (``agent``), or a team member that stands still."""
 
 
 class BodyWaypoints(msgspec.Struct, frozen=True, kw_only=True):
-    """Follow this way, which replaces the one before. Sent about ten times a second while the robot is to drive."""
+    """A path to follow, which replaces the previous one. Sent about ten times a second while the robot is to drive."""
 
     number: Count
-    """Rises with every ``waypoints`` and ``stop``, even if the robot's peer is started again. Ignore what has a lower
-    one than you have obeyed."""
+    """Increases with every ``waypoints`` and ``stop`` message, also across restarts of the robot's peer. Ignore a
+    message whose number is lower than that of one you have obeyed."""
     way: Annotated[tuple[Point, ...], msgspec.Meta(min_length=1)]
-    """Its next waypoints. Keep to the straight lines between them, and stand at the last one."""
+    """The next waypoints. Follow the straight lines between them, and stop at the last one."""
     speed_m_s: Extent
-    """The greatest speed."""
+    """The maximum speed."""
     valid_for_s: Seconds
-    """Then stand, unless there has been another message."""
+    """Stop after this time, unless a newer message has arrived."""
 
 
 class BodyStop(msgspec.Struct, frozen=True, kw_only=True):
-    """Stand as soon as possible, without leaving the way. Repeated while the robot is to stand."""
+    """Stop as soon as possible, without leaving the path. Repeated while the robot is to stand still."""
 
     number: Count
+    """Counted together with ``number`` of ``waypoints``."""
 
 
 BodyMessage: TypeAlias = BodyPose | BodyRange | BodyWaypoints | BodyStop

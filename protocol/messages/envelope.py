@@ -85,7 +85,7 @@ BODIES: dict[str, type[MessageBody]] = {
 """Kind → body."""
 
 OPERATORS_KINDS: Final = frozenset({"goal", "order"})
-"""Kinds that operators say, and nobody else."""
+"""Kinds that only operators publish."""
 
 PERIODIC_KINDS: Final = frozenset(
     {
@@ -104,7 +104,7 @@ STANDING_KINDS: Final = frozenset(
 """Kinds that are repeated, so that late joiners hear them soon. A query for them is answered at once."""
 
 LASTING_KINDS: Final = frozenset({"map"})
-"""Kinds that are said once, as they stay true. A query that names them is answered for as long as the sender runs."""
+"""Kinds that are published once, because they stay true. The sender answers queries for them as long as it runs."""
 
 STANDS_FOR_S: Final = 2.0
 """A standing message that has not been repeated for so long is void. Each standing kind is repeated at least once a
@@ -115,17 +115,18 @@ class Envelope(msgspec.Struct, frozen=True, kw_only=True):
     """One message as it is sent."""
 
     schema: Literal[1] = SCHEMA_VERSION
-    """Version of all that follows."""
+    """Version of the message format."""
     sender: Name
-    """The speaker; the key names it too."""
+    """The peer or operator that published the message. The key names it too."""
     incarnation: Count
-    """Number of the sender's process. Each later process of the same name has a greater one: a count of restarts, or
+    """Number of the sender's process. Each later process of the same name has a higher number: a count of restarts, or
     the start time in milliseconds since 1970."""
     sequence: Count
-    """Rises by one with every message of an incarnation, whatever its kind."""
+    """Increases by one with every message of an incarnation, whatever its kind."""
     sent_at_s: float
     """Seconds since 1970-01-01 UTC by the sender's clock. Peers do not follow steps of the wall clock during a run."""
     body: AnyBody
+    """The content. Its field ``kind`` says which body it is."""
 
     @property
     def kind(self) -> str:
@@ -148,7 +149,7 @@ class _AskingEnvelope(msgspec.Struct, frozen=True):
 
 
 class MalformedMessage(ValueError):
-    """A payload is no envelope of this schema; the text says why."""
+    """A payload is not an envelope of this schema; the text says why."""
 
 
 def kind_of(body: MessageBody) -> str:

@@ -1,4 +1,4 @@
-"""Messages about who leads: votes, and what every order bears (docs/election.md)."""
+"""Messages of the leader election: votes, and the fencing token that every order carries (docs/election.md)."""
 
 from __future__ import annotations
 
@@ -10,94 +10,98 @@ from protocol.messages.wire_types import Correlation, Count, MessageBody, Name, 
 
 
 class Authority(msgspec.Struct, frozen=True, kw_only=True):
-    """Who gave an order, and in which sequence. Of two orders the later one counts: compare (epoch, sequence)."""
+    """Identifies an order. Of two orders, the one with the higher (epoch, sequence) is valid."""
 
     epoch: Count
+    """Number of the leader's term."""
     leader: Name
+    """The leader that gave the order."""
     sequence: Count
-    """Rises with every order of an epoch, repetitions included."""
+    """Increases with every order of an epoch, repetitions included."""
 
 
 class Term(msgspec.Struct, frozen=True, kw_only=True):
-    """The time in which one leader leads. No two leaders share an epoch."""
+    """One leader's term of office. No two leaders share an epoch."""
 
     epoch: Count
     leader: Name
     incarnation: Count
-    """Incarnation of the leader's process: if it is started again, it has to be elected again."""
+    """Incarnation of the leader's process. A leader that restarts has to be elected again."""
 
 
 class LastHeard(msgspec.Struct, frozen=True, kw_only=True):
-    """The latest mark that the sender had heard from a peer."""
+    """The latest mark that the leader has received from a peer."""
 
     peer: Name
     mark: Correlation
+    """The ``mark`` in that peer's ``vote``."""
     age_s: Seconds = 0.0
-    """How long before this message the sender had heard it."""
+    """How long before sending this message the leader received the mark."""
 
 
 class Warrant(msgspec.Struct, frozen=True, kw_only=True):
-    """Tells each receiver, by its own clock, how long to obey an order.
+    """A fencing token. It tells each receiver how long it may obey an order, by the receiver's own clock.
 
-    Find your own mark in ``marks``, and remember when you sent it. From that moment on, obey for nine tenths of the sum
-    of ``lease_s`` and the mark's ``age_s``. Without a mark of your present incarnation, do not obey at all. Since time
-    counts from your mark, a delayed order runs out sooner, not later.
+    The receiver finds its own mark in ``marks``, and looks up when it sent that mark. From that time on, it obeys for
+    0.9 times the sum of ``lease_s`` and the mark's ``age_s``. If no mark is from its current incarnation, it does not
+    obey at all. Because time counts from the receiver's own mark, a delay in the network cannot extend an order.
     """
 
     lease_s: Seconds
-    """Rest of the leader's lease when it sent the order, by its own clock and with its safety margin."""
+    """The time left of the leader lease when the order was sent, by the leader's clock and less its safety margin."""
     marks: Annotated[tuple[LastHeard, ...], msgspec.Meta(max_length=64)]
 
 
 class VoteRequest(MessageBody, frozen=True, kw_only=True, tag="vote_request"):
-    """Promise me the lease of this epoch, or renew your promise. Sent in rounds by leaders and candidates."""
+    """Asks the voters to grant or renew the leader lease for an epoch. Leaders and candidates send it in rounds."""
 
     epoch: Count
     correlation: Correlation
-    """Names this round."""
+    """Identifies this round."""
     warrant: Warrant | None = None
-    """Of a peer that leads; none of one that only stands for leader."""
+    """The leader's fencing token; null if the sender is only a candidate."""
     canvass: bool = False
-    """Promise nothing yet, but say whether you would."""
+    """True for a pre-vote: the voter only says whether it would grant the lease."""
     withdrawn: bool = False
-    """The sender has not won. It will not lead in this epoch or an earlier one: promises for these are void. Needs no
-    answer."""
+    """True if the sender has lost the election. It will not lead in this epoch or an earlier one, so votes for those
+    epochs are void. No reply is needed."""
 
 
 class Instruction(msgspec.Struct, frozen=True, kw_only=True):
-    """What an operator has ordered. It stands until it is taken back."""
+    """An operator's order. It stays in force until it is taken back."""
 
     what: Literal["hold", "go", "leave", "meet", "go_on"]
-    """``hold``: stand where you are. ``go``: the robot goes to ``place``, and stays there. ``leave``: the robot leaves
-    the team, for repair or because it is needed elsewhere; it stands, and the others neither need it nor miss it.
-    ``meet``: the team makes its chain to ``place``, where the agent will come; when it is there, the team follows it as
-    usual. ``go_on``: take back what was ordered last."""
+    """``hold``: stop and stay. ``go``: the robot drives to ``place`` and stays there. ``leave``: the robot leaves the
+    team, for example for repair; it stops, and the team plans without it and raises no alarm about it. ``meet``: the
+    team builds its chain to ``place`` and waits there for the person, then follows the person as usual. ``go_on``: take
+    back the last order."""
     robot: Name | None = None
-    """Whom it concerns; null: the whole team."""
+    """The robot that the order is for; null: the whole team."""
     place: Point | None = None
-    """Where to go."""
+    """The goal position, for ``go`` and ``meet``."""
 
 
 class Instructed(msgspec.Struct, frozen=True, kw_only=True):
-    """The instructions that stood when a peer last took an order."""
+    """The operator's instructions that were in force when a peer last accepted an order from the leader."""
 
     authority: Authority
-    """Of the first order with these instructions."""
+    """Identifies the leader's first order that carried these instructions."""
     instructions: Annotated[tuple[Instruction, ...], msgspec.Meta(max_length=64)] = ()
 
 
 class Vote(MessageBody, frozen=True, kw_only=True, tag="vote"):
-    """The answer to a :class:`VoteRequest`. Peers without a vote answer, too: they need their mark in warrants."""
+    """The reply to a ``vote_request``. Peers without a vote reply too, so that warrants contain their marks."""
 
     candidate: Name
     correlation: Correlation
     granted: bool
-    """Whether the voter promises the lease: it promises none to others for one lease from now on. In answer to a
-    canvass: whether it would."""
+    """Whether the voter grants the lease. If so, it grants none to another peer for the length of one lease. In reply
+    to a pre-vote: whether it would grant the lease."""
     promise: Term | None = None
-    """The voter's last promise, which is on its disk. Of a peer without a vote: the term that it obeyed last."""
+    """The last term that the voter has voted for and stored on disk. A peer without a vote gives the last term that it
+    followed."""
     mark: Correlation
-    """Chosen by the voter, a new one whenever time has passed. It comes back in warrants."""
+    """A nonce that the voter renews whenever time has passed. The leader returns it in warrants."""
     instructed: Instructed | None = None
-    """What operators have ordered, as far as the voter knows; null: nothing yet. A new leader goes on with the latest
-    that a voter of its majority knows."""
+    """The operator's instructions as far as the voter knows them; null: none yet. A new leader continues with the
+    latest instructions that any voter of its majority knows."""

@@ -1,4 +1,4 @@
-"""Messages about bodies: where they are and go, and where the leader wants them (docs/motion.md)."""
+"""Messages about motion: the positions and paths of all members, and the leader's deployment (docs/motion.md)."""
 
 from __future__ import annotations
 
@@ -23,7 +23,10 @@ from protocol.messages.wire_types import (
 
 
 class Heartbeat(MessageBody, frozen=True, kw_only=True, tag="heartbeat"):
-    """The sender's event loop is alive. Sent at ``heartbeat_hz`` unless the sender has reported its body since."""
+    """Shows that the sender's event loop is alive.
+
+    It is sent at ``heartbeat_hz``, unless the sender has published ``state`` or ``intent`` meanwhile.
+    """
 
     role: RoleName
     mode: Mode
@@ -36,197 +39,211 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     velocity: Point
     mode: Mode
     target: Point | None = None
+    """The position that the robot is driving to."""
     path: tuple[Point, ...] = ()
-    """The rest of its way to ``target``, from ``position`` on."""
+    """The remaining path from ``position`` to ``target``."""
     behind: tuple[Point, ...] | None = None
-    """The way that a robot has come, the latest place first: there it may go back if nobody leads it. Said about once a
-    second; none in between."""
+    """The path that the robot has travelled, latest position first. Without a leader, the robot may retreat along it.
+    Included about once a second, and null otherwise."""
     obeying: Authority | None = None
-    """The latest order that the sender has heard."""
+    """The latest order that the sender has received."""
     progress: Progress | None = None
-    """Its progress in the motion that it has accepted; none if it has accepted none."""
+    """The robot's progress in the motion that it has accepted; null if it has accepted none."""
     refusing: Text = ""
-    """Why it does not accept the motion of the order that it obeys. It goes on with the motion that it accepted before,
-    as far as that was released. Empty if it accepts, or has not judged yet."""
+    """Why the robot refuses the motion in the current order. It then continues its previous motion, as far as that was
+    released. Empty if the robot accepts the motion, or has not checked it yet."""
     heading_rad: float | None = None
-    """Counter-clockwise from the x axis, if the robot's body has a heading and says it."""
+    """Counter-clockwise from the x axis; null if the robot reports no heading."""
     lost: bool = False
-    """The robot does not know where it is, and stands. ``position`` is where it was last. Count it as not heard since
-    then."""
+    """True if the robot is not localised, and has stopped. ``position`` is its last known position. Treat the robot as
+    out of contact since then."""
     hears: tuple[Name, ...] | None = None
-    """Whom the sender has heard within the last second, over nobody. Said about once a second where peers pass on what
-    they hear; none in between, and where radio reaches everybody."""
+    """The peers that the sender has received directly within the last second. Included about once a second if peers
+    relay messages, and null otherwise."""
 
 
 class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
-    """State and way of an agent that *announces* them. Sent at ``control_hz``."""
+    """State and route of a person who announces them. Sent at ``control_hz``."""
 
     position: Point
     velocity: Point
     mode: Mode
     goal: Point | None = None
     path: tuple[Point, ...] = ()
-    """The rest of its way to ``goal``, from ``position`` on."""
+    """The remaining route from ``position`` to ``goal``."""
 
 
 class Goal(MessageBody, frozen=True, kw_only=True, tag="goal"):
-    """Go there. Sent by an operator to the agent, again and again until it replies."""
+    """Sends a simulated person to a position. The operator repeats it until the peer ``agent`` replies."""
 
     goal: Point
     correlation: Correlation
 
 
 class GoalReply(MessageBody, frozen=True, kw_only=True, tag="goal_reply"):
-    """The agent's answer to a :class:`Goal`; the same again if the goal is repeated."""
+    """The reply of the peer ``agent`` to a ``goal``. A repeated goal gets the same reply."""
 
     correlation: Correlation
     accepted: bool
     reason: Text = ""
+    """Why the goal was refused."""
 
 
 class Progress(msgspec.Struct, frozen=True, kw_only=True):
     """A robot's progress in the team's motion."""
 
     epoch: Count
-    """Epoch of the order that it has accepted."""
+    """Epoch of the order that the robot has accepted."""
     plan: Count
-    """Plan that it has accepted."""
+    """Number of the plan that the robot has accepted."""
     revision: Count
-    """Revision that it has accepted; it knows no other stages."""
+    """Revision that the robot has accepted. It knows the stages of this revision only."""
     finished: Count
-    """Number of stages that it has finished: all below this one."""
+    """The robot has finished all stages with a number below this one."""
     retreat: Count | None = None
-    """The robot has turned back since nobody leads. It is not beyond the beginning of this stage, and will not go
-    forward in this plan again. None if it has not turned."""
+    """Set if the robot has begun to retreat because the team has no leader. The robot is not past the beginning of this
+    stage, and will not drive forward in this plan again. Otherwise null."""
     stays_at: Point | None = None
-    """The robot is held up at this place of its way, and goes no farther before it accepts another revision. That may
-    end its released stages here. None if it may drive on."""
+    """Set if the robot is held up at this position on its path. It drives no farther until it accepts another revision,
+    which may end its released stages here. Null if the robot may drive on."""
 
 
 class MemberWay(msgspec.Struct, frozen=True, kw_only=True):
-    """The way of one member of a motion, cut into stages."""
+    """The path of one member of a motion, divided into stages."""
 
     member: Name
-    """A robot, the base station or the agent."""
+    """A robot, the base station or the person."""
     radius_m: Extent
-    """Radius of its disc; 0 for a member that is in nobody's way."""
+    """Radius of the member's disc; 0 for a member that is no obstacle to others."""
     speed_m_s: Extent
-    """Its greatest speed."""
+    """The member's maximum speed."""
     waypoints: Annotated[tuple[Point, ...], msgspec.Meta(min_length=1, max_length=1000)]
-    """Corners of its way, which is straight between them; a single one if it stands."""
+    """The waypoints, joined by straight lines. A member that does not move has a single waypoint."""
     stages: Annotated[tuple[Count, ...], msgspec.Meta(min_length=2, max_length=1001)]
-    """Index of the waypoint at which each stage begins, and of the one at which the last stage ends: from 0 to the last
-    waypoint, never falling. A stage that begins and ends at one waypoint is a stop."""
+    """For each stage, the index of the waypoint where it begins, followed by the index where the last stage ends. The
+    indices run from 0 to the last waypoint, and never decrease. In a stage that begins and ends at the same waypoint,
+    the member waits."""
     scheduled: bool = True
-    """Whether it waits for the others, and they for it. Otherwise it may be anywhere on its way at any time."""
+    """Whether the member and the other scheduled members wait for each other. An unscheduled member may be anywhere on
+    its path at any time."""
 
 
 class OrderedMotion(msgspec.Struct, frozen=True, kw_only=True):
-    """The ways of all members, in stages.
+    """The paths of all members, divided into stages.
 
-    Nobody begins stage n + 2 before all scheduled members have finished stage n, unless it keeps clear of those behind,
-    and the network holds meanwhile.
+    A robot begins stage n + 2 only after all scheduled members have finished stage n. It may begin earlier if it stays
+    clear of the members that lag behind, and the network stays connected meanwhile.
 
-    Stages are numbered from 0 in each plan. A message contains those from ``first_stage`` on. A new plan follows an
-    order to hold. Within a plan, a revision changes only stages that have not been released, or ends those of a robot
-    where that has said it stays.
+    Stages are numbered from 0 in each plan. A message contains the stages from ``first_stage`` on. A new plan follows
+    an order to hold. Within a plan, a revision changes only stages that have not been released. It may also end a
+    robot's released stages at the position that the robot has reported in ``stays_at``.
     """
 
     plan: Count
-    """Number of the plan in this epoch; rises each time that motion starts afresh after a hold."""
+    """Number of the plan in this epoch. It increases each time that motion starts anew after a hold."""
     revision: Count
-    """Rises within a plan with every change of its stages."""
+    """Increases within a plan with every change of its stages."""
     first_stage: Count
     """Number of the first stage in this message. All members have finished the stages before."""
     released: Annotated[int, msgspec.Meta(ge=-1, le=2**53 - 1)]
-    """Number of the last stage that may be begun; ``first_stage`` - 1 if none of this message may. Never falls."""
+    """Number of the last stage that robots may begin; ``first_stage`` - 1 if no stage of this message is released. It
+    never decreases."""
     ways: Annotated[tuple[MemberWay, ...], msgspec.Meta(min_length=1, max_length=64)]
-    """The way of each member. All have the same number of stages."""
+    """The path of each member. All paths have the same number of stages."""
     connection: Connection
-    """What the leader certifies about lines of sight in these stages."""
+    """The connectivity that the leader certifies for these stages."""
     joined: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
-    """The members that stay in one network if ``connection`` is ``joined``."""
+    """The members that stay connected if ``connection`` is ``joined``."""
     takes_back: bool = False
-    """Whether a robot that is held up may stay where it is, and say so. The leader then answers with a revision."""
+    """Whether a robot that is held up may stop and report that in ``stays_at``. The leader then replies with a
+    revision."""
 
 
 class Placement(msgspec.Struct, frozen=True, kw_only=True):
-    """The place where one robot should stand."""
+    """The goal position of one robot."""
 
     robot: Name
     position: Point
     cell: Count | None = None
-    """Cell of the decomposition; none if placements are points, and for a spare."""
+    """Index of the cell in the map's decomposition; null for a spare, and if the planner uses points instead of
+    cells."""
     spare: bool = False
-    """Whether the chain does not need this robot: it waits until it does."""
+    """True if the chain does not need this robot at present."""
 
 
 class Router(msgspec.Struct, frozen=True, kw_only=True):
-    """A relay that is no robot: it stands where it is, and says nothing itself."""
+    """A fixed relay that is not a robot, and publishes no messages of its own."""
 
     name: Name
     position: Point
 
 
 class ChainReason(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """What a chain was chosen for, how much of that its end sees, and how the chain was found.
+    """What a chain was planned for, how much of that its end sees, and how the chain was found.
 
-    The end is the last relay, or the base station if there is none. It should see the agent where it is, and mostly
-    also where the agent may be some metres on.
+    The end of the chain is the last relay, or the base station if there is no relay. The end should see the person's
+    current position, and usually also the positions that the person may reach within the next few metres.
     """
 
     agent: Point | None = None
-    """Position of the agent, or the middle of its feasible set; none before the first range."""
+    """The person's position, or the centre of the feasible set; null before the first range."""
     estimate_m2: float | None = None
-    """Area of the feasible set; none for an agent that announces its way."""
+    """Area of the feasible set; null for a person who announces a route."""
     ahead_m: Extent = 0.0
-    """How far ahead the chain was chosen for, too: along the announced way, the way to ``way_end``, or any way."""
+    """How far ahead of the person the chain was planned: along the announced route, along the path to ``way_end``, or
+    in every direction."""
     way_end: Point | None = None
-    """End of the one way of an independent agent that the chain was chosen for; none: any way."""
+    """End of the predicted path that the chain was planned for; null: it was not planned for a single path."""
     whole: bool = True
-    """Whether the end sees all places where the agent may be up to there. Otherwise it sees the end of the announced
-    way, or a part of the feasible set."""
+    """Whether the end of the chain sees all positions of the person up to ``ahead_m``. If not, it sees the end of the
+    announced route, or a part of the feasible set."""
     seen: Share = 1.0
-    """How much the end sees of the places that count."""
+    """The fraction of the relevant positions that the end of the chain sees."""
     off_map: bool = False
-    """Whether the agent was outside the map, where no chain leads."""
+    """True if the person was outside the map, where no chain leads."""
     meets: bool = False
-    """Whether the chain is made to a place where the agent will come, as an operator wants it. It ends there."""
+    """True if the chain leads to a meeting point that an operator has ordered, and ends there."""
     searches: bool = False
-    """Whether robots look for an agent that nobody sees: all of them if there are no links, else all but the relays."""
+    """True if robots search for a person who is out of sight. All robots search if the plan has no links; otherwise the
+    relays stay."""
     bidder: Name | None = None
-    """Peer that offered the chain in an auction; none: the leader found it."""
+    """The peer that offered the chain in an auction; null: the leader found it."""
     added: tuple[Name, Name] | None = None
-    """The link that the bidder added to the tree …"""
+    """The link that the bidder added to the tree; null if it kept the tree."""
     removed: tuple[Name, Name] | None = None
-    """… and the one that it removed; none if it kept the tree."""
+    """The link that the bidder removed from the tree; null if it kept the tree."""
     exchanged: tuple[Name, ...] = ()
-    """Robots that took each other's places, so that none has to overtake."""
+    """Robots that swapped goals to avoid overtaking each other."""
 
 
 class Plan(msgspec.Struct, frozen=True, kw_only=True):
-    """Who stands where, and which links make the chain: found by a planner, ordered by a leader, kept by the next."""
+    """The goal positions of the robots, and the links that form the chain.
+
+    A planner computes it, the leader orders it, and the next leader takes it over.
+    """
 
     placements: tuple[Placement, ...]
     """Relays from the base station outward, then spares."""
     edges: tuple[tuple[Name, Name], ...]
-    """Links of the chain, from the base station through relays and routers to the agent; the last one is missing if
-    robots are."""
+    """Links of the chain, from the base station via relays and routers to the person. The last link is missing if there
+    are too few robots."""
     cost: float
     """Virtual cost of the chain's links (thesis eq. 25–26); 0 without a chain."""
     total_cost_m: float | None = None
-    """The cost that the leader minimised, in metres: driving of the relays, and links; none without a chain."""
+    """The cost that the leader minimised, in metres: the relays' driving plus the cost of the links; null without a
+    chain."""
     lower_bound_m: float | None = None
-    """No chain that sees as much as ``why`` says costs less than this. Equal to ``total_cost_m`` if that is proven to
-    be the least."""
+    """Lower bound on the cost of every chain that sees as much as ``why`` states. It equals ``total_cost_m`` if this
+    chain is proven optimal."""
     relays_needed: Count
-    """Least number of relays that joins base station and agent; 0 also if no chain reaches the agent."""
+    """Minimum number of relays that connects the base station to the person; also 0 if no chain can reach the
+    person."""
     why: ChainReason | None = None
-    """Why the leader chose this chain; none if it did not say."""
+    """Why the leader chose this chain; null if it gave no reason."""
     routers: Annotated[tuple[Router, ...], msgspec.Meta(max_length=64)] = ()
-    """Those that the chain runs over, from the base station outward."""
+    """The routers in the chain, from the base station outward."""
     second: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
-    """Spares that make a second way to the agent, from the base station outward. It shares no relay with the chain."""
+    """Spares that form a backup chain to the person, from the base station outward. The two chains share no relay."""
 
     @property
     def relays(self) -> tuple[Placement, ...]:
@@ -247,21 +264,24 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DeploymentOrder(MessageBody, Plan, frozen=True, kw_only=True, tag="deployment"):
-    """The leader's standing order: who goes where and how, and which links make the chain. Repeated while it stands."""
+    """The leader's current order: each robot's goal and path, and the links of the chain.
+
+    The leader repeats it while it is in force.
+    """
 
     authority: Authority
     warrant: Warrant
     """Tells each receiver whether, and for how long, to obey the order."""
     decision: Count
-    """Number of the decision. Repetitions have the same number and higher authority sequences. The next leader
+    """Number of the decision. Repetitions have the same number, and a higher ``authority.sequence``. The next leader
     continues the count."""
     reason: Text
-    """``why`` in words: why this decision replaced the one before."""
+    """``why`` in words: why this decision replaced the previous one."""
     motion: OrderedMotion | None = None
-    """How the robots get there; none: hold where you are. Placements alone send nobody anywhere."""
+    """The paths to the goals; null: all robots hold. Robots never drive on ``placements`` alone."""
     instructions: Annotated[tuple[Instruction, ...], msgspec.Meta(max_length=64)] = ()
-    """What operators have ordered and not taken back. The leader plans with it."""
+    """The operator's orders that are in force. The plan respects them."""
     nodes: Annotated[tuple[Router, ...], msgspec.Meta(max_length=64)] = ()
-    """Nodes that robots have left behind, whether or not the chain runs over them: routers from then on."""
+    """All nodes that robots have dropped, whether or not the chain uses them. They act as routers."""
     drops: Router | None = None
-    """A node that a robot is to leave now, where it stands. Its name begins with the robot's."""
+    """A node that a robot is to drop now, at its current position. The node's name begins with the robot's name."""

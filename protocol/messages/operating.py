@@ -1,4 +1,4 @@
-"""What operators ask of the team, and its answers."""
+"""An operator's orders to the team, and the leader's replies."""
 
 from __future__ import annotations
 
@@ -7,25 +7,25 @@ from protocol.messages.wire_types import Correlation, MessageBody, Text
 
 
 class OperatorOrder(MessageBody, Instruction, frozen=True, kw_only=True, tag="order"):
-    """Do this. Sent by an operator to all peers, again and again until the leader replies."""
+    """An operator's order to the team. The operator sends it to all peers, and repeats it until the leader replies."""
 
     correlation: Correlation
 
 
 class UnreadableOrder(OperatorOrder, frozen=True, kw_only=True, tag="order"):
-    """An order that fits no schema, as it is heard. It is never sent, and gets an answer that says what is wrong."""
+    """A received order that does not fit the schema. It is never sent. The reply to it says what is wrong."""
 
     fault: str
 
 
 class OrderReply(MessageBody, frozen=True, kw_only=True, tag="order_reply"):
-    """The leader's answer to an ``order``; the same again if the order is repeated.
+    """The leader's reply to an ``order``. A repeated order gets the same reply.
 
-    It says yes when a majority of the team knows of the order, so that the next leader keeps to it, too. From then on,
-    ``deployment`` shows it among its ``instructions``, and ``state`` what each robot does.
+    The leader accepts an order once a majority of the team knows it, so that the order survives a change of leader.
+    From then on, ``deployment`` lists the order in ``instructions``, and ``state`` shows what each robot does.
     """
 
     correlation: Correlation
     accepted: bool
     reason: Text = ""
-    """Why not."""
+    """Why the order was refused."""

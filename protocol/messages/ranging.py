@@ -1,4 +1,4 @@
-"""Messages that locate an agent that announces nothing: ranges, and who has which (docs/estimation.md)."""
+"""Messages that locate a person by ranges, and that share those ranges in the team (docs/estimation.md)."""
 
 from __future__ import annotations
 
@@ -10,61 +10,63 @@ from protocol.messages.wire_types import Coordinate, Correlation, Count, Extent,
 
 
 class RangeRequest(MessageBody, frozen=True, kw_only=True, tag="range_request"):
-    """Asks the agent's radio for its distance. Base station and robots send it at ``ranging.rate_hz``.
+    """Asks the person's simulated radio for a range. The base station and the robots send it at ``ranging.rate_hz``.
 
-    The agent's process plays the built-in radio; with a real radio neither this message nor the reply is sent.
+    The peer ``agent`` simulates the radio. With real ranging radios, neither this message nor its reply is sent.
     """
 
     position: Point
-    """Where the sender is. The radio answers only if it is in line of sight of this point, and within reach."""
+    """The sender's position. The radio replies only if it has line of sight to this position, and is within reach."""
     correlation: Correlation
 
 
 class RangeReply(MessageBody, frozen=True, kw_only=True, tag="range_reply"):
-    """The answer to a :class:`RangeRequest`: the distance at the time of the answer."""
+    """The reply to a ``range_request``: the distance at the time of the reply."""
 
     asker: Name
+    """The peer that sent the request."""
     correlation: Correlation
-    """Of the request."""
+    """Copied from the request."""
     range_m: Extent
     bound_m: Extent
     """The true distance lies in [range_m - bound_m, range_m + bound_m]."""
 
 
 class RangeCheck(msgspec.Struct, frozen=True, kw_only=True):
-    """What a radio read to a team member that stood, whose place was known."""
+    """A calibration measurement: a range to a team member that stood still at a known position."""
 
     range_m: Extent
     distance_m: Extent
     """The true distance."""
     hidden: bool = False
-    """Whether a wall was between."""
+    """Whether a wall was between the two radios."""
     answered: bool = True
-    """Whether there was a range at all; if not, `range_m` says nothing."""
+    """Whether a range was measured at all. If not, ``range_m`` has no meaning."""
 
 
 class SharedRange(msgspec.Struct, frozen=True, kw_only=True):
-    """One range, as all peers keep it. (owner, start, number) identifies it."""
+    """One range, as all peers store it. (owner, start, number) identifies it."""
 
     owner: Name
-    """Who measured it."""
+    """The peer that measured the range."""
     start: Count
-    """Incarnation of the process that measured it; a restarted process counts from 0 again."""
+    """Incarnation of the process that measured the range. A restarted process counts from 0 again."""
     number: Count
     """That process's own count of its ranges, from 0."""
     time_s: float
-    """Mission time by the owner's clock; never falls with the number."""
+    """Mission time by the owner's clock. It never decreases as ``number`` increases."""
     anchor: Point
-    """Where the owner was when it measured."""
+    """The owner's position at the time of the measurement."""
     range_m: Extent
     bound_m: Extent
-    """At ``time_s`` the agent's true distance from the anchor differs from ``range_m`` by at most this."""
+    """At ``time_s``, the person's true distance from the anchor differs from ``range_m`` by at most this."""
     checks: Annotated[tuple[RangeCheck, ...], msgspec.Meta(max_length=8)] = ()
-    """Of the same radio, since the owner's range before. If they break ``bound_m``, peers correct its ranges."""
+    """Calibration measurements of the same radio since the owner's previous range. If their errors exceed ``bound_m``,
+    the peers correct that radio's ranges."""
 
 
 class Ranges(MessageBody, frozen=True, kw_only=True, tag="ranges"):
-    """Ranges that others may lack: the sender's new ones, and any that another peer's digest lacks."""
+    """Ranges that other peers may lack: the sender's new ones, and any that are missing from another peer's digest."""
 
     ranges: Annotated[tuple[SharedRange, ...], msgspec.Meta(min_length=1, max_length=64)]
 
@@ -81,10 +83,10 @@ class HeardRanges(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RangeDigest(MessageBody, frozen=True, kw_only=True, tag="range_digest"):
-    """Which ranges the sender has. Peers that have others send them. Sent once a second."""
+    """Lists the ranges that the sender has, so that other peers send the missing ones. Sent once a second."""
 
     clock_s: float
-    """Mission time by the sender's clock; the time stamps of its future ranges are no earlier."""
+    """Mission time by the sender's clock. None of its future ranges will have an earlier time stamp."""
     heard: Annotated[tuple[HeardRanges, ...], msgspec.Meta(max_length=256)]
 
 
@@ -92,13 +94,13 @@ class ConvexPiece(msgspec.Struct, frozen=True, kw_only=True):
     """A convex part of the feasible set."""
 
     corners: Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=16)]
-    """Counter-clockwise, relative to the set's origin."""
+    """The vertices, counter-clockwise, relative to the set's origin."""
     checked_m: Extent
-    """Width of the piece when it was last cut with all remembered rings."""
+    """Width of the piece when it was last intersected with all stored rings."""
 
 
 class Ring(msgspec.Struct, frozen=True, kw_only=True):
-    """The places that agree with one range: the ring between two circles."""
+    """The positions that agree with one range: the annulus between two circles."""
 
     center: Point
     """Relative to the set's origin."""
@@ -108,7 +110,7 @@ class Ring(msgspec.Struct, frozen=True, kw_only=True):
 
 
 Signed: TypeAlias = Coordinate
-"""An error in metres: what a radio read, less the true distance."""
+"""A range error in metres: the measured range minus the true distance."""
 
 Real: TypeAlias = Annotated[float, msgspec.Meta(ge=-1e12, le=1e12)]
 
@@ -116,83 +118,86 @@ Errors: TypeAlias = Annotated[tuple[Signed, ...], msgspec.Meta(max_length=512)]
 
 
 class RadioErrors(msgspec.Struct, frozen=True, kw_only=True):
-    """What one radio's last checks were off."""
+    """The errors of one radio's latest calibration measurements."""
 
     owner: Name
     errors_m: Errors = ()
     span_m: tuple[Signed, Signed] | None = None
-    """The errors that its ranges may have, if they break the stated bound."""
+    """The interval of errors that the radio's ranges may have; null while they keep the stated bound."""
 
 
 class SharedError(msgspec.Struct, frozen=True, kw_only=True):
-    """A Kalman filter that follows the agent and the error that all ranges have in common."""
+    """State of a Kalman filter that tracks the person and the error that all ranges have in common."""
 
     time_s: float
-    """Of its last range."""
+    """Time of the filter's last range."""
     mean: Annotated[tuple[Real, ...], msgspec.Meta(min_length=6, max_length=6)]
-    """Place and velocity of the agent, offset of the ranges, and the share of the distance by which they are longer."""
+    """The person's position and velocity, and the ranges' common offset and relative scale error."""
     covariance: Annotated[tuple[Real, ...], msgspec.Meta(min_length=36, max_length=36)]
-    """Row by row."""
+    """The 6 by 6 covariance matrix, row by row."""
     scatter_m2: Extent
     """Variance of the errors of single ranges."""
     remainders_m: Annotated[tuple[tuple[Extent, Signed, Share], ...], msgspec.Meta(max_length=512)] = ()
-    """Of the last ranges: the distance, what they were off besides, and which share of that is surely their own."""
+    """For each of the latest ranges: the distance, the residual, and the fraction of the residual that is certainly
+    that range's own error."""
     surprises: Annotated[int, msgspec.Meta(ge=0, le=64)] = 0
-    """Number of last ranges in a row that were far off."""
+    """Number of consecutive latest ranges that were far from the prediction."""
 
 
 class KnownRadios(msgspec.Struct, frozen=True, kw_only=True):
-    """What the ranges so far tell of the radios that measured them."""
+    """What the ranges so far have shown about the radios that measured them."""
 
     radios: Annotated[tuple[RadioErrors, ...], msgspec.Meta(max_length=128)] = ()
     hidden_m: Errors = ()
-    """What the last checks through walls were off."""
+    """The errors of the latest calibration measurements through walls."""
     silences: Annotated[int, msgspec.Meta(ge=0, le=8)] = 0
-    """Number of checks through walls without an answer, as far as they are counted."""
+    """Number of calibration measurements through walls that got no reply, counted up to 8."""
     hidden_span_m: tuple[Signed, Signed] | None = None
     unseen: bool = False
-    """Whether a range came from a place that saw nothing of the set."""
+    """Whether a range was measured from a position that had no line of sight to the feasible set."""
     contradictions: Count = 0
-    """A bit for each of the last ranges, the newest lowest: 1 if it agreed with no point of the set."""
+    """One bit for each of the latest ranges, the newest lowest: 1 if the range agreed with no point of the feasible
+    set."""
     counted: Annotated[int, msgspec.Meta(ge=0, le=48)] = 0
-    """Number of these bits."""
+    """Number of valid bits in ``contradictions``."""
     distrusted: bool = False
-    """Whether these were more than outliers explain."""
+    """Whether there were more contradictions than outliers can explain."""
     common: SharedError | None = None
-    """The error that all ranges have in common, as far as it is known;"""
+    """The error that all ranges have in common, as far as it is known."""
     correction: tuple[Signed, Annotated[float, msgspec.Meta(ge=-0.9, le=10.0)], Extent] = (0.0, 0.0, 0.0)
-    """how ranges are read for it: they are too long by an offset and a share, and may be so much further off;"""
+    """The correction for the common error: the offset and the relative amount by which ranges are too long, and the
+    additional error bound."""
     misread: Count = 0
-    """how often that turned out to be false;"""
+    """How often the correction has turned out to be wrong."""
     next_s: float = -1e6
-    """and when it is judged again."""
+    """Mission time at which the correction is checked again."""
 
 
 class RangeBase(MessageBody, frozen=True, kw_only=True, tag="range_base"):
-    """The feasible set after the oldest ranges, which nobody keeps any more.
+    """A snapshot of the feasible set after the oldest ranges, which no peer stores any more.
 
-    Sent to peers that join late or were away for long.
+    It is sent to peers that join late or were out of contact for long.
     """
 
     time_s: float
-    """Time of the last range in the set; the next three fields identify it."""
+    """Time of the last range in the set. The next three fields identify that range."""
     owner: Name
     start: Count
     number: Count
     heard: Annotated[tuple[HeardRanges, ...], msgspec.Meta(max_length=256)]
-    """Which ranges are in the set, or are too old to be added."""
+    """The ranges that are in the set, or are too old to be added."""
     fingerprint: Count
     """Checksum of all ranges in the set."""
     origin: Point
     pieces: Annotated[tuple[ConvexPiece, ...], msgspec.Meta(min_length=1, max_length=512)]
-    """Their union is the set: the agent was in one of them."""
+    """The feasible set is the union of these pieces."""
     rings: Annotated[tuple[Ring, ...], msgspec.Meta(max_length=64)]
-    """Rings of the last ranges; the set is cut with them again as it shrinks."""
+    """Rings of the latest ranges. The set is intersected with them again as it shrinks."""
     rejections: Count
-    """How many of the last ranges in a row have contradicted the set."""
+    """Number of consecutive latest ranges that contradicted the set."""
     anchor: Point | None = None
     """Where the last range was measured; null if that range contradicted the set."""
     slack_m: Extent = 0.0
-    """The agent is within this distance of the region in sight of the anchor."""
+    """The person is within this distance of the region that is visible from the anchor."""
     known: KnownRadios | None = None
-    """What the ranges in the set tell of the radios; null: nothing."""
+    """What the ranges in the set have shown about the radios; null: nothing."""

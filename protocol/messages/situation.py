@@ -1,6 +1,6 @@
-"""What programs outside the team want to know of a mission, without its map (docs/messages/README.md).
+"""Status messages for programs outside the team, which need no map to read them (docs/messages/README.md).
 
-The leader says it, and has seen for itself what it says. While nobody leads, the base station does.
+The leader publishes them from its own observations. While there is no leader, the base station does.
 """
 
 from __future__ import annotations
@@ -14,20 +14,21 @@ from protocol.messages.wire_types import Count, Extent, MessageBody, Name, Named
 
 
 class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
-    """Where the agent may be."""
+    """The region in which the person may be."""
 
     epoch: Count
-    """Epoch of the leader that the sender knows. If two peers speak, believe the one with the greater epoch."""
+    """The latest leader epoch that the sender knows. If two peers publish this message, use the one with the higher
+    epoch."""
     agent: Name
-    """Its name."""
+    """The person's peer name."""
     center: Point | None = None
-    """The middle of the region, or the place of an agent that announces it; null: nothing is known yet."""
+    """The centre of the region, or the position that the person announces; null: nothing is known yet."""
     area_m2: Extent = 0.0
-    """Area of the region; 0 for an agent that announces its place."""
+    """Area of the region; 0 for a person who announces a position."""
     outline: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=1000)] = ()
     """Borders of the region's parts and of their holes. A hole lies within a part."""
     age_s: Seconds | None = None
-    """How long ago anybody ranged the agent, or heard it announce its place. The region has grown since."""
+    """Time since the last range to the person, or the person's last announcement. The region has grown since then."""
 
 
 class ChainLink(msgspec.Struct, frozen=True, kw_only=True):
@@ -35,68 +36,68 @@ class ChainLink(msgspec.Struct, frozen=True, kw_only=True):
 
     ends: NamedEdge
     sees: bool | None
-    """Whether the ends see each other; null: nobody can tell, as an end is not heard, or is somewhere in a region.
-    False also if no radio gets through between them, where peers measure that."""
+    """Whether the two ends see each other. Null: unknown, because an end is out of contact, or its position is known
+    only as a region. Also false if the peers have measured that the link carries no messages."""
     since_s: Seconds
-    """How long that has been so."""
+    """How long ``sees`` has had this value."""
 
 
 class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
-    """Whether lines of sight join the agent to the base station, and who leads."""
+    """Whether the person is in contact with the base station, and which peer leads."""
 
     epoch: Count
     """As in ``estimate``."""
     leader: Name | None
-    """Who leads; null: nobody does, and the base station speaks."""
+    """The leader; null: there is none, and the base station publishes this message."""
     holds: bool | None
-    """Whether lines of sight join the agent to the base station, over the planned links or any other robots; false
-    while the base station is not heard; null: nobody can tell. Links that are too long, or carry nothing, do not
+    """Whether lines of sight connect the person to the base station, via the planned links or any other robots. False
+    while the base station is unreachable. Null: unknown. Links that are too long, or carry no messages, do not
     count."""
     since_s: Seconds
-    """How long that has been so."""
+    """How long ``holds`` has had this value."""
     links: Annotated[tuple[ChainLink, ...], msgspec.Meta(max_length=63)]
-    """The links of the plan, from the base station outward. While robots are on their way, planned links may be out of
-    sight and the chain holds all the same. The link to the agent is missing if there are too few robots for it."""
+    """The planned links, from the base station outward. While robots are moving, a planned link may lack line of sight
+    although the person is in contact. The link to the person is missing if there are too few robots."""
     instructions: Annotated[tuple[Instruction, ...], msgspec.Meta(max_length=64)] = ()
-    """What operators have ordered and not taken back."""
+    """The operator's orders that are in force."""
     last_place: Point | None = None
-    """Where the agent was when it was last ranged or heard; null: never yet;"""
+    """The person's position at the last range or announcement; null: there has been none yet."""
     last_place_s: Seconds | None = None
-    """and how long ago that was."""
+    """The age of ``last_place``."""
     text: Text
-    """All this in words."""
+    """The state of the chain in words."""
 
 
 class Alarm(msgspec.Struct, frozen=True, kw_only=True):
-    """Something that an operator must know. Each pair of ``cause`` and ``who`` occurs once in a message."""
+    """A problem that an operator must know about. Each pair of ``cause`` and ``who`` occurs once in a message."""
 
     cause: Name
-    """Names the kind of trouble for programs: ``chain_broken``, ``link_dead``, ``router_silent``, ``agent_unheard``,
+    """The kind of problem, for programs: ``chain_broken``, ``link_dead``, ``router_silent``, ``agent_unheard``,
     ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``nobody_leads`` or
-    ``few_voters``. There may be others later."""
+    ``few_voters``. Later versions may add more."""
     who: Name | None = None
-    """The robot in trouble; null: it concerns the team."""
+    """The robot that has the problem; null: it concerns the team."""
     text: Text
     """What is wrong. Numbers in it may change while the alarm lasts."""
     remedy: Text
     """What the operator can do."""
     since_s: Seconds
-    """How long ago it began, or, of an alarm that is over, how long it lasted."""
+    """How long the alarm has lasted. For an alarm that has ended, its total duration."""
 
 
 class AlarmReport(MessageBody, frozen=True, kw_only=True, tag="alarm"):
-    """All that is wrong now. Show an alarm when it appears here, and not again while it stays."""
+    """All current alarms. Announce an alarm when it first appears here, and not again while it stays."""
 
     epoch: Count
     """As in ``estimate``."""
     alarms: Annotated[tuple[Alarm, ...], msgspec.Meta(max_length=128)]
-    """The alarms that last, the newest first."""
+    """The active alarms, the newest first."""
     over: Annotated[tuple[Alarm, ...], msgspec.Meta(max_length=128)] = ()
     """Alarms that have ended within the last ten seconds, the newest first."""
 
 
 class MapReport(MessageBody, frozen=True, kw_only=True, tag="map"):
-    """The map of the mission, for pictures: corners are left out that would not show."""
+    """The map of the mission, simplified for drawing."""
 
     name: Text
     outer: Outline
@@ -104,4 +105,4 @@ class MapReport(MessageBody, frozen=True, kw_only=True, tag="map"):
     holes: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=10000)] = ()
     """Walls and other obstacles inside."""
     unexplored: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=10000)] = ()
-    """Space beside the free one that no robot has scanned."""
+    """Regions next to the free space that no robot has scanned."""

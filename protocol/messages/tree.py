@@ -24,13 +24,13 @@ from protocol.messages.wire_types import (
 
 
 class MemberTree(msgspec.Struct, frozen=True, kw_only=True):
-    """The links of a team: a tree that joins exactly its members."""
+    """The links of a team: a spanning tree of its members."""
 
     number: TreeNumber
     members: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=64)]
     edges: Annotated[tuple[NamedEdge, ...], msgspec.Meta(max_length=63)]
     reason: Text
-    """Why it replaced the previous tree."""
+    """Why this tree replaced the previous one."""
 
 
 class Milestone(msgspec.Struct, frozen=True, kw_only=True):
@@ -47,7 +47,7 @@ class NewLink(msgspec.Struct, frozen=True, kw_only=True):
 
     ends: NamedEdge
     since: Milestone | None = None
-    """Stage of the motion from which on the ends see each other; null: they do now, where they stand."""
+    """The stage of the motion from which the two ends see each other; null: they see each other now."""
 
 
 class TreeProposal(msgspec.Struct, frozen=True, kw_only=True):
@@ -63,13 +63,13 @@ class TreeProposal(msgspec.Struct, frozen=True, kw_only=True):
     """Links of the previous tree that this one lacks."""
     method: TreeMethod
     round: Count
-    """How often the proposal was sent before; it is given up after a few rounds."""
+    """How often the proposal was sent before. The leader abandons it after a few rounds."""
 
 
 class Topology(MessageBody, frozen=True, kw_only=True, tag="topology"):
-    """The leader's statement on the team's tree: the tree in force, and at most one proposal to change it.
+    """The tree that is in force, and at most one proposal to change it.
 
-    Repeated. While a proposal is open, members keep the links of the tree in force.
+    The leader repeats this message. While a proposal is open, members keep the links of the tree in force.
     """
 
     authority: Authority
@@ -77,7 +77,7 @@ class Topology(MessageBody, frozen=True, kw_only=True, tag="topology"):
     committed: MemberTree | None = None
     """The tree in force; null: there has been none yet."""
     proposal: TreeProposal | None = None
-    """The open proposal; null once it is in force or has been given up."""
+    """The open proposal; null once it is in force or has been abandoned."""
 
 
 class LinkView(msgspec.Struct, frozen=True, kw_only=True):
@@ -91,31 +91,34 @@ class LinkView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Confirmation(MessageBody, frozen=True, kw_only=True, tag="confirmation"):
-    """A peer's answer to the leader's ``topology``. Repeated; leaves out new links that it has not judged yet."""
+    """A peer's reply to the leader's ``topology``.
+
+    It is repeated, and omits new links that the peer has not checked yet.
+    """
 
     proposal: TreeNumber | None = None
     """The proposal that ``views`` refer to."""
     views: Annotated[tuple[LinkView, ...], msgspec.Meta(max_length=63)] = ()
     """Verdicts on the new links that end at the sender."""
     committed: MemberTree | None = None
-    """The last tree in force that the sender knows; a new leader starts from it."""
+    """The latest tree in force that the sender knows. A new leader starts from it."""
 
 
 class AuctionAim(msgspec.Struct, frozen=True, kw_only=True):
-    """A purpose for a chain: places where the agent may be, now or some metres on."""
+    """What a chain should see: positions where the person may be, now or after a few metres."""
 
     places: Annotated[tuple[Point, ...], msgspec.Meta(min_length=1, max_length=2000)]
     shares: Annotated[tuple[Share, ...], msgspec.Meta(min_length=1, max_length=2000)]
-    """Weight of each place; their sum is 1."""
+    """Weight of each position. The weights add up to 1."""
     ahead_m: Extent
-    """How far the agent has to walk to the farthest of the places."""
+    """How far the person has to walk to the farthest of the positions."""
 
 
 class Auction(MessageBody, frozen=True, kw_only=True, tag="auction"):
-    """The leader asks which exchange of one link of the present tree would improve the chain.
+    """The leader asks which exchange of one link of the current tree would improve the chain.
 
-    Every robot evaluates all replacements for its own link, the one towards the base station; the last relay also
-    evaluates those for the link to the agent. Repeated until the auction closes.
+    Every robot evaluates all replacements for its own link towards the base station. The last relay also evaluates
+    those for the link to the person. The leader repeats the message until the auction closes.
     """
 
     authority: Authority
@@ -123,15 +126,15 @@ class Auction(MessageBody, frozen=True, kw_only=True, tag="auction"):
     auction: Count
     """Number of the auction in this epoch."""
     center: Point
-    """Centre of the agent's whereabouts."""
+    """The person's estimated position."""
     aims: Annotated[tuple[AuctionAim, ...], msgspec.Meta(min_length=1, max_length=16)]
-    """The purposes for which the leader asks for chains."""
+    """The aims for which the leader asks for chains."""
     robots: Annotated[tuple[Placement, ...], msgspec.Meta(max_length=64)]
     """Positions of the available robots."""
     standing: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)]
-    """The relays of the present chain from the base station outward."""
+    """The relays of the current chain, from the base station outward."""
     obstacles: Annotated[tuple[Point, ...], msgspec.Meta(max_length=1000)] = ()
-    """Places where nobody can stand."""
+    """Positions where no robot can stand."""
 
 
 class Offer(msgspec.Struct, frozen=True, kw_only=True):
@@ -140,23 +143,23 @@ class Offer(msgspec.Struct, frozen=True, kw_only=True):
     aim: Count
     """Index of the aim in the auction's list."""
     whole: bool
-    """Whether the last relay sees all places of the aim."""
+    """Whether the last relay sees all positions of the aim."""
     total_cost_m: Extent
     """Cost of the chain in metres: driving, relays and links."""
     cost: Extent
     """Sum of the links' virtual weights."""
     relays: Annotated[tuple[Placement, ...], msgspec.Meta(max_length=64)]
-    """From the base station outward."""
+    """The relays, from the base station outward."""
     removed: NamedEdge | None = None
     """The link that the exchange removes; null: the tree stays as it is."""
     added: NamedEdge | None = None
-    """The link that replaces it."""
+    """The link that replaces the removed one."""
 
 
 class Bid(MessageBody, frozen=True, kw_only=True, tag="bid"):
-    """The answer to an :class:`Auction`; repeated whenever the auction is repeated."""
+    """The reply to an ``auction``. It is repeated whenever the auction is repeated."""
 
     epoch: Count
     auction: Count
     offers: Annotated[tuple[Offer, ...], msgspec.Meta(max_length=64)]
-    """At most one for each aim; no offer where the bidder has found no chain."""
+    """At most one offer for each aim, and none for an aim for which the bidder has found no chain."""

@@ -7,59 +7,61 @@ from typing import Annotated, Literal, TypeAlias
 import msgspec
 
 Coordinate: TypeAlias = Annotated[float, msgspec.Meta(ge=-1e7, le=1e7)]
-"""Bounded, so that arithmetic on received values cannot overflow; JSON has neither NaN nor infinity."""
+"""A coordinate. It is bounded, so that arithmetic on received values cannot overflow."""
 
 Point: TypeAlias = tuple[Coordinate, Coordinate]
-"""x, y in metres, map frame; velocities in metres per second."""
+"""A position (x, y) in metres, or a velocity in metres per second, in the map frame."""
 
 Outline: TypeAlias = Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=50000)]
-"""Corners of a region's border in order, without the first one again."""
+"""The vertices of a polygon, in order. The first vertex is not repeated at the end."""
 
 Name: TypeAlias = Annotated[str, msgspec.Meta(pattern=r"^(?!operator$)[a-z][a-z0-9_]{0,31}$(?!\n)")]
-"""Name of a team, peer or operator; used as a chunk of a key (the same rule as :func:`protocol.keys.is_name`)."""
+"""Name of a team, peer or operator. It can be used as one chunk of a key."""
 
 Text: TypeAlias = Annotated[str, msgspec.Meta(max_length=500)]
 """A sentence for people."""
 
 Correlation: TypeAlias = Annotated[str, msgspec.Meta(min_length=1, max_length=64)]
-"""Chosen by the asker, different for each question; the answer repeats it."""
+"""An identifier that the sender chooses anew for each request. The reply repeats it."""
 
 Count: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=2**53 - 1)]
-"""Bounded, so that every JSON reader represents it exactly."""
+"""A whole number. It is bounded, so that every JSON reader represents it exactly."""
 
 Seconds: TypeAlias = Annotated[float, msgspec.Meta(ge=0.0)]
-"""A duration."""
+"""A duration in seconds."""
 
 Share: TypeAlias = Annotated[float, msgspec.Meta(ge=0.0, le=1.0)]
-"""A fraction of a whole."""
+"""A fraction from 0 to 1."""
 
 Extent: TypeAlias = Annotated[float, msgspec.Meta(ge=0.0, le=1e7)]
-"""A radius in metres, or a speed in metres per second."""
+"""A quantity that cannot be negative, such as a distance, an area or a speed."""
 
 RoleName: TypeAlias = Literal["base_station", "robot", "tracked_agent"]
 """Role of a peer."""
 
 Mode: TypeAlias = Literal["waiting", "moving", "yielding", "arrived", "holding", "retreating"]
-"""What a peer's body does. ``waiting``: it has no order yet; ``moving``: it drives; ``yielding``: it lets others go
-first; ``arrived``: it stands where it should; ``holding``: it stands because it was told to, or has no order that it
-can follow; ``retreating``: nobody leads, and it drives back the way that it has come."""
+"""What a robot or the person is doing. ``waiting``: it has no order yet. ``moving``: it drives or walks. ``yielding``:
+it lets others pass first. ``arrived``: it has reached its goal. ``holding``: it has stopped because it was ordered to,
+or has no order that it can follow. ``retreating``: the team has no leader, and the robot drives back along its path."""
 
 NamedEdge: TypeAlias = tuple[Name, Name]
 """A link of a tree between two members, in either order."""
 
 TreeNumber: TypeAlias = tuple[Count, Count]
-"""Number of a tree: the proposing leader's epoch, and a count within that epoch. Later trees have greater numbers."""
+"""Number of a tree: the epoch of the leader that proposed it, and a count within that epoch. Later trees have higher
+numbers."""
 
 LinkVerdict: TypeAlias = Literal["sees", "will", "refuses"]
-"""Verdict of one end of a link. ``sees``: it sees the other end; ``will``: it will see it from the proposed stage on;
-``refuses``: neither."""
+"""Verdict of one end of a link. ``sees``: it sees the other end now. ``will``: it will see the other end from the
+proposed stage on. ``refuses``: neither is true."""
 
 TreeMethod: TypeAlias = Literal["optimum", "auction"]
 """How a tree was found: ``optimum``, by the leader's planner alone, or ``auction``, from the bids of all robots."""
 
 Connection: TypeAlias = Literal["team", "joined", "none"]
-"""What is certified about lines of sight. ``team``: the whole team is one network at all times; ``joined``: some
-members are in one network, over any others; ``none``: nothing."""
+"""The connectivity that is certified for a motion. ``team``: the whole team stays connected by lines of sight at all
+times. ``joined``: the members listed in ``joined`` stay connected, via any other members. ``none``: nothing is
+certified."""
 
 
 class MessageBody(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind"):
