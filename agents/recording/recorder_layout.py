@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from typing import Final
 
 import rerun.blueprint as rrb
@@ -16,14 +16,14 @@ TRAIL_S: Final = 15.0
 """Length of the trails that the layout shows."""
 
 CURVES: Final = (
-    ("lambda2", "λ2"),
-    ("planning_ms", "Planning [ms]"),
-    ("cost", "Cost, bound [m]"),
-    ("certified", "Certified: chain 1, team 2, agent 3"),
-    ("in_hand", "Stages released and not finished"),
-    ("in_sight_s", "Agent surely in sight for [s]"),
+    ("lambda2", "Connectivity λ2"),
+    ("planning_ms", "Planning time [ms]"),
+    ("cost", "Cost and lower bound [m]"),
+    ("certified", "Certified: 1 chain, 2 team, 3 person"),
+    ("in_hand", "Stages released, not finished"),
+    ("in_sight_s", "Person guaranteed in sight [s]"),
 )
-"""Entity and title."""
+"""Entity and title of the curves for developers."""
 
 MOVE_COSTS: Final = "move_costs"
 
@@ -31,22 +31,34 @@ AREA: Final = "estimate_area"
 AGE: Final = "estimate_age"
 
 ESTIMATE_CURVES: Final = (
-    (AREA, "Estimate of the agent [m²]"),
-    (AGE, "Its newest range [s]"),
+    (AREA, "Area of the estimate [m²]"),
+    (AGE, "Age of the newest range [s]"),
 )
-"""Entity and title of the curves for an independent agent."""
+"""Entity and title of the curves for a person who announces no position."""
 
 
 def lay_out_views(
     mission: Mission, bounds: tuple[float, float, float, float] | None, without: Collection[str] = ()
 ) -> rrb.Blueprint:
-    """Map, log and the costs of moves on the left; tree, modes and curves on the right.
+    """The tab "Mission", which is open at first, and the tab "Developer".
 
     Args:
-        mission: its roster, and whether the agent announces its place.
+        mission: its roster, and whether the person announces a position.
         bounds: of the map, metres: least x and y, greatest x and y.
         without: entities of curves that this recording does not have.
     """
+    return rrb.Blueprint(
+        rrb.Tabs(_mission_tab(mission, bounds, without), _developer_tab(mission, without), active_tab=0),
+        rrb.TimePanel(timeline=TIMELINE, state="collapsed"),
+        rrb.SelectionPanel(state="hidden"),
+        rrb.BlueprintPanel(state="hidden"),
+    )
+
+
+def _mission_tab(
+    mission: Mission, bounds: tuple[float, float, float, float] | None, without: Collection[str]
+) -> rrb.Container:
+    """The map, beside it contact and the estimate, and the log below them."""
     recent = rrb.VisibleTimeRange(
         TIMELINE,
         start=rrb.TimeRangeBoundary.cursor_relative(seconds=-TRAIL_S),
@@ -60,39 +72,35 @@ def lay_out_views(
         visual_bounds=None if bounds is None else _seen_from_above(bounds),
         overrides={f"world/peers/{entry.name}/trail": rrb.VisibleTimeRanges(recent) for entry in mission.roster},
     )
-    log = rrb.TextLogView(origin="/log", name="Log", columns=rrb.TextLogColumns(text_log_columns=["loglevel", "body"]))
-    connected = rrb.TimeSeriesView(
+    contact = rrb.TimeSeriesView(
         origin="/connected",
-        name="Agent visible (red), chain connected (green), team connected (blue): 1 or 0",
-        axis_y=rrb.ScalarAxis(range=(-0.1, 1.1), zoom_lock=True),
-        plot_legend=rrb.PlotLegend(visible=False),
+        name="Contact (1 yes, 0 no)",
+        axis_y=rrb.ScalarAxis(range=(-1.2, 1.1), zoom_lock=True),  # the legend needs room below the curves
     )
-    curves = [
-        rrb.TimeSeriesView(origin=f"/{entity}", name=name, plot_legend=rrb.PlotLegend(visible=False))
-        for entity, name in (CURVES if mission.announces else (*CURVES, *ESTIMATE_CURVES))
+    estimate = [] if mission.announces else _curves(ESTIMATE_CURVES, without)
+    log = rrb.TextLogView(origin="/log", name="Log", columns=rrb.TextLogColumns(text_log_columns=["loglevel", "body"]))
+    above = rrb.Horizontal(plan, rrb.Vertical(contact, *estimate), column_shares=[2, 1])
+    return rrb.Vertical(above, log, row_shares=[3, 1], name="Mission")
+
+
+def _developer_tab(mission: Mission, without: Collection[str]) -> rrb.Container:
+    """The tree and the peers' modes on the left; the planner's curves and each robot's cost terms on the right."""
+    team = rrb.Vertical(
+        rrb.GraphView(origin="/tree", name="Deployment tree"), rrb.StateTimelineView(origin="/mode", name="Modes")
+    )
+    planner: list[rrb.Container] = [rrb.Grid(*_curves(CURVES, without), grid_columns=2)]
+    if MOVE_COSTS not in without and mission.robots:
+        costs = (rrb.TimeSeriesView(origin=f"/{MOVE_COSTS}/{one.name}", name=one.name) for one in mission.robots)
+        planner.append(rrb.Tabs(rrb.Tabs(*costs, name="Cost terms of each robot's chosen move")))
+    return rrb.Horizontal(team, rrb.Vertical(*planner), column_shares=[1, 2], name="Developer")
+
+
+def _curves(curves: Sequence[tuple[str, str]], without: Collection[str]) -> list[rrb.TimeSeriesView]:
+    return [
+        rrb.TimeSeriesView(origin=f"/{entity}", name=title, plot_legend=rrb.PlotLegend(visible=False))
+        for entity, title in curves
         if entity not in without
     ]
-    costs = [
-        rrb.TimeSeriesView(origin=f"/{MOVE_COSTS}/{robot.name}", name=f"Costs of {robot.name}")
-        for robot in mission.robots
-    ]
-    below = rrb.Tabs(log, *costs) if MOVE_COSTS not in without else log
-    return rrb.Blueprint(
-        rrb.Horizontal(
-            rrb.Vertical(plan, below, row_shares=[7, 2]),
-            rrb.Vertical(
-                rrb.GraphView(origin="/tree", name="Deployment tree"),
-                rrb.StateTimelineView(origin="/mode", name="Modes"),
-                connected,
-                rrb.Grid(*curves, grid_columns=3),
-                row_shares=[3, 4, 1.5, 4],
-            ),
-            column_shares=[3, 2],
-        ),
-        rrb.TimePanel(timeline=TIMELINE, state="collapsed"),
-        rrb.SelectionPanel(state="hidden"),
-        rrb.BlueprintPanel(state="hidden"),
-    )
 
 
 def _seen_from_above(bounds: tuple[float, float, float, float]) -> rrb.VisualBounds2D:

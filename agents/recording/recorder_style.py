@@ -21,7 +21,7 @@ MODES = {
     "holding": 0xF5B83DFF,
     "retreating": 0xFF8C42FF,
 }
-SERIES = {"connected": ["agent visible", "chain", "team"], "cost": ["cost", "lower bound"]}
+SERIES = {"connected": ["person visible", "in contact", "team connected"], "cost": ["cost", "lower bound"]}
 
 
 def style(file: RecordingFile, mission: Mission) -> None:

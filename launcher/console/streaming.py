@@ -28,7 +28,7 @@ from protocol.credentials.holders import LAUNCHER
 
 LOOK_S = 0.1
 
-UNTOLD: Final = ("lambda2", "planning_ms", "in_sight_s")
+UNTOLD: Final = ("lambda2", "planning_ms", "in_sight_s", "move_costs")
 """Curves of what only the planners know."""
 
 

@@ -10,12 +10,14 @@ from typing import Any
 import msgspec
 import numpy as np
 import pytest
+import rerun.blueprint as rrb
 from msgspec import structs
 from PIL import Image
 from rerun.chunk import RrdReader
 
 from agents.recording.map_picture import OBSTACLE, draw_map
 from agents.recording.recorder import NullRecorder, Recorder, RerunRecorder
+from agents.recording.recorder_layout import lay_out_views
 from agents.recording.tree_layout import lay_out
 from agents.records import Advance, AnyRecord, Connectivity, LogLine, Ordered, Planned, Track
 from planning.environment import Environment
@@ -78,6 +80,22 @@ def test_the_recording_brings_its_own_layout_and_one_timeline(file: Path) -> Non
     (recording,) = reader.recordings()
     assert (recording.application_id, recording.recording_id) == ("sightline", "run")
     assert {name for chunk in reader.stream() for name in chunk.timeline_names} == {"run_time"}
+
+
+def origins(part: Any) -> set[str]:
+    """The entities that the views in a part of a layout show."""
+    if isinstance(part, rrb.View):
+        return {str(part.origin)}
+    return {origin for inner in part.contents for origin in origins(inner)}
+
+
+def test_the_layout_opens_on_what_a_user_wants_and_keeps_the_rest_in_another_tab() -> None:
+    mission = structs.replace(synthetic.mission(), announces=False)
+    tabs = lay_out_views(mission, None).root_container
+    first, second = tabs.contents
+    assert tabs.active_tab == 0
+    assert origins(first) == {"/", "/connected", "/estimate_area", "/estimate_age", "/log"}
+    assert origins(second) >= {"/tree", "/planning_ms", *(f"/move_costs/{robot.name}" for robot in mission.robots)}
 
 
 def test_the_recording_says_which_files_it_was_made_of(file: Path) -> None:
