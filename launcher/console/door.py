@@ -79,7 +79,7 @@ def open_door(host: str = LOOPBACK, port: int | None = None, note: Path | None =
     try:
         listener = _listen(host, port or 0)
     except (OSError, ValueError) as problem:
-        why = problem.strerror if isinstance(problem, OSError) else "no IP address"
+        why = problem.strerror if isinstance(problem, OSError) else "not an IP address"
         raise ScenarioFault(
             f"the console cannot listen on {host}{f':{port}' if port else ''} ({why}); choose another address or port"
         ) from problem

@@ -128,7 +128,7 @@ class LiveTeam:
             frames.append(MessagesFrame(time_s=now_s, messages=said))
         if self._gone_s is not None and now_s > self._gone_s + SILENT_S:
             self._gone_s = None
-            frames.append(EndedFrame(text="No process of the team can be heard any more."))
+            frames.append(EndedFrame(text="No peer of the team is reachable."))
         return frames
 
     def ask(self, ask: Ask, reply: Reply) -> None:
@@ -140,7 +140,7 @@ class LiveTeam:
         elif ask.fault is not None and self._cause is not None:
             self._causing.append((ask.id, self._launcher.submit(self._cause, as_fault_order(ask.fault)), reply))
         else:
-            reply(AnswerFrame(id=ask.id, accepted=False, text="this cannot be asked here"))
+            reply(AnswerFrame(id=ask.id, accepted=False, text="this console cannot send that request"))
 
     def play(self, wish: Play) -> None:
         """Do nothing: time goes on by itself."""
@@ -193,7 +193,7 @@ def join_from_elsewhere(file: Path, operator: Operator) -> LiveTeam:
     try:
         mission = read_mission(file)
     except (OSError, msgspec.DecodeError) as problem:
-        raise ScenarioFault(f"{file} is no mission of this version: {problem}") from problem
+        raise ScenarioFault(f"{file} is not a mission file of this version: {problem}") from problem
     return LiveTeam(mission, lambda: time.time() - mission.epoch_unix_s, operator.identity(mission, time.time), None)
 
 

@@ -111,9 +111,9 @@ class Player:
         """Ask something of the team, which is at the end of the reel."""
         behind_s = self._film.reel.ends_s - self._at_s
         if not self._film.orders:
-            reply(AnswerFrame(id=ask.id, accepted=False, text="this is a recording: nobody hears you"))
+            reply(AnswerFrame(id=ask.id, accepted=False, text="a recording takes no orders"))
         elif behind_s > 1.0:
-            text = f"you look at the past; the team hears you at {self._film.reel.ends_s:.0f} s"
+            text = f"you are viewing the past; go to {self._film.reel.ends_s:.0f} s to give orders"
             reply(AnswerFrame(id=ask.id, accepted=False, text=text))
         else:
             self._film.ask(ask, reply)

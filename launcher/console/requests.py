@@ -64,13 +64,13 @@ class Requests:
     def send_agent(self, number: int, goal: Point, reply: Reply, now_s: float) -> None:
         """Send a simulated agent somewhere."""
         body = Goal(goal=goal, correlation=secrets.token_hex(8))
-        self._add(_Request(number, body, f"the person goes to {_place(goal)}", reply, now_s + ANSWER_WITHIN_S, now_s))
+        self._add(_Request(number, body, f"the person walks to {_place(goal)}", reply, now_s + ANSWER_WITHIN_S, now_s))
 
     def hear(self, envelope: Envelope) -> None:
         """Tell the page, if the message answers a request."""
         body = envelope.body
         if isinstance(body, OrderReply | GoalReply) and (request := self._open.pop(body.correlation, None)):
-            text = request.done if body.accepted else body.reason or "the team refuses"
+            text = request.done if body.accepted else body.reason or "the team refused the order"
             request.reply(AnswerFrame(id=request.id, accepted=body.accepted, text=text))
 
     def repeat(self, now_s: float) -> None:
@@ -78,7 +78,7 @@ class Requests:
         for correlation, request in list(self._open.items()):
             if now_s >= request.ends_s:
                 del self._open[correlation]
-                text = f"nobody has answered for {ANSWER_WITHIN_S:g} s: see whether anybody leads, and ask again"
+                text = f"no answer within {ANSWER_WITHIN_S:g} s: check that the team has a leader, and try again"
                 request.reply(AnswerFrame(id=request.id, accepted=False, text=text))
             elif now_s >= request.next_s:
                 request.next_s = now_s + REPEAT_S
@@ -102,7 +102,7 @@ def _describe(order: Instruction) -> str:
     """What an order that was accepted leads to."""
     who = order.robot or "the team"
     if order.what == "meet" and order.place is not None:
-        return f"the team makes its chain to {_place(order.place)}"
+        return f"the team builds its chain to {_place(order.place)}"
     if order.what == "go" and order.place is not None:
         return f"{who} goes to {_place(order.place)}"
     return f"{who} {({'hold': 'holds', 'leave': 'leaves the team'}).get(order.what, 'goes on')}"

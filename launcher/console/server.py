@@ -180,7 +180,7 @@ class ConsoleServer:
         try:
             wish = msgspec.json.decode(text, type=Ask | Play)
         except msgspec.DecodeError as problem:
-            reply(AnswerFrame(id=_number(text), accepted=False, text=f"not understood: {problem}"))
+            reply(AnswerFrame(id=_number(text), accepted=False, text=f"invalid request: {problem}"))
             return
         if isinstance(wish, Play):
             await self._with_source(lambda: self._source.play(wish))

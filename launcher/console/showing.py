@@ -37,7 +37,7 @@ def show(
         from protocol.credentials.web_certificate import protect_page  # its library takes a while to load
 
         protection, fingerprint = protect_page(door.host)
-        tell(f"Browsers warn of its certificate. Go on if its fingerprint (SHA-256) is {fingerprint}")
+        tell(f"Browsers warn about the console's certificate. Continue if its fingerprint (SHA-256) is {fingerprint}")
     with listener:
         open_browser(door.address, wanted=browser)
         serve_until_told(source, door, listener, protection=protection)

@@ -72,7 +72,7 @@ class SimulatedFilm:
                 answer = AnswerFrame(id=ask.id, accepted=False, text=str(problem))
             reply(answer)
         else:
-            reply(AnswerFrame(id=ask.id, accepted=False, text="this cannot be asked here"))
+            reply(AnswerFrame(id=ask.id, accepted=False, text="this console cannot send that request"))
 
     def _hear(self, event: BusEvent) -> None:
         if (envelope := self._feed.hear(event)) is not None:
@@ -83,18 +83,16 @@ class SimulatedFilm:
         check_order(order, list(self._team.peers))
         leader = self._team.leader()
         if LEADER in order.who and leader is None:
-            raise ScenarioFault("nobody leads at the moment; try again in a second")
+            raise ScenarioFault("the team has no leader at the moment; try again in a second")
         who = tuple(leader if name == LEADER and leader else name for name in order.who)
         if order.action == "heal":
-            return (
-                f"{counted(self._team.faults.end((Partition, Cut), who[0] if who else None), 'fault')} of links ended"
-            )
+            return f"{counted(self._team.faults.end((Partition, Cut), who[0] if who else None), 'link fault')} ended"
         if order.action == "start":
             if not self._team.faults.end((Kill,), who[0]):
-                raise ScenarioFault(f"{who[0]} has a process already")
-            return f"{who[0]} is started"
+                raise ScenarioFault(f"{who[0]} is already running")
+            return f"{who[0]} was started"
         if order.action != "cut" and not self._team.peers[who[0]].runs:
-            raise ScenarioFault(f"{who[0]} has no process that runs")
+            raise ScenarioFault(f"{who[0]} is not running")
         for fault in faults_of(order, who):
             self._team.faults.cause(fault)
         return describe_done(order, who)

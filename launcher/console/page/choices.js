@@ -8,8 +8,10 @@ import { place as words } from "./words.js";
 const FAULT_S = 5;
 
 /**
- * One of `wish` and `sends`: a robot whose place the operator points at next.
- * @typedef {{key: string, label: string, wish?: Wish, sends?: string, fault?: boolean}} Choice
+ * A choice has either a `wish` to send, or `sends`: the robot whose goal the operator points at next.
+ * With a live team, the operator has to confirm its `question` first.
+ * @typedef {{key: string, label: string, wish?: Wish, sends?: string, fault?: boolean, question?: Question}} Choice
+ * @typedef {{title: string, detail: string, yes: string}} Question
  */
 
 /** @type {Choice} */
@@ -50,6 +52,12 @@ export function sending(robot, place) {
   return { key: "r", label: `Send ${robot} to ${words(place)}`, wish: { order } };
 }
 
+/** @param {string} name @returns {Question} */
+function killQuestion(name) {
+  const detail = `This team is live. The process of ${name} ends at once, and is restarted after ${FAULT_S} s.`;
+  return { title: `Kill ${name}?`, detail: `${detail} The person may lose contact.`, yes: `Kill ${name}` };
+}
+
 /** @param {Point} place @returns {Point} */
 function toCentimetres([x, y]) {
   return [Number(x.toFixed(2)), Number(y.toFixed(2))];
@@ -67,7 +75,7 @@ export function choicesFor(peer, standing, may) {
   const choices = [];
   if (may.includes("order") && peer.role === "robot") {
     const told = standing.find((order) => order.robot === name)?.what;
-    choices.push({ key: "r", label: `Send ${name} to a place …`, sends: name });
+    choices.push({ key: "r", label: `Send ${name} to a position …`, sends: name });
     const give = (/** @type {Instruction["what"]} */ what) => ({ order: { what, robot: name, place: null } });
     if (told) {
       const label = told === "leave" ? `Take ${name} back into the team` : `Let ${name} go on`;
@@ -78,7 +86,7 @@ export function choicesFor(peer, standing, may) {
   }
   if (may.includes("fault")) {
     if (!peer.up) {
-      choices.push({ key: "s", label: `Start ${name} again`, wish: { fault: { action: "start", who: name } } });
+      choices.push({ key: "s", label: `Restart ${name}`, wish: { fault: { action: "start", who: name } } });
     }
     for (const [key, action, label] of /** @type {const} */ ([
       ["k", "kill", "Kill"],
@@ -86,7 +94,8 @@ export function choicesFor(peer, standing, may) {
       ["x", "cut", "Cut off"],
     ])) {
       const wish = { fault: { action, who: name, for_s: FAULT_S } };
-      choices.push({ key, label: `${label} ${name} for ${FAULT_S} s`, wish, fault: true });
+      const question = action === "kill" ? killQuestion(name) : undefined;
+      choices.push({ key, label: `${label} ${name} for ${FAULT_S} s`, wish, fault: true, question });
     }
   }
   return choices;

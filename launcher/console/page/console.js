@@ -1,6 +1,7 @@
 /** What the operator sees and can do; puts the parts together. */
 
 import { choicesAt, choicesFor, GO_ON, HOLD_ALL, sending } from "./choices.js";
+import { askFirst } from "./confirmation.js";
 import { Feed } from "./feed.js";
 import { History } from "./history.js";
 import { listen } from "./keys.js";
@@ -160,14 +161,14 @@ export class OperatorConsole {
     const { latest, shown, past, playing, source } = this;
     part("clock").textContent = latest ? clock(latest.time_s) : "";
     const kind = { live: "Live", simulation: "Simulation", recording: "Recording" }[source];
-    part("source").textContent = this.ended ? `${kind}, over` : playing?.paused ? `${kind}, paused` : kind;
+    part("source").textContent = this.ended ? `${kind}, ended` : playing?.paused ? `${kind}, paused` : kind;
     part("now").hidden = !past;
     part("follow").ariaPressed = String(this.chart.following);
     this.hint(
       this.sends
-        ? `Point at the place for ${this.sends}, or press T`
+        ? `Click on the goal for ${this.sends}, or press T`
         : past
-          ? `As it was at ${clock(past.time_s)}`
+          ? `The map as it was at ${clock(past.time_s)}`
           : "",
     );
     if (!latest || !shown) return;
@@ -178,7 +179,7 @@ export class OperatorConsole {
     showInstructions(part("standing"), shown.chain?.instructions ?? [], (robot) => {
       this.choose({
         ...GO_ON,
-        label: `Go on: ${robot ?? "everybody"}`,
+        label: `Go on: ${robot ?? "all robots"}`,
         wish: { order: { what: "go_on", robot, place: null } },
       });
     });
@@ -198,7 +199,7 @@ export class OperatorConsole {
     if (source === "live" && ended) return judgeUnheard(latest, "The mission is over", ended);
     if (!this.connected) return judgeUnheard(latest, "No connection", "The console cannot be reached; trying again.");
     if (source === "live" && latest && silent_ms > SILENT_MS) {
-      return judgeUnheard(latest, "No news from the team", `Nothing heard for ${lasting(silent_ms / 1000)}.`);
+      return judgeUnheard(latest, "No data from the team", `No message for ${lasting(silent_ms / 1000)}.`);
     }
     return judge(latest, latest ? this.history.steady_s(latest) : 0);
   }
@@ -238,7 +239,13 @@ export class OperatorConsole {
   }
 
   /** @param {Choice} choice */
-  choose({ label, wish, sends }) {
+  choose(choice) {
+    if (!choice.question || this.source !== "live") return this.carryOut(choice);
+    askFirst(/** @type {HTMLDialogElement} */ (part("confirmation")), choice.question, () => this.carryOut(choice));
+  }
+
+  /** @param {Choice} choice */
+  carryOut({ label, wish, sends }) {
     this.sends = sends ?? null;
     if (wish) note(part("notes"), label, this.feed.ask(wish));
     this.write();

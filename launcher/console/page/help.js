@@ -13,29 +13,26 @@ const robot = { radius: 9, heading_rad: 0, relay: true, there: true };
 /** @type {[string, Drawing][]} */
 const SIGNS = [
   ["base station", (context, colours) => drawBase(context, [32, 16], colours)],
-  ["the person, where the team believes", (context, colours) => drawPerson(context, [32, 16], colours, true)],
+  ["the person’s estimated position", (context, colours) => drawPerson(context, [32, 16], colours, true)],
+  ["relay, moving", (context, colours) => drawRobot(context, [32, 16], { ...robot, mode: "moving" }, colours)],
   [
-    "robot in the chain, on its way",
-    (context, colours) => drawRobot(context, [32, 16], { ...robot, mode: "moving" }, colours),
-  ],
-  [
-    "spare robot, in place",
+    "spare robot, arrived",
     (context, colours) => drawRobot(context, [32, 16], { ...robot, relay: false, mode: "arrived" }, colours),
   ],
   [
-    "holds, or gives way",
+    "robot that holds or yields",
     (context, colours) => drawRobot(context, [32, 16], { ...robot, relay: false, mode: "holding" }, colours),
   ],
   [
-    "not heard, or lost",
+    "robot without contact, or not localised",
     (context, colours) => drawRobot(context, [32, 16], { ...robot, there: false, mode: null }, colours),
   ],
-  ["in sight of each other", (context, colours) => drawLink(context, [8, 16], [56, 16], "sees", colours)],
+  ["link with line of sight", (context, colours) => drawLink(context, [8, 16], [56, 16], "sees", colours)],
   [
-    "changing; the chain holds over others",
+    "changing link; other links keep contact",
     (context, colours) => drawLink(context, [8, 16], [56, 16], "changing", colours),
   ],
-  ["broken", (context, colours) => drawLink(context, [4, 16], [60, 16], "gap", colours)],
+  ["broken link", (context, colours) => drawLink(context, [4, 16], [60, 16], "gap", colours)],
 ];
 
 /**
@@ -59,7 +56,7 @@ export function showHelp(dialog, keys, colours) {
     key.textContent = shown;
     return row(key, does);
   });
-  dialog.replaceChildren(heading("Signs", "keys-title"), list(signs), heading("Keys"), list(pressed), close);
+  dialog.replaceChildren(heading("Symbols", "keys-title"), list(signs), heading("Keys"), list(pressed), close);
   dialog.showModal();
   for (const [canvas, draw] of drawings) draw(prepared(canvas), colours);
 }

@@ -24,23 +24,23 @@ export function listen(page) {
   const dialog = /** @type {HTMLDialogElement} */ (document.getElementById("keys"));
   /** @type {Key[]} */
   const keys = [
-    { keys: ["h"], shown: "H", does: "everybody holds", run: () => button("hold").click() },
-    { keys: ["o"], shown: "O", does: "the team goes on", run: () => button("go-on").click() },
-    { keys: ["n"], shown: "N", does: "choose the next one of the team", run: () => chooseNext(page) },
-    { keys: ["t"], shown: "T", does: "a target in the middle; arrows move it", run: () => toggleTarget(page) },
-    { keys: ["Enter"], shown: "Enter", does: "what can be done there, or with the robot", run: () => offer(page) },
+    { keys: ["h"], shown: "H", does: "hold all robots", run: () => button("hold").click() },
+    { keys: ["o"], shown: "O", does: "let the team go on", run: () => button("go-on").click() },
+    { keys: ["n"], shown: "N", does: "select the next team member", run: () => chooseNext(page) },
+    { keys: ["t"], shown: "T", does: "show a cursor; arrows move it", run: () => toggleTarget(page) },
+    { keys: ["Enter"], shown: "Enter", does: "orders for the cursor or the selected robot", run: () => offer(page) },
     { keys: Object.keys(ARROWS), shown: "← ↑ → ↓", does: "move the map", run: (key) => move(page, ARROWS[key]) },
-    { keys: ["+", "="], shown: "+", does: "nearer", run: () => chart.zoom(CLOSER) },
-    { keys: ["-"], shown: "−", does: "farther", run: () => chart.zoom(1 / CLOSER) },
-    { keys: ["0"], shown: "0", does: "the whole map", run: () => chart.fit() },
-    { keys: ["f"], shown: "F", does: "follow the person, or the chosen robot", run: () => toggleFollowing(page) },
-    { keys: ["w"], shown: "W", does: "where the person truly is, in simulations", run: () => toggleTruth(page) },
+    { keys: ["+", "="], shown: "+", does: "zoom in", run: () => chart.zoom(CLOSER) },
+    { keys: ["-"], shown: "−", does: "zoom out", run: () => chart.zoom(1 / CLOSER) },
+    { keys: ["0"], shown: "0", does: "show the whole map", run: () => chart.fit() },
+    { keys: ["f"], shown: "F", does: "follow the person, or the selected robot", run: () => toggleFollowing(page) },
+    { keys: ["w"], shown: "W", does: "show the person’s true position (simulations)", run: () => toggleTruth(page) },
     { keys: ["d"], shown: "D", does: "light or dark", run: () => switchTheme(page) },
-    { keys: [","], shown: ",", does: "a second back", run: () => page.lookAt((page.shown?.time_s ?? 0) - 1) },
-    { keys: ["."], shown: ".", does: "a second forward", run: () => page.lookAt((page.shown?.time_s ?? 0) + 1) },
+    { keys: [","], shown: ",", does: "one second back", run: () => page.lookAt((page.shown?.time_s ?? 0) - 1) },
+    { keys: ["."], shown: ".", does: "one second forward", run: () => page.lookAt((page.shown?.time_s ?? 0) + 1) },
     { keys: [" "], shown: "Space", does: "pause or play", run: () => page.playing && button("pause").click() },
     { keys: ["<", ">"], shown: "< >", does: "slower, faster", run: (key) => changeSpeed(page, key === ">" ? 1 : -1) },
-    { keys: ["Escape"], shown: "Esc", does: "let go; back to now", run: () => letGo(page) },
+    { keys: ["Escape"], shown: "Esc", does: "deselect; back to now", run: () => letGo(page) },
     { keys: ["?"], shown: "?", does: "this list", run: () => showHelp(dialog, keys, chart.colours) },
   ];
   /** @type {[string, string][]} */
@@ -56,7 +56,8 @@ export function listen(page) {
     button(id).onclick = () => keys.find((entry) => entry.keys.includes(key))?.run(key);
   }
   window.addEventListener("keydown", (event) => {
-    if (event.ctrlKey || event.metaKey || event.altKey || dialog.open || page.menu.isOpen) return;
+    const covered = document.querySelector("dialog[open]") || page.menu.isOpen;
+    if (event.ctrlKey || event.metaKey || event.altKey || covered) return;
     const focus = /** @type {HTMLElement} */ (document.activeElement ?? document.body);
     const own = focus.matches("select") || (focus.matches("button") && [" ", "Enter"].includes(event.key));
     const name = event.key.length === 1 ? event.key.toLowerCase() : event.key;

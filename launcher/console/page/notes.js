@@ -16,7 +16,7 @@ const REFUSED_MS = 15000;
 export async function note(list, asked, answer) {
   const entry = document.createElement("li");
   const detail = document.createElement("small");
-  detail.textContent = "Asked; waiting for the team.";
+  detail.textContent = "Sent; waiting for the team.";
   entry.append(asked, detail);
   list.append(entry);
   while (list.children.length > MOST) list.firstElementChild?.remove();

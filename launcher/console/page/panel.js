@@ -59,16 +59,16 @@ export function showFacts(list, { chain, estimate, within_m, peers, relays }, le
   const there = robots.filter(isThere);
   const used = there.filter((robot) => relays.has(robot.name)).length;
   const age_s = estimate?.age_s ?? null;
-  const heard = age_s === null ? "not heard yet" : age_s < 2 ? "heard just now" : `last heard ${lasting(age_s)} ago`;
-  const size = within_m === null ? "unknown" : `known to ${within(within_m)}`;
+  const heard = age_s === null ? "no signal yet" : age_s < 2 ? "updated just now" : `updated ${lasting(age_s)} ago`;
+  const size = within_m === null ? "unknown" : `within ${within(within_m)}`;
   const leader = chain?.leader;
   const gone = leader && peers.get(leader)?.up === false;
-  const led = gone ? "not heard; the others elect a new one" : leader ? `for ${lasting(led_s)}` : "the team elects one";
+  const led = gone ? "no contact; election under way" : leader ? `for ${lasting(led_s)}` : "election under way";
   /** @type {[string, string, string][]} */
   const facts = [
-    ["The person’s place", size, heard],
-    ["Leader", breakable(leader ?? "nobody"), led],
-    ["Robots", `${there.length} of ${robots.length} there`, `${used} in the chain, ${there.length - used} spare`],
+    ["The person’s position", size, heard],
+    ["Leader", breakable(leader ?? "none"), led],
+    ["Robots", `${there.length} of ${robots.length} available`, `${used} in the chain, ${there.length - used} spare`],
   ];
   if (!list.children.length) list.append(...facts.map(() => document.createElement("div")));
   facts.forEach(([name, value, more], i) => {
@@ -107,7 +107,7 @@ export function showAlarms(list, { alarms, over, chain, peers }) {
       else if (kind)
         fill(entry, [
           ["strong", sentence(alarm.text)],
-          ["small", "Over."],
+          ["small", "Resolved."],
         ]);
       else {
         const since = `For ${lasting(alarm.since_s)}`;
@@ -159,10 +159,10 @@ export function showPeers(list, { peers, relays, chain }, selected, choose) {
       const button = /** @type {HTMLButtonElement} */ (entry.children[0]);
       const [{ name, lost, up }, fixed] = [peer, peer.role === "base_station"];
       const mode = fixed ? "base station" : peer.mode ? MODES[peer.mode] : "starting";
-      const state = out.has(name) ? "taken out" : lost ? "lost" : up ? mode : "not heard";
+      const state = out.has(name) ? "taken out" : lost ? "not localised" : up ? mode : "no contact";
       fill(button, [
         ["b", shortened(name, 18)],
-        ["span", up && chain?.leader === name ? `leads, ${state}` : state],
+        ["span", up && chain?.leader === name ? `leader, ${state}` : state],
       ]);
       const kind = fixed ? "base" : relays.has(name) ? "relay" : "spare";
       button.className = isThere(peer) ? kind : "away";

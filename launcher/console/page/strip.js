@@ -55,7 +55,7 @@ export class Strip {
     context.fillStyle = colours.soft;
     for (const [row, name] of /** @type {const} */ ([
       ["contact", "Contact"],
-      ["place", "Place"],
+      ["place", "Region"],
       ["leader", "Leader"],
       ["faults", "Faults"],
     ])) {

@@ -20,15 +20,15 @@ export function judge(moment, steady_s) {
       : {
           standing: "unsure",
           title: "Contact is uncertain",
-          detail: `For ${lasting(untold_s)}, nobody has said whether it holds.`,
-          remedy: "See whether the base station and most robots are on, and in reach of the network.",
+          detail: `The team has not reported on the chain for ${lasting(untold_s)}.`,
+          remedy: "Check that the base station and most robots are on and within network range.",
         };
   }
   const since = lasting(steady_s);
   const unheard = moment.alarms.find((alarm) => alarm.cause === "agent_unheard");
   if (unheard) {
     const remedy = sentence(unheard.remedy);
-    return { standing: "broken", title: "Nobody hears the person", detail: sentence(unheard.text), remedy };
+    return { standing: "broken", title: "No signal from the person", detail: sentence(unheard.text), remedy };
   }
   if (chain.holds) {
     const detail = `Linked to the base station ${over(moment, chain)}, without a break for ${since}.`;
@@ -38,7 +38,7 @@ export function judge(moment, steady_s) {
     return {
       standing: "unsure",
       title: "Contact is uncertain",
-      detail: `For ${since}, nobody can tell whether it holds.`,
+      detail: `For ${since}, the team has not known whether the chain is connected.`,
     };
   }
   const held = chain.instructions.some(({ what, robot }) => what === "hold" && robot === null);
@@ -74,11 +74,11 @@ function counted(many, what) {
  */
 function over({ peers, routers }, { links }) {
   const whole = links.every((link) => link.sees) && links.at(-1)?.ends.some((end) => isPerson(peers.get(end)));
-  if (!whole) return "by another way than planned";
+  if (!whole) return "via other links than planned";
   const members = new Set(links.flatMap(({ ends }) => ends));
   const standing = [...members].filter((name) => routers.has(name)).length;
   const relays = [counted(members.size - 2 - standing, "robot"), counted(standing, "router")].filter((text) => text);
-  return relays.length ? `over ${relays.join(" and ")}` : "directly";
+  return relays.length ? `via ${relays.join(" and ")}` : "directly";
 }
 
 /** @param {Peer | undefined} peer */
@@ -92,9 +92,10 @@ function isPerson(peer) {
  */
 function whereBroken({ peers }, chain) {
   const base = [...peers.values()].find((peer) => peer.role === "base_station");
-  if (base && !base.up) return "The base station is not heard";
+  if (base && !base.up) return "The base station is unreachable";
   const gap = chain.links.find((link) => link.sees === false);
-  return gap ? `No line of sight between ${gap.ends[0]} and ${gap.ends[1]}` : "No robot has the person in sight";
+  const ends = gap?.ends.map((end) => (isPerson(peers.get(end)) ? "the person" : end));
+  return ends ? `No line of sight between ${ends[0]} and ${ends[1]}` : "No robot has the person in sight";
 }
 
 /**

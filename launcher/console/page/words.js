@@ -4,12 +4,12 @@
 
 /** @type {Record<Mode, string>} */
 export const MODES = {
-  arrived: "in place",
+  arrived: "arrived",
   holding: "holding",
   moving: "moving",
-  retreating: "going back",
+  retreating: "retreating",
   waiting: "waiting",
-  yielding: "giving way",
+  yielding: "yielding",
 };
 
 /**
@@ -59,7 +59,7 @@ export function sentence(text) {
 
 /** @param {Instruction} order */
 export function instruction({ what, robot, place: where }) {
-  const who = robot ?? "everybody";
+  const who = robot ?? "all robots";
   const there = where ? place(where) : "";
   return {
     hold: `${who}: hold`,

@@ -76,12 +76,12 @@ def test_a_page_sees_the_mission_and_the_team_obeys_it() -> None:
             assert not answer["accepted"]
             assert "no robot can reach (50.0, 3.0) m" in answer["text"]
             assert (await ask(page, 9, goal={"position": [3.0, 3.0]}))["accepted"]
-            assert (await ask(page, 10, order={"what": "dance"}))["text"].startswith("not understood")
+            assert (await ask(page, 10, order={"what": "dance"}))["text"].startswith("invalid request")
             unknown = await ask(page, 11, fault={"action": "kill", "who": "robot7"})
             assert "no peer is called robot7" in unknown["text"]
             assert (await ask(page, 12, fault={"action": "kill", "who": "robot2"}))["text"] == "robot2 is killed"
             await hear(page, lambda frame: frame["kind"] == "peers" and "robot2" not in frame["up"])
-            assert (await ask(page, 13, fault={"action": "start", "who": "robot2"}))["text"] == "robot2 is started"
+            assert (await ask(page, 13, fault={"action": "start", "who": "robot2"}))["text"] == "robot2 was started"
             await hear(page, lambda frame: frame["kind"] == "peers" and "robot2" in frame["up"])
 
     serve(trial)

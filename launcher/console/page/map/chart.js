@@ -3,6 +3,7 @@
 import { distance_m } from "../words.js";
 import { Floor } from "./floor.js";
 import { prepared, readPalette } from "./palette.js";
+import { showScale } from "./scale.js";
 import { drawScene, personOf, whoIsAt } from "./scene.js";
 import { Gliding } from "./smooth.js";
 import { View } from "./view.js";
@@ -51,6 +52,7 @@ export class Chart {
     const [floor, team] = frame.querySelectorAll("canvas");
     this.floor = new Floor(floor);
     this.canvas = team;
+    this.scaleBar = /** @type {HTMLElement} */ (frame.querySelector("#scale"));
     new ResizeObserver(() => {
       this.view.resize(frame.clientWidth, frame.clientHeight);
       this.redraw();
@@ -67,6 +69,7 @@ export class Chart {
   setMap(map) {
     this.floor.setMap(map);
     this.view.setBounds(map.outer);
+    this.scaleBar.hidden = false;
     this.redraw();
   }
 
@@ -130,7 +133,10 @@ export class Chart {
     if (!this.#dirty && !glides) return;
     const place = (/** @type {string} */ name) => this.#gliding.place(name, now_ms);
     if (this.following) this.#follow(place);
-    if (this.#floorDirty) this.floor.draw(this.view, this.colours);
+    if (this.#floorDirty) {
+      this.floor.draw(this.view, this.colours);
+      showScale(this.scaleBar, this.view.scale);
+    }
     this.#floorDirty = false;
     const context = prepared(this.canvas);
     if (this.moment) {

@@ -186,7 +186,7 @@ function drawPeers(context, colours, moment, extras, { signs, screen, radius }, 
     const { mode, heading_rad } = robot;
     drawRobot(context, at, { radius, mode, heading_rad, relay, there }, colours);
     const odd = mode === "retreating" ? ` · ${MODES[mode]}` : "";
-    const text = `${shortened(robot.name, 18)}${there ? odd : robot.lost ? " · lost" : " · not heard"}`;
+    const text = `${shortened(robot.name, 18)}${there ? odd : robot.lost ? " · not localised" : " · no contact"}`;
     const colour = relay || chosen ? colours.ink : colours.soft;
     labels.unshift({ text, at, gap: radius + 5, colour, weight: relay || chosen ? 600 : 450, needed: relay || chosen });
   }
@@ -194,7 +194,7 @@ function drawPeers(context, colours, moment, extras, { signs, screen, radius }, 
     const at = base.role === "base_station" && signs.get(base.name);
     if (!at) continue;
     drawBase(context, at, colours);
-    const text = `${shortened(base.name, 18)}${isThere(base) ? "" : " · not heard"}`;
+    const text = `${shortened(base.name, 18)}${isThere(base) ? "" : " · no contact"}`;
     labels.unshift({ text, at, gap: 15, colour: colours.ink, weight: 600, needed: true });
   }
   const at = person && signs.get(person.name);

@@ -6,6 +6,8 @@ const MARGIN_PX = 26;
 
 /** Room for the buttons above the map. */
 const TOP_PX = 44;
+/** Room for the scale bar below it. */
+const BOTTOM_PX = 16;
 const MOST_PX_PER_M = 400;
 
 export class View {
@@ -44,7 +46,7 @@ export class View {
     const [left, bottom, right, top] = this.#bounds;
     this.center = [(left + right) / 2, (bottom + top) / 2];
     this.scale = this.#whole();
-    this.center[1] += TOP_PX / 2 / this.scale;
+    this.center[1] += (TOP_PX - BOTTOM_PX) / 2 / this.scale;
   }
 
   /** @param {Point} point metres @returns {Point} pixels */
@@ -90,6 +92,9 @@ export class View {
   #whole() {
     const [left, bottom, right, top] = this.#bounds;
     const room = (/** @type {number} */ size) => Math.max(40, size - 2 * MARGIN_PX);
-    return Math.min(room(this.width) / (right - left || 1), room(this.height - TOP_PX) / (top - bottom || 1));
+    return Math.min(
+      room(this.width) / (right - left || 1),
+      room(this.height - TOP_PX - BOTTOM_PX) / (top - bottom || 1),
+    );
   }
 }

@@ -12,6 +12,7 @@ from playwright.sync_api import Page, expect
 from agents.composition import Casting
 from agents.situation.map_report import describe_map
 from launcher.console.frames import (
+    AnswerFrame,
     Ask,
     ConsoleFrame,
     MapFrame,
@@ -71,7 +72,7 @@ def test_an_operator_sees_the_mission_and_the_team_obeys(page: Page, tmp_path: P
         page.keyboard.press(" ")
         page.locator("#team").click(position={"x": 130, "y": 120})  # in a corner that no robot passes
         page.get_by_role("menuitem", name="Send the person").click()
-        expect(notes).to_contain_text("Confirmed: The person goes to")
+        expect(notes).to_contain_text("Confirmed: The person walks to")
         while picture(page) == still:
             page.wait_for_timeout(50)
 
@@ -135,19 +136,78 @@ def test_a_broken_chain_is_told_once_and_the_map_can_be_seen_as_it_was(page: Pag
         page.goto(door.address)
         title, alarms, hint = page.locator("#title"), page.locator("#alarms li"), page.locator("#hint")
         expect(title).to_have_text("Contact is broken")
-        expect(page.locator("#detail")).to_contain_text("between base and agent, for 8 s")
+        expect(page.locator("#detail")).to_contain_text("between base and the person, for 8 s")
         expect(alarms).to_have_count(1)
         expect(alarms).to_contain_text("Broken for 8 s <b>here</b>")  # markup is a text like any other
         expect(alarms).to_contain_text("Wait.")
 
         strip = page.locator("#strip")
         strip.click(position={"x": 120, "y": 20})
-        expect(hint).to_contain_text("As it was at 0:0")
+        expect(hint).to_contain_text("The map as it was at 0:0")
         expect(alarms).to_have_text("No alarm yet.")  # yet robots are not heard
         expect(title).to_have_text("Contact is broken")  # that is about now, whatever the map shows
         page.keyboard.press("Escape")
         expect(hint).to_be_hidden()
         expect(alarms).to_contain_text("Wait.")
+
+
+class Killable(Broken):
+    """A running team that takes faults, and notes what it is asked."""
+
+    def __init__(self) -> None:
+        self.asked: list[Ask] = []
+
+    def greeting(self) -> list[ConsoleFrame]:
+        mission = MissionFrame(mission=describe_mission(MISSION), source="live", orders=("order", "fault"))
+        return [mission, *super().greeting()[1:]]
+
+    def ask(self, ask: Ask, reply: Reply) -> None:
+        self.asked.append(ask)
+        reply(AnswerFrame(id=ask.id, accepted=True, text="done"))
+
+
+def test_a_robot_of_a_live_team_is_killed_only_after_a_confirmation(page: Page, tmp_path: Path) -> None:
+    team = Killable()
+    with serving(team, tmp_path / "address") as door:
+        page.goto(door.address)
+        robot, question = page.locator("#peers button", has_text="robot1"), page.get_by_role("alertdialog")
+        for declining in ("Enter", "Escape"):
+            robot.click()
+            page.keyboard.press("k")
+            expect(question).to_contain_text("Kill robot1?")
+            page.keyboard.press("k")
+            page.keyboard.press("h")  # the page's keys rest meanwhile
+            page.keyboard.press(declining)
+            expect(question).to_be_hidden()
+
+        robot.click()
+        page.get_by_role("menuitem", name="Kill robot1").click()
+        question.get_by_role("button", name="Kill robot1").click()
+        expect(page.locator("#notes li")).to_contain_text("Confirmed")
+        assert [ask.fault and (ask.fault.action, ask.fault.who) for ask in team.asked] == [("kill", "robot1")]
+
+
+def test_the_scale_bar_is_as_long_as_it_says_at_every_zoom(page: Page, tmp_path: Path) -> None:
+    """The page tells the position of a click, so clicks as far apart as the bar is long measure it."""
+
+    def x_m(x_px: float) -> float:
+        page.locator("#team").click(position={"x": x_px, "y": 90})
+        offer = page.get_by_role("menuitem", name="Meet the person").inner_text()
+        page.keyboard.press("Escape")
+        return float(offer.split(" at ")[1].split(",")[0])
+
+    with serving(Broken(), tmp_path / "address") as door:
+        page.goto(door.address)
+        bar = page.locator("#scale")
+        expect(bar).to_contain_text("m")
+        for _ in range(2):
+            picture_at_rest(page)
+            label, box = bar.inner_text(), bar.bounding_box()
+            assert box is not None and 50 < box["width"] <= 140
+            measured_m = x_m(200 + box["width"]) - x_m(200)
+            assert measured_m == pytest.approx(float(label.removesuffix(" m")), abs=0.11)  # positions have one decimal
+            page.get_by_role("button", name="Zoom out").click(click_count=3)
+        assert label == "5 m"
 
 
 STANDINGS = """async () => {
@@ -169,9 +229,9 @@ def test_the_person_is_in_contact_only_while_somebody_says_so_and_the_base_stati
         page.goto(door.address)
         assert page.evaluate(STANDINGS) == [
             ["held", "Linked to the base station directly, without a break for 7 s."],
-            ["held", "Linked to the base station by another way than planned, without a break for 7 s."],
-            ["shaky", "The base station is not heard, for 7 s."],
-            ["unsure", "For 9 s, nobody has said whether it holds."],
+            ["held", "Linked to the base station via other links than planned, without a break for 7 s."],
+            ["shaky", "The base station is unreachable, for 7 s."],
+            ["unsure", "The team has not reported on the chain for 9 s."],
         ]
 
 
