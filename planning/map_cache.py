@@ -104,7 +104,7 @@ def _read(file: Path, announce: Announce) -> Arrays | None:
         return None
     try:
         if content[-SEAL_BYTES:] != _seal(memoryview(content)[:-SEAL_BYTES]):
-            raise ValueError("its checksum is another")
+            raise ValueError("its checksum is wrong")
         with np.load(io.BytesIO(content), allow_pickle=False) as archive:
             if str(archive["version"]) != _version():
                 return None

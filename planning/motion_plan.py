@@ -38,7 +38,7 @@ def read_points(given: ArrayLike) -> Floats:
     try:
         points = np.array(given, dtype=np.float64, order="C")
     except (TypeError, ValueError) as problem:
-        raise InvalidSchedule(f"points are no numbers ({problem}): give pairs x, y in metres") from None
+        raise InvalidSchedule(f"points are not numbers ({problem}): give pairs x, y in metres") from None
     if points.size == 0:
         return np.zeros((0, 2))
     if points.ndim not in (1, 2) or points.shape[-1] != 2:
@@ -73,7 +73,7 @@ class TimedPath:
         if np.any(np.diff(times) <= 0.0):
             late = int(np.argmax(np.diff(times) <= 0.0))
             raise InvalidSchedule(
-                f"time does not rise from waypoint {late} ({times[late]:g} s) to waypoint {late + 1} "
+                f"time does not increase from waypoint {late} ({times[late]:g} s) to waypoint {late + 1} "
                 f"({times[late + 1]:g} s): give every waypoint a later time"
             )
         for array in (points, times):
@@ -142,13 +142,13 @@ class Schedule:
         object.__setattr__(self, "members", tuple(members))
         object.__setattr__(self, "paths", tuple(paths))
         object.__setattr__(self, "radii_m", self._spread(radii_m, "radius"))
-        object.__setattr__(self, "speeds_m_s", self._spread(speeds_m_s, "greatest speed"))
+        object.__setattr__(self, "speeds_m_s", self._spread(speeds_m_s, "maximum speed"))
         if np.isinf(self.radii_m).any():
             raise InvalidSchedule(f"{self.members[int(np.argmax(self.radii_m))]} has no finite radius: give metres")
         object.__setattr__(self, "stages", None if stages is None else self._read_stages(stages))
         object.__setattr__(self, "unscheduled", frozenset(unscheduled))
         for name in self.unscheduled - set(self.members):
-            raise InvalidSchedule(f"'{name}' is unscheduled, but no member of the schedule: give it a path")
+            raise InvalidSchedule(f"'{name}' is unscheduled, but is not a member of the schedule: give it a path")
 
     def _spread(self, given: ArrayLike, name: str) -> Floats:
         values = np.array(given, dtype=np.float64)
@@ -172,7 +172,7 @@ class Schedule:
             if row[0] != 0 or row[-1] != len(path.waypoints) - 1 or np.any(np.diff(row) < 0):
                 raise InvalidSchedule(
                     f"the stages of {member} are {row.tolist()}: give waypoints from 0 to {len(path.waypoints) - 1} "
-                    "that never fall"
+                    "that never decrease"
                 )
         stages.flags.writeable = False
         return stages

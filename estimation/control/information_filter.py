@@ -109,7 +109,7 @@ class InformationFilter:
         places = np.atleast_2d(np.asarray(anchors, dtype=np.float64))
         measured = np.atleast_1d(np.asarray(ranges, dtype=np.float64))
         if places.shape != (len(measured), 2) or not (np.isfinite(places).all() and np.isfinite(measured).all()):
-            raise NotInformative(f"ranges (n,) come from places (n, 2), all finite, not {measured} from {places}")
+            raise NotInformative(f"ranges (n,) need anchor positions (n, 2), all finite, not {measured} from {places}")
         x = self.mean
         y, Y = self.vector, self.matrix
         for a, z in zip(places, measured, strict=True):

@@ -118,7 +118,8 @@ class BearingEmbedding:
         """Unit normals, into the wedge, of its right and its left edge."""
         if not (math.isfinite(bearing_rad) and 0 <= bound_rad < 0.5 * math.pi):
             raise NotAMeasurement(
-                f"a bearing of {bearing_rad} ± {bound_rad} rad is no wedge: the bound must be at least 0 and below π/2"
+                f"a bearing of {bearing_rad} ± {bound_rad} rad is not a wedge: the bound must be at least 0 and below "
+                "π/2"
             )
         right, left = bearing_rad - bound_rad, bearing_rad + bound_rad
         return np.array([-math.sin(right), math.cos(right)]), np.array([math.sin(left), -math.cos(left)])

@@ -99,7 +99,7 @@ class BernsteinEmbedding:
             raise NotAMeasurement(f"the box from {lower} to {upper} is empty: give the lower corner first")
         if not 1 <= self.degree <= 12:
             raise NotAMeasurement(
-                f"the degree must be 1 to 12, not {self.degree}: beyond, rounding eats what is gained"
+                f"the degree must be 1 to 12, not {self.degree}: rounding errors outweigh a higher one"
             )
         units = [tuple(row) for row in np.eye(len(lower), dtype=np.int64).tolist()]
         others = itertools.product(range(self.degree + 1), repeat=len(lower))
@@ -222,7 +222,7 @@ class BernsteinEmbedding:
             bounds.append(float(total @ steps**2) / 8 if order == 2 else float(total @ steps) / 2)
         if not bounds:
             raise NotAMeasurement(
-                "values on a grid bound no function: give its greatest curvatures or slopes in the box"
+                "values on a grid do not bound a function: give its maximum curvatures or slopes in the box"
             )
         return min(bounds)
 

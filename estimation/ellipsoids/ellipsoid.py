@@ -214,7 +214,7 @@ class Ellipsoid:
         """(r, n) float: G with E = GᵀG, a row for every direction that is not free. Raises FlatEllipsoid."""
         if self.semi_axes.min(initial=np.inf) <= 0:
             raise FlatEllipsoid(
-                "the ellipsoid has a semi-axis of length 0, where E is infinite: give it the width you can vouch for"
+                "the ellipsoid has a semi-axis of length 0, where E is infinite: give it a small positive length"
             )
         known = np.isfinite(self.semi_axes)
         return np.ascontiguousarray((self.axes[:, known] / self.semi_axes[known]).T)
@@ -328,7 +328,9 @@ class Ellipsoid:
     def project(self, dimension: int) -> Ellipsoid:
         """The shadow on the first ``dimension`` coordinates (eq. 7); free directions cast free shadows."""
         if not 0 < dimension <= self.dimension:
-            raise NotAnEllipsoid(f"{self.dimension} dimensions can be projected on 1 to as many, not {dimension}")
+            raise NotAnEllipsoid(
+                f"{self.dimension} dimensions project onto at least 1 and at most as many, not {dimension}"
+            )
         return self.image(np.eye(dimension, self.dimension))
 
     def project_onto(self, basis: ArrayLike) -> Ellipsoid:

@@ -46,7 +46,7 @@ def range_bounds(range_m: float, below_m: float, above_m: float) -> tuple[float,
     """
     if not (math.isfinite(range_m) and 0 <= below_m < math.inf and 0 <= above_m < math.inf):
         raise NotAMeasurement(
-            f"a range of {range_m} m with bounds {below_m} and {above_m} m is no measurement: "
+            f"a range of {range_m} m with bounds {below_m} and {above_m} m is not a valid measurement: "
             "the range must be finite and the bounds at least 0"
         )
     if range_m + above_m < 0:
@@ -82,7 +82,7 @@ class RangeEmbedding:
             raise NotAMeasurement("a pair of nodes is given twice: its product is one coordinate of the state")
         for i, j in pairs:
             if not 0 <= i < j < self.nodes:
-                raise NotAMeasurement(f"({i}, {j}) is no pair of {self.nodes} nodes: give i < j, counted from 0")
+                raise NotAMeasurement(f"({i}, {j}) is not a pair of {self.nodes} nodes: give i < j, counted from 0")
         object.__setattr__(self, "pairs", tuple(pairs))
         first = self.nodes * (self.dimension + 1)
         object.__setattr__(self, "_pair_index", {pair: first + k for k, pair in enumerate(pairs)})
@@ -189,5 +189,5 @@ class RangeEmbedding:
 def _squares(low_m: float, high_m: float) -> tuple[float, float]:
     low = max(0.0, low_m)
     if not low <= high_m or math.isinf(low) or (low == 0 and math.isinf(high_m)):
-        raise NotAMeasurement(f"no distance or any distance lies between {low_m} and {high_m} m: leave it out")
+        raise NotAMeasurement(f"the interval from {low_m} to {high_m} m is empty or unbounded: leave it out")
     return low * low, high_m * high_m

@@ -40,7 +40,7 @@ class Strip:
         if direction.ndim != 1 or not np.isfinite(direction).all() or not direction.any():
             raise NotAStrip(f"the direction of a strip must be one finite vector other than zero, not {direction}")
         if not self.low <= self.high or (self.low == -np.inf and self.high == np.inf):
-            raise NotAStrip(f"a strip from {self.low} to {self.high} holds nothing or everything: give low ≤ high")
+            raise NotAStrip(f"a strip from {self.low} to {self.high} is empty or unbounded: give low ≤ high")
         if self.low == np.inf or self.high == -np.inf:
             raise NotAStrip(f"a strip from {self.low} to {self.high} lies at infinity: give finite bounds")
         direction.flags.writeable = False

@@ -205,7 +205,7 @@ class TightSet:
     @property
     def _union(self) -> _Union:
         if self._rule.held is None:
-            raise NothingMeasured("no range has bounded the set yet: call measure() first, or ask `started`")
+            raise NothingMeasured("no range has bounded the set yet: call measure() first, or check `started`")
         return self._rule.held
 
     def measure(self, anchor_xy: ArrayLike, range_m: float, bound_m: Bound) -> TightReport:

@@ -123,7 +123,9 @@ def calibrate(
     if coverage is not None and not 0.5 < coverage <= 1:
         raise NotCalibrated(f"the coverage must be above 0.5 and at most 1, not {coverage}: most data must be right")
     if scale is None and np.ptp(z) < 1e-6 * (1 + np.abs(z).max()):
-        raise NotCalibrated("all ranges are alike, which tells no scale: give the scale, or move between ranges")
+        raise NotCalibrated(
+            "all ranges are equal, so the scale cannot be estimated: give the scale, or move between ranges"
+        )
     fit = _fit_least_squares if line == "unbiased" else _fit_narrowest
     keep, kept_count = np.arange(len(z)), len(z)
     if coverage != 1.0:

@@ -83,8 +83,8 @@ class ContainmentMonitor:
         """
         if not all(map(math.isfinite, (range_m, bound_m, nearest_m, farthest_m))):
             raise NotMonitored(
-                f"a range of {range_m} m ± {bound_m} m and a set {nearest_m} to {farthest_m} m away tell nothing: "
-                "numbers must be finite, and the set have begun"
+                f"a range of {range_m} m ± {bound_m} m and a set {nearest_m} to {farthest_m} m away cannot be "
+                "compared: numbers must be finite, and the set initialised"
             )
         self._needed.append(max(nearest_m - range_m, range_m - farthest_m, 0.0))
         self._bounds.append(bound_m)

@@ -64,7 +64,7 @@ class Relaxation:
     def __post_init__(self) -> None:
         if not 1 <= self.tolerated < self.block:
             raise ValueError(
-                f"{self.tolerated} corrupt ranges in a block of {self.block} cannot be told from right ones: "
+                f"{self.tolerated} corrupt ranges in a block of {self.block} cannot be told from correct ones: "
                 "tolerate at least 1 and less than the block holds"
             )
 

@@ -61,7 +61,7 @@ class TimedRange:
         bounds = self.bound_m if isinstance(self.bound_m, tuple) else (self.bound_m,)
         numbers = (self.time_s, *self.anchor, self.range_m, *bounds)
         if self.number < 0 or min(bounds) < 0 or not all(math.isfinite(number) for number in numbers):
-            raise BadRecord(f"{self} is no range: its numbers must be finite, and number and bound at least 0")
+            raise BadRecord(f"{self} is not a valid range: its numbers must be finite, and number and bound at least 0")
         # Logs ask for both again and again.
         object.__setattr__(self, "key", (self.time_s, self.peer, self.number))
         object.__setattr__(self, "_hash", hash((self.key, numbers, self.checks)))

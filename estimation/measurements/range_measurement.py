@@ -72,7 +72,7 @@ def annulus(anchor_xy: ArrayLike, range_m: float, bound_m: Bound) -> Annulus:
     except (TypeError, ValueError):
         raise BadRange(f"a bound is a number or a pair (below, above) in metres, not {bound_m!r}") from None
     if not (isinstance(range_m, (float, SupportsFloat)) and math.isfinite(range_m)):  # floats first: a protocol is slow
-        raise BadRange(f"a range of {range_m} m says nothing: leave the measurement out")
+        raise BadRange(f"a range of {range_m} m is not a valid measurement: leave the measurement out")
     if not (0.0 <= below < math.inf and 0.0 <= above < math.inf):
         raise BadRange(f"the bound of a range must be finite and at least 0 m on either side, not {bound_m}")
     try:
@@ -80,7 +80,7 @@ def annulus(anchor_xy: ArrayLike, range_m: float, bound_m: Bound) -> Annulus:
     except (TypeError, ValueError):
         raise BadRange(f"an anchor is a point (x, y) in metres, not {anchor_xy!r}") from None
     if not (math.isfinite(x) and math.isfinite(y)):
-        raise BadRange(f"the anchor ({x}, {y}) is nowhere: give finite coordinates")
+        raise BadRange(f"the anchor ({x}, {y}) is not finite: give finite coordinates")
     return Annulus(x, y, max(0.0, float(range_m) - below - PADDING_M), float(range_m) + above + PADDING_M)
 
 

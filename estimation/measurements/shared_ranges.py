@@ -147,7 +147,7 @@ class SharedRanges(Generic[StateT]):
         """
         if not time_s >= self._last_s:
             raise BadRecord(
-                f"{self._peer}: a range at {time_s} s is earlier than what was said at {self._last_s} s: "
+                f"{self._peer}: a range at {time_s} s is earlier than the last message at {self._last_s} s: "
                 "stamp ranges with a clock that never goes back"
             )
         record = TimedRange(self._source, self._made, time_s, anchor, range_m, bound_m, checks)

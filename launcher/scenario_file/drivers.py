@@ -44,8 +44,8 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
         somebody_ranges = somebody_ranges or can_range(made)
     if not somebody_ranges:
         raise ScenarioFault(
-            f"{file}: agent.simulated is false and no driver has ranges(), so nobody could range the person; "
-            "give it to one, or name a radio by base.driver"
+            f"{file}: agent.simulated is false and no driver has ranges(), so nothing measures ranges to the person; "
+            "add it to a driver, or name a radio by base.driver"
         )
     return choices
 
@@ -72,8 +72,8 @@ def check_virtual(file: Path, mission: Mission) -> None:
     for robot, choice in mission.drivers.items():
         if not follows_clock(load(choice, ())):
             raise ScenarioFault(
-                f"{file}: the driver of {robot}, '{choice.driver}', follows no given clock, and `sightline simulate` "
-                "needs that; give it begin() and advance() (docs/drivers.md), or use `sightline run`"
+                f"{file}: the driver of {robot}, '{choice.driver}', cannot run in virtual time, and `sightline "
+                "simulate` needs that; give it begin() and advance() (docs/drivers.md), or use `sightline run`"
             )
 
 
@@ -93,6 +93,6 @@ def blaming_policy(mission: Mission) -> Iterator[None]:
             raise ScenarioFault(f"{locate(check_policy(mission.policy), problem)}: {problem}") from problem
         cause = (problem.__cause__ if isinstance(problem, FailedPolicy) else None) or problem
         raise ScenarioFault(
-            f"{locate(check_policy(mission.policy), cause)}: the policy {mission.policy.policy} makes no first plan "
-            f"({type(cause).__name__}: {cause}); mend it, or name another one"
+            f"{locate(check_policy(mission.policy), cause)}: the policy {mission.policy.policy} failed on its first "
+            f"plan ({type(cause).__name__}: {cause}); fix it, or choose another policy"
         ) from problem

@@ -49,21 +49,21 @@ def check_robots_suffice(file: Path, scenario: Scenario, roadmap: Roadmap) -> tu
             )
         if needed == NO_CHAIN:
             raise ScenarioFault(
-                f"{file}: {place} {text_of(point)} cannot be joined to base.position by any chain of robots"
+                f"{file}: {place} {text_of(point)} cannot be connected to base.position by any chain of robots"
                 f"{at_reach}; move it{or_longer}, or make robots.radius_m smaller"
             )
         if needed > most_relays:
             enough = math.ceil(needed / (1 + scenario.robots.nodes))
             raise ScenarioFault(
-                f"{file}: {place} {text_of(point)} needs {counted(needed, 'robot')} between base and agent{at_reach}, "
-                f"and {there_are}; make robots.count at least {enough}{or_longer}, or move it"
+                f"{file}: {place} {text_of(point)} needs {counted(needed, 'robot')} between the base station and the "
+                f"person{at_reach}, and {there_are}; make robots.count at least {enough}{or_longer}, or move it"
             )
     most = roadmap.most_relays_needed()
     if most <= most_relays:
         return ()
     return (
-        f"some places of this map need {counted(most, 'robot')}{at_reach}, and {there_are}: in those the chain will be "
-        "broken",
+        f"some positions on this map need {counted(most, 'robot')}{at_reach}, and {there_are}: the chain will "
+        "break while the person is there",
     )
 
 

@@ -209,9 +209,11 @@ def checked(timetable: Timetable, peers: Collection[str]) -> Timetable:
         for key, name in _named(fault):
             if name not in peers and not (key == "who" and name == LEADER):
                 known = ", ".join([*peers, *([LEADER] if key == "who" else [])])
-                raise FaultyTimetable(f"faults[{place}].{key} names '{name}', who is not there; choose one of {known}")
+                raise FaultyTimetable(
+                    f"faults[{place}].{key} names '{name}', which is not in the team; choose one of {known}"
+                )
         if isinstance(fault, Pause) and fault.for_s is None:
-            raise FaultyTimetable(f"faults[{place}] pauses {fault.who} for ever; add for_s = 2.0, or kill it")
+            raise FaultyTimetable(f"faults[{place}] pauses {fault.who} forever; add for_s = 2.0, or kill it")
     return timetable
 
 
@@ -246,13 +248,13 @@ def describe(fault: Fault) -> str:
     for_s = "" if fault.for_s is None else f" for {fault.for_s:g} s"
     match fault:
         case Kill(who=who, disk=disk):
-            return f"{who} is killed{', its disk lost,' if disk == 'lost' else ''}{for_s}"
+            return f"{who} is killed{' and loses its disk' if disk == 'lost' else ''}{for_s}"
         case Pause(who=who, speaking=speaking):
-            return f"{who} is paused{' in the middle of a sentence' if speaking else ''}{for_s}"
+            return f"{who} is paused{' while it publishes' if speaking else ''}{for_s}"
         case Partition(group=group):
             return f"{', '.join(group)} cut off from all others{for_s}"
         case Disk(who=who, takes_s=takes_s, full=full):
-            return f"the disk of {who} {'is full' if full else f'takes {takes_s:g} s'}{for_s}"
+            return f"the disk of {who} {'is full' if full else f'takes {takes_s:g} s per write'}{for_s}"
         case Stuck(who=who):
             return f"{who} is stuck{for_s}"
         case Slow(who=who, pace=pace):
@@ -265,13 +267,13 @@ def describe(fault: Fault) -> str:
 def _describe_link_fault(fault: LinkFault) -> str:
     match fault:
         case Cut():
-            return "nothing passes"
+            return "all messages lost"
         case Loss(share=share, burst=burst):
             return f"{share:.0%} lost{f' in bursts of {burst:g}' if burst > 1.0 else ''}"
         case Delay(least_s=least_s, mean_s=mean_s, tail=tail, overtaking=overtaking):
-            return f"{least_s:g} s + {tail} {mean_s:g} s of delay{', overtaking,' if overtaking else ''}"
+            return f"{least_s:g} s + {tail} {mean_s:g} s of delay{', reordered,' if overtaking else ''}"
         case Duplicate(share=share):
-            return f"{share:.0%} twice"
+            return f"{share:.0%} duplicated"
         case Corrupt(share=share):
             return f"{share:.0%} corrupted"
 
@@ -311,4 +313,4 @@ def _explain(message: str, raw: dict[str, Any]) -> str:
         return f"{place} is empty; name at least one peer"
     if what.startswith("Expected `str` matching regex"):
         return f"{place} cannot be a peer's name; use one on the roster, such as base, agent, robot1"
-    return f"{place} does not fit: {what[:1].lower()}{what[1:]}; docs/faults.md shows every kind"
+    return f"{place} is invalid: {what[:1].lower()}{what[1:]}; docs/faults.md shows every kind"

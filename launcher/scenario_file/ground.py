@@ -38,13 +38,13 @@ class Ground:
         clearance = shapely.distance(self.environment.polygon.boundary, shapely.Point(point))
         if inside and clearance >= radius_m:
             return
-        what = f"{clearance:.2f} m from a wall, nearer than {length} of {radius_m:g} m"
+        what = f"{clearance:.2f} m from a wall, closer than {length} of {radius_m:g} m"
         if not inside:
             x0, y0, x1, y1 = self.environment.bounds
             what = f"inside a wall or off the map (x {x0:g} to {x1:g}, y {y0:g} to {y1:g})"
             unwalled = self.environment.unwalled
             if unwalled is not None and unwalled.contains([point])[0]:
-                what = "in unexplored space, which is no floor"
+                what = "in unexplored space, which does not count as floor"
         raise ScenarioFault(
             f"{self.file}: {self._which}{place} {text_of(point)} is {what}; {self._remedy(point, radius_m)}"
         )
@@ -79,7 +79,7 @@ class Ground:
         """Suggest a place nearby where the disc fits."""
         roomy = self.environment.polygon.buffer(-radius_m - 0.05)
         if roomy.is_empty:
-            return self._too_small(radius_m) or "no place on this map is wide enough: make the radius smaller"
+            return self._too_small(radius_m) or "no part of this map is wide enough: make the radius smaller"
         near = shapely.get_coordinates(shapely.shortest_line(roomy, shapely.Point(point)))[0]
         return f"move it, for example to [{near[0]:.2f}, {near[1]:.2f}]"
 
@@ -152,7 +152,7 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
     corners = len(ground.environment.reflex_vertices)
     if corners > MOST_CORNERS:
         raise ScenarioFault(
-            f"{file}: map: ways can bend at {corners:,} of its corners, and missions are planned on at most "
+            f"{file}: map: paths can bend at {corners:,} of its corners, and missions are planned on at most "
             f"{MOST_CORNERS:,}: simplify it, a grid by a larger map_tolerance_m, or cut out what you need"
         )
     return scenario, ground
@@ -173,7 +173,7 @@ def load_map(file: Path, map_file: Path, containing: Point | None, tolerance_m: 
     """
     if tolerance_m is not None and not is_grid(map_file):
         raise ScenarioFault(
-            f"{file}: a tolerance of {tolerance_m:g} m is given, and {map_file.name} is no occupancy grid (.yaml); "
+            f"{file}: a tolerance of {tolerance_m:g} m is given, and {map_file.name} is not an occupancy grid (.yaml); "
             "leave it out"
         )
     return read_map(map_file, None if containing is None else np.array(containing, dtype=np.float64), tolerance_m)

@@ -70,8 +70,8 @@ def _check_protected(file: Path, mission: Mission) -> None:
             raise ScenarioFault(f"{file}: options.listen of {peer}: {why}")
         if is_exposed(listen) and choice.options.get("keys") == "":
             raise ScenarioFault(
-                f"{file}: options.keys of {peer} is empty, so anybody who reaches {listen} could speak for its body; "
-                "leave that option out"
+                f"{file}: options.keys of {peer} is empty, so anybody who reaches {listen} could send poses in its "
+                "name; leave that option out"
             )
 
 

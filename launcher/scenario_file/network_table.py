@@ -34,7 +34,7 @@ def misplaced(network: Network, peers: Collection[str]) -> str:
     """
     for name in network.hosts:
         if name not in peers:
-            return f"network.hosts has '{name}', which is no process of this team; the names are {', '.join(peers)}"
+            return f"network.hosts has '{name}', which is not a peer of this team; the names are {', '.join(peers)}"
     places = {f"network.hosts.{name}": address for name, address in network.hosts.items()}
     for place, address in (places | ({"network.address": network.address} if network.address else {})).items():
         try:
@@ -42,7 +42,7 @@ def misplaced(network: Network, peers: Collection[str]) -> str:
         except ValueError:
             return f"{place} is '{address}'; give the IP address of that host, like \"10.0.0.11\""
         if known.is_unspecified or known.is_multicast:
-            return f"{place} is '{address}', which is no address of one host; `ip address` shows that of each"
+            return f"{place} is '{address}', which is not the address of one host; `ip address` shows a host's address"
     if network.address and not network.hosts:
         return "network.address is given and network.hosts is not; all peers run on this machine, remove address"
     return ""

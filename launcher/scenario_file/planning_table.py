@@ -48,7 +48,7 @@ def misplanned(planning: Planning) -> str:
         value = getattr(planning, key)
         if planning.policy != FORESIGHT and value != getattr(Planning(), key):
             return (
-                f"planning.{key} is '{value}' and planning.policy is '{planning.policy}', which does not heed it; "
+                f"planning.{key} is '{value}' and planning.policy is '{planning.policy}', which ignores it; "
                 f"remove {key}, or policy"
             )
     if planning.spacing_m is not None and planning.placements == "cells":

@@ -147,7 +147,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     with blaming_policy(mission):
         failure = rehearse_planning(mission, casting)
     if failure:
-        raise ScenarioFault(f"{file}: robots.starts: the robots cannot set out from there: {failure}")
+        raise ScenarioFault(f"{file}: robots.starts: the robots cannot start from there: {failure}")
     if len(mission.voters.voters) % 2 == 0:
         announce(f"{mission.voters.describe_majority()}.")
     warnings += (*check_openings(ground, truth), *_check_pace(scenario), *_check_yaw(environment, drivers))
@@ -216,7 +216,7 @@ def _automatic_starts(ground: Ground, scenario: Scenario) -> tuple[Point, ...]:
     if len(candidates) < count:
         raise ScenarioFault(
             f"{file}: near base.position and in its sight there is room for {counted(len(candidates), 'robot')} of "
-            f"radius {radius:g} m, and robots.count is {count}; give their places as robots.starts"
+            f"radius {radius:g} m, and robots.count is {count}; give their positions as robots.starts"
         )
     return tuple((round(float(x), 6), round(float(y), 6)) for x, y in candidates[:count])
 
@@ -342,5 +342,5 @@ def _check_pace(scenario: Scenario) -> tuple[str, ...]:
         return ()
     return (
         f'planning.search = "exact" can take longer with {count} robots than planning.period_s = '
-        f'{planning.period_s:g} s, and the leader then plans less often; "chain" is quicker',
+        f'{planning.period_s:g} s, and the leader then plans less often; "chain" is faster',
     )

@@ -51,7 +51,7 @@ def misheard(radio: Radio, *, through_walls: bool, weighed: bool) -> str:
                 f"radio.{key} is given and radio.model is '{radio.model}'; set model = \"path-loss\", or remove {key}"
             )
     if len(radio.routers) > MOST_ROUTERS:
-        return f"radio.routers has {len(radio.routers)} places; a team counts with at most {MOST_ROUTERS}, remove some"
+        return f"radio.routers has {len(radio.routers)} positions; a team can use at most {MOST_ROUTERS}, remove some"
     if radio.model == "sight" and through_walls:
         return (
             "ranging.simulated.through_walls is true and radio.model is 'sight'; simulated ranges are messages, and "

@@ -67,10 +67,10 @@ def misread(ranging: Ranging, radios: Sequence[str]) -> str:
     if ranging.noise_m is not None and ranging.noise_m > ranging.bound_m:
         return (
             f"ranging.noise_m ({ranging.noise_m:g}) is more than ranging.bound_m ({ranging.bound_m:g}), and the "
-            "estimate would lose the agent; make bound_m at least as large"
+            "estimate would lose the person; make bound_m at least as large"
         )
     if ranging.noise_m is not None and simulated.noise_m is not None:
-        return "ranging.noise_m and ranging.simulated.noise_m say the same; remove one"
+        return "ranging.noise_m and ranging.simulated.noise_m set the same thing; remove one"
     if ranging.needs_sight and ranging.through_walls:
         return "ranging.needs_sight and ranging.through_walls contradict each other; remove one"
     if simulated.wall_m and not simulated.through_walls:

@@ -66,7 +66,7 @@ def read_track(scenario: Path, name: str, fit: Callable[[Floats], float] = lambd
         raise ScenarioFault(f"{scenario}: agent.track: {problem}") from problem
     kept = repair.without_spikes(rows)
     if wild := sorted(set(rows[:, 3]) - set(kept[:, 3])):
-        changes.append(f"{counted(len(wild), 'wild position')} dropped, from line {wild[0]:.0f} on")
+        changes.append(f"{counted(len(wild), 'outlier')} dropped, from line {wild[0]:.0f} on")
     return RecordedTrack(kept, tuple(changes))
 
 
@@ -164,7 +164,7 @@ def _check_speed(file: Path, agent: Agent, track: Floats, above_m_s: float) -> N
         first = int(fast[0])
         remedy = f"make that at least {np.ceil(100.0 * speeds.max() + 1.0) / 100.0:g}"
         if speeds[first] > repair.SPRINT_M_S:
-            remedy = "nobody is so fast: delete the jump, or name the units of the columns, as t_ms and x_mm"
+            remedy = "no person is that fast: delete the jump, or name the units of the columns, as t_ms and x_mm"
         raise ScenarioFault(
             f"{file}: agent.track: {agent.track} is at {speeds[first]:.2f} m/s at {track[first, 0]:.2f} s, and "
             f"agent.speed_m_s is {agent.speed_m_s:g}; {remedy} (line {track[first + 1, 3]:.0f})"

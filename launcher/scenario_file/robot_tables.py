@@ -44,7 +44,7 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     pose_jump_m: Error = 0.0
     """Now and then, the simulated localisation corrects itself by so much."""
     tracking_error_m: Error | None = None
-    """How far a body may be off its way, besides the pose error; if not given, what the built-in body needs."""
+    """How far a body may be off its path, besides the pose error; if not given, what the built-in body needs."""
     body: Literal["disc", "differential"] | None = None
     """Of robots without a driver. ``differential``: two driven wheels, which turn and gain speed slowly. If not given,
     ``disc``, or ``differential`` if others have drivers."""
@@ -101,14 +101,14 @@ def braking(robots: Robots, *, inert: bool) -> tuple[float, float]:
 def misfitting(robots: Robots, own: Mapping[str, OwnTable], tracking_error_m: float) -> str:
     """Say what contradicts itself in these tables, and what to do; empty if nothing does."""
     if robots.count is None and not robots.starts:
-        return "[robots] says neither count nor starts; add count = 4, or starts = [[x, y], ...]"
+        return "[robots] has neither count nor starts; add count = 4, or starts = [[x, y], ...]"
     if robots.count is not None and robots.starts and robots.count != len(robots.starts):
         return (
-            f"robots.count is {robots.count} and robots.starts has {counted(len(robots.starts), 'place')}; "
+            f"robots.count is {robots.count} and robots.starts has {counted(len(robots.starts), 'position')}; "
             "remove one of the two"
         )
     if len(robots.starts) > MOST_ROBOTS:
-        return f"robots.starts has {len(robots.starts)} places; a team has at most {MOST_ROBOTS} robots"
+        return f"robots.starts has {len(robots.starts)} positions; a team has at most {MOST_ROBOTS} robots"
     if robots.pose_bound_m > 0.0 and robots.tracking_error_m == 0.0:
         return (
             f"robots.pose_error_m is {robots.pose_bound_m:g} and robots.tracking_error_m is 0, and no robot could tell "
@@ -118,7 +118,7 @@ def misfitting(robots: Robots, own: Mapping[str, OwnTable], tracking_error_m: fl
     if robots.body == "differential" and tracking_error_m < OFF_M:
         return (
             f"robots.tracking_error_m is {tracking_error_m:g}, and a differential body is up to {OFF_M:g} m "
-            "off its way; make tracking_error_m larger, or leave it out"
+            "off its path; make tracking_error_m larger, or leave it out"
         )
     if robots.pose_noise_m + robots.pose_jump_m > robots.pose_bound_m:
         return (
@@ -133,7 +133,7 @@ def _misdriven(robots: Robots, own: Mapping[str, OwnTable], drivers: Mapping[str
     for robot, table in own.items():
         if not 0 < int(robot.removeprefix("robot")) <= robots.number:
             return (
-                f"[robots.{robot}] is there, and the team has {counted(robots.number, 'robot')}; "
+                f"[robots.{robot}] is given, but the team has {counted(robots.number, 'robot')}; "
                 "remove it, or add robots"
             )
         if table.options and robot not in drivers:
@@ -142,7 +142,7 @@ def _misdriven(robots: Robots, own: Mapping[str, OwnTable], drivers: Mapping[str
         return "robots.options are given and robots.driver is not; add driver, or remove them"
     if robots.nodes and drivers:
         return (
-            "robots.nodes is given and robots have drivers; only built-in bodies can leave nodes, remove one of the two"
+            "robots.nodes is given and robots have drivers; only built-in bodies can drop nodes, remove one of the two"
         )
     if not drivers:
         for key in ("latency_s", "deceleration_m_s2"):
@@ -150,7 +150,7 @@ def _misdriven(robots: Robots, own: Mapping[str, OwnTable], drivers: Mapping[str
                 return f"robots.{key} is given and no robot has a driver; built-in bodies need no such key, remove it"
     elif robots.body == "disc":
         return (
-            "robots.body is 'disc' and robots have drivers; a team with bodies that stand at once and others cannot be "
-            "planned for, leave body out"
+            "robots.body is 'disc' and robots have drivers; the planner cannot mix robots that stop instantly "
+            "with robots that brake, so leave body out"
         )
     return ""

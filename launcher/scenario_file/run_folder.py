@@ -121,7 +121,7 @@ class RunFolder:
         if run is not None and run.endswith(".rrd") and not Path(run).exists():
             raise ScenarioFault(f"there is no file {run}: name the folder of a run, such as {RUNS / LATEST}")
         raise ScenarioFault(
-            f"{run or RUNS / LATEST} is no run: name a folder that holds a mission.json, such as {RUNS / LATEST}"
+            f"{run or RUNS / LATEST} is not a run: name a folder that holds a mission.json, such as {RUNS / LATEST}"
         )
 
     def write(
@@ -142,7 +142,7 @@ class RunFolder:
         except OSError as problem:
             shutil.rmtree(self.path, ignore_errors=True)
             raise ScenarioFault(
-                f"{self.path} cannot be written ({problem.strerror}); make room, or change to another folder"
+                f"{self.path} cannot be written ({problem.strerror}); free disk space, or change to another folder"
             ) from problem
         latest = RUNS / LATEST
         with contextlib.suppress(OSError):  # for convenience: some file systems have no links
@@ -156,7 +156,9 @@ class RunFolder:
             ScenarioFault: it is the folder of another run, or copying failed.
         """
         if other.read_mission().recording_id != self.read_mission().recording_id:
-            raise ScenarioFault(f"{other.path} is of another run than {self.path}; name folders of the same run")
+            raise ScenarioFault(
+                f"{other.path} belongs to a different run than {self.path}; name folders of the same run"
+            )
         new = 0
         try:
             for folder in (RECORDINGS, "logs"):
@@ -167,7 +169,8 @@ class RunFolder:
                         new += folder == RECORDINGS
         except OSError as problem:
             raise ScenarioFault(
-                f"{self.path} cannot take in {other.path} ({problem.strerror}); make room, or make it writable"
+                f"{self.path} cannot receive the files of {other.path} ({problem.strerror}); free disk space, or make "
+                "it writable"
             ) from problem
         return new
 
@@ -180,4 +183,4 @@ class RunFolder:
         try:
             return read_mission(self.mission_file)
         except (OSError, msgspec.DecodeError) as problem:
-            raise ScenarioFault(f"{self.mission_file} is no mission of this version: {problem}") from problem
+            raise ScenarioFault(f"{self.mission_file} is not a mission file of this version: {problem}") from problem

@@ -299,7 +299,7 @@ def _contradiction(scenario: Scenario) -> str:
     if nodes and (planning.policy != FORESIGHT or planning.topology == "auction"):
         key = "topology" if planning.topology == "auction" else "policy"
         return (
-            f"robots.nodes is {nodes} and planning.{key} is '{getattr(planning, key)}', which does not count with "
+            f"robots.nodes is {nodes} and planning.{key} is '{getattr(planning, key)}', which does not support "
             "nodes; remove one of the two"
         )
     if robots.number * (1 + nodes) + len(scenario.radio.routers) > MOST_MEMBERS:
@@ -313,14 +313,14 @@ def _misled(scenario: Scenario) -> str:
     """What contradicts itself about a person without a program."""
     agent, usual = scenario.agent, Agent(start=scenario.agent.start)
     if agent.announces:
-        return "agent.announces is true and agent.simulated is false; nobody would announce anything, remove one"
+        return "agent.announces is true and agent.simulated is false; a real person announces no route, remove one"
     for key in ("behaviour", "track", "goals", "pause_s", "start_after_s", "around_corner_share"):
         if getattr(agent, key) != getattr(usual, key):
-            return f"agent.{key} is given and agent.simulated is false; a person walks as they like, remove {key}"
+            return f"agent.{key} is given and agent.simulated is false; it is for simulated people only, remove {key}"
     if not (scenario.base.driver or drivers_of(scenario.robots, scenario.own)):
         return (
-            "agent.simulated is false and no robot has a driver, so nobody could range the person; add robots.driver, "
-            "or base.driver"
+            "agent.simulated is false and no robot has a driver, so nothing measures ranges to the person; add "
+            "robots.driver, or base.driver"
         )
     return ""
 
@@ -337,13 +337,13 @@ def _explain(message: str, table: str) -> str:
     if wrong := misfit(what):
         return f"{place} {wrong}{'' if 'out of range' in wrong else _like(place)}"
     if length := re.fullmatch(r"Expected `array` of length 2, got (\d+)", what):
-        return f"{place} has {counted(int(length[1]), 'number')}; a place is [x, y] in metres"
+        return f"{place} has {counted(int(length[1]), 'number')}; a position is [x, y] in metres"
     if enum := re.fullmatch(r"Invalid enum value '(.*)'", what):
         choices = _choices(place)
         near = difflib.get_close_matches(enum[1], choices, n=1)
         hint = f"did you mean '{near[0]}'" if near else f"choose one of {', '.join(choices)}"
         return f"{place} is '{enum[1]}'; {hint}"
-    return f"{place or 'the file'} does not fit: {what[:1].lower()}{what[1:]}"
+    return f"{place or 'the file'} is invalid: {what[:1].lower()}{what[1:]}"
 
 
 def _like(place: str) -> str:
@@ -351,7 +351,7 @@ def _like(place: str) -> str:
     if place.startswith("ranging"):
         return ""
     if place.endswith(("position", "start", "]")):
-        return ", a place is [x, y] in metres"
+        return ", a position is [x, y] in metres"
     return ", like [[x, y], [x, y]]" if place.endswith(("goals", "starts", "routers")) else ""
 
 

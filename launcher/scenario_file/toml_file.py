@@ -12,7 +12,7 @@ from planning.map_files.text_file import NotText, decode
 DEEPEST: Final = 8
 """Most tables and lists within each other; no key of these files needs as many."""
 
-_TOO_DEEP: Final = "is nested too deeply; a place is [x, y], and a list of places the deepest there is"
+_TOO_DEEP: Final = "is nested too deeply; a position is [x, y], and no key takes more than a list of positions"
 
 
 def read_toml(path: Path, fault: type[ValueError]) -> dict[str, Any]:
@@ -34,7 +34,7 @@ def read_toml(path: Path, fault: type[ValueError]) -> dict[str, Any]:
         raise fault(f"{path}: is not text in UTF-8; save it as UTF-8") from error
     except tomllib.TOMLDecodeError as error:
         said = str(error)
-        raise fault(f"{path}: is not valid TOML, {said[:1].lower()}{said[1:]}; mend that line") from error
+        raise fault(f"{path}: is not valid TOML, {said[:1].lower()}{said[1:]}; correct that line") from error
     except RecursionError:
         problem = _TOO_DEEP
     except ValueError as error:  # the interpreter reads whole numbers of at most 4300 digits

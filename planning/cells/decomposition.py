@@ -157,7 +157,7 @@ def decompose(environment: Environment, kind: CellKind = "inflection", max_bitan
     Complexity: O(r² V + c² + I log I), c the number of rays and bitangents; thesis §3.2.2, §4.1.1 and Table 1.
     """
     if kind not in ("inflection", "aspect"):
-        raise ValueError(f'there is no decomposition "{kind}": say "inflection" or "aspect"')
+        raise ValueError(f'there is no decomposition "{kind}": use "inflection" or "aspect"')
     if max_bitangent_m is not None and not (kind == "aspect" and max_bitangent_m > 0.0):
         raise ValueError(f'max_bitangent_m = {max_bitangent_m} needs the kind "aspect" and a length above 0 m')
     frame, vertices, after, lines = draw_lines(environment, kind, max_bitangent_m)

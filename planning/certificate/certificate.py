@@ -145,12 +145,12 @@ def _find_rows(schedule: Schedule, names: Collection[MemberName]) -> list[int]:
     for name in names:
         row = schedule.members.index(name) if name in schedule.members else name
         if isinstance(row, str) or not 0 <= row < len(schedule):
-            raise InvalidSchedule(f"{name!r} is no member of the schedule: it has {', '.join(schedule.members)}")
+            raise InvalidSchedule(f"{name!r} is not a member of the schedule: it has {', '.join(schedule.members)}")
         if row in rows:
-            raise InvalidSchedule(f"{name!r} is asked to be joined to itself: name different members")
+            raise InvalidSchedule(f"{name!r} is to be connected to itself: name different members")
         rows.append(int(row))
     if len(rows) < 2:
-        raise InvalidSchedule(f"{len(rows)} members are asked to be joined: name at least two")
+        raise InvalidSchedule(f"{len(rows)} members are to be connected: name at least two")
     return sorted(rows)
 
 
@@ -191,7 +191,7 @@ def _check_walls(schedule: Schedule, walls: Floats, depth: float, *, touching: b
     ):
         if not inside:
             x, y = path.waypoints[0]
-            text = f"{member} starts outside of free space, at ({x:.6g}, {y:.6g})"
+            text = f"{member} starts outside of free space, at ({x:.1f}, {y:.1f})"
             found.append(Violation(schedule.start_s, np.inf, "wall", (member,), text))
             continue
         unscheduled = touching and member in schedule.unscheduled
@@ -206,8 +206,8 @@ def _check_walls(schedule: Schedule, walls: Floats, depth: float, *, touching: b
             x, y = contacts[contacts[:, 0] == start][0, 2:]
             # Before its first time a member stands at its first place, after its last time at its last.
             begin = schedule.start_s if start == path.times_s[0] else start
-            what = f"is nearer than {radius:g} m to" if reach > 0.0 else "goes into"
-            text = f"{member} {what} a wall from {begin:.6g} s on, at ({x:.6g}, {y:.6g})"
+            what = f"is closer than {radius:g} m to" if reach > 0.0 else "goes into"
+            text = f"{member} {what} a wall from {begin:.6g} s on, at ({x:.1f}, {y:.1f})"
             found.append(Violation(begin, end if end < path.times_s[-1] else np.inf, "wall", (member,), text))
     return found
 

@@ -84,7 +84,7 @@ def _check_collisions(schedule: Schedule, motions: Motions, depth: float, *, tou
             if touching and start == motion[0][0] and _comes_clear(motion, end, depth):
                 continue
             one, other = schedule.members[i], schedule.members[j]
-            text = f"{one} and {other} are nearer than {separation:g} m to each other from {start:.6g} s on"
+            text = f"{one} and {other} are closer than {separation:g} m to each other from {start:.6g} s on"
             yield Violation(start, _until(schedule, end), "collision", (one, other), text)
 
 
@@ -122,5 +122,5 @@ def _check_connection(
             lost, parts = name_parts(names, gap.parts, gap.lost)
             why = f"as {lost} lose sight of each other, " if lost else ""
             i, j = gap.between
-            text = f"{why}the team is parted from {gap.start_s:.6g} s on: {parts}"
+            text = f"{why}the team is disconnected from {gap.start_s:.6g} s on: {parts}"
             yield Violation(gap.start_s, _until(schedule, gap.end_s), "connection", (names[i], names[j]), text)

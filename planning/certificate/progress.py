@@ -133,7 +133,7 @@ def _check_collisions(schedule: Schedule, windows: _Windows, depth: float, *, to
         for window, until in _runs(near[i, j]):
             begins, ends, where = windows.place(window, until)
             _, x, y = found[i, j, window]
-            distance = f"nearer than {separations[i, j]:g} m to each other"
+            distance = f"closer than {separations[i, j]:g} m to each other"
             text = f"in {where} {one} and {other} can come {distance}, at ({x:.6g}, {y:.6g})"
             yield Violation(begins, ends, "collision", (one, other), text, window)
 
@@ -146,7 +146,7 @@ def _check_links(
         held = find_link(windows.points, windows.first, windows.last, i, j, walls, reach)
         for window, until in _runs(~held):
             begins, finishes, where = windows.place(window, until)
-            text = f"in {where} {names[i]} and {names[j]} {name_lack(reach)} from everywhere on their ways"
+            text = f"in {where} {names[i]} and {names[j]} {name_lack(reach)} from everywhere on their paths"
             yield Violation(begins, finishes, "connection", (names[i], names[j]), text, window)
 
 
@@ -167,7 +167,7 @@ def _check_network(
         why = f", as {clause} can lose sight of each other," if lost else ""
         apart = (int(asked[0]), int(asked[np.argmax(label[asked] != label[asked[0]])]))
         i, j = lost[0] if lost and ends is None else apart
-        text = f"in {where}{why} the team can be parted: {parts}"
+        text = f"in {where}{why} the team can be disconnected: {parts}"
         yield Violation(begins, finishes, "connection", (names[i], names[j]), text, window)
 
 

@@ -137,7 +137,7 @@ def _choose_component(
             return part
     x, y = containing
     raise NothingLeft(
-        f"{robot} fits nowhere in sight of {name_place(x, y)} on {where}: use a smaller robot or another place"
+        f"{robot} fits nowhere in sight of {name_place(x, y)} on {where}: use a smaller robot or another position"
     )
 
 

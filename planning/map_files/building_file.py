@@ -125,7 +125,7 @@ def read_building(path: Path, keys: dict[Any, Any], level: str | None, containin
         part.holes,
         building if len(levels) == 1 else f"{building} {name}",
         source=f"Open-RMF building {path.name}, level {name}",
-        assumptions=(said, f"no floor: {' and '.join(no_floor)}") if no_floor else (said,),
+        assumptions=(said, f"not counted as floor: {' and '.join(no_floor)}") if no_floor else (said,),
     )
 
 

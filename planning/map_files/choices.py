@@ -56,7 +56,7 @@ class Choices:
         """
         value = self._values.get(key)
         if value is not None and value.lower() not in words:
-            raise UnreadableMap(f"{self.path}: there is no {key}={value} here: say one of {', '.join(words)}")
+            raise UnreadableMap(f"{self.path}: there is no {key}={value} here: choose one of {', '.join(words)}")
         return None if value is None else value.lower()
 
     def number(self, key: str, meaning: str) -> float | None:
@@ -72,7 +72,7 @@ class Choices:
         except ValueError:
             value = math.nan
         if not 0.0 < value < math.inf:
-            raise UnreadableMap(f"{self.path}: {key}={self._values[key]} is no positive number: give {meaning}")
+            raise UnreadableMap(f"{self.path}: {key}={self._values[key]} is not a positive number: give {meaning}")
         return value
 
     def spell(self, **more: object) -> str:

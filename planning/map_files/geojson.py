@@ -146,7 +146,7 @@ def _geometries(node: Any, place: str, with_points: bool) -> Iterator[tuple[str,
                 yield form, [[position[:2] for position in ring] for ring in rings]
         except (TypeError, KeyError):
             whose = "its coordinates" if place == "it" else f"the coordinates of {place}"
-            raise BadGeoJson(f"{whose} are no {kind}: write {_FORMS[kind]}") from None
+            raise BadGeoJson(f"{whose} are not a {kind}: write {_FORMS[kind]}") from None
 
 
 def _type_of(has: dict[str, Any], place: str) -> str:

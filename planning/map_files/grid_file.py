@@ -105,11 +105,11 @@ class GridFile:
             raise self._refusal("origin", "three numbers, [x, y, yaw] in metres and radians")
         x, y, yaw = numbers
         if max(abs(x or 0.0), abs(y or 0.0)) > FARTHEST_M:
-            raise self._refusal("origin", f"nearer than {FARTHEST_M:.0f} m, in a local frame")
+            raise self._refusal("origin", f"closer than {FARTHEST_M:.0f} m, in a local frame")
         if yaw is None or math.isinf(yaw):
             raise self._refusal("origin", "three numbers, [x, y, yaw] in metres and radians")
         if math.isnan(yaw):
-            self.assumptions.append("the yaw of 'origin' is no number: taken as 0")
+            self.assumptions.append("the yaw of 'origin' is not a number: taken as 0")
             yaw = 0.0
         if abs(math.remainder(yaw, math.tau)) > 1e-4:
             self.assumptions.append(
@@ -208,12 +208,12 @@ def read_yaml(path: Path) -> dict[Any, Any]:
         place = "" if where is None else f", line {where.line + 1}"
         problem = getattr(fault, "problem", None)
         if isinstance(fault, NotText):
-            raise BadGrid(f"{path}: this is no text: give the .yaml file of a grid, not its image") from None
+            raise BadGrid(f"{path}: this is not text: give the .yaml file of a grid, not its image") from None
         line = "" if where is None else "".join(text.splitlines()[where.line : where.line + 1])
         if "\t" in line[: len(line) - len(line.lstrip())]:
             raise BadGrid(f"{path}{place}: it begins with a tab, and YAML needs spaces there: replace it") from None
         what = f"readable YAML{f' ({problem})' if problem else ''}"
-        raise BadGrid(f"{path}{place}: this is no {what}: correct it there") from None
+        raise BadGrid(f"{path}{place}: this is not {what}: correct it there") from None
     if not isinstance(keys, dict):
         raise BadGrid(f"{path}: there are no keys: a grid's .yaml says 'image: map.pgm', 'resolution: 0.05', ...")
     return keys

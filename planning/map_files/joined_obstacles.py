@@ -57,7 +57,7 @@ def _join(polygon: FloorPolygon, containing: Floats | None, fault: str) -> Envir
         raise InvalidEnvironment(f"{fault}: together they leave no free space, so make them smaller") from None
     said = f"{fault}: obstacles that meet were joined"
     if part.share < 1:
-        said += f", and part the floor; this is {part.share:.0%} of it"
+        said += f", and split the floor; this part is {part.share:.0%} of it"
     return Environment(
         part.outer, part.holes, polygon.name, source=polygon.source, assumptions=(*polygon.assumptions, said)
     )

@@ -102,7 +102,7 @@ def load_occupancy_grid(
     tolerance = tolerance_m / grid.resolution_m + 1e-9
     if not 1 <= tolerance < math.inf:
         raise BadGrid(
-            f"{path}: the tolerance of {tolerance_m} m is no length, or finer than the grid: "
+            f"{path}: the tolerance of {tolerance_m} m is not a length, or finer than the grid: "
             f"give at least its resolution, {grid.resolution_m} m"
         )
     cells = read_cells(grid)
@@ -122,7 +122,7 @@ def load_occupancy_grid(
         )
     if containing is not None and np.count_nonzero(floor.cells & (floor.depth > tolerance)) == 1:
         raise BadGrid(
-            f"{path}: {_name(containing)} is in a cranny no wider than twice the tolerance of {tolerance_m:g} m: "
+            f"{path}: {_name(containing)} is in a gap no wider than twice the tolerance of {tolerance_m:g} m: "
             "choose a point on open floor, or give a smaller tolerance"
         )
     share = np.count_nonzero(floor.cells) / np.count_nonzero(free)
@@ -134,7 +134,9 @@ def load_occupancy_grid(
             "to keep posts and legs, write 'speck_area_m2: 0' into the .yaml"
         )
     if share < WHOLE_FLOOR:
-        grid.assumptions.append(f"{share:.0%} of the free cells; the others are not joined to these, or in crannies")
+        grid.assumptions.append(
+            f"{share:.0%} of the free cells; the others are not connected to these, or lie in narrow gaps"
+        )
     rings = [grid.to_map(ring) for ring in outline(floor.cells, floor.depth, tolerance)]
     return Environment(
         rings[0],

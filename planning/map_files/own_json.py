@@ -45,10 +45,10 @@ def read_own_map(path: Path, content: dict[str, Any]) -> FloorPolygon:
         raise UnreadableMap(f'{path}: the field "holes" is not a list of rings: write [] for none')
     name, source = content.get("name", path.stem), content.get("source", "")
     if not isinstance(name, str) or not isinstance(source, str):
-        raise UnreadableMap(f'{path}: the fields "name" and "source" must be texts: put them in quotes')
+        raise UnreadableMap(f'{path}: the fields "name" and "source" must be strings: put them in quotes')
     unwalled = content.get("unwalled")
     if unwalled is not None and not (isinstance(unwalled, dict) and unwalled.keys() <= {"outer", "holes"}):
-        raise UnreadableMap(f'{path}: the field "unwalled" is no map: give it "outer" and "holes", or delete it')
+        raise UnreadableMap(f'{path}: the field "unwalled" is not a map: give it "outer" and "holes", or delete it')
     beyond = None if unwalled is None else read_own_map(path, unwalled)
     return FloorPolygon(name, content["outer"], tuple(holes), source, unwalled=beyond)
 

@@ -85,7 +85,7 @@ def _find_polygon(path: Path, text: DecodedText, containing: Floats | None, choi
         system = " ".join(f"SRID {number}" for number in found.reference_systems if number)
         polygons = _convert(polygons, _find_conversion(path, polygons, system))
         drawing = LevelDrawing(polygons=[(FeatureRole.FLOOR, polygon) for polygon in polygons])
-        return _make_floor(path, drawing, path.stem, containing, choices, "the others are apart")
+        return _make_floor(path, drawing, path.stem, containing, choices, "the others are not connected to it")
     content = _parse_json(path, text)
     if not isinstance(content, dict):
         raise UnreadableMap(
@@ -115,7 +115,7 @@ def _read_geojson(path: Path, content: Any, containing: Floats | None, choices: 
             array = np.full((1, 2), np.nan)
         if not np.isfinite(array).all():
             raise UnreadableMap(
-                f"{path}: a door or a wall of '{feature.name}' has a point that is no [x, y]: correct it"
+                f"{path}: a door or a wall of '{feature.name}' has a point that is not [x, y]: correct it"
             )
         return array if conversion is None else conversion.to_metres(array)
 
@@ -181,7 +181,7 @@ def _parse_json(path: Path, text: DecodedText) -> Any:
         return json.loads(text.content)
     except json.JSONDecodeError as error:
         if path.suffix.lower() not in {".json", ".geojson"}:
-            raise UnreadableMap(f"{path}: this is no map: {FORMATS}") from None
+            raise UnreadableMap(f"{path}: this is not a map: {FORMATS}") from None
         remedy = "save the file as UTF-8, or correct it there" if text.is_guess else "correct it there"
         raise UnreadableMap(
             f"{path}: bad JSON at line {error.lineno}, column {error.colno} ({error.msg}): {remedy}"

@@ -116,12 +116,13 @@ def find_conversion(system: str, points: Floats) -> Conversion | None:
         )
     if numbers & _GEOGRAPHIC_NUMBERS or _GEOGRAPHIC.search(system):
         raise UnsuitableSystem(
-            f"its reference system{called} is geographic, and {size:.4g} degrees are no building: if its coordinates "
-            "are metres, remove the system"
+            f"its reference system{called} is geographic, and {size:.4g} degrees are too large for a building: if its "
+            "coordinates are metres, remove the system"
         )
     if numbers & _NOT_ON_THE_GROUND:
         raise UnsuitableSystem(
-            f"a unit of its reference system{called} is no metre on the ground: project it to a local system in metres"
+            f"a unit of its reference system{called} is not a metre on the ground: project it to a local system in "
+            "metres"
         )
     if not numbers.isdisjoint(_expand(_IN_FEET)) or _FEET.search(system):
         return Conversion(lambda these: these * FOOT_M, f"coordinates in feet{called}: converted to metres")

@@ -128,7 +128,9 @@ def make_floor(
     is_solid &= not is_solid.all()  # a file of nothing else calls its floor so
     is_floor, said = ~is_solid, []
     if no_floor := int(is_solid.sum()) + len(drawing.walls):
-        said.append(f"no floor: {no_floor} feature{'s' * (no_floor > 1)} such as walls, columns, stairs and lifts")
+        said.append(
+            f"not counted as floor: {no_floor} feature{'s' * (no_floor > 1)} such as walls, columns, stairs and lifts"
+        )
     openings = [*drawing.openings, *_along_walls(drawing.doors, shapes[is_floor], drawing.walls)]
     is_tagged = bool(((roles == FeatureRole.ROOM) | (roles == FeatureRole.AREA)).any())
     is_reshaped = False
@@ -159,7 +161,7 @@ def make_floor(
     area_m2 = shapely.Polygon(part.outer, part.holes).area
     choices.question_part(area_m2, area_m2 / part.share, containing, ADD_DOORS)
     if part.share < 0.995:
-        how = [*how, f"{part.share:.0%} of the floor, the rest is not joined to it"]
+        how = [*how, f"{part.share:.0%} of the floor, the rest is not connected to it"]
     return FloorPolygon("", part.outer, part.holes, assumptions=("; ".join(how),) if how else ()), floors, said
 
 
@@ -220,7 +222,9 @@ def _sort_inner(
             is_solid[within] = kind == "obstacles"
     for kind, count in counts.items():
         others = " or ".join(choices.spell(inner=word) for word in ("obstacles", "rooms", "floor") if word != kind)
-        said.append(f"taken for {kind}: {count} polygon{'s' * (count > 1)} within another one; else say {others}")
+        said.append(
+            f"taken for {kind}: {count} polygon{'s' * (count > 1)} within another one; otherwise write {others}"
+        )
     return is_cut
 
 

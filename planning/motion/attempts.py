@@ -125,7 +125,7 @@ class Attempts:
         blocked = blocked_by_standing(task, paths)
         if blocked:
             mover, stander = (task.members[row] for row in blocked[0])
-            self._blame(f"{stander} stands in the way of {mover}", (mover, stander))
+            self._blame(f"{stander} blocks the path of {mover}", (mover, stander))
             paths = paths_around(task, paths, [row for row, _ in blocked], self._space)
             if blocked_by_standing(task, paths):
                 return

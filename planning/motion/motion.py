@@ -123,12 +123,12 @@ def plan_motion(
     task = read_task(env, starts, goals, radius_m, members, speed_m_s, joined, unscheduled or {}, obstacles, geodesics)
     task = replace(task, lag_s=lag_s)
     for name in set(yielding) - set(task.members):
-        raise InvalidSchedule(f"'{name}' may step aside, but is no member: there are {', '.join(task.members)}")
+        raise InvalidSchedule(f"'{name}' may step aside, but is not a member: there are {', '.join(task.members)}")
     attempts = Attempts(task, placements, yielding, effort)
     proof, between = prove_parting(task)
     if not proof:
         for schedule, way in attempts.arrive(task.level):
-            reason = f"not by shortest ways alone: {attempts.reason}" if attempts.reason else ""
+            reason = f"shortest paths alone do not work: {attempts.reason}" if attempts.reason else ""
             return _report(task, schedule, way, task.level, reason, attempts.between)
     if may_part and task.level.asks:
         motion = _part(task, attempts, proof, between)
@@ -183,7 +183,7 @@ def _report(
     k = len(task.members)
     ends = np.array([path.waypoints[-1] for path in schedule.paths[:k]])
     if task.unreachable:
-        lost = f"not possible: there is no way for {task.unreachable[0]} to its goal"
+        lost = f"not possible: there is no path for {task.unreachable[0]} to its goal"
         reason = f"{lost}; {reason}" if reason else lost
     return Motion(
         schedule,

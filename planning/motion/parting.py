@@ -41,18 +41,20 @@ def find_parting(task: TeamTask, schedule: Schedule) -> Parting:
         (violation.time_s, violation.until_s) for violation in judged.violations if violation.kind == "connection"
     ]
     if not breaks:
-        return Parting(np.inf, 0.0, None, "nobody parts at full speed, but somebody may if others are late")
+        return Parting(
+            np.inf, 0.0, None, "the team stays connected at full speed, but may disconnect if a member is late"
+        )
     first = next(violation for violation in judged.violations if violation.kind == "connection")
     one, other = first.members
     row = max((schedule.members.index(name) for name in (one, other)), key=lambda i: schedule.paths[i].length_m)
     x, y = schedule.paths[row].positions([first.time_s])[0]
     lasts = sum(until - since for since, until in breaks)
-    how_long = f"for {lasts:.3g} s" if np.isfinite(lasts) else "for good"
+    how_long = f"for {lasts:.3g} s" if np.isfinite(lasts) else "permanently"
     return Parting(
         first.time_s,
         lasts,
         (one, other),
-        f"{one} and {other} part at ({x:.4g}, {y:.4g}) after {first.time_s:.3g} s, {how_long}",
+        f"{one} and {other} disconnect at ({x:.1f}, {y:.1f}) after {first.time_s:.3g} s, {how_long}",
     )
 
 
@@ -85,4 +87,4 @@ def prove_parting(task: TeamTask) -> tuple[str, tuple[str, str] | None]:
 
 
 def _name(place: Floats) -> str:
-    return f"({place[0]:.4g}, {place[1]:.4g})"
+    return f"({place[0]:.1f}, {place[1]:.1f})"

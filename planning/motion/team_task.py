@@ -174,16 +174,18 @@ def read_task(
     begin, end = read_points(starts), read_points(goals)
     if not (len(begin) == len(end) == k > 0) or not (np.isfinite(begin).all() and np.isfinite(end).all()):
         raise InvalidSchedule(
-            f"{k} members have {len(begin)} starts and {len(end)} goals: give each one of both, finite, in metres"
+            f"{k} members have {len(begin)} starts and {len(end)} goals: give each a finite start and goal in metres"
         )
     for name, path in others.items():
         if len(path) == 0 or not np.isfinite(path).all():
-            raise InvalidSchedule(f"the way of {name} has no points, or one that is not finite: give metres")
+            raise InvalidSchedule(f"the path of {name} has no points, or one that is not finite: give metres")
     if len({*names, *others}) < k + len(others):
-        raise InvalidSchedule("two members have one name: give each its own")
+        raise InvalidSchedule("two members have the same name: give each its own")
     for name in joined or ():
         if name not in names and name not in others:
-            raise InvalidSchedule(f"'{name}' is to be joined, but no member: there are {', '.join((*names, *others))}")
+            raise InvalidSchedule(
+                f"'{name}' is to be connected, but is not a member: there are {', '.join((*names, *others))}"
+            )
     everybody = [*names, *others]
     level = Level(tuple(i for i, name in enumerate(everybody) if joined is None or name in joined))
     radii, speeds = _spread(radius_m, k, "radius"), _spread(speed_m_s, k, "speed")
@@ -197,7 +199,7 @@ def read_task(
         try:
             geodesics.check_free(begin[i : i + 1])
         except NotInFreeSpace as problem:
-            raise NotInFreeSpace(f"{names[i]} cannot set out: {problem}") from None
+            raise NotInFreeSpace(f"{names[i]} cannot start: {problem}") from None
     lost = [int(i) for i in movers if not geodesics.environment.contains(end[i : i + 1])[0]]
     end[lost] = begin[lost]
     lengths = np.array([geodesics.length(p, q) if np.any(p != q) else 0.0 for p, q in zip(begin, end, strict=True)])

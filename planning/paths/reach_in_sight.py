@@ -66,12 +66,12 @@ def time_in_sight(
     way. The way to the windows adds O(r² w) at worst, limited to vertices nearer than the nearest window.
     """
     if not speed_m_s > 0.0:
-        raise ValueError(f"a target's greatest speed is {speed_m_s} m/s: give a number above 0")
+        raise ValueError(f"a target's maximum speed is {speed_m_s} m/s: give a number above 0")
     if not 0.0 <= radius_m < np.inf:
-        raise ValueError(f"a target is within {radius_m} m of its place: give a number of at least 0")
+        raise ValueError(f"a target is within {radius_m} m of its position: give a number of at least 0")
     way, places = (read_points(points) for points in (watcher, target))
     if min(len(way), len(places)) == 0 or not (np.isfinite(way).all() and np.isfinite(places).all()):
-        raise ValueError("a watcher or a target is nowhere, or at a place that is not finite: give metres")
+        raise ValueError("the position of an observer or a target is missing or not finite: give metres")
     pieces = np.stack([way[:-1], way[1:]], axis=1) if len(way) > 1 else np.stack([way, way], axis=1)
     borders, witnesses = _bound_target(environment, places, radius_m)
     if len(borders) == 0 or not all(

@@ -98,7 +98,7 @@ def follow(first: Schedule, second: Schedule) -> Schedule:
     Complexity: O(k (n + m)).
     """
     if first.stages is None or second.stages is None:
-        raise InvalidSchedule("a schedule that follows a clock has no stages to go on from: give each its stages")
+        raise InvalidSchedule("a schedule that follows a clock has no stages to continue from: give each its stages")
     if set(first.members) != set(second.members) or first.unscheduled != second.unscheduled:
         raise InvalidSchedule(
             f"a schedule of {', '.join(second.members)} cannot follow one of {', '.join(first.members)}: plan for the "
@@ -149,7 +149,7 @@ def _thin(piece: ArrayLike) -> Places:
     """Remove stops: they result from waiting, and the times are computed anew."""
     points: Places = np.array(piece, dtype=np.float64).reshape(-1, 2).tolist()
     if not points:
-        raise InvalidSchedule("a piece of path has no points: give the place where the member stands")
+        raise InvalidSchedule("a piece of path has no points: give the position where the member stands")
     return points[:1] + [after for before, after in pairwise(points) if before != after]
 
 

@@ -109,7 +109,7 @@ def _read_path(path: ArrayLike) -> Floats:
     """A path with at least one segment: a single point becomes a segment of length 0."""
     points = _read_points(path)
     if len(points) == 0:
-        raise ValueError("a path has no points: give at least the place where the robot stands")
+        raise ValueError("a path has no points: give at least the position where the robot stands")
     return np.repeat(points, 2, axis=0) if len(points) == 1 else points
 
 

@@ -27,9 +27,9 @@ _HASTE: Final = 1.0
 """Haste of the second search, after one for the earliest end has given up."""
 
 _WRONG: Final = {
-    "collision": "are in each other's way",
-    "link": "would have to part",
-    "network": "would be parted",
+    "collision": "block each other",
+    "link": "would have to disconnect",
+    "network": "would be disconnected",
 }
 
 
@@ -109,10 +109,10 @@ def _find_trouble(
 
 def _name_robot(diagram: CoordinationDiagram, team: DiagramTeam, robot: int, elements: Ints) -> str:
     if robot in team.anywhere:
-        return f"{team.members[robot]} somewhere on its way"
+        return f"{team.members[robot]} somewhere on its path"
     limits = diagram.limits_m[robot]
     x, y = diagram.places(robot, limits[[elements[robot] // 2]])[0]
-    return f"{team.members[robot]} {'at' if elements[robot] % 2 == 0 else 'going on from'} ({x:.4g}, {y:.4g})"
+    return f"{team.members[robot]} {'at' if elements[robot] % 2 == 0 else 'leaving'} ({x:.1f}, {y:.1f})"
 
 
 def _trim(diagram: CoordinationDiagram) -> tuple[CoordinationDiagram, Pair | None]:
@@ -136,7 +136,7 @@ def _blame(diagram: CoordinationDiagram, team: DiagramTeam, route: Route) -> tup
     if route.exhausted:
         text = f"no schedule exists on the grid of {_size(diagram)}"
     else:
-        text = f"the search on the grid of {_size(diagram)} was given up"
+        text = f"the search on the grid of {_size(diagram)} was abandoned"
     at = 2 * route.turns[-1]
     for robot, limits in enumerate(diagram.limits_m):
         if at[robot] < 2 * len(limits) - 2:

@@ -35,7 +35,7 @@ class _Scene:
         """A place on an element, in words."""
         nodes = self.elements[i].nodes
         x, y = 0.5 * (nodes[element // 2] + nodes[(element + 1) // 2])
-        return f"({x:.4g}, {y:.4g})"
+        return f"({x:.1f}, {y:.1f})"
 
     def gap(self, i: int, j: int, element: int) -> float:
         """Approximate distance between the path of member j and an element of member i."""
@@ -96,7 +96,7 @@ def _find_at_start(scene: _Scene) -> Obstruction | None:
         return None
     j, i = min(((j, i) for i in outside for j in part), key=lambda pair: scene.gap(pair[0], pair[1], 0))
     text = (
-        f"{scene.names[j]} at {scene.place(j, 0)} and {scene.names[i]} at {scene.place(i, 0)} are not in one network "
+        f"{scene.names[j]} at {scene.place(j, 0)} and {scene.names[i]} at {scene.place(i, 0)} are not connected "
         "at the start"
     )
     return Obstruction((j, i), text)
@@ -106,8 +106,8 @@ def _find_in_the_way(scene: _Scene) -> Obstruction | None:
     """Two members that block each other, or that must see each other and cannot, whoever goes first."""
     links = np.zeros_like(scene.demand.links)
     for required, bit, why in (
-        (links, APART, "are in each other's way, whichever goes first"),
-        (scene.demand.links, SEES, "would have to part, whichever goes first"),
+        (links, APART, "block each other, whichever goes first"),
+        (scene.demand.links, SEES, "would have to disconnect, whichever goes first"),
     ):
         bits = scene.tables.bits & np.uint8(APART | SEES)
         closed = mark_prospects(bits, scene.tables.starts, scene.tables.sizes, scene.last, 0, required)
@@ -130,8 +130,8 @@ def _find_isolated(scene: _Scene) -> Obstruction | None:
     saw = next((members for members in witnesses if members), [j for j in range(len(scene.names)) if j != i])
     j = min(saw, key=lambda j: scene.gap(i, j, element))
     text = (
-        f"{scene.names[i]} and {scene.names[j]} would have to part where {scene.names[i]} comes to "
-        f"{scene.place(i, element)}: no place on the others' paths has a connection to it"
+        f"{scene.names[i]} and {scene.names[j]} would have to disconnect where {scene.names[i]} comes to "
+        f"{scene.place(i, element)}: no position on the others' paths has a connection to it"
     )
     return Obstruction((i, j), text)
 
@@ -142,8 +142,8 @@ def _find_closed(scene: _Scene, closed: Ints) -> Obstruction | None:
         seen = scene.tables.table(j, i) & SEES != 0
         element = int(np.argmin(seen.any(axis=1)))
         text = (
-            f"{scene.names[j]} and {scene.names[i]} would have to part on their ways, about where {scene.names[j]} is "
-            f"at {scene.place(j, element)}, whichever goes first and wherever the others are"
+            f"{scene.names[j]} and {scene.names[i]} would have to disconnect on their paths, about where "
+            f"{scene.names[j]} is at {scene.place(j, element)}, whichever goes first and wherever the others are"
         )
         return Obstruction((j, i), text)
     return None
@@ -155,9 +155,9 @@ def _find_at_end(scene: _Scene, state: Ints) -> Obstruction:
     waiting = [i for i in range(k) if state[i] < scene.last[i]]
     at = 2 * state
     for bit, why in (
-        (APART, "are in each other's way"),
+        (APART, "block each other"),
         (OPEN, "would block each other"),
-        (SEES, "would have to part"),
+        (SEES, "would have to disconnect"),
     ):
         for i in waiting:
             ahead = int(at[i]) + (2 if bit == OPEN else 1)
@@ -168,7 +168,7 @@ def _find_at_end(scene: _Scene, state: Ints) -> Obstruction:
                 j = min(found, key=lambda j: scene.gap(i, j, int(at[i])))
                 return Obstruction(
                     (i, j),
-                    f"{scene.names[i]} on its way from {scene.place(i, int(at[i]))} and {scene.names[j]} at "
+                    f"{scene.names[i]} on its path from {scene.place(i, int(at[i]))} and {scene.names[j]} at "
                     f"{scene.place(j, int(at[j]))} {why} in every order that was tried",
                 )
     return Obstruction(None, "the members do not get to the ends of their paths in any order that was tried")

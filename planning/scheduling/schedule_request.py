@@ -89,7 +89,7 @@ def read_request(
             return names.index(member)
         if not isinstance(member, str) and 0 <= member < len(names):
             return int(member)
-        raise InvalidSchedule(f"{member!r} is no member of the schedule: it has {', '.join(names)}")
+        raise InvalidSchedule(f"{member!r} is not a member of the schedule: it has {', '.join(names)}")
 
     pairs = None if links is None else [(find(one), find(other)) for one, other in links]
     for i, j in pairs or ():
@@ -99,7 +99,7 @@ def read_request(
         names,
         [_read_path(path, name) for path, name in zip(paths, names, strict=True)],
         _spread(radius_m, "radius", names, 0.0),
-        _spread(speed_m_s, "greatest speed", names, float(np.finfo(np.float64).tiny)),
+        _spread(speed_m_s, "maximum speed", names, float(np.finfo(np.float64).tiny)),
         None if env is None else LinkModel.of(env),
         pairs,
         None if joined is None else sorted({find(member) for member in joined}),
@@ -110,7 +110,7 @@ def read_request(
 def _read_path(path: ArrayLike, name: str) -> Floats:
     points = read_points(path)
     if len(points) == 0:
-        raise InvalidSchedule(f"the path of {name} has no points: give at least the place where it stands")
+        raise InvalidSchedule(f"the path of {name} has no points: give at least the position where it stands")
     if not np.isfinite(points).all():
         raise InvalidSchedule(f"the path of {name} has a point that is not finite: give metres")
     return points

@@ -66,7 +66,9 @@ class Deployment:
     def __post_init__(self) -> None:
         for names, what in ((self.nodes, "node"), (self.robots, "robot")):
             if len(set(names)) != len(names):
-                raise InvalidDeployment(f"{what} {next(name for name in names if names.count(name) > 1)!r} comes twice")
+                raise InvalidDeployment(
+                    f"{what} {next(name for name in names if names.count(name) > 1)!r} appears twice"
+                )
         for name in self.robots:
             if name not in self.nodes:
                 raise InvalidDeployment(f"robot {name!r} is not among the nodes {', '.join(self.nodes)}")
@@ -82,9 +84,11 @@ class Deployment:
         seen = set()
         for a, b in self.edges:
             if a not in row or b not in row:
-                raise InvalidDeployment(f"edge {a!r}-{b!r} joins {a if a not in row else b!r}, which is no node")
+                raise InvalidDeployment(f"edge {a!r}-{b!r} joins {a if a not in row else b!r}, which is not a node")
             if a == b or frozenset((a, b)) in seen:
-                raise InvalidDeployment(f"edge {a!r}-{b!r} " + ("joins a node to itself" if a == b else "comes twice"))
+                raise InvalidDeployment(
+                    f"edge {a!r}-{b!r} " + ("joins a node to itself" if a == b else "appears twice")
+                )
             if IDLE in (self.cells[row[a]], self.cells[row[b]]):
                 raise InvalidDeployment(f"edge {a!r}-{b!r} joins a robot that idles: give it a cell")
             seen.add(frozenset((a, b)))
@@ -205,11 +209,11 @@ def identify_robots(costs: NDArray[np.float64]) -> NDArray[np.int64]:
     costs = np.asarray(costs, dtype=np.float64)
     robots, places = costs.shape
     if robots < places:
-        raise TooFewRobots(f"{places} places need {places} robots, but there are only {robots}")
+        raise TooFewRobots(f"{places} positions need {places} robots, but there are only {robots}")
     try:
         chosen, filled = linear_sum_assignment(costs)
     except ValueError:
-        raise TooFewRobots(f"no assignment of {robots} robots fills all of the {places} places") from None
+        raise TooFewRobots(f"no assignment of {robots} robots fills all of the {places} positions") from None
     by_place = np.empty(places, dtype=np.int64)
     by_place[filled] = chosen
     return by_place

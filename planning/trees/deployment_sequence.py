@@ -148,7 +148,7 @@ def _stand(deployment: Deployment) -> dict[str, int]:
     for robot, cell in standing.items():
         if cell == IDLE:
             raise InvalidDeployment(
-                f"robot {robot!r} idles before the step, so nobody knows where: give it a cell and an edge"
+                f"robot {robot!r} idles before the step, so its position is unknown: give it a cell and an edge"
             )
     return standing
 

@@ -213,7 +213,7 @@ def _checked_costs(move: ArrayLike) -> Floats:
         node, cell = wrong[0]
         raise InvalidRedeployment(
             f"costs of moving are not negative, but move[{node}, {cell}] is {costs[node, cell]}: "
-            "say inf where a node cannot go"
+            "use inf where a node cannot go"
         )
     return costs
 

@@ -85,7 +85,7 @@ def checked_weights(W: ArrayLike) -> Floats:
     if weight < 0:
         raise InvalidWeights(f"edge weights are not negative, but W[{row}, {column}] is {weight}")
     if np.isnan(weight):
-        raise InvalidWeights(f"edge weights are numbers, but W[{row}, {column}] is {weight}: say inf for no link")
+        raise InvalidWeights(f"edge weights are numbers, but W[{row}, {column}] is {weight}: use inf for no link")
     raise InvalidWeights(
         f"edge weights are symmetric, but W[{row}, {column}] is {weight} and W[{column}, {row}] is {mirrored}: "
         "take numpy.minimum(W, W.T) if the smaller one holds for both"

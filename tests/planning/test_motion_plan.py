@@ -58,7 +58,7 @@ def test_paths_that_are_none_are_refused(waypoints: object, times: object, messa
         (["a", "b"], [0.2, 0.2, 0.2], 1.0, "3 values of radius"),
         (["a", "b"], [0.2, -0.1], 1.0, "radius of b is -0.1"),
         (["a", "b"], [0.2, np.inf], 1.0, "b has no finite radius"),
-        (["a", "b"], 0.2, [np.nan, 1.0], "greatest speed of a is nan"),
+        (["a", "b"], 0.2, [np.nan, 1.0], "maximum speed of a is nan"),
     ],
 )
 def test_schedules_that_are_none_are_refused(members: list[str], radii: object, speeds: object, message: str) -> None:
@@ -89,7 +89,7 @@ def test_whoever_is_unscheduled_has_one_piece() -> None:
         ([[0], [0]], "stages of shape"),
         ([[0, 1], [0, 1]], "stages of b are"),
         ([[1, 1], [0, 0]], "stages of a are"),
-        ([[0, 2, 1], [0, 0, 0]], "never fall"),
+        ([[0, 2, 1], [0, 0, 0]], "never decrease"),
     ],
 )
 def test_stages_that_are_none_are_refused(stages: list[list[int]], message: str) -> None:

@@ -223,7 +223,7 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     with closing(Page(run)) as page:
         assert page.ask(order={"what": "hold"}) == (True, "the team holds")
         assert page.ask(order={"what": "go", "robot": "robot1"}) == (False, "the order 'go' needs a position")
-        assert page.ask(goal={"position": [14.0, 5.0]}) == (True, "the person goes to 14.0, 5.0")
+        assert page.ask(goal={"position": [14.0, 5.0]}) == (True, "the person walks to 14.0, 5.0")
         assert page.ask(order={"what": "go_on"})[0]
         assert page.ask(fault={"action": "heal"}) == (True, "0 faults of links ended")
 
@@ -252,7 +252,7 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
         page.hear("mission")
         run.launcher.send_signal(signal.SIGINT)
         while (ended := page.hear("ended")["text"]) != "The mission is over.":
-            assert ended == "No process of the team can be heard any more."
+            assert ended == "No peer of the team is reachable."
     wait_for(lambda: not processes_of(run.folder), "all peers to end")
     assert TERMINATE_S <= 2.0, "all are gone 3 s after Ctrl-C: this long for an orderly end, then SIGKILL"
     assert run.launcher.wait(PATIENCE_S) == 130, run.output

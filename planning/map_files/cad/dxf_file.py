@@ -108,7 +108,7 @@ def read_dxf(path: Path, wanted: str | None, containing: Floats | None) -> Envir
     if not unit and not _SMALLEST_M <= unit_m * size <= _LARGEST_M:
         likely = [name for name, metres in _UNITS.items() if _SMALLEST_M <= metres * size <= _LARGEST_UNNAMED_M]
         raise UnreadableMap(
-            f"{path}: in {_NAMES[unit_m]} it is {unit_m * size:,.3f} m wide: say in which unit it is drawn, as in "
+            f"{path}: in {_NAMES[unit_m]} it is {unit_m * size:,.3f} m wide: give the unit in which it is drawn, as in "
             f"{path.name}#unit={(likely or ['m'])[0]}, with one of {', '.join(_UNITS)}"
         )
     lines = without_swings([unit_m * wall for wall in walls])
@@ -131,7 +131,7 @@ def read_dxf(path: Path, wanted: str | None, containing: Floats | None) -> Envir
     if not unit and (part.share < _MOST or any(it.width_m > _WIDEST_GATE_M for it in openings)):
         said += f"; that is as drawn, or the unit is wrong: name it, as in {path.name}#unit=mm"
     floor = shapely.Polygon(part.outer, part.holes)
-    remedy = f"see whether doors are drawn shut on {name_layers(chosen)}, and whether it is in {_NAMES[unit_m]}"
+    remedy = f"check whether doors are drawn shut on {name_layers(chosen)}, and whether it is in {_NAMES[unit_m]}"
     choices.question_part(floor.area, floor.area / part.share, containing, remedy)
     if not layers:
         _question_empty(path, drawn, chosen, floor, unit_m)
@@ -193,7 +193,7 @@ def _question_empty(path: Path, drawn: DrawnLines, chosen: list[str], floor: sha
             taken = f"{path.name}#{','.join(chosen)}"
             raise UnreadableMap(
                 f"{path}: the walls on {name_layers(chosen)} make an empty hall, and layer {layer} has {length_m:,.0f} "
-                f"m of lines in it: say {taken},{layer} if these are walls, or {taken} if not"
+                f"m of lines in it: write {taken},{layer} if these are walls, or {taken} if not"
             )
 
 
@@ -262,7 +262,7 @@ def _open(path: Path) -> Any:
         except ezdxf.DXFError:
             return recover.readfile(path)[0]
     except OSError as fault:
-        raise UnreadableMap(f"{path}: this is no DXF ({fault}): save the plan as DXF again") from None
+        raise UnreadableMap(f"{path}: this is not a DXF file ({fault}): save the plan as DXF again") from None
     except (ezdxf.DXFError, *_DAMAGE) as fault:
         raise UnreadableMap(f"{path}: this DXF cannot be read ({_in_a_line(fault)}): save the plan again") from None
 

@@ -72,7 +72,7 @@ class DrawnLines:
         """
         for kind, corners in _place(self._entities[layer], distance):
             if not (np.abs(corners) < _FARTHEST).all():  # nor NaN
-                raise BadCoordinate(f"a {kind} on layer {layer} has a coordinate that is no place")
+                raise BadCoordinate(f"a {kind} on layer {layer} has an invalid coordinate")
             yield corners
 
     def _sort(self, block: Any, outer_layer: str) -> dict[str, list[Any]]:

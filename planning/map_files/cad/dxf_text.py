@@ -37,7 +37,7 @@ def check_text(path: Path, wanted: Sequence[str]) -> None:
     """
     content = read_content(path, "save the plan as DXF again")
     if not is_dxf(content):
-        raise UnreadableMap(f"{path}: this is no DXF: save the plan as DXF again")
+        raise UnreadableMap(f"{path}: this is not a DXF file: save the plan as DXF again")
     if not content[-1000:].rstrip(b"\0\x1a \t\r\n").endswith(b"EOF"):
         raise UnreadableMap(f"{path}: its end is missing: copy it again, or save the plan again")
     lines = _count_lines(content)

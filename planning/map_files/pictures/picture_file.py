@@ -78,7 +78,7 @@ def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Envi
         )
     if walls.is_emptied and not choices.number("walls", "") and not choices.accepts_part:
         raise UnreadableMap(
-            f"{path}: its walls make an empty hall of {area_m2:,.0f} m², and other lines draw rooms in it: say "
+            f"{path}: its walls make an empty hall of {area_m2:,.0f} m², and other lines draw rooms in it: write "
             f"{choices.spell(walls=f'{cell_m:.2g}', colour='walls')} if these are walls, or "
             f"{choices.spell(walls=f'{walls.thinnest_m:.2g}')} if not"
         )
@@ -117,7 +117,7 @@ def open_to_scale(path: Path, wanted: str | None) -> tuple[Image.Image, float, s
     if length_m is not None:  # a first reading at a guessed scale tells how much of the sheet the building takes
         footprint, _ = enclose(_read_walls(choices, picture, pixel_m)[1])
         pixel_m *= length_m / _sides(max(shapely.get_parts(footprint), key=shapely.area))[0]
-    return picture, pixel_m, f"scale 1:{pixel_m / unit:.4g}" if is_pdf else f"{pixel_m / unit:.4g} m a pixel"
+    return picture, pixel_m, f"scale 1:{pixel_m / unit:.4g}" if is_pdf else f"{pixel_m / unit:.4g} m per pixel"
 
 
 def _read_walls(choices: Choices, picture: Image.Image, pixel_m: float) -> tuple[PrintedWalls, shapely.Geometry, float]:
@@ -165,7 +165,7 @@ def _describe(walls: PrintedWalls, cell_m: float, area_m2: float, share: float) 
     if walls.thinnest_m > cell_m:
         kind += f" of {walls.thinnest_m:.2g} m and wider"
     said = [
-        f"walls: {kind}; doors are open; left out: words, signs and thin lines, be they furniture or stairs",
+        f"walls: {kind}; doors are open; left out: text, symbols and thin lines, such as furniture and stairs",
         "`sightline map` with --picture draws this floor over the plan: compare them",
     ]
     if walls.has_frame:

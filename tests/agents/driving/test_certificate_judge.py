@@ -62,7 +62,7 @@ def test_a_good_motion_is_certified(judge: Judge) -> None:
         ((BASE, FIRST, structs.replace(AGENT, scheduled=True)), "agent is the person, who takes no orders"),
         ((BASE, FIRST, FIRST), "two paths"),
         ((BASE, way("robot1", (2.0, 2.0), stages=(0, 0))), "robot1 has 1 stages"),
-        ((BASE, structs.replace(FIRST, waypoints=((2.0, 2.0), (4.0, 2.0), (4.0, 9.9)))), "nearer than 0.2 m to a wall"),
+        ((BASE, structs.replace(FIRST, waypoints=((2.0, 2.0), (4.0, 2.0), (4.0, 9.9)))), "closer than 0.2 m to a wall"),
         ((BASE, FIRST, way("robot2", (3.0, 2.0))), "robot1 and robot2|robot2 and robot1"),
         ((BASE, FIRST, way("robot2", (4.0, 3.0), (8.0, 3.0), stages=(0, 0, 1))), "robot1 and robot2|robot2 and robot1"),
     ],
@@ -79,10 +79,10 @@ def test_only_the_connection_that_is_asked_for_is_judged(mission: Mission) -> No
     joined = motion(BASE, way("robot1", (8.5, 1.0)), behind)
     parted = motion(BASE, way("robot1", (1.0, 2.0)), behind)
     assert judge(joined) == ""
-    assert "parted" in judge(parted)
+    assert "disconnected" in judge(parted)
     assert judge(structs.replace(parted, connection="none")) == ""
     assert judge(structs.replace(parted, connection="joined", joined=("base", "robot1"))) == ""
-    assert "parted" in judge(structs.replace(parted, connection="joined", joined=("base", "robot2")))
+    assert "disconnected" in judge(structs.replace(parted, connection="joined", joined=("base", "robot2")))
     assert judge(structs.replace(parted, connection="joined", joined=("base",))) == ""
 
 
@@ -117,6 +117,6 @@ def test_inexact_bodies_need_more_room_and_certain_sight(mission: Mission) -> No
 
     assert exact(asked(2.2, 0.2)) == careful(asked(2.2, 0.5)) == ""
     assert "has a radius of 0.2 m" in careful(asked(2.2, 0.2))
-    assert exact(asked(2.7, 0.2)) == "" and "nearer than 0.5 m to a wall" in careful(asked(2.7, 0.5))
+    assert exact(asked(2.7, 0.2)) == "" and "closer than 0.5 m to a wall" in careful(asked(2.7, 0.5))
     behind = way("robot1", (8.0, 3.1), radius_m=0.5)
-    assert exact(motion(BASE, behind)) == "" and "can be parted" in careful(motion(BASE, behind))
+    assert exact(motion(BASE, behind)) == "" and "can be disconnected" in careful(motion(BASE, behind))

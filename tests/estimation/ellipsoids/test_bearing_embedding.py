@@ -94,7 +94,7 @@ def test_bearings_and_ranges_cut_the_same_set() -> None:
         (lambda: BearingEmbedding(2, 3), "do not fit"),
         (lambda: BearingEmbedding().wedge_from_sensor(1, [0, 0], 0, 0.1), "no node 1"),
         (lambda: BearingEmbedding().wedge_from_sensor(0, [0, 0], 0, 1.6), "below π/2"),
-        (lambda: BearingEmbedding().wedge_from_sensor(0, [0, 0], np.nan, 0.1), "no wedge"),
+        (lambda: BearingEmbedding().wedge_from_sensor(0, [0, 0], np.nan, 0.1), "not a wedge"),
         (lambda: BearingEmbedding().wedge_from_sensor(0, [0, 0, 0], 0, 0.1), "two finite numbers"),
         (lambda: BearingEmbedding(2).wedge_between(1, 1, 0, 0.1), "cannot see itself"),
         (lambda: BearingEmbedding().strips_within(0, [0, 0], 0, 0.1, 0), "greatest distance"),

@@ -143,7 +143,7 @@ def test_a_target_is_located_by_differences_of_ranges(seed: int) -> None:
         (lambda: BernsteinEmbedding([0, 0], [1], 2), "two finite corners"),
         (lambda: BernsteinEmbedding([0, 0], [1, 0], 2), "lower corner first"),
         (lambda: BernsteinEmbedding([0, 0], [1, 1], 0), "1 to 12"),
-        (lambda: BernsteinEmbedding([0], [1], 2).approximate(lambda x: x[:, 0]), "greatest curvatures"),
+        (lambda: BernsteinEmbedding([0], [1], 2).approximate(lambda x: x[:, 0]), "maximum curvatures"),
         (lambda: BernsteinEmbedding([0], [1], 2).approximate(lambda x: x[:, 0], slopes=[-1]), "at least 0"),
         (lambda: BernsteinEmbedding([0], [1], 2).approximate(lambda x: x[:, 0] * np.nan, slopes=[1]), "gaps"),
         (lambda: BernsteinEmbedding([0], [1], 2).approximate(lambda x: x, slopes=[1]), "shape"),

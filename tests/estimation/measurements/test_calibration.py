@@ -104,7 +104,7 @@ def test_the_risk_is_the_share_of_next_ranges_outside():
 def test_data_that_say_nothing_are_refused():
     with pytest.raises(NotCalibrated, match="at least 3"):
         calibrate([1, 2], [1, 2])
-    with pytest.raises(NotCalibrated, match="all ranges are alike"):
+    with pytest.raises(NotCalibrated, match="all ranges are equal"):
         calibrate([1, 2, 3], [5, 5, 5])
     with pytest.raises(NotCalibrated, match="finite"):
         calibrate([1, 2, 3], [5, np.nan, 5])

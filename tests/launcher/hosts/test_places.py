@@ -35,9 +35,9 @@ def test_addresses_of_both_kinds_become_endpoints_and_back() -> None:
 @pytest.mark.parametrize(
     ("network", "said"),
     [
-        (Network(hosts={"robot9": "10.0.0.11"}), "no process of this team"),
+        (Network(hosts={"robot9": "10.0.0.11"}), "not a peer of this team"),
         (Network(hosts={"robot1": "robot1.local"}), "IP address"),
-        (Network(hosts={"robot1": "0.0.0.0"}), "no address of one host"),
+        (Network(hosts={"robot1": "0.0.0.0"}), "not the address of one host"),
         (Network(address="10.0.0.10"), "remove address"),
     ],
 )

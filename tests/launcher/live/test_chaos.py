@@ -291,7 +291,7 @@ def test_a_peer_that_is_gone_is_started_where_there_is_room_for_it(rig: Rig) -> 
     rig.stand.done.clear()
     for at, sentence in (
         ((7.0, 1.0), "map.json: --at [7, 1] is inside a wall or off the map (x 0 to 6, y 0 to 6); move it"),
-        ((5.9, 3.0), "map.json: --at [5.9, 3] is 0.10 m from a wall, nearer than its radius of 0.2 m; move it"),
+        ((5.9, 3.0), "map.json: --at [5.9, 3] is 0.10 m from a wall, closer than its radius of 0.2 m; move it"),
         (
             (2.0, 4.5),
             "--at [2, 4.5] is 1.12 m from robot1, which may be driving; keep 1.40 m away from every robot",
@@ -372,9 +372,9 @@ SQUARE = '{"name": "square", "units": "metres", "outer": [[0, 0], [5, 0], [5, 5]
         (
             "timetable",
             'kind = "kill"\nat_s = 1\nwho = "robot7"',
-            "faults[0].who names 'robot7', who is not there; choose",
+            "faults[0].who names 'robot7', which is not in the team; choose",
         ),
-        ("timetable", 'kind = "pause"\nat_s = 1\nwho = "base"', "faults[0] pauses base for ever; add for_s"),
+        ("timetable", 'kind = "pause"\nat_s = 1\nwho = "base"', "faults[0] pauses base forever; add for_s"),
     ],
 )
 def test_a_fault_that_does_not_fit_is_one_sentence_and_nothing_starts(

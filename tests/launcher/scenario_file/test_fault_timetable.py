@@ -71,9 +71,12 @@ def test_what_is_written_reads_back(tmp_path_factory: pytest.TempPathFactory, fa
             r"faults\[0\].share is out of range; it must be at most 1",
         ),
         ('[[faults]]\nkind = "kill"\nat_s = 1\nwho = "base"\nx = 2', r"unknown key 'x' in faults\[0\]; .* who"),
-        ('[[faults]]\nkind = "kill"\nat_s = 1\nwho = "bob"', r"names 'bob', who is not there; choose one of base"),
+        (
+            '[[faults]]\nkind = "kill"\nat_s = 1\nwho = "bob"',
+            r"names 'bob', which is not in the team; choose one of base",
+        ),
         ('[[faults]]\nkind = "cut"\nat_s = 1\nhearers = ["leader"]', r"faults\[0\].hearers names 'leader'"),
-        ('[[faults]]\nkind = "pause"\nat_s = 1\nwho = "base"', "pauses base for ever; add for_s = 2.0, or kill it"),
+        ('[[faults]]\nkind = "pause"\nat_s = 1\nwho = "base"', "pauses base forever; add for_s = 2.0, or kill it"),
         ('[[faults]]\nkind = "kill"\nat_s = "soon"\nwho = "base"', r"at_s is text in quotes; it must be a number"),
         (
             '[[faults]]\nkind = "kill"\nat_s = 1\nwho = "Base"',

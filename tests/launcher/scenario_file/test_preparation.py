@@ -97,7 +97,7 @@ def test_a_check_says_what_it_takes_for_granted_and_unexplored_space_hides_no_si
     text = file.read_text(encoding="utf-8-sig")
     file.write_text(text.replace("[2.0, 2.0]", "[10.5, 5.0]"), encoding="utf-8")
     with pytest.raises(
-        ScenarioFault, match=r"base.position \[10.5, 5\] is in unexplored space, which is no floor; move"
+        ScenarioFault, match=r"base.position \[10.5, 5\] is in unexplored space, which does not count as floor; move"
     ):
         prepare(file, lambda _: None)
     file.write_text(text, encoding="utf-8-sig")
@@ -116,5 +116,5 @@ def test_a_map_on_which_ways_bend_too_often_is_refused_before_it_is_prepared(mon
     monkeypatch.setattr(ground, "MOST_CORNERS", corners)
     ground.read_with_map(file)
     monkeypatch.setattr(ground, "MOST_CORNERS", corners - 1)
-    with pytest.raises(ScenarioFault, match=f"ways can bend at {corners} of its corners, .* at most {corners - 1}: "):
+    with pytest.raises(ScenarioFault, match=f"paths can bend at {corners} of its corners, .* at most {corners - 1}: "):
         ground.read_with_map(file)

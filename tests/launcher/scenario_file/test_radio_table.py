@@ -44,7 +44,7 @@ def test_the_table_becomes_the_model(tmp_path: Path) -> None:
         ('[radio]\nmodel = "sight"\nwall_db = 3', "radio.wall_db is given and radio.model is 'sight'; set model = "),
         ("[radio]\nfrequency_ghz = 900", "radio.frequency_ghz"),
         ("[radio]\nrouters = [3, 4]", r"radio.routers\[0\] is a whole number; it must be a list"),
-        (f"[radio]\nrouters = {[[1, 1]] * 21}", "radio.routers has 21 places; a team counts with at most 20"),
+        (f"[radio]\nrouters = {[[1, 1]] * 21}", "radio.routers has 21 positions; a team can use at most 20"),
         ('[planning]\nweights = "radio"\nplacements = "cells"', "only points have links of known length"),
         ('[radio]\nmodel = "sight"\n[ranging.simulated]\nthrough_walls = true', "none would pass a wall"),
     ],

@@ -64,7 +64,7 @@ def test_what_is_told_and_what_is_true_are_apart(tmp_path: Path) -> None:
         ("scale = 107", "out of range"),
         ("scale = 7.0", "ranging.scale is 7; it must be measured metres per true metre, 0.5 to 2"),
         ("through_wall = true", "unknown key 'through_wall' in .ranging.; did you mean 'through_walls'"),
-        ("noise_m = 0.1\n[ranging.simulated]\nnoise_m = 0.1", "say the same; remove one"),
+        ("noise_m = 0.1\n[ranging.simulated]\nnoise_m = 0.1", "set the same thing; remove one"),
         ("[ranging.simulated]\nwall_m = 0.3", "no range passes a wall; add through_walls = true there"),
     ],
 )

@@ -147,7 +147,7 @@ RECORDED = {
         ["t,x,y", *lines()[:3], "1.5,0,0", *lines()[4:]],
         "1 line without a position dropped, from line 5",
     ),
-    "a wild position": (["t,x,y", *lines()[:3], "1.5,40,3", *lines()[4:]], "1 wild position dropped, from line 5"),
+    "a wild position": (["t,x,y", *lines()[:3], "1.5,40,3", *lines()[4:]], "1 outlier dropped, from line 5"),
     "millimetres": (["t,x,y", *lines("{t},{x_mm},{y_mm}")], "positions taken as mm"),
     "no header": (lines(), "taken as t, x, y"),
     "no header, decimal commas": ([line.replace(".", ",") for line in lines("{t};{x};{y}")], "taken as t, x, y"),
@@ -224,7 +224,7 @@ def test_a_track_that_brushes_walls_and_cuts_a_corner_keeps_clear_of_them(tmp_pa
     [
         (["t,x,y", *lines(), *lines("{t},8,{y}")[1:]], "line 15: the times must rise, and here the clock goes back"),
         (["t,x,y", *lines()[:5], "2.0,9,1", *lines()[5:]], "line 6: line 7 has the same time and a position far away"),
-        (["t,x,y", *lines(), "6.1,9,1", "7,9,1"], r"nobody is so fast: delete the jump, .* \(line 15\)"),
+        (["t,x,y", *lines(), "6.1,9,1", "7,9,1"], r"no person is that fast: delete the jump, .* \(line 15\)"),
         (lines("{t}\t1.0\t{x}\t{y}"), "it has no header, and its 4 columns do not tell what they are"),
     ],
     ids=["two recordings", "two places", "jump", "frame, id, x, y"],

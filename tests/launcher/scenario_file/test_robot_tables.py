@@ -47,7 +47,7 @@ def test_each_robot_has_its_driver_and_its_options(tmp_path: Path) -> None:
     }
     # Bodies with drivers do not stand at once, and so no built-in one beside them does.
     assert (scenario.body, scenario.tracking_error_m) == ("differential", 0.1)
-    with pytest.raises(ScenarioFault, match="robot1, 'cart_of_the_tables:Cart', follows no given clock"):
+    with pytest.raises(ScenarioFault, match="robot1, 'cart_of_the_tables:Cart', cannot run in virtual time"):
         check_virtual(file, structs.replace(make_mission((0, 0), (1, 0), [(2, 0)]), drivers=drivers))
 
 
@@ -66,7 +66,7 @@ def test_how_long_a_body_brakes_follows_from_latency_and_deceleration(tmp_path: 
         ),
         ('[robots.robot2]\ndriver = "cart_of_the_tables:Car"', "robots.robot2.driver 'cart_of_the_tables:Car' names a"),
         (f"{ALL}options = {{ speed = 1 }}", "does not fit its options: got an unexpected keyword argument 'speed'"),
-        ('[robots.robot4]\ndriver = "zenoh"', "[robots.robot4] is there, and the team has 3 robots; remove it"),
+        ('[robots.robot4]\ndriver = "zenoh"', "[robots.robot4] is given, but the team has 3 robots; remove it"),
         ('[robots.robot2]\ndrive = "zenoh"', "unknown key 'drive' in [robots.robot2]; did you mean 'driver'"),
         ("[robots.robot2]\nport = 1", "the keys there are driver, options; those of the driver belong in its options"),
         ('[robot2]\ndriver = "zenoh"', "unknown key 'robot2' at the top of the file; write [robots.robot2]"),
@@ -99,7 +99,11 @@ def test_the_base_station_may_have_a_radio_that_only_ranges(tmp_path: Path) -> N
     for base, robots, said in (
         ('driver = "cart_of_the_tables:Cart"', "", "base.driver 'cart_of_the_tables:Cart' has no method ranges"),
         ("options = { port = 1 }", ALL, "base.options are given and base.driver is not"),
-        ("options = {}", ALL, "agent.simulated is false and no driver has ranges(), so nobody could range the person"),
+        (
+            "options = {}",
+            ALL,
+            "agent.simulated is false and no driver has ranges(), so nothing measures ranges to the person",
+        ),
     ):
         with pytest.raises(ScenarioFault) as fault:
             drivers(base, robots)
@@ -111,8 +115,8 @@ def test_a_person_without_a_program_announces_nothing(tmp_path: Path) -> None:
     assert read_scenario(write(tmp_path, ALL)).announces
     for agent, robots, said in (
         ("announces = true", ALL, "agent.announces is true and agent.simulated is false"),
-        ("goals = [[3, 4]]", ALL, "agent.goals is given and agent.simulated is false; a person walks as they like"),
-        ("", "", "agent.simulated is false and no robot has a driver, so nobody could range the person"),
+        ("goals = [[3, 4]]", ALL, "agent.goals is given and agent.simulated is false; it is for simulated people only"),
+        ("", "", "agent.simulated is false and no robot has a driver, so nothing measures ranges to the person"),
     ):
         with pytest.raises(ScenarioFault) as fault:
             read_scenario(write(tmp_path, robots, f"simulated = false\n{agent}"))

@@ -31,7 +31,7 @@ def test_a_run_takes_in_the_recordings_of_its_other_hosts_once(tmp_path: Path) -
     assert run.take_in(other) == 0
     said = {file.name: file.read_text() for file in (run.path / "recordings").iterdir()}
     assert said == {"base.0.rrd": "here", "robot1.0.rrd": "there"}
-    with pytest.raises(ScenarioFault, match="is of another run"):
+    with pytest.raises(ScenarioFault, match="belongs to a different run"):
         run.take_in(folder(tmp_path / "yesterday", 4.0, robot1="there"))
 
 

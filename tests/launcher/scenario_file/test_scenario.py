@@ -107,7 +107,7 @@ FAULTS = {
     "too many robots": (GOOD.replace("count = 3", "count = 200"), "robots.count is out of range", "at most 40"),
     "too many starts": (
         GOOD.replace("count = 3", f"starts = {[[0.5 + 0.1 * i, 2.0] for i in range(41)]}"),
-        "robots.starts has 41 places",
+        "robots.starts has 41 positions",
         "at most 40 robots",
     ),
     "negative speed": (GOOD + "speed_m_s = -1\n", "robots.speed_m_s is out of range", "more than 0"),
@@ -125,7 +125,7 @@ FAULTS = {
     ),
     "count and starts differ": (
         GOOD + "starts = [[2, 2]]\n",
-        "robots.count is 3 and robots.starts has 1 place;",
+        "robots.count is 3 and robots.starts has 1 position;",
         "remove",
     ),
     "absent map": (GOOD.replace("rooms.json", "absent.json"), "no map absent.json", "give a map file or one of"),
@@ -176,7 +176,7 @@ FAULTS = {
     ),
     "tolerance of a polygon": (
         GOOD.replace("duration_s = 20", "map_tolerance_m = 0.1"),
-        "a tolerance of 0.1 m is given, and rooms.json is no occupancy grid",
+        "a tolerance of 0.1 m is given, and rooms.json is not an occupancy grid",
         "leave it out",
     ),
     "base outside a grid": (
@@ -335,8 +335,8 @@ def test_inexact_robots_start_farther_apart_and_plan_for_their_margin(write: Wri
     ("robots", "base", "text"),
     [
         ("pose_error_m = 0.1\ntracking_error_m = 0.0", "[1.0, 1.0]", "no robot could tell that it has arrived"),
-        ('body = "differential"\ntracking_error_m = 0.05', "[1.0, 1.0]", "is up to 0.1 m off its way"),
-        ("pose_error_m = 0.15", "[0.1, 1.0]", r"nearer than the robots' margin of 0\.2 m.*\[0\.25, 1\.00\]"),
+        ('body = "differential"\ntracking_error_m = 0.05', "[1.0, 1.0]", "is up to 0.1 m off its path"),
+        ("pose_error_m = 0.15", "[0.1, 1.0]", r"closer than the robots' margin of 0\.2 m.*\[0\.25, 1\.00\]"),
         ("pose_error_m = 0.1\npose_noise_m = 0.02\npose_jump_m = 0.1", "[1.0, 1.0]", "more than robots.pose_error_m"),
         ("pose_error_m = 11", "[1.0, 1.0]", "robots.pose_error_m"),
     ],

@@ -212,7 +212,7 @@ def test_corners_at_vertices_are_the_vertices() -> None:
 
 
 def test_unknown_kinds_and_lengths_are_refused() -> None:
-    with pytest.raises(ValueError, match='no decomposition "voronoi": say "inflection" or "aspect"'):
+    with pytest.raises(ValueError, match='no decomposition "voronoi": use "inflection" or "aspect"'):
         decompose(two_rooms(), "voronoi")  # type: ignore[arg-type]
     for kind, reach in (("inflection", 3.0), ("aspect", 0.0), ("aspect", math.nan)):
         with pytest.raises(ValueError, match="max_bitangent_m"):

@@ -62,7 +62,7 @@ def test_who_parts_is_named() -> None:
     found = ("connection", pytest.approx(8.0), pytest.approx(10.0), ("near", "far"))
     assert only(certificate) == found
     assert certificate.violations[0].text == (
-        "as near and far lose sight of each other, the team is parted from 8 s on: base + near | far"
+        "as near and far lose sight of each other, the team is disconnected from 8 s on: base + near | far"
     )
 
 
@@ -164,9 +164,9 @@ def test_the_judge_may_have_radii_of_its_own() -> None:
 
 def test_what_is_no_member_is_refused() -> None:
     schedule = team(TimedPath.standing((1, 1)))
-    with pytest.raises(InvalidSchedule, match="'base' is no member of the schedule: it has robot_0"):
+    with pytest.raises(InvalidSchedule, match="'base' is not a member of the schedule: it has robot_0"):
         certify(schedule, ROOM, links=[("robot_0", "base")])
-    with pytest.raises(InvalidSchedule, match="'robot_0' is asked to be joined to itself"):
+    with pytest.raises(InvalidSchedule, match="'robot_0' is to be connected to itself"):
         certify(schedule, ROOM, ends=("robot_0", "robot_0"))
     with pytest.raises(InvalidSchedule, match="radius"):
         certify(schedule, ROOM, -1.0)

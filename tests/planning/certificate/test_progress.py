@@ -46,7 +46,7 @@ def test_two_who_cross_have_a_stage_between_them() -> None:
     assert (violation.kind, violation.stage, violation.members) == ("collision", 1, ("robot_0", "robot_1"))
     assert (violation.time_s, violation.until_s) == (4.0, np.inf)
     assert violation.text == (
-        "in stages 1 and 2 robot_0 and robot_1 can come nearer than 0.4 m to each other, at (10, 10)"
+        "in stages 1 and 2 robot_0 and robot_1 can come closer than 0.4 m to each other, at (10, 10)"
     )
     # On the clock nothing is wrong with it.
     assert certify(Schedule(tight.members, tight.paths, 0.2, 1.0), ROOM).valid
@@ -75,7 +75,7 @@ def test_a_link_holds_for_all_places_on_both_pieces() -> None:
     one, other = [(1.0, 1.0), (1.0, 3.1)], [(7.0, 1.0), (7.0, 2.9)]
     (violation,) = certify(staged((one, [0, 2.1], [0, 1]), (other, [0, 1.9], [0, 1])), PILLAR).violations
     assert (violation.kind, violation.time_s, violation.until_s) == ("connection", 0.0, np.inf)
-    assert violation.text == "in stage 0 the team can be parted: robot_0 | robot_1"
+    assert violation.text == "in stage 0 the team can be disconnected: robot_0 | robot_1"
 
 
 def test_who_can_part_is_named() -> None:
@@ -83,7 +83,7 @@ def test_who_can_part_is_named() -> None:
     schedule = staged(([(1.0, 1.0)], [0], [0] * 5), ([(1.0, 7.0)], [0], [0] * 5), (around, [0, 5, 11], [0, 1, 1, 2, 2]))
     (violation,) = certify(schedule, PILLAR).violations
     assert violation.text == (
-        "in stages 1 and 2, as robot_1 and robot_2 can lose sight of each other, the team can be parted: "
+        "in stages 1 and 2, as robot_1 and robot_2 can lose sight of each other, the team can be disconnected: "
         "robot_0 + robot_1 | robot_2"
     )
     assert certify(schedule, PILLAR, ends=("robot_0", "robot_1")).valid
@@ -99,7 +99,7 @@ def test_the_unscheduled_may_be_anywhere_all_the_time() -> None:
     schedule = Schedule(["robot", "agent"], [robot, agent], 0.2, 1.0, [[0] * 5, [0, 0, 0, 0, 1]], ["agent"])
     (violation,) = certify(schedule, PILLAR).violations
     assert (violation.time_s, violation.stage) == (0.0, 0)
-    with pytest.raises(InvalidSchedule, match="1 members are asked to be joined"):
+    with pytest.raises(InvalidSchedule, match="1 members are to be connected"):
         certify(schedule, PILLAR, ends=("robot",))
 
 
@@ -115,7 +115,7 @@ def test_two_unscheduled_are_not_held_against_each_other() -> None:
 @pytest.mark.parametrize("names", [("robot", 2), (0, -1), ("robot", "walker")])
 def test_rows_and_names_that_do_not_exist_are_refused(names: tuple[str | int, str | int]) -> None:
     schedule = Schedule(["robot", "agent"], [TimedPath.standing((1, 1))] * 2, 0.0)
-    with pytest.raises(InvalidSchedule, match="is no member of the schedule: it has robot, agent"):
+    with pytest.raises(InvalidSchedule, match="is not a member of the schedule: it has robot, agent"):
         certify(schedule, PILLAR, ends=names)
 
 

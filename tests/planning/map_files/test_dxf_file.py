@@ -79,7 +79,7 @@ def test_a_plan_in_another_unit_than_it_names_is_told_the_right_one(tmp_path: Pa
         Environment.load(file)
     for named in ("unit=cm", "A-WALL, unit=cm"):
         assert Environment.load(f"{file}#{named}").area == pytest.approx(ROOMS.area, abs=0.3)
-    with pytest.raises(UnreadableMap, match="there is no unit=yd here: say one of mm, cm, m, in, ft"):
+    with pytest.raises(UnreadableMap, match="there is no unit=yd here: choose one of mm, cm, m, in, ft"):
         Environment.load(f"{file}#unit=yd")
     draw(file, 5, 1000.0)
     assert "or the unit is wrong: name it, as in hall.dxf#unit=mm" in Environment.load(file).assumptions[0]
@@ -182,7 +182,7 @@ def test_a_plan_with_a_line_to_nowhere_or_without_its_end_is_refused(tmp_path: P
     with pytest.raises(UnreadableMap, match="its end is missing: copy it again"):
         Environment.load(file)
     file.write_bytes(content.replace(b"12000.0", b"nan"))
-    with pytest.raises(UnreadableMap, match="a LWPOLYLINE on layer A-WALL has a coordinate that is no place"):
+    with pytest.raises(UnreadableMap, match="a LWPOLYLINE on layer A-WALL has an invalid coordinate"):
         Environment.load(file)
 
 

@@ -44,9 +44,9 @@ def test_geojson_in_any_letter_case(tmp_path: Path, spell: Callable[[str], str])
         ({"type": "polygon"}, r'it has the type "polygon" and no list "coordinates": add it'),
         (
             {"type": "Polygon", "coordinates": closed(SQUARE)},
-            r"its coordinates are no Polygon: write \[\[\[x, y\], ...\]\], a list of rings",
+            r"its coordinates are not a Polygon: write \[\[\[x, y\], ...\]\], a list of rings",
         ),
-        ({"type": "Polygon", "coordinates": [[1, 2, 3]]}, r"its coordinates are no Polygon"),
+        ({"type": "Polygon", "coordinates": [[1, 2, 3]]}, r"its coordinates are not a Polygon"),
     ],
 )
 def test_what_is_wrong_is_named_with_its_place_and_a_remedy(tmp_path: Path, content: object, sentence: str) -> None:

@@ -96,8 +96,8 @@ def test_an_image_is_taken_from_beside_the_file(tmp_path: Path, named: str) -> N
 @pytest.mark.parametrize(
     ("old", "new", "said"),
     [
-        ("origin: [0, 0, 0]", "origin: [0, 0, -nan]", "the yaw of 'origin' is no number: taken as 0"),
-        ("origin: [0, 0, 0]", "origin: [0, 0, .NaN]", "the yaw of 'origin' is no number: taken as 0"),
+        ("origin: [0, 0, 0]", "origin: [0, 0, -nan]", "the yaw of 'origin' is not a number: taken as 0"),
+        ("origin: [0, 0, 0]", "origin: [0, 0, .NaN]", "the yaw of 'origin' is not a number: taken as 0"),
         ("free_thresh: 0.196\n", "", "there is no 'free_thresh': taken as 0.196"),
         ("occupied_thresh: 0.65\n", "", "there is no 'occupied_thresh': taken as 0.65"),
         ("negate: 0\n", "", "there is no 'negate': taken as 0"),

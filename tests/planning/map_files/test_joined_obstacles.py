@@ -53,7 +53,7 @@ def test_a_wall_from_side_to_side_parts_the_floor(tmp_path: Path) -> None:
     assert load(tmp_path, wall).area == pytest.approx(20 * 5.8)
     environment = load(tmp_path, wall, at=(1, 1))
     assert environment.area == pytest.approx(80)
-    assert "part the floor; this is 41% of it" in environment.assumptions[0]
+    assert "split the floor; this part is 41% of it" in environment.assumptions[0]
 
 
 @pytest.mark.parametrize("seed", range(10))

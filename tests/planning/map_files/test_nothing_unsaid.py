@@ -119,7 +119,7 @@ def test_a_floor_far_emptier_or_smaller_than_its_drawing_is_questioned(tmp_path:
     drawing = plan(HALL)
     for x in (4, 8, 12, 16):
         drawing.modelspace().add_line((x, 0), (x, 10), dxfattribs={"layer": "Ausbau"})
-    with pytest.raises(UnreadableMap, match=r"empty hall, .* say plan.dxf#A-WALL,Ausbau if these are walls"):
+    with pytest.raises(UnreadableMap, match=r"empty hall, .* write plan.dxf#A-WALL,Ausbau if these are walls"):
         load(drawing, tmp_path)
     assert load(drawing, tmp_path, "#A-WALL").area == pytest.approx(200, abs=0.5)
     with pytest.raises(UnreadableMap, match=r"only 40 m² of the 199 m² .* plan.dxf#A-WALL,Ausbau,part=largest"):
@@ -137,7 +137,9 @@ def test_shops_within_the_outline_of_a_floor_are_obstacles(tmp_path: Path) -> No
     file = write(tmp_path, room(0, 0, 30, 16, kind=""), *shops, *wing)
     environment = Environment.load(file)
     assert environment.polygon.symmetric_difference(shapely.box(0, 6, 30, 10)).area < 1e-6
-    assert "taken for obstacles: 7 polygons within another one; else say floor.geojson#inner=" in said(environment)
+    assert "taken for obstacles: 7 polygons within another one; otherwise write floor.geojson#inner=" in said(
+        environment
+    )
     assert Environment.load(f"{file}#inner=floor").area == 480
     text = tmp_path / "floor.wkt"
     text.write_text(f"{shapely.box(0, 0, 30, 16).wkt}\n{shapely.box(2, 2, 6, 6).wkt}")
@@ -231,7 +233,7 @@ def test_holes_and_the_shafts_of_lifts_are_no_floor(tmp_path: Path) -> None:
     environment = Environment.load(f"{file}#L1")
     right = ROOMS - shapely.box(2, -5, 7, -2) - shapely.box(13.9, -4.6, 16.1, -1.4)
     assert environment.polygon.symmetric_difference(right).area < 1e-6
-    assert environment.assumptions[1] == "no floor: 1 hole in the floor and the shaft of Lift1"
+    assert environment.assumptions[1] == "not counted as floor: 1 hole in the floor and the shaft of Lift1"
     assert Environment.load(f"{file}#L2").area == pytest.approx(ROOMS.area)
 
 

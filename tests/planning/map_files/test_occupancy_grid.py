@@ -103,7 +103,7 @@ def test_the_component_is_the_largest_or_the_one_asked_for(tmp_path: Path) -> No
     file = write_grid(tmp_path, np.where(free[::-1], 254, 0).astype(np.uint8), resolution=0.1)
     largest = load_occupancy_grid(file)
     assert largest.bounds == pytest.approx((0.8, 0, 2.0, 0.9))
-    assert largest.assumptions[-1].startswith("63% of the free cells; the others are not joined to these")
+    assert largest.assumptions[-1].startswith("63% of the free cells; the others are not connected to these")
     assert load_occupancy_grid(file, containing=(0.3, 0.2)).bounds == pytest.approx((0, 0, 0.7, 0.9))
     assert load_occupancy_grid(file, containing=(0.7, 0.2)).bounds[0] == 0  # on the wall's face
     for point in ((0.75, 0.2), (5.0, 0.2), (-0.2, 0.2)):
@@ -122,7 +122,7 @@ def test_the_point_asked_for_is_inside_or_refused_as_too_tight(tmp_path: Path, s
         try:
             environment = load_occupancy_grid(file, containing=point, tolerance_m=3)
         except BadGrid as refusal:
-            assert "cranny" in str(refusal), seed
+            assert "in a gap" in str(refusal), seed
             assert depth[row, column] <= 3, seed
         else:
             assert environment.contains([point]).all(), seed
@@ -155,7 +155,7 @@ def test_the_tolerance_is_two_cells_unless_told_and_kept_with_the_map(tmp_path: 
         ("origin", [0, 0], "three numbers"),
         ("origin", [0, 0, "north"], "three numbers"),
         ("origin", 3, "three numbers"),
-        ("origin", [1e300, 0, 0], "nearer than 1000000000 m"),
+        ("origin", [1e300, 0, 0], "closer than 1000000000 m"),
         ("negate", 0.5, "'negate' is 0.5"),
         ("unexplored", 300, "'unexplored' is 300"),
         ("negate", "maybe", "'negate'"),

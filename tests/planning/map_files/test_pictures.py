@@ -117,7 +117,7 @@ def test_a_second_storey_on_the_sheet_is_named(tmp_path: Path) -> None:
         (rooms(4, doors=False), "resolution=0.025", "the largest connected floor has only 11 m² of the 4. m²"),
         (Image.new("RGB", (300, 200), "white"), "resolution=0.025", "no walls in it enclose a floor"),
         (rooms(2), "resolution=25", "at this scale it is 9,000.0 m long"),
-        (rooms(2), "resolution=fine", "resolution=fine is no positive number"),
+        (rooms(2), "resolution=fine", "resolution=fine is not a positive number"),
         (rooms(2), "resolution=0.025,length=6", "needs one scale"),
         (rooms(2), "resolutoin=0.025", "there is no choice 'resolutoin=0.025'"),
     ],

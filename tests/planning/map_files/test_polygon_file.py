@@ -131,12 +131,13 @@ def test_component_that_holds_a_point_else_the_largest(
         ({"outer": SQUARE, "units": "feet"}, r"its units are 'feet': convert it to metres"),
         ({"outer": SQUARE, "units": ["metres"]}, r"its units are \['metres'\]: convert it to metres"),
         ({"outer": SQUARE, "holes": {"a": PILLAR}}, r'"holes" is not a list of rings'),
-        ({"outer": SQUARE, "name": 7}, r'"name" and "source" must be texts'),
+        ({"outer": SQUARE, "name": 7}, r'"name" and "source" must be strings'),
         ({"type": "LineString", "coordinates": SQUARE}, r"holds no Polygon or MultiPolygon"),
         ({"type": "Polygon", "coordinates": []}, r"holds no Polygon or MultiPolygon"),
         (
             {**polygon(SQUARE), "crs": {"type": "name", "properties": {"name": "urn:ogc:def:crs:OGC:1.3:CRS84"}}},
-            r"CRS84\) is geographic, and 10 degrees are no building: if its coordinates are metres, remove the system",
+            r"CRS84\) is geographic, and 10 degrees are too large for a building: "
+            "if its coordinates are metres, remove the system",
         ),
         (
             {**polygon(SQUARE), "crs": {"type": "name", "properties": {"name": "urn:ogc:def:crs:EPSG::4326"}}},
@@ -183,7 +184,7 @@ def test_invalid_rings_name_the_file(tmp_path: Path, content: object, sentence: 
 
 @pytest.mark.parametrize("name", ["map.txt", "map", "map.pgm"])
 def test_what_is_no_map_by_name_and_content_is_told_the_formats(tmp_path: Path, name: str) -> None:
-    with pytest.raises(UnreadableMap, match=r"this is no map: name a .json, .geojson or .wkt file .*\.yaml"):
+    with pytest.raises(UnreadableMap, match=r"this is not a map: name a .json, .geojson or .wkt file .*\.yaml"):
         Environment.load(write(tmp_path, "x;y\n0;0", name))
     assert Environment.load(write(tmp_path, {"outer": SQUARE}, name)).area == 100.0
 

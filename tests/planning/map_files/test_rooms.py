@@ -47,7 +47,7 @@ def test_rooms_with_a_common_wall_are_joined_through_their_openings(tmp_path: Pa
     assert environment.line_of_sight((1, 3.5), (11, 3.5))
     assert not environment.line_of_sight((1, 6), (11, 6))
     assert environment.assumptions == (
-        "3 rooms, joined through 1 opening; 60% of the floor, the rest is not joined to it",
+        "3 rooms, joined through 1 opening; 60% of the floor, the rest is not connected to it",
     )
     assert Environment.load(file, (15, 4)).area == pytest.approx(7.9 * 7.9)
 

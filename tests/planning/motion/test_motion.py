@@ -173,9 +173,9 @@ def test_a_goal_that_cannot_be_reached_is_named() -> None:
     )
     starts, goals = [(1, 1), (2, 3)], [(9, 1), (3, 3)]
     motion = plan_motion(room, starts, goals, RADIUS, members=["a", "b"])
-    assert not motion.arrives and motion.proven and "no way for a to its goal" in motion.reason
+    assert not motion.arrives and motion.proven and "no path for a to its goal" in motion.reason
     assert motion.schedule.paths[1].waypoints[-1].tolist() == [3.0, 3.0]
-    with pytest.raises(NotInFreeSpace, match="a cannot set out"):
+    with pytest.raises(NotInFreeSpace, match="a cannot start"):
         plan_motion(room, [(0.1, 1), (2, 3)], goals, RADIUS, members=["a", "b"])
 
 
@@ -199,7 +199,7 @@ def test_where_two_take_turns_to_see_an_agent_nothing_is_proven() -> None:
     assert motion.way == "parted" and motion.arrives and not motion.proven
     farther = plan_motion(PILLAR, starts, goals, RADIUS, members=["a", "b"], unscheduled={"agent": [*way, (2, 10)]})
     check(farther, PILLAR, goals)
-    assert farther.way == "parted" and farther.arrives and farther.proven and "agent at (2, 10)" in farther.reason
+    assert farther.way == "parted" and farther.arrives and farther.proven and "agent at (2.0, 10.0)" in farther.reason
 
 
 def test_who_must_not_part_stays_connected_and_comes_near() -> None:
@@ -213,15 +213,15 @@ def test_who_must_not_part_stays_connected_and_comes_near() -> None:
 def test_what_does_not_fit_is_refused() -> None:
     with pytest.raises(InvalidSchedule, match="2 members have 1 starts"):
         plan_motion(CORRIDOR, [(1, 0.5)], [(1, 0.5), (2, 0.5)], RADIUS, members=["a", "b"])
-    with pytest.raises(InvalidSchedule, match="'c' is to be joined, but no member"):
+    with pytest.raises(InvalidSchedule, match="'c' is to be connected, but is not a member"):
         plan_motion(CORRIDOR, [(1, 0.5)], [(2, 0.5)], RADIUS, members=["a"], joined=["c"])
-    with pytest.raises(InvalidSchedule, match="'c' may step aside, but is no member"):
+    with pytest.raises(InvalidSchedule, match="'c' may step aside, but is not a member"):
         plan_motion(CORRIDOR, [(1, 0.5)], [(2, 0.5)], RADIUS, members=["a"], yielding=["c"])
     with pytest.raises(InvalidSchedule, match="the radius of 1 members is given as nan"):
         plan_motion(CORRIDOR, [(1, 0.5)], [(2, 0.5)], np.nan, members=["a"])
-    with pytest.raises(InvalidSchedule, match="the way of agent has no points"):
+    with pytest.raises(InvalidSchedule, match="the path of agent has no points"):
         plan_motion(CORRIDOR, [(1, 0.5)], [(2, 0.5)], RADIUS, members=["a"], unscheduled={"agent": []})
-    with pytest.raises(InvalidSchedule, match="one name"):
+    with pytest.raises(InvalidSchedule, match="the same name"):
         plan_motion(CORRIDOR, [(1, 0.5), (3, 0.5)], [(2, 0.5), (4, 0.5)], RADIUS, members=["a", "a"])
 
 

@@ -121,12 +121,12 @@ def test_nobody_walks_out_of_sight_sooner_and_somebody_does_hardly_later(seed: i
 
 
 def test_what_is_no_speed_or_radius_is_refused() -> None:
-    with pytest.raises(ValueError, match="greatest speed is 0"):
+    with pytest.raises(ValueError, match="maximum speed is 0"):
         time_in_sight(PILLAR, (1, 1), (7, 1), 0.0)
     with pytest.raises(ValueError, match="within nan m"):
         time_in_sight(PILLAR, (1, 1), (7, 1), 1.0, np.nan)
     for nowhere in (np.empty((0, 2)), (1, np.nan)):
-        with pytest.raises(ValueError, match="is nowhere"):
+        with pytest.raises(ValueError, match="missing or not finite"):
             time_in_sight(PILLAR, nowhere, (7, 1), 1.0)
-        with pytest.raises(ValueError, match="is nowhere"):
+        with pytest.raises(ValueError, match="missing or not finite"):
             time_in_sight(PILLAR, (1, 1), nowhere, 1.0)

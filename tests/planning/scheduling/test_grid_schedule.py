@@ -173,7 +173,9 @@ def test_a_convoy_through_a_door_is_found_and_a_separation_refused() -> None:
     assert certify(found, ROOMS).valid
     assert found.end_s == pytest.approx(12.0)
     apart = [np.array([(4.0, 4.0), (4.0, 1.0)]), np.array([(14.0, 4.0), (14.0, 1.0)])]
-    with pytest.raises(NoSchedule, match=r"robot_0 at \(4, 1\) and robot_1 at \(14, 1\) would be parted") as refusal:
+    with pytest.raises(
+        NoSchedule, match=r"robot_0 at \(4.0, 1.0\) and robot_1 at \(14.0, 1.0\) would be disconnected"
+    ) as refusal:
         plan(apart, np.full(2, 0.2), ROOMS)
     assert refusal.value.between == ("robot_0", "robot_1")
     assert refusal.value.proven
@@ -197,13 +199,15 @@ def test_members_that_may_be_anywhere_are_waited_for_nowhere() -> None:
     with pytest.raises(NoSchedule, match="robot_0 and robot_1 alone cannot") as refusal:
         plan(paths[:2], np.full(2, 0.3), ROOMS, unscheduled=(0,))
     assert refusal.value.proven
-    with pytest.raises(NoSchedule, match=r"robot_0 somewhere on its way and robot_1 at \(4, 4\)"):
+    with pytest.raises(NoSchedule, match=r"robot_0 somewhere on its path and robot_1 at \(4.0, 4.0\)"):
         plan([paths[0], np.array([(4.0, 4.0), (6.0, 4.0)])], np.full(2, 0.3), ROOMS, unscheduled=(0,))
 
 
 def test_refusals_name_who_and_where() -> None:
     near = [np.array([(1.0, 1.0), (5.0, 1.0)]), np.array([(1.2, 1.0), (1.2, 5.0)])]
-    with pytest.raises(NoSchedule, match=r"starts where robot_0 at \(1, 1\) and robot_1 at \(1.2, 1\)") as refusal:
+    with pytest.raises(
+        NoSchedule, match=r"starts where robot_0 at \(1.0, 1.0\) and robot_1 at \(1.2, 1.0\)"
+    ) as refusal:
         plan(near, np.full(2, 0.2))
     assert refusal.value.best.end_s == 0.0
     swap = [np.array([(0.0, 0.0), (9.0, 0.0)]), np.array([(9.0, 0.0), (0.0, 0.0)])]
@@ -215,7 +219,7 @@ def test_refusals_name_who_and_where() -> None:
     crossing = [
         np.array([(3 * np.cos(a), 3 * np.sin(a)), (-3 * np.cos(a), -3 * np.sin(a))]) for a in np.arange(4) * 0.6
     ]
-    with pytest.raises(NoSchedule, match="was given up") as refusal:
+    with pytest.raises(NoSchedule, match="was abandoned") as refusal:
         plan(crossing, np.full(4, 0.3), most_nodes=50)
     assert not refusal.value.proven
     assert certify(refusal.value.best, FIELD, links=[]).valid

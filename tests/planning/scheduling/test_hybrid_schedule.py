@@ -184,7 +184,9 @@ def test_what_cells_do_not_see_is_refused_with_the_pair() -> None:
     of = Ground.of(rooms, RADIUS_M)
     stays, leaves = np.array([(2.0, 4.0)]), np.array([(7.0, 4.0), (9.0, 4.0), (9.0, 7.0)])
     members = ["base", "robot"]
-    with pytest.raises(NoSchedule, match=r"base at \(2, 4\) and robot at \(9, 7\) would have to part") as refusal:
+    with pytest.raises(
+        NoSchedule, match=r"base at \(2.0, 4.0\) and robot at \(9.0, 7.0\) would have to disconnect"
+    ) as refusal:
         hybrid_schedule([stays, leaves], RADIUS_M, of.cells, of.seen, [(0, 1)], members=members)
     assert refusal.value.between == ("base", "robot")
     assert refusal.value.proven

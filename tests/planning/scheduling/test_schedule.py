@@ -165,7 +165,7 @@ def test_schedules_end_little_later_than_the_best_on_the_grid(seed: int) -> None
 
 def test_robots_that_meet_in_a_corridor_block_each_other() -> None:
     paths = [[(3, 2.5), (18, 2.5)], [(18, 2.6), (3, 2.6)]]
-    with pytest.raises(NoSchedule, match=r"^west .* and east are in each other's way, whichever goes first$") as caught:
+    with pytest.raises(NoSchedule, match=r"^west .* and east block each other, whichever goes first$") as caught:
         schedule(paths, RADIUS, CORRIDOR, members=["west", "east"])
     refusal = caught.value
     assert refusal.proven
@@ -207,7 +207,7 @@ def test_a_relay_waits_at_the_corner_until_the_others_are_past() -> None:
     assert caught.value.proven
     assert caught.value.between in {("scout", "base"), ("scout", "relay")}
     assert "scout" in str(caught.value)
-    assert "would have to part where scout comes to (18, " in caught.value.text
+    assert "would have to disconnect where scout comes to (18.0, " in caught.value.text
     assert certify(caught.value.best, CORRIDOR).valid
 
 
@@ -254,9 +254,9 @@ def test_speeds_are_each_ones_own() -> None:
 @pytest.mark.parametrize(
     ("paths", "text"),
     [
-        ([[(3, 2.5), (5, 2.5)], [(3.1, 2.5)]], r"^0 at \(3, 2.5\) and 1 at \(3.1, 2.5\) overlap at the start$"),
-        ([[(3, 2.5), (5, 2.5)], [(21, 0.5)]], r"^0 at .* and 1 at .* are not in one network at the start$"),
-        ([[(3, 2.5), (5, 2.5)], [(5, 2.5), (5.1, 2.5)]], r"^0 near .* and 1 are in each other's way, whichever"),
+        ([[(3, 2.5), (5, 2.5)], [(3.1, 2.5)]], r"^0 at \(3.0, 2.5\) and 1 at \(3.1, 2.5\) overlap at the start$"),
+        ([[(3, 2.5), (5, 2.5)], [(21, 0.5)]], r"^0 at .* and 1 at .* are not connected at the start$"),
+        ([[(3, 2.5), (5, 2.5)], [(5, 2.5), (5.1, 2.5)]], r"^0 near .* and 1 block each other, whichever"),
     ],
 )
 def test_refusals_name_the_pair_and_the_place(paths: list[list[tuple[float, float]]], text: str) -> None:
@@ -278,12 +278,12 @@ def test_refusals_name_the_pair_and_the_place(paths: list[list[tuple[float, floa
         ({"radius_m": -0.1}, "the radius of 0 is -0.1"),
         ({"radius_m": [0.1, np.inf]}, "the radius of 1 is inf"),
         ({"radius_m": [0.1] * 3}, "2 members have 3 values of radius"),
-        ({"speed_m_s": [1.0, 0.0]}, "the greatest speed of 1 is 0: give a finite number, greater than 0"),
+        ({"speed_m_s": [1.0, 0.0]}, "the maximum speed of 1 is 0: give a finite number, greater than 0"),
         ({"links": [("0", "2")]}, "there is no map"),
-        ({"links": [("0", "2")], "env": CORRIDOR}, "'2' is no member"),
+        ({"links": [("0", "2")], "env": CORRIDOR}, "'2' is not a member"),
         ({"links": [(1, 1)], "env": CORRIDOR}, "1 is asked to see itself"),
         ({"joined": [0, 1]}, "there is no map"),
-        ({"unscheduled": [5]}, "5 is no member of the schedule: it has 0, 1"),
+        ({"unscheduled": [5]}, "5 is not a member of the schedule: it has 0, 1"),
     ],
 )
 def test_arguments_that_make_no_sense_are_refused_in_words(changed: dict[str, Any], text: str) -> None:

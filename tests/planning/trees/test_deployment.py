@@ -101,14 +101,14 @@ def test_robots_that_idle_are_in_no_relation() -> None:
 @pytest.mark.parametrize(
     ("nodes", "edges", "cells", "robots", "words"),
     [
-        (("a", "a"), (("a", "a"),), (0, 0), (), "node 'a' comes twice"),
-        (("a", "b"), (("a", "b"),), (0, 0), ("b", "b"), "robot 'b' comes twice"),
+        (("a", "a"), (("a", "a"),), (0, 0), (), "node 'a' appears twice"),
+        (("a", "b"), (("a", "b"),), (0, 0), ("b", "b"), "robot 'b' appears twice"),
         (("a", "b"), (("a", "b"),), (0, 0), ("c",), "robot 'c' is not among the nodes a, b"),
         (("a", "b"), (("a", "b"),), (0,), (), "2 nodes need 2 cells, not 1"),
         (("a", "b"), (("a", "b"),), (0, -2), ("b",), "node 'b' is in cell -2"),
         (("a", "b"), (), (0, IDLE), (), "node 'b' is in cell -1"),
-        (("a", "b"), (("a", "c"),), (0, 0), (), "edge 'a'-'c' joins 'c', which is no node"),
-        (("a", "b"), (("a", "b"), ("b", "a")), (0, 0), (), "edge 'b'-'a' comes twice"),
+        (("a", "b"), (("a", "c"),), (0, 0), (), "edge 'a'-'c' joins 'c', which is not a node"),
+        (("a", "b"), (("a", "b"), ("b", "a")), (0, 0), (), "edge 'b'-'a' appears twice"),
         (("a", "b"), (("a", "a"),), (0, 0), (), "edge 'a'-'a' joins a node to itself"),
         (("a", "b"), (("a", "b"),), (0, IDLE), ("b",), "edge 'a'-'b' joins a robot that idles"),
         (("a", "b", "c"), (("a", "b"),), (0, 0, 0), (), "nodes 'a' and 'c' are not connected"),
@@ -169,5 +169,5 @@ def test_robots_are_identified_at_the_least_cost(seed: int) -> None:
 
 
 def test_too_few_robots_are_counted() -> None:
-    with pytest.raises(TooFewRobots, match="3 places need 3 robots, but there are only 1"):
+    with pytest.raises(TooFewRobots, match="3 positions need 3 robots, but there are only 1"):
         identify_robots(np.zeros((1, 3)))

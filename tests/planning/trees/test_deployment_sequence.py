@@ -110,7 +110,7 @@ def test_steps_that_no_team_can_take_are_refused() -> None:
     few, many = _chain(random, ("a",)), _chain(random, ("a", "b"))
     assert physical_cost(few, many, W_p) == np.inf
     assert physical_cost(few, few, np.full((CELLS, CELLS), np.inf)) == np.inf
-    with pytest.raises(TooFewRobots, match="2 places need 2 robots, but there are only 1"):
+    with pytest.raises(TooFewRobots, match="2 positions need 2 robots, but there are only 1"):
         identify_sequence([few, many], W_p, W_p)
     other = Deployment(("base", "a"), (("base", "a"),), (0, 0), ("a",))
     with pytest.raises(InvalidDeployment, match="one deployment joins agent, base, the next base"):
