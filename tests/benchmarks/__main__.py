@@ -10,13 +10,11 @@ from __future__ import annotations
 import argparse
 import json
 import os
-import statistics
-import time
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from tests.benchmarks.timing import Case, Work
+from tests.benchmarks.timing import Case, format_time, time_case
 
 for name in ("OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "NUMBA_NUM_THREADS"):
     os.environ.setdefault(name, "1")
@@ -47,47 +45,11 @@ def cases() -> Iterator[Case]:
     yield from process_benchmarks.cases()
 
 
-def measure(case: Case) -> dict[str, Any]:
-    """Time one case and its references."""
-    name, target_s, work, *references = case
-    work()
-    runs = _time_runs(work, least=3)
-    compared = {}
-    for reference, theirs in zip(references[::2], references[1::2], strict=True):
-        compared[reference] = theirs if isinstance(theirs, float) else min(_time_runs(theirs, least=1))
-    return {
-        "name": name,
-        "target_s": target_s,
-        "minimum_s": min(runs),
-        "median_s": statistics.median(runs),
-        "runs": len(runs),
-        "references_s": compared,
-    }
-
-
-def _time_runs(work: Work, least: int, *, least_s: float = 1.0, most: int = 50) -> list[float]:
-    """Times of at least so many runs, then until ``least_s`` is spent or ``most`` runs are done."""
-    runs: list[float] = []
-    start = time.perf_counter()
-    while len(runs) < least or (time.perf_counter() - start < least_s and len(runs) < most):
-        begin = time.perf_counter()
-        result = work()
-        spent = time.perf_counter() - begin
-        runs.append(result if isinstance(result, float) else spent)
-    return runs
-
-
 def format_row(row: dict[str, Any]) -> str:
     """A line of the table."""
     times = "".join(format_time(row[key]) for key in ("minimum_s", "median_s", "target_s"))
     ratios = [f"1 : {theirs / row['minimum_s']:.3g} {name}" for name, theirs in row["references_s"].items()]
     return f"{row['name']:<58}{times}  {row['runs']:>4}  {'; '.join(ratios)}".rstrip()
-
-
-def format_time(seconds: float) -> str:
-    """Three digits and a unit, ten characters wide."""
-    factor, unit = (1e6, "µs") if seconds < 1e-3 else (1e3, "ms") if seconds < 1.0 else (1.0, "s ")
-    return f"{seconds * factor:>7.3g} {unit}"
 
 
 def main() -> None:
@@ -100,7 +62,7 @@ def main() -> None:
     rows = []
     for case in cases():
         if arguments.only in case[0]:
-            row = measure(case)
+            row = time_case(case)
             rows.append(row)
             print(format_row(row), flush=True)
     if arguments.json:

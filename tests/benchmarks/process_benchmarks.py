@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import math
-import re
 import subprocess
 import sys
 import tempfile
@@ -14,17 +13,6 @@ from pathlib import Path
 
 from launcher.scenario_file.scenario import find_scenario
 from tests.benchmarks.simulation_benchmarks import HOSPITAL, ON_HOSPITAL_FLOOR
-from tests.campaigns.crowd import measure
-
-TEAM = """
-map = "office"
-[base]
-position = [1.5, 11.0]
-[agent]
-start = [4.5, 10.5]
-[robots]
-count = 4
-"""
 
 
 def cases() -> Iterator[tuple[str, float, Callable[[], object]]]:
@@ -42,18 +30,6 @@ def cases() -> Iterator[tuple[str, float, Callable[[], object]]]:
 
     yield "sightline plan, 200 vertices, whole process", 2.0, plan
 
-    (folder / "team.toml").write_text(TEAM, encoding="utf-8")
-
-    def obey() -> float:
-        command = [sys.executable, "-m", "launcher.cli", "run", "team.toml", "--duration", "3", "--name"]
-        done = subprocess.run([*command, uuid.uuid4().hex], cwd=folder, check=True, capture_output=True, text=True)
-        said = re.search(r"First deployment obeyed ([0-9.]+) s after the command", done.stdout)
-        if said is None:
-            raise RuntimeError(done.stdout)
-        return float(said.group(1))
-
-    yield "6 processes, command to first deployment obeyed", 6.0, obey
-
     teams = {"office, 8 processes": (find_scenario("office").read_text(encoding="utf-8"), 0.040, 0.090)}
     if HOSPITAL.exists():
         teams["hospital floor, 9 processes"] = ON_HOSPITAL_FLOOR, 0.080, 0.200
@@ -61,12 +37,6 @@ def cases() -> Iterator[tuple[str, float, Callable[[], object]]]:
         plans = _Plans(folder, text)
         yield f"leader's plans, {name}, median", median_s, plans.median_s
         yield f"leader's plans, {name}, 95 %", p95_s, plans.p95_s
-
-    def crowd() -> float:
-        with tempfile.TemporaryDirectory() as place:
-            return measure(Path(place), 18, 10.0, keys=False)[0]
-
-    yield "20 peers at 10 Hz, processor time for a second", 1.0, crowd
 
 
 class _Plans:

@@ -1,6 +1,6 @@
 """Who sees whom, what is in sight, and how far is it: microseconds a query, beside a scan of all walls.
 
-Targets are what TriVis (C++) takes for the same points on the machine of docs/measurements.md, and, for single calls
+Targets are what TriVis (C++) took for the same points on a machine with two x86-64 cores, and, for single calls
 from Python, a few times as much; these hold for maps of up to 650 vertices. A path is compared with what TriVis and the
 scan take for its length alone.
 """
@@ -61,16 +61,16 @@ def cases() -> Iterator[Case]:
         yield f"Environment() of {count} vertices", 12e-6 * count, partial(Environment, hall.outer, hall.holes)
 
 
-def join_offices(office: Environment) -> Environment:
-    """Two offices side by side, and three such rows, joined by doors: a large floor."""
+def join_offices(office: Environment, rows: int = 3) -> Environment:
+    """Two offices side by side, and several such rows, joined by doors: a large floor."""
     parts = []
-    for x, y in itertools.product((0.0, 37.8), (0.0, 22.2, 44.4)):
+    for x, y in itertools.product((0.0, 37.8), 22.2 * np.arange(rows)):
         parts.append(shapely.affinity.translate(office.polygon, x, y))
         parts.append(shapely.box(35.9, y + 9.7, 36.3, y + 10.6))
         if y > 0.0:
             parts += [shapely.box(x + door, y - 0.3, x + door + 0.9, y + 0.1) for door in (3.0, 20.0)]
     floor = shapely.union_all(parts)
-    return Environment(floor.exterior.coords, [hole.coords for hole in floor.interiors], "six offices")
+    return Environment(floor.exterior.coords, [hole.coords for hole in floor.interiors], "offices")
 
 
 def hall_of_pillars(rows: int) -> Environment:
@@ -89,10 +89,14 @@ def _cases_of(name: str, environment: Environment, targets_us: tuple[float, floa
     sight_s, region_s, length_s = (1e-6 * target for target in targets_us)
     pairs = list(zip(map(tuple, p.tolist()), map(tuple, q.tolist()), strict=True))
     few = pairs[: max(3, 20_000 // len(environment.vertices))]
+    floor = shapely.Polygon(environment.outer, environment.holes)
+    segments = shapely.linestrings(np.stack([p, q], axis=1))
+    shapely.prepare(floor)
 
     yield (
         f"sight, {name}", sight_s, _each(len(p), partial(segments_are_visible, p, q, triangles)),
         "by walls", _each(len(p), partial(sight_by_walls.segments_are_visible, p, q, *walls)),
+        "shapely, prepared", _each(len(p), partial(shapely.covers, floor, segments)),
     )  # fmt: skip
     yield (
         f"region in sight, {name}", region_s, _each(len(p), partial(_find_regions, p, triangles)),

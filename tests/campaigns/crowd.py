@@ -34,6 +34,8 @@ from protocol.messages import decode
 from tests.places import ROOT
 
 PATIENCE_S: Final = 180.0
+SETTLED_S: Final = 7.0
+"""After so long the processes have started, and the team has a deployment."""
 
 SCENARIO: Final = """
 name = "crowd"
@@ -55,7 +57,7 @@ HALL: Final = {
 
 
 TITLES: Final = (
-    "peers", "up after, s", "cores, all", "% of one, each", "the leader's", "in zenoh's threads, %", "messages/s",
+    "peers", "launched after, s", "cores, all", "% of one, each", "the leader's", "in zenoh's threads, %", "messages/s",
     "p50, ms", "p99, ms", "said where it is, /s", "cores, others",
 )  # fmt: skip
 
@@ -97,11 +99,12 @@ def measure(folder: Path, robots: int, seconds: float, keys: bool) -> tuple[floa
     began_s = time.monotonic()
     try:
         deadline_s = began_s + PATIENCE_S
-        while "First deployment obeyed" not in output.read_text():
+        while not (folder / "runs" / "latest").exists():
             if launcher.poll() is not None or time.monotonic() > deadline_s:
                 raise RuntimeError(f"the team did not come up:\n{output.read_text()}")
             time.sleep(0.2)
         up_after_s = time.monotonic() - began_s
+        time.sleep(SETTLED_S)
         mission = read_mission(folder / "runs/crowd/mission.json")
         heard: list[tuple[float, bytes]] = []
 

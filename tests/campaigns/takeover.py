@@ -242,10 +242,10 @@ def _spread(faults: Sequence[Fault], every_s: float) -> list[Fault]:
 
 
 KINDS: Final = {
-    "kill": (lose_leaders, Outcome("leader killed → a new one obeyed by all others", 1.2, 2.0)),
-    "pause": (hang_leaders, Outcome("leader paused → a new one obeyed by all others", 1.5, 2.5)),
-    "robot": (lose_robots, Outcome("robot killed → the others ordered on without it", None, None)),
-    "partition": (part_teams, Outcome("2 of 5 cut off, link back → one leader obeyed by all", 3.0, 3.0)),
+    "kill": (lose_leaders, Outcome("the leader is killed → all others obey a new leader", 1.2, 2.0)),
+    "pause": (hang_leaders, Outcome("the leader is paused → all others obey a new leader", 1.5, 2.5)),
+    "robot": (lose_robots, Outcome("a robot is killed → the others have orders without it", None, None)),
+    "partition": (part_teams, Outcome("a split of 4 s ends → all obey one leader", 3.0, 3.0)),
 }
 
 

@@ -11,7 +11,7 @@ from tests.campaigns import crowd
 from tests.figures.live_runs import SIGHTLINE, started
 from tests.figures.scenarios import STARTS, field_conditions
 from tests.figures.table import Size, Table, contact_of, judged, percent
-from tests.figures.trees import BASELINE, baseline, environment_of
+from tests.figures.trees import BASELINE, environment_of, export
 from tests.places import ROOT
 
 SETTLED_S = 10.0
@@ -24,6 +24,7 @@ TITLES = (
 
 
 def measure(size: Size, folder: Path) -> Table:
+    baseline = export(BASELINE, folder / "baseline")
     (folder / "hall.json").write_text(json.dumps(crowd.HALL))
     standing = field_conditions("office", *STARTS["office"]).replace('"tour"', '"goals"')
     cases = (
@@ -34,7 +35,7 @@ def measure(size: Size, folder: Path) -> Table:
     rows = []
     for name, text, aim in cases:
         (folder / "team.toml").write_text(text, encoding="utf-8")
-        found = {baseline(): [], ROOT: []}
+        found = {baseline: [], ROOT: []}
         for turn in range(runs):
             for tree in reversed(found) if turn % 2 else found:
                 found[tree].append(_run(tree, folder, window_s))

@@ -15,7 +15,7 @@ from pathlib import Path
 import msgspec
 
 import launcher
-from launcher.kernels import load, parts_for
+from launcher.kernels import load, parts_for, warm_up
 from launcher.review.report import measure
 from launcher.scenario_file.fault_timetable import Timetable
 from launcher.scenario_file.preparation import prepare
@@ -32,8 +32,11 @@ def peak_memory_mb() -> float:
 
 def main() -> None:
     assert Path(launcher.__file__).is_relative_to(os.environ["PYTHONPATH"]), f"{launcher.__file__} is of another tree"
+    parts = parts_for("points", announces=False)
+    warm_up(parts=parts)
+    load(parts)
+    loaded_mb, loaded_s = peak_memory_mb(), time.process_time()
     ready = prepare(Path(sys.argv[1]), lambda _: None)
-    load(parts_for(ready.mission.placements, announces=ready.mission.announces))
     faults = Timetable(faults=ready.scenario.faults)
 
     def run(seed: int, duration_s: float) -> dict[str, object]:
@@ -42,12 +45,13 @@ def main() -> None:
             ready.mission, ready.environment, duration_s=duration_s, seed=seed, casting=ready.casting, faults=faults
         )
         metrics = msgspec.to_builtins(measure(trace, ready.environment))
-        return {"processor_s": time.process_time() - began_s, "memory_mb": peak_memory_mb(), "metrics": metrics}
+        return {"processor_s": time.process_time() - began_s, "peak_mb": peak_memory_mb(), "metrics": metrics}
 
     run(WARM_UP_SEED, WARM_UP_S)  # builds what all missions on this map share
+    once = {"preparation_s": time.process_time() - loaded_s, "loaded_mb": loaded_mb}
     for line in sys.stdin:
         seed, duration_s = line.split()
-        print(json.dumps(run(int(seed), float(duration_s))), flush=True)
+        print(json.dumps(run(int(seed), float(duration_s)) | once), flush=True)
 
 
 if __name__ == "__main__":

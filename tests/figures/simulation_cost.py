@@ -12,7 +12,7 @@ from tests.benchmarks.simulation_benchmarks import HOSPITAL, ON_HOSPITAL_FLOOR
 from tests.figures.scenarios import FLOOR12, STARTS, field_conditions
 from tests.figures.table import Size, Table, contact_of, judged, percent, with_interval
 from tests.figures.timed_missions import TimedMission, simulator
-from tests.figures.trees import BASELINE, baseline
+from tests.figures.trees import BASELINE, export
 from tests.places import ROOT
 
 AIM = 2.5
@@ -28,7 +28,8 @@ Pair = tuple[TimedMission, TimedMission]
 
 
 def measure(size: Size, folder: Path) -> Table:
-    office = (baseline() / "launcher" / "scenarios" / "office.toml").read_text(encoding="utf-8")
+    baseline = export(BASELINE, folder / "baseline")
+    office = (baseline / "launcher" / "scenarios" / "office.toml").read_text(encoding="utf-8")
     if FLOOR12.exists():
         field = "field conditions on `floor12`", field_conditions(FLOOR12, (2.0, 6.0), (5.0, 6.0))
     else:
@@ -43,7 +44,7 @@ def measure(size: Size, folder: Path) -> Table:
         file = folder / "scenario.toml"
         file.write_text(text, encoding="utf-8")
         seeds = range(FIRST_SEED, FIRST_SEED + size.count(missions))
-        pairs = run_pairs((baseline(), ROOT), file, seeds, size.seconds(usual_s))
+        pairs = run_pairs((baseline, ROOT), file, seeds, size.seconds(usual_s))
         rows.append((name, f"{len(seeds)} of {size.seconds(usual_s):g} s", *compare(pairs)))
         failures += [f"{name}: {failure}" for _, ours in pairs for failure in ours.metrics["failures"]]
     return Table(TITLES, rows, notes, failures=failures)

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from tests.figures.trees import environment_of
 
@@ -19,8 +20,12 @@ WORKER = Path(__file__).with_name("mission_worker.py")
 class TimedMission:
     processor_s: float
     """Of simulating and judging the mission, without imports, kernels and the preparation of the map."""
-    memory_mb: float
-    """The most that the process has held so far."""
+    preparation_s: float
+    """Processor time for the map, which no cache has yet, and for a few seconds of a first mission."""
+    loaded_mb: float
+    """Memory of the process with libraries and kernels, before it read the scenario."""
+    peak_mb: float
+    """The most memory that the process has held so far."""
     metrics: dict
 
 
@@ -28,9 +33,13 @@ class TimedMission:
 def simulator(tree: Path, scenario: Path) -> Iterator[Callable[[int, float], TimedMission]]:
     """Yield a function that simulates the scenario with a seed and a duration in seconds."""
     command = [sys.executable, "-P", WORKER, scenario]
-    with subprocess.Popen(
-        command, env=environment_of(tree), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
-    ) as worker:
+    with (
+        TemporaryDirectory() as map_cache,
+        subprocess.Popen(
+            command, env=environment_of(tree) | {"SIGHTLINE_CACHE": map_cache}, stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE, text=True,
+        ) as worker,
+    ):  # fmt: skip
 
         def run(seed: int, duration_s: float) -> TimedMission:
             print(seed, duration_s, file=worker.stdin, flush=True)

@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-import atexit
 import os
-import shutil
 import subprocess
-import tempfile
-from functools import cache
 from pathlib import Path
 
 from tests.figures.table import MissingInput
 from tests.places import ROOT
 
 BASELINE = "13aa97f1"
+
+ONE_THREAD = {"OMP_NUM_THREADS": "1", "OPENBLAS_NUM_THREADS": "1", "NUMBA_NUM_THREADS": "1"}
+"""Idle threads of the numerical libraries would count as processor time."""
 
 
 def export(commit: str, folder: Path) -> Path:
@@ -31,12 +30,10 @@ def export(commit: str, folder: Path) -> Path:
     return folder
 
 
-@cache
-def baseline() -> Path:
-    """The tree of :data:`BASELINE`, in a folder that lasts as long as this process."""
-    folder = Path(tempfile.mkdtemp(prefix="sightline-baseline-"))
-    atexit.register(shutil.rmtree, folder, ignore_errors=True)
-    return export(BASELINE, folder)
+def snapshot() -> str:
+    """A commit of this tree as it is, with the uncommitted changes to tracked files. No branch or stash changes."""
+    made = subprocess.run(["git", "stash", "create"], cwd=ROOT, capture_output=True, text=True, check=True)
+    return made.stdout.strip() or "HEAD"
 
 
 def environment_of(tree: Path) -> dict[str, str]:

@@ -1,0 +1,60 @@
+"""The demo as a user runs it, on two cores and with all its processes on one."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+from tests.figures.live_runs import SIGHTLINE, started
+from tests.figures.table import MissingInput, Size, Table, contact_of, judged, percent
+from tests.figures.trees import environment_of
+from tests.places import ROOT
+
+MOST_POINTS = 3.0
+"""Of contact that one core may cost."""
+
+TITLES = ("cores", "person found after, s", "in contact since, %", "longest break, s", "leaders lost", "aim")
+
+
+def measure(size: Size, folder: Path) -> Table:
+    cores = sorted(os.sched_getaffinity(0))
+    if len(cores) < 2:
+        raise MissingInput("this process may use only one core; give it two")
+    shortened = ["--duration", str(size.seconds(60.0))] if size.scale < 1.0 else []
+    runs = []
+    for count in (2, 1):
+        os.sched_setaffinity(0, cores[:count])  # all processes of the run inherit it
+        with started([*SIGHTLINE, "demo", *shortened], folder, environment_of(ROOT)) as run:
+            runs.append(run.metrics())
+    two, one = runs
+    met = leaders_lost(one) == 0 and 100.0 * (contact_of(two) - contact_of(one)) <= MOST_POINTS
+    aim = judged(f"no leader lost, contact within {MOST_POINTS:g} points of two cores", met=met)
+    if two["found_s"] is None:
+        headline = "In the demo the person was not found (one run of real processes on two cores)."
+    else:
+        headline = (
+            f"In the demo the person is found after {two['found_s']:.0f} s, and is then in contact "
+            f"{100 * contact_of(two):.0f} % of the time (one run of real processes on two cores)."
+        )
+    rows = [("2", *_cells(two), ""), ("1", *_cells(one), aim)]
+    failures = [
+        f"on {name}: {text}" for name, run in (("two cores", two), ("one core", one)) for text in run["failures"]
+    ]
+    return Table(TITLES, rows, [f"One run of {two['duration_s']:.0f} s each."], headline, failures)
+
+
+def leaders_lost(metrics: dict) -> int:
+    """Terms that ended before the run did, other than those that a fault of the scenario ended."""
+    ended = [term for term in metrics["reigns"] if term["until_s"] < metrics["duration_s"] - 1.5]  # peers stop in turn
+    faults = metrics["takeovers"]
+    return sum(
+        not any(fault["before"] == term["leader"] and abs(fault["at_s"] - term["until_s"]) < 1.5 for fault in faults)
+        for term in ended
+    )
+
+
+def _cells(metrics: dict) -> tuple[str, ...]:
+    found_s = metrics["found_s"]
+    longest_s = max((one["lasted_s"] for one in metrics["chain_breaks"]), default=0.0)
+    found = "never" if found_s is None else f"{found_s:.1f}"
+    return found, percent(contact_of(metrics)), f"{longest_s:.1f}", str(leaders_lost(metrics))

@@ -1,0 +1,63 @@
+"""Measures tables one after the other, and writes each into the documents as soon as it is done."""
+
+from __future__ import annotations
+
+import tempfile
+import time
+import traceback
+from collections.abc import Mapping
+from concurrent.futures import ProcessPoolExecutor
+from importlib import import_module
+from multiprocessing import get_context
+from pathlib import Path
+
+from tests.figures.page import describe_commit, describe_machine, write_block
+from tests.figures.table import MissingInput, Size, Table
+
+RATIOS = ("simulation-cost", "live-cost", "demo", "growth", "start")
+"""The tables of costs, which have aims."""
+
+TABLES = ("contact", "thesis", "takeover", "faults", "ranges", "speed", *RATIOS)
+
+MODULES = {name: f"tests.figures.{name.replace('-', '_')}" for name in TABLES}
+"""Each has a function ``measure``, which takes a `Size` and an empty folder, and returns a `Table`."""
+
+
+def make_tables(modules: Mapping[str, str], size: Size, root: Path | None) -> list[str]:
+    """Measure and print each table, and write it to the documents below ``root``. Return the names of failed ones."""
+    failed = []
+    for name, module in modules.items():
+        print(f"Measuring {name} ...", flush=True)
+        began_s, commit = time.monotonic(), describe_commit()
+        try:
+            # A process for each table: it inherits no threads or caches, and its crash ends no other table.
+            with (
+                tempfile.TemporaryDirectory(prefix="sightline-figures-") as folder,
+                ProcessPoolExecutor(1, get_context("spawn")) as process,
+            ):
+                table = process.submit(_measure, module, size, Path(folder)).result()
+            _publish(name, table, size, f"at {commit}, in {time.monotonic() - began_s:.0f} s", root)
+            if table.failures:
+                failed.append(name)
+        except MissingInput as problem:
+            print(f"The table {name} is left as it stands: {problem}.", flush=True)
+        except Exception:
+            traceback.print_exc()
+            print(f"The table {name} is left as it stands, because its measurement failed.", flush=True)
+            failed.append(name)
+    return failed
+
+
+def _measure(module: str, size: Size, folder: Path) -> Table:
+    return import_module(module).measure(size, folder)
+
+
+def _publish(name: str, table: Table, size: Size, when: str, root: Path | None) -> None:
+    command = f"make figures ONLY={name}" + f" SCALE={size.scale:g}" * (size.scale != 1.0)
+    trial = " **This is a shortened trial, too small for conclusions.**" * (size.scale < 1.0)
+    text = f"{table.markdown()}\n\nMeasured by `{command}` {when}, on {describe_machine()}.{trial}"
+    print(f"\n{text}\n", flush=True)
+    if root is not None:
+        write_block(root / "docs" / "measurements.md", name, f"\n{text}\n")
+        if table.headline:
+            write_block(root / "README.md", name, table.headline + trial)

@@ -1,0 +1,43 @@
+"""The estimators on other people's recorded ranges, as `sightline study ranges --find target` runs them."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import numpy as np
+
+from launcher.simulation.mission_pool import run_seeds
+from launcher.studies.ranges.data import read_range_data
+from launcher.studies.ranges.findings import find_target
+from tests.figures.table import MissingInput, Size, Table
+from tests.places import SHARED
+
+DATA_SETS = ("lias_fast", "plaza1")
+
+TITLES = ("data", "ranges", "estimator", "bound on errors, m", "target outside, % of the times", "median area, m²")
+
+
+def measure(size: Size, folder: Path) -> Table:
+    if missing := [name for name in DATA_SETS if not (SHARED / "data" / name).is_dir()]:
+        raise MissingInput(f"there is no data/{missing[0]} in {SHARED}; set SIGHTLINE_DATA to the folder that has it")
+    return Table(TITLES, [row for rows in run_seeds(_rows, range(len(DATA_SETS))) for row in rows])
+
+
+def _rows(index: int) -> list[tuple[str, ...]]:
+    data = read_range_data(SHARED / "data" / DATA_SETS[index])
+    found = find_target(data)
+    calibrated = f"{found.bound_m:.2f}, calibrated"
+    return [
+        (f"`{data.name}`", f"{ranges:,}", name, bound, f"{100 * (1 - inside.mean()):.2f}", f"{np.median(areas):.2f}")
+        for name, ranges, bound, inside, areas in (
+            (
+                "the team's",
+                len(data.ranges),
+                f"{found.untold_bound_m:g}, stated",
+                found.untold_inside,
+                found.untold_areas,
+            ),
+            ("tight set", found.ranges, calibrated, found.tight_inside, found.tight_areas),
+            ("the thesis' ellipsoid", found.ranges, calibrated, found.inside, found.areas),
+        )
+    ]

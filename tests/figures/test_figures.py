@@ -1,0 +1,114 @@
+"""The machinery of `make figures`: short seeded missions, and what becomes of the documents."""
+
+from __future__ import annotations
+
+import re
+from importlib import import_module
+
+import pytest
+
+from launcher.api import simulate_scenario
+from tests.figures import contact
+from tests.figures.demo import leaders_lost
+from tests.figures.making import MODULES, TABLES, make_tables
+from tests.figures.page import blocks
+from tests.figures.scenarios import STARTS, field_conditions
+from tests.figures.simulation_cost import compare
+from tests.figures.table import MissingInput, Size, contact_of
+from tests.figures.timed_missions import TimedMission, simulator
+from tests.figures.trees import export
+from tests.places import ROOT
+
+TABLE_MODULE = """
+import os
+from tests.figures.table import MissingInput, Table
+def measure(size, folder):
+    {}
+"""
+
+
+def test_a_table_that_crashes_or_lacks_its_input_stays_and_the_others_are_written(tmp_path, monkeypatch, capsys):
+    steps = {
+        "crash": "os._exit(1)",
+        "miss": "raise MissingInput('there are no data')",
+        "fail": "return Table(['missions'], [['1']], failures=['overlap'])",
+        "good": "return Table(['missions'], [[str(size.count(4))]], headline='The headline.')",
+    }
+    for step, code in steps.items():
+        (tmp_path / f"{step}.py").write_text(TABLE_MODULE.format(code))
+    monkeypatch.syspath_prepend(tmp_path)
+    (tmp_path / "docs").mkdir()
+    page, readme = tmp_path / "docs" / "measurements.md", tmp_path / "README.md"
+    for document in (page, readme):
+        document.write_text("".join(f"On {step}.\n<!-- figures: {step} -->\nold\n<!-- end -->\n" for step in steps))
+
+    assert make_tables({step: step for step in steps}, Size(0.5), tmp_path) == ["crash", "fail"]
+
+    written = blocks(page.read_text())
+    assert written["crash"] == written["miss"] == "old\n"
+    assert "**Failed:** overlap" in written["fail"]
+    assert "| missions |\n|---|\n| 2 |" in written["good"]
+    assert re.search(r"`make figures ONLY=good SCALE=0.5` at .*commit.* cores of .*shortened trial", written["good"])
+    assert re.match("The headline.*shortened trial", blocks(readme.read_text())["good"])
+    assert re.findall(r"On (\w+)\.", page.read_text()) == list(steps)
+    assert "The table miss is left as it stands: there are no data." in capsys.readouterr().out
+
+
+def test_the_page_has_every_table_with_its_origin_and_no_other_table():
+    page = (ROOT / "docs" / "measurements.md").read_text(encoding="utf-8")
+    written = blocks(page)
+    assert set(written) == set(TABLES)
+    for name, text in written.items():
+        assert f"Measured by `make figures ONLY={name}" in text
+        page = page.replace(text, "")
+    assert "|---" not in page
+    assert set(blocks((ROOT / "README.md").read_text(encoding="utf-8"))) == {"contact", "demo", "takeover"}
+
+
+@pytest.mark.parametrize("module", MODULES.values())
+def test_every_table_can_be_imported(module):
+    assert callable(import_module(module).measure)
+
+
+def test_contact_and_timed_missions_are_those_that_a_user_simulates(tmp_path):
+    file = tmp_path / "user.toml"
+    file.write_text(field_conditions("office", *STARTS["office"]))
+    expected = simulate_scenario(file, seed=contact.FIRST_SEED, duration_s=4.0)
+    share = expected.since_first_deployment.chain_connected
+
+    found = contact.run_missions(["office"], [contact.FIELD, contact.IDEAL], Size(0.01), 4.0, tmp_path)
+    with simulator(ROOT, file) as simulate:
+        timed = simulate(contact.FIRST_SEED, 4.0)
+
+    (field,), (ideal,) = found.values()
+    assert field.driven_m == pytest.approx(expected.total_distance_m)
+    assert ideal.driven_m != pytest.approx(field.driven_m)
+    assert timed.metrics["total_distance_m"] == pytest.approx(expected.total_distance_m)
+    assert contact_of(timed.metrics) == pytest.approx(share)
+    table = contact.tabulate(found, 4.0)
+    assert table.rows[0][:3] == (contact.FIELD, "1", f"{100 * share:.1f}")
+    assert {len(row) for row in table.rows} == {len(table.titles)}
+
+
+def test_costs_are_compared_by_their_means_and_contact_pair_by_pair():
+    def mission(processor_s, share):
+        return TimedMission(processor_s, 0.0, 0.0, 0.0, {"since_first_deployment": {"chain_connected": share}})
+
+    pairs = [(mission(10.0, 0.90), mission(2.0, 0.91)), (mission(14.0, 0.80), mission(6.0, 0.83))]
+    # The differences are 1 and 3 points: a standard error of 1, and Student's t for one degree of freedom is 12.7.
+    assert compare(pairs) == ("12.0", "4.0", "3.00", "2.5: met", "85.0", "87.0", "+2.0 ± 12.7")
+
+
+def test_a_leader_that_is_killed_or_leads_to_the_end_is_not_lost():
+    terms = [("base", 12.0), ("base", 33.9), ("robot1", 40.0), ("robot2", 60.0)]
+    metrics = {
+        "duration_s": 60.1,
+        "reigns": [{"leader": leader, "until_s": until_s} for leader, until_s in terms],
+        "takeovers": [{"before": "base", "at_s": 34.0}],
+    }
+    assert leaders_lost(metrics) == 2
+
+
+def test_a_commit_that_the_history_lacks_is_a_missing_input(tmp_path):
+    with pytest.raises(MissingInput, match="whole history"):
+        export("0" * 40, tmp_path)

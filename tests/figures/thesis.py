@@ -1,0 +1,32 @@
+"""The shares that figures 72 to 75 of the thesis print, beside ours at the thesis' own measure."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from statistics import mean
+
+from launcher.evaluation.axes import read_size, read_walk
+from launcher.evaluation.floors import read_floor
+from launcher.evaluation.missions import prepare_cell
+from launcher.evaluation.thesis_section import PRINTED, WALK
+from tests.figures.evaluated import failures_of, run_cells
+from tests.figures.table import Size, Table, percent
+
+TITLES = ("map", "figure of the thesis", "robots", "in sight as printed, %", "in sight here, %", "in contact here, %")
+
+
+def measure(size: Size, folder: Path) -> Table:
+    seeds, duration_s = size.count(2), size.seconds(90.0)
+    walk, team = read_walk(WALK), read_size("k")
+    found = run_cells(
+        {name: (prepare_cell(read_floor(name), walk, "foresight", team, duration_s), seeds) for name in PRINTED}
+    )
+    rows = [
+        (
+            f"`{name}`", str(figure), str(found[name][0].robots), f"{100 * printed:.0f}",
+            percent(mean(one.visible for one in found[name])), percent(mean(one.chain for one in found[name])),
+        )
+        for name, (figure, printed) in PRINTED.items()
+    ]  # fmt: skip
+    failures = [failure for outcomes in found.values() for failure in failures_of(outcomes)]
+    return Table(TITLES, rows, [f"Missions on each map: {seeds} of {duration_s:g} s."], failures=failures)
