@@ -1,4 +1,7 @@
-"""What the documents point to and name exists: links, files, modules, names, commands, options and scenario keys."""
+"""What the documents point to and name exists: links, files, modules, names, commands, options and scenario keys.
+
+The example of the page on policies is run, too.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +20,7 @@ import msgspec
 import pytest
 import typer
 
+from launcher.api import simulate_scenario
 from launcher.cli import app
 from launcher.scenario_file.fault_timetable import Fault, timetable_of
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
@@ -312,3 +316,16 @@ def test_the_reference_of_faults_has_every_kind_and_key_with_its_default() -> No
         keys = {key: default or "required" for key, default in re.findall(r"`(\w+)(?: = ([^`]+))?`", cell)}
         expected = {key: value for key, value in _keys_with_defaults(kind).items() if key not in ("at_s", "for_s")}
         assert keys == expected, kind
+
+
+# --- Examples
+
+
+def test_the_policy_of_the_manual_runs_as_it_is_printed(tmp_path: Path) -> None:
+    page = (ROOT / "docs" / "policies.md").read_text(encoding="utf-8")
+    blocks = {block[1]: block[2] for block in CODE.finditer(page)}
+    (tmp_path / "escort.py").write_text(blocks["python"], encoding="utf-8")
+    (tmp_path / "escort.toml").write_text(blocks["toml"], encoding="utf-8")
+    figures = simulate_scenario(tmp_path / "escort.toml", duration_s=10.0)
+    assert not figures.failures
+    assert figures.total_distance_m > 5.0  # the spares follow the person
