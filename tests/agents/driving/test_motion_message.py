@@ -67,14 +67,14 @@ GOOD = OrderedMotion(
 @pytest.mark.parametrize(
     ("ways", "text"),
     [
-        ((GOOD.ways[0], GOOD.ways[0]), "two ways: a, a"),
-        ((GOOD.ways[0], way("b", (0.0, 5.0), stages=(0, 0))), "b has 1 stages, a 2"),
+        ((GOOD.ways[0], GOOD.ways[0]), "two paths: a, a"),
+        ((GOOD.ways[0], way("b", (0.0, 5.0), stages=(0, 0))), "b has 1 stages, but a has 2"),
         ((way("a", (0.0, 0.0), (1.0, 0.0), stages=(0, 0)),), "begin at waypoint 0 and end at 0"),
         ((way("a", (0.0, 0.0), (1.0, 0.0), stages=(1, 1)),), "begin at waypoint 1"),
         ((way("a", (0.0, 0.0), (1.0, 0.0), stages=(0, 1, 0, 1)),), "must rise"),
         ((way("a", (0.0, 0.0), (1.0, 0.0), stages=(0, 2**50)),), "must rise"),
         ((way("a", (0.0, 0.0), (1.0, 0.0), stages=(0, 1), speed_m_s=1e-320),), "a is to move at .* give at least"),
-        ((structs.replace(GOOD.ways[0], scheduled=False),), "nobody"),
+        ((structs.replace(GOOD.ways[0], scheduled=False),), "schedules no robot"),
     ],
 )
 def test_what_is_no_schedule_is_refused_in_words(ways: tuple[MemberWay, ...], text: str) -> None:

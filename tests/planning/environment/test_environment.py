@@ -257,7 +257,9 @@ def test_nothing_left_names_the_radius_and_the_place() -> None:
     with pytest.raises(NothingLeft, match=r"^a robot of radius 4 m fits nowhere on the map 'two': use a smaller robot"):
         DUMBBELL.inflated(4.0)
     hidden = Environment([(0, 0), (9, 0), (9, 9), (8.5, 9), (8.5, 0.5), (8, 0.5), (8, 8), (0, 8)])
-    with pytest.raises(NothingLeft, match=r"fits nowhere in sight of \(8.750, 8.500\) m on the map: .* another place"):
+    with pytest.raises(
+        NothingLeft, match=r"fits nowhere in sight of \(8.750, 8.500\) m on the map: .* another position"
+    ):
         hidden.inflated(0.5, containing=(8.75, 8.5))
 
 

@@ -148,7 +148,7 @@ SQUARE = [(0, 1), (1, 2), (2, 3), (3, 0)]
         ({"move": "much"}, "move is a table of numbers, not str"),
         ({"move": [1.0, 2.0]}, r"its shape is \(2,\)"),
         ({"move": np.zeros((0, 2))}, r"its shape is \(0, 2\)"),
-        ({"move": [[0.0, 1.0], [2.0, -1.0]]}, r"move\[1, 1\] is -1.0: say inf"),
+        ({"move": [[0.0, 1.0], [2.0, -1.0]]}, r"move\[1, 1\] is -1.0: use inf"),
         ({"move": [[0.0, np.nan]]}, r"move\[0, 1\] is nan"),
         ({"move": np.zeros((3, 5))}, "move is for 5 placements and W for 2"),
         ({"mu": inf}, "mu is a finite number of at least 0, not inf"),
