@@ -73,7 +73,8 @@ def chain_concerns(
         patience_s = UNHEARD_S if last is None else 0.0
         unheard = Concern("agent_unheard", f"no signal from {agent} {known}{where}", remedy, patience_s=patience_s)
         concerns.append(_under_orders(unheard, instructions))
-    if plan is None or plan.decision == 0 or plan.serves or searches:
+    # A policy may plan its chain to another position, as the thesis' does to the person's goal, and still keep contact.
+    if plan is None or plan.decision == 0 or plan.serves or searches or chain.holds:
         return concerns
     needed, there = plan.relays_needed, len(plan.relays)
     if needed > there or plan.why is None or not plan.why.meets:

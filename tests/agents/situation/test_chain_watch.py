@@ -8,7 +8,7 @@ from agents.situation.concerns import chain_concerns
 from agents.situation.situation_words import describe_chain
 from agents.team.link_watch import LinkWatch
 from planning.environment import Environment
-from protocol.messages import Point
+from protocol.messages import Authority, DeploymentOrder, Placement, Point, Warrant
 
 HALL = Environment([(0, 0), (20, 0), (20, 4), (0, 4)], name="hall")
 EDGES = (("base", "robot1"), ("robot1", "agent"))
@@ -48,3 +48,19 @@ def test_others_join_the_ends_of_a_dead_link() -> None:
 def test_an_agent_in_sight_whom_the_last_relay_does_not_hear_is_not_in_contact() -> None:
     chain = watch({"base": frozenset({"robot1"}), "robot1": frozenset({"base"})}, PLACES)
     assert chain.holds is False and chain.dead == EDGES[1:]
+
+
+def test_a_plan_that_ends_short_of_the_person_is_an_alarm_only_while_there_is_no_contact() -> None:
+    """The thesis' policy plans its chain to the person's goal, so its plan may have no link to the person."""
+    plan = DeploymentOrder(
+        authority=Authority(epoch=1, leader="base", sequence=1), warrant=Warrant(lease_s=0.8, marks=()), decision=1,
+        placements=(Placement(robot="robot1", position=PLACES["robot1"]),), edges=EDGES[:1], cost=1.0,
+        relays_needed=1, reason="",
+    )  # fmt: skip
+
+    def causes(heard_by_robot: set[str]) -> set[str]:
+        chain = watch({"base": frozenset({"robot1"}), "robot1": frozenset(heard_by_robot)}, PLACES)
+        return {one.cause for one in chain_concerns(chain, plan, "agent", AgentRegion(AGENT, 0.0), PLACES, "")}
+
+    assert not causes({"base", "agent"})
+    assert "out_of_reach" in causes({"base"})
