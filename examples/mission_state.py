@@ -1,4 +1,4 @@
-"""Show how a mission stands, whatever its map: python examples/mission_state.py runs/latest/mission.json ."""
+"""Print the leader, contact and alarms of a mission: python examples/mission_state.py runs/latest/mission.json ."""
 
 import json
 import os
@@ -27,7 +27,8 @@ with zenoh.open(config) as session:
     while True:
         body = json.loads(said.get().payload.to_string())["body"]
         if body["kind"] == "estimate" and body["center"]:
-            person = "in a region of {area_m2:.1f} m² around {center}, heard {age_s:.1f} s ago".format(**body)
+            (x, y), area_m2, age_s = body["center"], body["area_m2"], body["age_s"]
+            person = f"in a region of {area_m2:.1f} m² around ({x:.1f}, {y:.1f}), heard {age_s:.1f} s ago"
         elif body["kind"] == "chain":
             print(f"\r{body['leader'] or 'nobody'} leads; {body['text']}; person {person}\033[K", end="", flush=True)
         elif body["kind"] == "alarm":

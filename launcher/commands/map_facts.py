@@ -90,7 +90,8 @@ def tell_map(facts: MapFacts, demand: MapDemand, cost: str, picture: Path | None
     tell(f"  forecast   {cost}")
     if demand.counts is not None:
         tell(f"  cells      {demand.cells} ({demand.decomposition})")
-        tell("  counts     " + ", ".join(f"{key} {value}" for key, value in demand.counts.items()))
+        counts = ", ".join(f"{key} {value}" for key, value in demand.counts.items())
+        tell(f"  counts     {counts} (the columns of the thesis' Table 1)")
     tell(f"  robots     {_describe_robots(demand.robots.cells, 'cells')}")
     tell(f"  robots     {_describe_robots(demand.robots.points, 'points', '; other positions need at most 2 more')}")
     if demand.team is not None:

@@ -147,8 +147,8 @@ def _tell_end(request: Request, demand: RelayDemand, facts: TreeFacts | Redeploy
             f"{2 * demand.robot_radius_m:g} m apart; {stand_apart}."
         )
     most = counted(demand.most_relays_needed, "relay")
-    elsewhere = "" if demand.placements == "cells" else ", and at most one more anywhere in sight of them"
-    tell(f"A person at any of the {demand.placements} needs at most {most} from this base station{elsewhere}.")
+    elsewhere = "" if demand.placements == "cells" else " A person in sight of such a point needs at most one more."
+    tell(f"From this base station, a chain to any of the map's {demand.placements} needs at most {most}.{elsewhere}")
     for title, file in (("Picture", request.picture), ("Diagram", request.diagram and request.diagram[1])):
         if file is not None:
             tell(f"{title}: {file}")

@@ -95,7 +95,7 @@ class Chaos:
         self._now = now
         self._note = note
         self._broken: list[Partition | Cut | Loss] = []
-        """Present faults of links, the oldest first."""
+        """Current link faults, the oldest first."""
         self._hampered: list[Stuck | Slow] = []
         """Present faults of bodies, the oldest first."""
         self._tasks: set[asyncio.Task[None]] = set()
@@ -123,7 +123,7 @@ class Chaos:
                     return f"{who} has no process to kill at the moment"
             case Pause(who=who, for_s=for_s):
                 if for_s is None or not self._processes.pause(who, for_s):
-                    return f"{who} has no process that could be paused, or is paused already"
+                    return f"{who} is not running, or is already paused"
             case Partition() | Cut() | Loss():
                 self._broken.append(fault)
                 self._write_links()
@@ -136,7 +136,7 @@ class Chaos:
         return ""
 
     def heal(self, name: str | None = None) -> int:
-        """End all faults of links, or those that affect one peer. Return their number."""
+        """End all link faults, or those that affect one peer. Return their number."""
         ended = [fault for fault in self._broken if name is None or name in _touched(fault, self._names)]
         for fault in ended:
             self._end(fault)

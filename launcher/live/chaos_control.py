@@ -34,6 +34,7 @@ from launcher.live.fault_order import (
 from launcher.live.replacement import Replacements
 from launcher.scenario_file.fault_timetable import LEADER
 from launcher.scenario_file.scenario import ScenarioFault
+from launcher.wording import counted
 
 KEYS_FOR_S: Final = 5.0
 """Duration of what a key causes, pauses aside."""
@@ -51,12 +52,10 @@ def obey(order: FaultOrder, chaos: Chaos, replacements: Replacements, names: Seq
     who = tuple(leader if name == LEADER and leader else name for name in order.who)
     if order.action == "heal":
         healed = chaos.heal(who[0] if who else None)
-        return FaultReply(
-            done=True, text=f"{healed} faults of links ended" if healed != 1 else "1 fault of links ended"
-        )
+        return FaultReply(done=True, text=f"{counted(healed, 'link fault')} ended")
     if order.action == "start":
         obstacle = replacements.start(who[0], order.at)
-        return FaultReply(done=not obstacle, text=obstacle or f"{who[0]} is started")
+        return FaultReply(done=not obstacle, text=obstacle or f"{who[0]} was started")
     for fault in faults_of(order, who):
         if obstacle := chaos.begin(fault):
             return FaultReply(done=False, text=obstacle)

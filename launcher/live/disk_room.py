@@ -1,6 +1,6 @@
 """Checks that the disk has room for a run, and warns when it fills up.
 
-A mission goes on with a full disk: recordings end, and voters that cannot write do not vote (docs/election.md).
+A mission goes on with a full disk: recordings end, and voters that cannot write do not vote (docs/faults.md).
 """
 
 from __future__ import annotations
@@ -13,10 +13,10 @@ from typing import Final
 from launcher.scenario_file.scenario import ScenarioFault
 
 TAKEN_B_S: Final = 32e3
-"""Taken by each peer: 26 kB a second in its own recording, 6 kB in the merged one (docs/measurements.md)."""
+"""Disk space that each peer fills in a second: about 26 kB in its own recording, and 6 kB in the merged one."""
 
 LEAST_B: Final = 5e6
-"""Taken by everything else: map, logs, promises, and merging."""
+"""Disk space for everything else: map, logs, promises, and merging."""
 
 NEARLY_FULL_B: Final = 1e6
 """With less than this left, the launcher warns."""

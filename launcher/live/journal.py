@@ -50,7 +50,7 @@ class Journal:
 
     def revived(self, peer: str) -> None:
         """Note that a peer that was killed on purpose, or given up, has a process again."""
-        self.note(Mishap(kind="kill", who=(peer,), text=f"{peer} is started again", over=True))
+        self.note(Mishap(kind="kill", who=(peer,), text=f"{peer} was restarted", over=True))
 
     def note(self, mishap: Mishap) -> None:
         """Print and record what befell the team. Only print it where nothing can be written."""

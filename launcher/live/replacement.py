@@ -53,11 +53,7 @@ class Replacements:
                 self._check_place(name, at)
         except ScenarioFault as problem:
             return str(problem)
-        return (
-            ""
-            if self._processes.start(name, at)
-            else f"{name} has a process already; only a peer without a process can be started"
-        )
+        return "" if self._processes.start(name, at) else f"{name} is already running"
 
     def _check_place(self, name: str, at: Point) -> None:
         mission = self._mission

@@ -56,7 +56,8 @@ def check_robots_suffice(file: Path, scenario: Scenario, roadmap: Roadmap) -> tu
             enough = math.ceil(needed / (1 + scenario.robots.nodes))
             raise ScenarioFault(
                 f"{file}: {place} {text_of(point)} needs {counted(needed, 'robot')} between the base station and the "
-                f"person{at_reach}, and {there_are}; make robots.count at least {enough}{or_longer}, or move it"
+                f"person{at_reach}, and {there_are}; make robots.count at least {enough}{or_longer}, or choose a "
+                "position nearer to the base station"
             )
     most = roadmap.most_relays_needed()
     if most <= most_relays:

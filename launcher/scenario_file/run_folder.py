@@ -5,20 +5,21 @@
 ``mission.json``   the mission that every peer read (:class:`agents.mission.Mission`)
 ``map.json``       the map, whatever its format was, as polygons in metres
 ``world.json``     the true floor in the same form, if the scenario names one
-``versions.json``  of everything that took part
+``versions.json``  the versions of the software that took part
 ``recordings/``    one rerun file per process: ``<peer>.<incarnation>.rrd``
-``logs/``          what the processes said, a file per peer
-``promises/``      what each voter has promised, and must remember when it is started again
+``logs/``          the output of the processes, one file per peer
+``promises/``      the votes that each voter must remember after a restart
 ``clocks/``        when mission time began, by each machine's clock (:mod:`agents.mission_clock`)
 ``bodies``         where each body stands (:mod:`agents.body_places`)
 ``links``          what the links lose on purpose (:mod:`protocol.buses.link_faults`)
 ``control``        socket for ``sightline fault``, while the run lasts
-``console``        address of the operator's screen, if one was asked for (:mod:`launcher.console`)
+``console``        address of the console, if one was asked for (:mod:`launcher.console`)
 ``run.rrd``        the recordings in one file
 ``metrics.json``   the shares and counts
+``report.html``    one page with the figures and pictures of the run
 =================  =====================================================================
 
-``runs/latest`` points to the youngest run.
+``runs/latest`` points to the latest run.
 """
 
 from __future__ import annotations

@@ -1,10 +1,10 @@
-"""Checks a recording for what must not happen in a led team.
+"""Checks a recording against the safety rules of leaders, orders and trees.
 
 The rules are those of simulated missions (:mod:`launcher.rules.order_rules`, :mod:`launcher.rules.tree_rules`),
-as far as records can tell. Each peer is judged only by its own records: whom it obeyed, which orders it gave and took,
-which links it confirmed and kept.
+as far as records can tell. Each peer is judged only by its own records: which leader it followed, which orders it sent
+and accepted, and which links it confirmed and kept.
 
-A killed process loses its last records. So a record is missed only if its peer went on recording afterwards.
+A killed process loses its last records. So a record counts as missing only if its peer kept recording afterwards.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ WALL_SLACK_S: Final = 0.05
 """Wall clocks and mission clocks drift apart by no more than this."""
 
 TAKING_S: Final = 0.25
-"""A peer that takes orders of a new leader records within this time that it obeys it."""
+"""A peer that accepts orders of a new leader records the change of leader within this time."""
 
 ROUNDING_S: Final = 1e-6
 
@@ -40,13 +40,13 @@ RecordKind = TypeVar("RecordKind", bound=AnyRecord)
 
 
 class RecordedRules:
-    """The rules of leading, orders, and trees, for one recording.
+    """The rules of leaders, orders and trees, for one recording.
 
     Args:
-        led: intervals in which peers led, by time.
-        obeyed: intervals in which peers obeyed a leader, by time.
-        records: mission time, peer, record; by time.
-        clocks_s: most by which the clocks of two peers differ; 0 on one host.
+        led: intervals in which peers led, sorted by time.
+        obeyed: intervals in which peers followed a leader, sorted by time.
+        records: mission time, peer, record; sorted by time.
+        clocks_s: largest difference between the clocks of two peers, seconds; 0 on one host.
     """
 
     def __init__(
@@ -61,7 +61,7 @@ class RecordedRules:
         self._records: dict[type, list[tuple[float, str, Any]]] = defaultdict(list)
         self._times_s: dict[str, list[float]] = defaultdict(list)
         self._restarts_s: dict[str, list[float]] = defaultdict(list)
-        """When a new process of a peer recorded first."""
+        """The time of the first record after each restart of a peer."""
         incarnations: dict[str, int] = {}
         for time_s, peer, record in records:
             self._times_s[peer].append(time_s)
@@ -90,14 +90,14 @@ class RecordedRules:
         return iter(self._records[kind])
 
     def _leaders(self) -> Iterator[str]:
-        """One peer leads at a time, one is obeyed at a time, and epochs rise."""
+        """At most one peer leads at a time, no two peers follow different leaders, and epochs rise."""
         for one, other in _overlaps(self._led, self._slack_s):
             epochs = f"{one.epoch} and {other.epoch}"
             yield f"{one.peer} and {other.peer} both led at {other.from_s:.2f} s, in epochs {epochs}"
         for one, other in _overlaps(self._obeyed, self._slack_s):
             yield (
-                f"{one.peer} obeyed {one.leader} in epoch {one.epoch} while {other.peer} obeyed {other.leader} in "
-                f"epoch {other.epoch}, at {other.from_s:.2f} s"
+                f"{one.peer} followed {one.leader} in epoch {one.epoch} while {other.peer} followed {other.leader} "
+                f"in epoch {other.epoch}, at {other.from_s:.2f} s"
             )
         for before, after in pairwise(self._led):
             if after.term != before.term and after.epoch <= before.epoch:
@@ -106,7 +106,10 @@ class RecordedRules:
         for interval in self._obeyed:
             last = latest.get(interval.peer)
             if last is not None and interval.epoch < last.epoch:
-                yield f"{interval.peer} obeyed epoch {interval.epoch} at {interval.from_s:.2f} s, after {last.epoch}"
+                yield (
+                    f"{interval.peer} followed the leader of epoch {interval.epoch} at {interval.from_s:.2f} s, "
+                    f"after the leader of epoch {last.epoch}"
+                )
             latest[interval.peer] = interval
 
     def _orders(self) -> Iterator[str]:
@@ -120,24 +123,24 @@ class RecordedRules:
                 and interval.from_s - self._slack_s <= time_s <= interval.until_s + self._slack_s
                 for interval in self._led
             ):
-                yield f"{peer} gave orders in epoch {epoch} at {time_s:.2f} s, when it did not lead"
+                yield f"{peer} gave orders in epoch {epoch} at {time_s:.2f} s, when it was not the leader"
 
     def _obedience(self, epoch_unix_s: float | None) -> Iterator[str]:
-        """Peers take orders only of the leader whom they obey, in order, and within the lease of each order."""
+        """Peers accept only their current leader's orders, in sequence, and within the lease of each order."""
         before: dict[str, Taken] = {}
         plans: dict[str, tuple[int, int, int]] = {}
         for time_s, peer, taken in self._all(Taken):
-            order, what = (taken.epoch, taken.sequence), f"{peer} took order {taken.epoch}.{taken.sequence}"
+            order, what = (taken.epoch, taken.sequence), f"{peer} accepted order {taken.epoch}.{taken.sequence}"
             last = before.get(peer)
             if last is not None and order <= (last.epoch, last.sequence):
-                yield f"{what} at {time_s:.2f} s, after {last.epoch}.{last.sequence}"
+                yield f"{what} at {time_s:.2f} s, after order {last.epoch}.{last.sequence}"
             before[peer] = taken
             if taken.motion is not None:
                 plan = taken.epoch, *taken.motion
                 if plan < plans.get(peer, plan):
-                    yield f"{what} at {time_s:.2f} s, which is of an older plan than it had taken"
+                    yield f"{what} at {time_s:.2f} s, although it had already accepted a newer plan"
                 plans[peer] = plan
-            # A process that was killed, or hung, before TAKING_S had passed may not have recorded whom it obeyed.
+            # A process that was killed, or hung, before TAKING_S had passed may not have recorded its new leader.
             recorded = self._goes_on(peer, time_s + TAKING_S) and self._records_within(peer, time_s, TAKING_S)
             if recorded and not any(
                 interval.peer == peer
@@ -145,14 +148,14 @@ class RecordedRules:
                 and interval.from_s - TAKING_S <= time_s <= interval.until_s + self._slack_s
                 for interval in self._obeyed
             ):
-                yield f"{what} of {taken.leader} at {time_s:.2f} s, when it did not obey it"
+                yield f"{what} from {taken.leader} at {time_s:.2f} s, when that was not its leader"
             if epoch_unix_s is not None:
                 late_s = time_s - (taken.sent_at_s - epoch_unix_s) - taken.lease_s
                 if late_s > self._wall_slack_s:
-                    yield f"{what} at {time_s:.2f} s, {late_s:.2f} s after the lease that it was given in"
+                    yield f"{what} at {time_s:.2f} s, {late_s:.2f} s after the order's lease had expired"
 
     def _trees(self) -> Iterator[str]:
-        """A tree joins its members and has a higher number than those before; both ends confirm new links in time."""
+        """Each tree spans its members, tree numbers rise, and both ends confirm a new link before it is in force."""
         confirmed: dict[tuple[str, Number], dict[str, float]] = defaultdict(dict)
         for time_s, peer, answer in self._all(TreeAnswer):
             if answer.proposal is not None:
@@ -161,15 +164,15 @@ class RecordedRules:
         latest: dict[int, int] = {}
         for time_s, _, change in self._all(TopologyChange):
             epoch, number = change.number
-            what = f"the tree {epoch}.{number} of {time_s:.2f} s"
+            what = f"tree {epoch}.{number} (at {time_s:.2f} s)"
             if change.rounds > ROUNDS:
                 yield f"{what} was proposed {change.rounds} times"
             if not change.committed:
                 continue
             if not spans(change.members, change.edges):
-                yield f"{what} is none: {change.edges} do not join {change.members}"
+                yield f"{what} is invalid: the links {change.edges} are not a spanning tree of {change.members}"
             if number <= latest.get(epoch, -1):
-                yield f"{what} came into force after {epoch}.{latest[epoch]}"
+                yield f"{what} came into force after tree {epoch}.{latest[epoch]}"
             latest[epoch] = number
             for end, other in (ends for link in change.new for ends in (link, link[::-1])):
                 if end not in self._voters or end in change.absent or not self._goes_on(end, time_s):
@@ -186,16 +189,16 @@ class RecordedRules:
                 kept.pop(peer, None)  # a new process
                 continue
             if number < kept.get(peer, number):
-                yield f"{peer} went back at {time_s:.2f} s to the tree {number[0]}.{number[1]}"
+                yield f"{peer} went back to the older tree {number[0]}.{number[1]} at {time_s:.2f} s"
             if number == kept.get(peer):
                 continue
             kept[peer] = number
             since_s = self._in_force_s.get(number, math.inf)
             if since_s > time_s + self._slack_s and self._has_all_of(number[0], time_s):
-                yield f"{peer} kept the links of {number[0]}.{number[1]} at {time_s:.2f} s, which was not in force"
+                yield f"{peer} switched to tree {number[0]}.{number[1]} at {time_s:.2f} s, before it was in force"
 
     def _releases(self) -> Iterator[str]:
-        """While a tree is negotiated, no more stages of the motion to it are released."""
+        """While a tree is being negotiated, the leader releases no further stages of the motion to that tree."""
         released: dict[tuple[str, int, int, int], list[tuple[float, int]]] = defaultdict(list)
         """Times and released stages, by leader, epoch, plan and revision."""
         for time_s, peer, order in self._all(Ordered):
@@ -213,8 +216,8 @@ class RecordedRules:
             for at_s, stage in entries:
                 if before is not None and stage > before and begun_s < at_s < time_s - ROUNDING_S:
                     yield (
-                        f"{peer} released stage {stage} of plan {epoch}.{change.motion[0]} at {at_s:.2f} s, while the "
-                        f"tree {epoch}.{number} that it leads to was being negotiated"
+                        f"{peer} released stage {stage} of plan {epoch}.{change.motion[0]} at {at_s:.2f} s, while "
+                        f"that plan's tree {epoch}.{number} was still being negotiated"
                     )
                     break
 
@@ -231,7 +234,7 @@ class RecordedRules:
         return bisect_right(times_s, time_s + ROUNDING_S) < bisect_right(times_s, time_s + within_s)
 
     def _has_all_of(self, epoch: int, time_s: float) -> bool:
-        """Whether no records of an epoch's leaders until a moment are lost."""
+        """Whether the records of an epoch's leaders are complete up to a time."""
         terms = [interval for interval in self._led if interval.epoch == epoch]
         return bool(terms) and all(self._goes_on(interval.peer, min(interval.until_s, time_s)) for interval in terms)
 
@@ -239,7 +242,7 @@ class RecordedRules:
 def _overlaps(intervals: Sequence[TermInterval], slack_s: float) -> Iterator[tuple[TermInterval, TermInterval]]:
     """Pairs of intervals of different leaders that overlap. O(n²) in the worst case.
 
-    A leader may begin a higher epoch within its lease. Peers that have not heard of it obey the same process.
+    A leader may begin a higher epoch within its lease. Peers still in the old epoch follow the same process.
     """
     for place, interval in enumerate(intervals):
         for other in intervals[place + 1 :]:
@@ -263,7 +266,7 @@ def _epoch_of(record: AnyRecord) -> int | None:
 
 
 def spans(members: Sequence[str], edges: Sequence[NamedEdge]) -> bool:
-    """Whether edges form a tree that joins exactly the members: grows parts together."""
+    """Whether edges form a tree that spans exactly the members. Merges components edge by edge."""
     part = {member: {member} for member in members}
     for one, other in edges:
         if one not in part or other not in part or part[one] is part[other]:

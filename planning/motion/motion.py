@@ -136,10 +136,8 @@ def plan_motion(
             return motion
     schedule = attempts.come_near(task.level)
     kept = task.level if task.keeps(task.starts, task.level) else NOTHING
-    return _report(
-        task, schedule, "stepwise", kept, f"not all arrive: {proof or attempts.reason}", between or attempts.between,
-        proven=bool(proof),
-    )  # fmt: skip
+    reason = f"not all goals are reached: {proof or attempts.reason}"
+    return _report(task, schedule, "stepwise", kept, reason, between or attempts.between, proven=bool(proof))
 
 
 def _part(task: TeamTask, attempts: Attempts, proof: str, between: tuple[str, str] | None) -> Motion:

@@ -12,37 +12,37 @@ from typing import Final
 
 
 class Standing(Enum):
-    """State of a peer in the election; people see the value."""
+    """State of a peer in the election. Logs and the diagram show the value."""
 
     OBSERVING = "observing"
-    """It has no vote: the agent."""
+    """The peer has no vote. This is the state of the simulated person."""
     RESTING = "resting"
-    """It has just started, or could not write a promise; it promises nothing for a while."""
+    """The peer has just started, or could not write a vote to disk. It does not vote for a while."""
     WAITING = "waiting"
-    """It is free to promise its vote. If nobody asks, it will stand itself."""
+    """The peer is free to vote. If no candidate asks for its vote before the election timeout, it starts a pre-vote."""
     CANVASSING = "canvassing"
-    """It asks who would promise their vote, which binds nobody. A peer that is cut off with a minority stays here."""
+    """The peer holds a pre-vote, which binds no voter. A peer that is cut off with a minority stays in this state."""
     FOLLOWING = "following"
-    """Its promise to another peer is running."""
+    """The peer has voted for another peer. That vote is on disk and has not expired."""
     CANDIDATE = "candidate"
-    """It asks for promises. It casts its own vote last, when that completes the majority."""
+    """The peer requests votes. It writes its own vote to disk last, when that completes the majority."""
     LEADING = "leading"
-    """It holds the lease."""
+    """The peer holds the lease."""
 
 
 class ElectionOccurrence(Enum):
     """What happens to a peer in the election; the value is the label in the diagram."""
 
-    RESTED = "has rested"
-    PROMISED = "a promise to another is on disk"
-    PROMISE_ENDED = "the promise has run out or is void"
-    PATIENCE_ENDED = "nobody has led for a lease and its waiting time"
-    ENCOURAGED = "a majority would promise"
-    ELECTED = "a majority has voted, its own vote is on disk"
-    OUTRANKED = "hears a leader, or a candidate listed before it"
-    NOT_ELECTED = "no majority in half a lease"
-    LEASE_ENDED = "no majority has renewed the lease"
-    WRITE_FAILED = "a promise could not be written"
+    RESTED = "one lease has passed"
+    PROMISED = "voted for another peer"
+    PROMISE_ENDED = "vote expired or void"
+    PATIENCE_ENDED = "election timeout"
+    ENCOURAGED = "pre-vote won"
+    ELECTED = "elected by a majority"
+    OUTRANKED = "heard a leader or a higher-ranked candidate"
+    NOT_ELECTED = "no majority within half a lease"
+    LEASE_ENDED = "lease expired"
+    WRITE_FAILED = "disk write failed"
 
 
 TRANSITIONS: Final[dict[Standing, dict[ElectionOccurrence, Standing]]] = {

@@ -61,5 +61,5 @@ class Roster:
             return f"{text}: the team tolerates the loss of any {voters - self.majority}"
         return (
             f"{text}: if the team splits into two halves of {voters // 2}, neither has a majority and all robots hold; "
-            "one voter more or less would let one part continue"
+            "with one robot more or fewer, one part could continue"
         )

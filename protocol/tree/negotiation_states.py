@@ -12,12 +12,12 @@ from typing import Final
 
 
 class Phase(Enum):
-    """State of a negotiation; people see the value."""
+    """State of a negotiation. Logs and the diagram show the value."""
 
     IDLE = "idle"
     """This peer does not lead. It proposes nothing."""
     COLLECTING = "collecting"
-    """It leads, and asks the others which tree was in force last."""
+    """This peer leads, and asks the others which tree was in force last."""
     KEEPING = "keeping"
     """Nothing is proposed. A tree is in force, unless there has been none yet."""
     PROPOSING = "proposing"
@@ -27,14 +27,14 @@ class Phase(Enum):
 class NegotiationOccurrence(Enum):
     """What happens in a negotiation; the value is the label in the diagram."""
 
-    ELECTED = "has been elected"
-    COLLECTED = "all that are there have answered, or time is up"
-    PROPOSED = "another tree is wanted"
-    CONFIRMED = "both ends of every new link have confirmed it"
-    REFUSED = "an end refuses"
-    ROUNDS_ENDED = "not all have answered after the last round"
-    WITHDRAWN = "a member is lost, or the leader gives it up"
-    LEASE_ENDED = "it leads no more"
+    ELECTED = "elected leader"
+    COLLECTED = "all reachable peers replied, or timeout"
+    PROPOSED = "new tree planned"
+    CONFIRMED = "all new links confirmed at both ends"
+    REFUSED = "a peer refused a link"
+    ROUNDS_ENDED = "confirmations timed out"
+    WITHDRAWN = "member lost, or proposal withdrawn"
+    LEASE_ENDED = "lease expired"
 
 
 TRANSITIONS: Final[dict[Phase, dict[NegotiationOccurrence, Phase]]] = {

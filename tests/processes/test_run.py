@@ -225,7 +225,7 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
         assert page.ask(order={"what": "go", "robot": "robot1"}) == (False, "the order 'go' needs a position")
         assert page.ask(goal={"position": [14.0, 5.0]}) == (True, "the person walks to 14.0, 5.0")
         assert page.ask(order={"what": "go_on"})[0]
-        assert page.ask(fault={"action": "heal"}) == (True, "0 faults of links ended")
+        assert page.ask(fault={"action": "heal"}) == (True, "0 link faults ended")
 
     # The leader, mostly the base station, is killed for good from another terminal; another one leads; it is replaced.
     killed = run.sightline("fault", "runs/trial", "kill", "leader")
@@ -237,8 +237,8 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     wait_for(lambda: re.search(rf"(base|robot1|robot2)(?<!{leader}) leads", run.output[since:]), "another to lead")
     wait_for(lambda: shows(rf"(base|robot1|robot2)(?<!{leader}) leads; "), "the example to show who leads now")
     started = run.sightline_here("fault", "trial", "start", leader)
-    assert (started.exit_code, started.stdout) == (0, f"{leader} is started.\n"), started.stderr
-    run.says(f"{leader} is started again")
+    assert (started.exit_code, started.stdout) == (0, f"{leader} was started.\n"), started.stderr
+    run.says(f"{leader} was restarted")
     wait_for((run.files / "recordings" / f"{leader}.1.rrd").is_file, "a recording of the new process")
     again = processes_of(run.folder)[leader]
     assert again != peers[leader]

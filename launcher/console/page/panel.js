@@ -64,11 +64,12 @@ export function showFacts(list, { chain, estimate, within_m, peers, relays }, le
   const leader = chain?.leader;
   const gone = leader && peers.get(leader)?.up === false;
   const led = gone ? "no contact; election under way" : leader ? `for ${lasting(led_s)}` : "election under way";
+  const roles = `${used} assigned to the chain, ${there.length - used} spare`;
   /** @type {[string, string, string][]} */
   const facts = [
     ["The person’s position", size, heard],
     ["Leader", breakable(leader ?? "none"), led],
-    ["Robots", `${there.length} of ${robots.length} available`, `${used} in the chain, ${there.length - used} spare`],
+    ["Robots", `${there.length} of ${robots.length} available`, roles],
   ];
   if (!list.children.length) list.append(...facts.map(() => document.createElement("div")));
   facts.forEach(([name, value, more], i) => {

@@ -271,7 +271,7 @@ def test_orders(rig: Rig) -> None:
         "base is killed",
         "robot1 is paused",
         "base and robot2 are cut off from each other",
-        "2 faults of links ended",
+        "2 link faults ended",
     ]
     assert rig.stand.done == [("kill", "base", 2.0, False), ("pause", "robot1", chaos_control.PAUSE_S)]
     rig.leader = None
@@ -284,9 +284,7 @@ def test_a_peer_that_is_gone_is_started_where_there_is_room_for_it(rig: Rig) -> 
     def start(at: Point | None) -> FaultReply:
         return obey(FaultOrder(action="start", who=("robot2",), at=at), rig.chaos, rig.replacements, NAMES)
 
-    assert start(None) == FaultReply(
-        done=False, text="robot2 has a process already; only a peer without a process can be started"
-    )
+    assert start(None) == FaultReply(done=False, text="robot2 is already running")
     rig.stand.down = {"robot2"}
     rig.stand.done.clear()
     for at, sentence in (
@@ -301,7 +299,7 @@ def test_a_peer_that_is_gone_is_started_where_there_is_room_for_it(rig: Rig) -> 
         assert not answer.done
         assert sentence in answer.text
     assert rig.stand.done == []
-    assert start((3.0, 4.0)) == start(None) == FaultReply(done=True, text="robot2 is started")
+    assert start((3.0, 4.0)) == start(None) == FaultReply(done=True, text="robot2 was started")
     assert rig.stand.done == [("start", "robot2", (3.0, 4.0)), ("start", "robot2", None)]
 
 

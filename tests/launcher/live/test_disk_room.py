@@ -78,7 +78,7 @@ def test_a_folder_that_cannot_be_written_is_one_sentence_and_nothing_is_left_of_
     second = RunFolder.create("second", "team")
     with pytest.raises(ScenarioFault) as refused:
         second.write(scenario, mission, square)
-    assert str(refused.value).startswith("runs/second cannot be written (No space left on device); make room")
+    assert str(refused.value).startswith("runs/second cannot be written (No space left on device); free disk space")
     assert sorted(path.name for path in Path("runs").iterdir()) == ["first", "latest"]
     assert RunFolder.find(None).read_mission() == mission, "the latest is the first"
 
@@ -91,5 +91,5 @@ def test_what_befell_the_team_is_said_though_it_cannot_be_recorded(mission: Miss
     journal.revived("robot1")
     journal.close()
     said = paper.getvalue().splitlines()
-    assert said[0].endswith("s  robot1 is started again")
+    assert said[0].endswith("s  robot1 was restarted")
     assert said[1].startswith("Warning: this event could not be recorded: ")

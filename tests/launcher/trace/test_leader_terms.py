@@ -127,10 +127,10 @@ def test_whoever_does_not_lead_is_replaced_by_nobody() -> None:
     ("wrong", "sentence"),
     [
         (office(6.4, "robot2", 3, (2, "robot1")), "robot1 and robot2 both led at 6.40 s, in epochs 2 and 3"),
-        (office(6.4, "robot2", None, (3, "robot2")), "robot1 obeyed robot1 in epoch 2 while robot2 obeyed robot2"),
-        (ordered(5.9, "robot1", 2), "robot1 gave orders in epoch 2 at 5.90 s, when it did not lead"),
-        (ordered(6.6, "robot1", 1), "robot1 gave orders in epoch 1 at 6.60 s, when it did not lead"),
-        (office(9.6, "base", None, (1, "base"), incarnation=1), "base obeyed epoch 1 at 9.60 s, after 2"),
+        (office(6.4, "robot2", None, (3, "robot2")), "robot1 followed robot1 in epoch 2 while robot2 followed robot2"),
+        (ordered(5.9, "robot1", 2), "robot1 gave orders in epoch 2 at 5.90 s, when it was not the leader"),
+        (ordered(6.6, "robot1", 1), "robot1 gave orders in epoch 1 at 6.60 s, when it was not the leader"),
+        (office(9.6, "base", None, (1, "base"), incarnation=1), "base followed the leader of epoch 1 at 9.60 s"),
     ],
 )
 def test_a_broken_rule_is_a_sentence(wrong: tuple[float, str, AnyRecord], sentence: str) -> None:

@@ -171,23 +171,23 @@ def test_a_recording_of_a_mission_without_mischief_breaks_no_rule(honest: Record
 @pytest.mark.parametrize(
     ("change", "sentence"),
     [
-        (never_confirmed, r"the tree 1\.1 of .* was in force before robot1 had confirmed its link with base"),
-        (confirmed_late, r"the tree 1\.1 of .* was in force before base had confirmed its link with robot1"),
-        (confirmed_another, r"the tree 1\.1 of .* before robot1 had confirmed its link with agent"),
-        (not_spanning, r"the tree 1\.1 of .* is none: .* do not join"),
-        (numbered_down, r"the tree 1\.0 of .* came into force after 1\.0"),
-        (said_too_often, r"the tree 1\.1 of .* was proposed 9 times"),
-        (let_go_of_links_first, r"robot2 kept the links of 1\.1 at .*, which was not in force"),
-        (went_back, r"robot2 went back at .* to the tree 1\.0"),
+        (never_confirmed, r"tree 1\.1 \(at .* was in force before robot1 had confirmed its link with base"),
+        (confirmed_late, r"tree 1\.1 \(at .* was in force before base had confirmed its link with robot1"),
+        (confirmed_another, r"tree 1\.1 \(at .* before robot1 had confirmed its link with agent"),
+        (not_spanning, r"tree 1\.1 \(at .* is invalid: .* are not a spanning tree of"),
+        (numbered_down, r"tree 1\.0 \(at .* came into force after tree 1\.0"),
+        (said_too_often, r"tree 1\.1 \(at .* was proposed 9 times"),
+        (let_go_of_links_first, r"robot2 switched to tree 1\.1 at .*, before it was in force"),
+        (went_back, r"robot2 went back to the older tree 1\.0 at"),
         (
             let_go_on_first,
-            r"base released stage \d+ of plan 1\.0 at .*, while the tree 1\.1 that it leads to was being",
+            r"base released stage \d+ of plan 1\.0 at .*, while that plan's tree 1\.1 was still being",
         ),
-        (took_twice, r"robot\d took order 1\.\d+ at .*, after 1\.\d+"),
-        (took_an_older_plan, r"robot\d took order 1\.\d+ at .*, which is of an older plan than it had taken"),
-        (took_late, r"robot\d took order 1\.\d+ at .*, 0\.\d\d s after the lease that it was given in"),
-        (took_what_it_did_not_obey, r"robot\d took order 1\.\d+ of robot2 at .*, when it did not obey it"),
-        (ordered_in_the_term_of_another, r"base gave orders in epoch 1 at .*, when it did not lead"),
+        (took_twice, r"robot\d accepted order 1\.\d+ at .*, after order 1\.\d+"),
+        (took_an_older_plan, r"robot\d accepted order 1\.\d+ at .*, although it had already accepted a newer plan"),
+        (took_late, r"robot\d accepted order 1\.\d+ at .*, 0\.\d\d s after the order's lease had expired"),
+        (took_what_it_did_not_obey, r"robot\d accepted order 1\.\d+ from robot2 at .*, when that was not its leader"),
+        (ordered_in_the_term_of_another, r"base gave orders in epoch 1 at .*, when it was not the leader"),
     ],
 )
 def test_a_record_that_was_tampered_with_is_found(honest: Records, change: Change, sentence: str) -> None:
@@ -228,7 +228,7 @@ def test_a_process_killed_before_it_could_record_whom_it_obeys_breaks_no_rule(ho
         if peer != "robot1" or (time_s <= first[0] + 0.2 and not getattr(record, "obeys", None))
     ]
     assert any(peer == "robot1" and isinstance(record, Taken) for _, peer, record in recorded)
-    assert not [text for text in broken(recorded) if "did not obey" in text]
+    assert not [text for text in broken(recorded) if "was not its leader" in text]
 
 
 def test_clocks_of_several_hosts_may_differ(honest: Records) -> None:
@@ -242,5 +242,5 @@ def test_a_process_that_hung_before_it_could_record_whom_it_obeys_breaks_no_rule
     time_s, peer, taken = last_taken(honest)
     without = [entry for entry in honest if entry[1] != peer or not isinstance(entry[2], TermChange)]
     hung = [entry for entry in without if entry[1] != peer or not time_s < entry[0] < time_s + 0.4]
-    assert any("when it did not obey it" in rule for rule in broken(without))
+    assert any("when that was not its leader" in rule for rule in broken(without))
     assert not any(f"{taken.epoch}.{taken.sequence} of" in rule for rule in broken(hung))
