@@ -86,15 +86,17 @@ lock:
 	printf 'atheris==3.0.0\n' | uv pip compile --universal --python-version 3.11 --no-deps --generate-hashes --no-header \
 		--no-emit-index-url --no-annotate - -o tests/campaigns/fuzzer.lock
 
-# The libraries that kernels are compiled with come first, so that these are compiled while the others are installed.
+# The libraries that kernels are compiled with are installed beside the others, and compiling begins as soon as they are.
 $(READY): requirements.lock pyproject.toml
 	@test -n "$(PYTHON)" || { echo "Sightline needs Python 3.11 or newer: install it, or say make PYTHON=/path/to/python3"; exit 2; }
 	@echo "Setting up .venv with $$($(PYTHON) --version) (once; about a minute) ..."
 	@$(PYTHON) -m venv --clear .venv || { echo "Python's venv module is missing: on Debian, apt-get install python3-venv"; rm -rf .venv; exit 2; }
-	@awk '/^[a-z]/ { wanted = /^(lazy-loader|llvmlite|numba|numpy|packaging|scipy|shapely)==/ } wanted' requirements.lock > .venv/kernels.lock
-	@$(INSTALL) --require-hashes --requirement .venv/kernels.lock
-	@$(if $(filter demo test,$(or $(MAKECMDGOALS),demo)),$(BIN)/python -m launcher.kernels &) \
-		$(INSTALL) --require-hashes --requirement requirements.lock
+	@awk '/^[a-z]/ { file = /^(lazy-loader|llvmlite|numba|numpy|packaging|scipy|shapely)==/ ? "kernels" : "others" } \
+		file { print > (".venv/" file ".lock") }' requirements.lock
+	@$(INSTALL) --no-deps --require-hashes --requirement .venv/others.lock & others=$$!; \
+		$(INSTALL) --no-deps --require-hashes --requirement .venv/kernels.lock || { wait; exit 1; }; \
+		$(if $(filter demo test,$(or $(MAKECMDGOALS),demo)),$(BIN)/python -m launcher.kernels &) \
+		wait $$others
 	@$(INSTALL) --no-deps --no-build-isolation --editable .
 	@touch $(READY)
 

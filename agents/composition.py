@@ -116,7 +116,8 @@ class Casting:
             )
             parts, ranger = self.voters.compose(mission, allegiance, incarnation, now_s)
             if ranger is not None and mission.agent_simulated:
-                parts.insert(parts.index(ranger), self.truth.teammate_ranges(mission, name, ranger))
+                before = parts.index(ranger)
+                parts[before:before] = self.truth.radio(mission, name, ranger)
         if (choice := mission.drivers.get(name)) is None:
             return Mind(parts), self.truth.body(mission, name, incarnation)
         guard = BaseRadio if entry.role == "base_station" else GuardedDriver

@@ -8,6 +8,7 @@ from agents.mission import Mission
 from agents.records import Hearing
 from protocol.buses.bus import Deliver
 from protocol.relaying.flood import Flood, Seals
+from protocol.relaying.parcels import HopFrame, decode_frame
 from protocol.relaying.relaying_bus import HEARD_KINDS, Neighbours, RelayingBus
 
 
@@ -27,6 +28,7 @@ def pass_on(
     now: Callable[[], float],
     record: Callable[[float, Hearing], None],
     seals: Seals | None = None,
+    decode: Callable[[bytes], HopFrame] = decode_frame,
 ) -> RelayingBus | None:
     """The bus of a peer's role over the one that reaches its neighbours; None if that one reaches everybody.
 
@@ -40,6 +42,7 @@ def pass_on(
         now: the peer's own clock, seconds.
         record: puts a record of the peer into the recording.
         seals: of a team with keys.
+        decode: reads a frame; in simulation a cached version that all peers share.
     """
     if mission.radio.model == "ideal":
         return None
@@ -47,5 +50,5 @@ def pass_on(
     flood = Flood(mission.team, name, incarnation, now(), passes_on=passes_on, seals=seals)
     return RelayingBus(
         below, flood, team=mission.team, name=name, kinds=kinds, deliver=deliver, now=now,
-        note=lambda last_hops: record(now(), Hearing(last_hops=last_hops)),
+        note=lambda last_hops: record(now(), Hearing(last_hops=last_hops)), decode=decode,
     )  # fmt: skip

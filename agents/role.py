@@ -64,6 +64,8 @@ class Publish(msgspec.Struct, frozen=True):
     """Publish this; the shell adds envelope and key."""
 
     body: AnyBody
+    repeats: bool = False
+    """Whether it tells the other peers nothing new. Then only programs that watch get it."""
 
 
 class Drive(msgspec.Struct, frozen=True):

@@ -1,6 +1,6 @@
 """One peer as a process: ``python -m agents.runtime MISSION.json NAME``. Started by the launcher's supervisor.
 
-One thread runs the role: it sleeps until the next message or wake-up, whichever comes first. A second thread runs
+One thread runs the role (:mod:`agents.peer_loop`). A second thread runs
 computations and returns their results as events. A third waits for the signal to end, and then arms a watchdog that
 needs no Python lock. So even a process whose main thread hangs ends within two seconds. If the launcher dies, the
 kernel kills this process at once.
@@ -31,9 +31,7 @@ if TYPE_CHECKING:
     from agents.composition import Casting
     from agents.mission import Mission
     from agents.recording.recorder import Recorder
-    from agents.records import AnyRecord
     from agents.role import Compute, JobDone, Written
-    from protocol.buses.bus import Deliver
     from protocol.buses.inbox import Inbox
 
 CLOSE_WITHIN_S: Final = 2.0
@@ -127,6 +125,7 @@ def import_all() -> None:
     """Import everything that a peer needs, so that forks have it already. The recorder alone takes half a second."""
     for module in (
         "agents.composition",
+        "agents.peer_loop",
         "agents.recording.recorder",
         "agents.shell",
         "protocol.buses.inbox",
@@ -149,11 +148,9 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     from agents.body_places import BODIES, BodyPlaces
     from agents.composition import Casting
     from agents.drivers.guarded import GuardedDriver
-    from agents.lateness import LatenessGauge
     from agents.mission_clock import MissionClock
     from agents.passing_on import heard_kinds, pass_on
-    from agents.records import LogLine, Mishap
-    from agents.role import JobDone, Written
+    from agents.peer_loop import LaterRecords, PeerLoop
     from agents.shell import PeerShell
     from agents.team_identity import identity_of
     from agents.voter_file import VoterFile
@@ -177,33 +174,39 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     file = folder / "recordings" / f"{name}.{incarnation}.rrd"
     recorder = open_recorder(file, mission, name, incarnation, casting)
 
-    def record(time_s: float, what: AnyRecord) -> None:
-        recorder.record(time_s, name, what)
-        if isinstance(what, LogLine | Mishap):
-            level = what.level if isinstance(what, LogLine) else "warning"
-            print(f"{time_s:8.3f} {level}: {what.text}", file=sys.stderr, flush=True)
-
+    records = LaterRecords(recorder, name)
     inbox: Inbox[JobDone | Written] = Inbox()
     worker = Worker(inbox)
     voter_file.serve(inbox.put)
     ending.wakes(inbox)
     peers = [entry.name for entry in mission.roster]
     bodies = BodyPlaces(folder / BODIES, mission.bodies) if (folder / BODIES).exists() else None
-    deliver: Deliver = inbox.put
+    links = None
     if (folder / LINKS).exists():
         links = LinkFilter(LinkTable(folder / LINKS, peers), name, inbox.put, mission.seed)
-        links.watch()
-        deliver = links.deliver
     dials = mission.dials.get(name, mission.endpoints)
     bus = ZenohBus.open(
-        mission.team, name, mission.entry(name).endpoint, dials, deliver,
+        mission.team, name, mission.entry(name).endpoint, dials, inbox.put if links is None else links.deliver,
         kinds=heard_kinds(mission, role.hears), identity=identity,
-        answers_ms=RADIO_ANSWERS_MS if name in mission.dials else ANSWERS_MS,
+        answers_ms=RADIO_ANSWERS_MS if name in mission.dials else ANSWERS_MS, polls=False,
     )  # fmt: skip
     relaying = pass_on(
         mission, name, incarnation, bus, kinds=role.hears, deliver=lambda event: shell.take(event), now=now,
-        record=record, seals=identity,
+        record=records.record, seals=identity,
     )  # fmt: skip
+
+    def poll() -> None:
+        bus.poll()
+        if links is not None:
+            links.look(now())
+
+    def wake() -> None:
+        if bodies is not None:
+            driver.pace = bodies.pace(name)
+        shell.wake()
+        if bodies is not None:
+            bodies.put(name, driver.place)
+
     try:
         shell = PeerShell(
             role,
@@ -215,41 +218,24 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
             peers=peers,
             now=now,
             wall_clock=clock.unix_s,
-            record=record,
+            record=records.record,
             execute=worker.execute,
             persist=voter_file.write,
             truth=lambda: driver.place,
             drop=lambda node: None if bodies is None else bodies.put(node, driver.place),
             hears=lambda: None if relaying is None else relaying.neighbours,
+            repeat=bus.repeat,
         )
-        gauge = LatenessGauge(record)
         shell.start()
+        loop = PeerLoop(shell, relaying, inbox, records, now, wake)
         while not ending.wished.is_set():
-            asked_s = shell.wake_at_s  # each message moves a time that has passed to the present
-            due_s = asked_s if relaying is None else min(asked_s, relaying.next_s)
-            for event in inbox.wait(due_s - now()):
-                if ending.wished.is_set():
-                    break
-                if isinstance(event, JobDone):
-                    shell.finish(event)
-                elif isinstance(event, Written):
-                    shell.written(event)
-                else:
-                    (relaying or shell).take(event)
-            if relaying is not None and now() >= relaying.next_s:
-                relaying.wake()  # before the mind thinks: others wait for what is passed on
-            if (woke_s := now()) >= shell.wake_at_s:
-                gauge.woke(min(asked_s, shell.wake_at_s), woke_s)
-                if bodies is not None:
-                    driver.pace = bodies.pace(name)
-                shell.wake()
-                if bodies is not None:
-                    bodies.put(name, driver.place)
+            loop.turn(poll, bus.poll_every_s, ending.wished.is_set)
         time.sleep(LINGER_S)
     finally:
         if isinstance(driver, GuardedDriver):
             driver.close()
         bus.close()
+        records.write()
         recorder.close()
         for (speaker, why), count in bus.refused.items():
             print(

@@ -21,6 +21,7 @@ from msgspec import structs
 
 from agents.driver import FallibleDriver, RobotDriver, WayDriver
 from agents.records import AnyRecord, JobFailure, LogLine, Told, Track
+from agents.rhythm import EARLY_S
 from agents.role import (
     RETRY_S,
     Compute,
@@ -122,6 +123,7 @@ class PeerShell:
         drop: leaves a node of this name where the body truly is.
         hears: whom this peer has heard straight within the last second; None: radio reaches everybody.
         read: :func:`read`; in simulation a cached version that all peers share.
+        repeat: publishes for programs that watch, and not for the other peers; None: the bus publishes for all.
     """
 
     def __init__(
@@ -143,6 +145,7 @@ class PeerShell:
         drop: Callable[[str], None] = lambda _: None,
         hears: Callable[[], tuple[str, ...] | None] = lambda: None,
         read: Callable[[Received], Heard | Refusal] = read,
+        repeat: Callable[[str, bytes], None] | None = None,
     ) -> None:
         self.wake_at_s = math.inf
         """Mission time at which :meth:`wake` is due."""
@@ -166,6 +169,7 @@ class PeerShell:
         self._persist = persist
         self._truth = truth
         self._drop, self._hears, self._read = drop, hears, read
+        self._repeat = repeat or bus.publish
         self._sequence = 0
         self._tells_s = now() + TELLS_S
         """When to say next whom it hears straight."""
@@ -303,8 +307,8 @@ class PeerShell:
                 if type(body) is RangeRequest:
                     body = self._set_true(body)
                 elif type(body) is State:
-                    body = self._add_measured(body, now_s)
-                self._publish(body)
+                    body = self._add_measured(body, now_s, repeats=effect.repeats)
+                self._publish(body, self._repeat if effect.repeats else self._bus.publish)
                 if isinstance(body, OPERATORS_HEAR):
                     self._record(now_s, Told(body=body))
             elif type(effect) is Record:
@@ -322,11 +326,11 @@ class PeerShell:
             elif type(effect) is Persist:
                 self._persist(effect)
 
-    def _add_measured(self, state: State, now_s: float) -> State:
+    def _add_measured(self, state: State, now_s: float, *, repeats: bool) -> State:
         """A report with what the mind does not know: where the body points, and whom the radio hears."""
         if self._fallible is not None and self._fallible.heading_rad is not None:
             state = structs.replace(state, heading_rad=self._fallible.heading_rad)
-        if now_s < self._tells_s or (hears := self._hears()) is None:
+        if repeats or now_s < self._tells_s - EARLY_S or (hears := self._hears()) is None:
             return state
         self._tells_s = now_s + TELLS_S
         return structs.replace(state, hears=hears)
@@ -337,13 +341,13 @@ class PeerShell:
             what = structs.replace(what, heading_rad=self._fallible.heading_rad)
         return what if self._truth is None else structs.replace(what, position=self._truth())
 
-    def _publish(self, body: AnyBody) -> None:
+    def _publish(self, body: AnyBody, send: Callable[[str, bytes], None]) -> None:
         envelope = Envelope(
             sender=self._name, incarnation=self._incarnation, sequence=self._sequence,
             sent_at_s=self._wall_clock(), body=body,
         )  # fmt: skip
         self._sequence += 1
-        self._bus.publish(_key(self._team, self._name, kind_of(body), addressee_of(body)), encode(envelope))
+        send(_key(self._team, self._name, kind_of(body), addressee_of(body)), encode(envelope))
 
     def _complain(self, level: Literal["warning", "error"], what: tuple[str, str], text: str) -> None:
         if what not in self._complained:

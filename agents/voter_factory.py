@@ -104,7 +104,7 @@ class VoterFactory:
             tracker, in_view = AnnouncedTracker(mission, reports), AnnouncedInView(links, place)
             knowing.append(place)
         else:
-            estimate = SharedEstimate(mission, name, incarnation, self.sight, now_s)
+            estimate = SharedEstimate(mission, name, incarnation, self.sight, now_s, orders.is_calm)
             ranger = Ranger(mission, name, estimate, RadioChecks(mission, name, floor, reports.state))
             tracker = RangedTracker(mission, name, reports, estimate, self.particle_filter)
             in_view = RangedInView(mission, links, estimate)

@@ -16,12 +16,16 @@ TARGET = np.array([2.0, 1.5])
 
 def follow_exactly() -> None:
     """Find a target that moves, by the exact set of its places."""
-    from estimation.exact_sets.predicted_shares import predict_shares
-
     tight = _tight_set()
     _ = tight.farthest_point(TARGET), tight.centroid, tight.area_m2, tight.covariance
     tight.contains(TARGET[None])
     tight.include(deepcopy(tight))
+
+
+def predict_ranges() -> None:
+    """Predict how much a range would leave of a set."""
+    from estimation.exact_sets.predicted_shares import predict_shares
+
     predict_shares(np.zeros((2, 2)), np.zeros((2, 3, 2)), 0.1, worst=False)
 
 
@@ -73,6 +77,8 @@ def _tight_set() -> TightSet:
 PARTS: Final = {
     # What a team runs whose agent does not say where it is.
     "mission": (follow_exactly,),
+    # What the reference policies run besides.
+    "references": (predict_ranges,),
     # What only studies run.
     "others": (follow_by_ellipsoids, measure_exactly),
 }

@@ -22,12 +22,14 @@ from collections.abc import Callable, Iterator, Sequence
 from importlib import import_module
 from itertools import zip_longest
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 PARTS: tuple[str, ...] = (
     "planning.mission",
     "estimation.mission",
     "planning.itineraries",
+    "planning.references",
+    "estimation.references",
     "planning.cells",
     "estimation.others",
     "planning.others",
@@ -42,18 +44,21 @@ class CompilationFailed(RuntimeError):
     """A kernel did not compile or failed at its first run; the text is what the process said."""
 
 
-def parts_for(placements: str, *, announces: bool) -> list[str]:
+def parts_for(placements: str, *, announces: bool, own_policy: bool = False) -> list[str]:
     """The parts that a mission needs.
 
     Args:
         placements: where relays may stand, as in the scenario.
         announces: whether the agent tells where it is, so that nobody ranges it.
+        own_policy: whether Sightline's own policy plans, and neither a reference policy nor the user's.
     """
     needed = {
         "planning.mission": True,
         "planning.itineraries": announces and placements == "points",
         "planning.cells": placements == "cells",
+        "planning.references": not own_policy,
         "estimation.mission": not announces,
+        "estimation.references": not (announces or own_policy),
     }
     return [part for part, is_needed in needed.items() if is_needed]
 
@@ -130,6 +135,7 @@ def run_steps(parts: Sequence[str], queue: int) -> None:
     gc.disable()  # collecting garbage would take a twentieth of the time
     observers.append(tell)
     _shorten_errors()
+    _optimise_once()
     steps = list(_steps(parts))
     while number := os.read(queue, 1):
         part, step = steps[number[0]]
@@ -153,6 +159,19 @@ def _shorten_errors() -> None:
     for template in builtin_registry.functions:
         if getattr(template, "_overload_func", None) is with_sizes:
             template._overload_func = staticmethod(without)
+
+
+def _optimise_once() -> None:
+    """Have numba optimise each kernel as a whole in this process, and not each of its functions before that, too.
+
+    The kernels run as fast, and compile in a tenth less time. Where numba has changed inside, nothing happens.
+    """
+    from numba.core.codegen import CPUCodeLibrary
+
+    def set_layout(library: Any, module: Any) -> None:
+        module.data_layout = library._codegen._data_layout
+
+    CPUCodeLibrary._optimize_functions = set_layout
 
 
 def _steps(parts: Sequence[str]) -> Iterator[tuple[str, Callable[[], object]]]:

@@ -16,6 +16,8 @@ with the planners.
 
 from __future__ import annotations
 
+import math
+import operator
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
@@ -68,9 +70,10 @@ class TimedPath:
             raise InvalidSchedule(
                 f"a path has {len(points)} waypoints and {len(times)} times: give as many, at least one"
             )
-        if not (np.isfinite(points).all() and np.isfinite(times).all()):
+        listed = times.tolist()  # most paths have a few waypoints, for which numpy takes five times as long
+        if not all(map(math.isfinite, listed + points.ravel().tolist())):
             raise InvalidSchedule("a path has a waypoint or time that is not finite: give metres and seconds")
-        if np.any(np.diff(times) <= 0.0):
+        if any(map(operator.ge, listed, listed[1:])):
             late = int(np.argmax(np.diff(times) <= 0.0))
             raise InvalidSchedule(
                 f"time does not increase from waypoint {late} ({times[late]:g} s) to waypoint {late + 1} "
@@ -154,8 +157,8 @@ class Schedule:
         values = np.array(given, dtype=np.float64)
         if values.shape not in {(), (len(self.members),)}:
             raise InvalidSchedule(f"a schedule of {len(self.members)} members has {values.size} values of {name}")
-        values = np.array(np.broadcast_to(values, len(self.members)))
-        for member, value in zip(self.members, values, strict=True):
+        values = np.full(len(self.members), values)
+        for member, value in zip(self.members, values.tolist(), strict=True):
             if not value >= 0.0:
                 raise InvalidSchedule(f"the {name} of {member} is {value}: give a number of at least 0")
         values.flags.writeable = False
@@ -168,10 +171,10 @@ class Schedule:
                 f"stages of shape {stages.shape} for {len(self.members)} members: give each where every stage begins "
                 "and the last one ends"
             )
-        for member, path, row in zip(self.members, self.paths, stages, strict=True):
-            if row[0] != 0 or row[-1] != len(path.waypoints) - 1 or np.any(np.diff(row) < 0):
+        for member, path, row in zip(self.members, self.paths, stages.tolist(), strict=True):
+            if row[0] != 0 or row[-1] != len(path.waypoints) - 1 or row != sorted(row):
                 raise InvalidSchedule(
-                    f"the stages of {member} are {row.tolist()}: give waypoints from 0 to {len(path.waypoints) - 1} "
+                    f"the stages of {member} are {row}: give waypoints from 0 to {len(path.waypoints) - 1} "
                     "that never decrease"
                 )
         stages.flags.writeable = False

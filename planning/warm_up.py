@@ -21,6 +21,7 @@ def look() -> None:
     """Compute lines of sight, and all that is in sight, in two rooms with a pillar."""
     from planning.environment.certain_sight import pulled_inside
     from planning.environment.connectivity import connected
+    from planning.environment.piece_distance import distances_to_view, shortest_line
     from planning.environment.visible_region import visible_region
 
     rooms = _rooms()
@@ -29,13 +30,14 @@ def look() -> None:
     rooms.line_of_sight(POINTS[0], POINTS)
     rooms.contains(pulled_inside(rooms, POINTS))
     visible_region(rooms, (1.0, 1.0))
+    distances_to_view(rooms, (1.0, 1.0), 0.0, (POINTS, np.arange(len(POINTS) + 1)), 0.0)
+    shortest_line(POINTS, np.arange(len(POINTS) + 1), POINTS)
 
 
 def find_ways() -> None:
     """Compute shortest ways, one at a time and in tables, and what placements see."""
     from planning.paths.geodesic import GeodesicMap
     from planning.placements.placement_graph import PlacementGraph
-    from planning.placements.placement_sight import view_points
 
     rooms = _rooms()
     geodesics = GeodesicMap(rooms.inflated(0.2))
@@ -45,21 +47,28 @@ def find_ways() -> None:
     graph = PlacementGraph.from_points(rooms, 0.2, 2.0)
     graph.distances_from(POINTS[0])
     _ = graph.distances
-    view_points(np.array([graph.link_weights(point) for point in POINTS]), np.full(len(POINTS), 1.0 / len(POINTS)))
+    graph.link_weights(POINTS[0])
     graph.first_to_see(POINTS, [0])
 
 
 def join_chains() -> None:
-    """Measure and cut a way; find the cheapest chain, and when it holds."""
+    """Measure and cut a way; find when a chain holds."""
     from planning.links.chain_holds import chain_holds
     from planning.paths.polyline import distance, distances, head, length, walk
+
+    chain_holds(_rooms(), POINTS[None], POINTS[None, :1])
+    distance(head(POINTS, length(POINTS[:2])), walk(POINTS, [1.0]))
+    distances(POINTS, POINTS)
+
+
+def propose_chains() -> None:
+    """Find the cheapest chain, and good places to watch from."""
+    from planning.placements.placement_sight import view_points
     from planning.trees.chain import cheapest_chain
 
     weights = _weights()
     cheapest_chain(weights, np.ones((2, len(weights))), weights[0], weights[-1], 1.0)
-    chain_holds(_rooms(), POINTS[None], POINTS[None, :1])
-    distance(head(POINTS, length(POINTS[:2])), walk(POINTS, [1.0]))
-    distances(POINTS, POINTS)
+    view_points(weights, np.full(len(weights), 1.0 / len(weights)))
 
 
 def weigh_moves() -> None:
@@ -67,6 +76,7 @@ def weigh_moves() -> None:
     from planning.environment.places_in_view import visible_places
     from planning.links.link_model import LinkModel
     from planning.paths.geodesic import GeodesicMap
+    from planning.paths.geodesic_table import GeodesicTable
     from planning.paths.walking_on import walk_on
     from planning.readiness.effort import ChainEfforts
     from planning.readiness.lateness import square_times, weigh_lateness
@@ -80,7 +90,9 @@ def weigh_moves() -> None:
     first = np.zeros(costs.shape, dtype=np.int64)
     weigh_lateness(square_times(costs, first[0], first[0], ones[0], 1.0, 1.0), first, costs, costs, costs)
     tracks = drive(POINTS[0], POINTS, ones, rooms.triangles, GeodesicMap(rooms).paths)
-    walk_on(tracks, POINTS.copy(), tracks, ones, first[0], ones[0], rooms.triangles, GeodesicMap(rooms).paths)
+    goals = GeodesicTable(GeodesicMap(rooms), POINTS)
+    goals.lengths_again(POINTS[0])
+    walk_on(tracks, POINTS.copy(), first, ones, first[0], ones[0], goals.onward, rooms.triangles, goals.geodesics.paths)
     links = LinkModel(rooms, 10.0)
     links.matrix(POINTS)
     price_breaks(ones[0], tracks, tracks, tracks, ones[0], 1.0, links.tables, links.tables)
@@ -128,7 +140,7 @@ def schedule_motions() -> None:
 
 
 def certify_motions() -> None:
-    """Certify a motion in stages, and one by the clock; ask who may go first."""
+    """Certify a motion in stages, and ask who may go first."""
     from planning.certificate import certify
     from planning.certificate.precedence import Precedence
     from planning.motion_plan import Schedule, TimedPath
@@ -137,7 +149,14 @@ def certify_motions() -> None:
     staged = Schedule(["a", "b"], paths, 0.2, stages=[(0, 1), (0, 0)])
     certify(staged, _rooms(), links=[("a", "b")], ends=("a", "b"))
     Precedence(staged, _rooms(), ["a", "b"]).keeps_clear("a", 0, "b", 0, 0)
-    certify(Schedule(["a", "b"], paths, 0.2), _rooms())
+
+
+def certify_by_the_clock() -> None:
+    """Certify a motion that has no stages."""
+    from planning.certificate import certify
+    from planning.motion_plan import Schedule, TimedPath
+
+    certify(Schedule(["a", "b"], [TimedPath(POINTS[:2], [0.0, 1.0]), TimedPath.standing(POINTS[2])], 0.2), _rooms())
 
 
 def plan_detours() -> None:
@@ -228,12 +247,15 @@ def _weights() -> np.ndarray[tuple[int, int], np.dtype[np.float64]]:
 
 PARTS: Final = {
     # for a team whose relays stand at points
-    "mission": (look, schedule_motions, find_ways, certify_motions, plan_detours, time_sight, join_chains, weigh_moves),
+    "mission": (look, schedule_motions, find_ways, weigh_moves, plan_detours, time_sight, certify_motions, join_chains),
     # for such a team, if the agent announces its way
     "itineraries": (value_ways,),
+    # for the reference policies, and for what a policy of your own may ask of its site
+    "references": (propose_chains,),
     # for relays in cells, and for trees
     "cells": (decompose_rooms, find_trees),
     # for studies and single functions only
-    "others": (coordinate, find_intervals, read_grid),
+    "others": (certify_by_the_clock, coordinate, find_intervals, read_grid),
 }
-"""The steps of each part. Steps have few kernels in common, because several processes run them side by side."""
+"""The steps of each part. Steps have few kernels in common, because several processes run them side by side.
+The short ones come last, so that these processes end together."""

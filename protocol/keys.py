@@ -26,6 +26,13 @@ HOP = "hop"
 RELAY = "@relay1"
 """Stands in place of :data:`VERSION` in the keys of these frames."""
 
+PEERS = "@peers1"
+"""Stands in place of :data:`VERSION` in the keys under which peers get each other's :data:`REPEATED_KINDS`."""
+
+REPEATED_KINDS = frozenset({"state", "confirmation", "range_digest"})
+"""Kinds that every voter repeats at a fixed rate for programs that watch. The other peers get only the changes and slow
+repetitions, so a robot that stands costs them little."""
+
 ADDRESSED_KINDS = frozenset({"vote", "range_reply"})
 """Kinds that are addressed to one peer. A listener on all keys receives them too."""
 
@@ -55,6 +62,16 @@ class Address:
 def is_name(text: str) -> bool:
     """Whether a text can be the name of a team, a peer or an operator."""
     return _NAME.match(text) is not None and text != OPERATOR
+
+
+def among_peers(key: str) -> str:
+    """The key under which the other peers get what programs get under this key."""
+    return key.replace(f"/{VERSION}/", f"/{PEERS}/", 1)
+
+
+def for_programs(key: str) -> str:
+    """The reverse of :func:`among_peers`; any other key stays as it is."""
+    return key.replace(f"/{PEERS}/", f"/{VERSION}/", 1)
 
 
 def everything(team: str) -> str:

@@ -67,7 +67,7 @@ class BaseStation:
             mode=self._mode(now_s),
             obeying=None if latest is None else latest.authority,
         )
-        effects = self._report.due(now_s, state)
+        effects = self._report.due(now_s, state, calm=self._orders.is_calm(now_s))
         if any(isinstance(effect, Record) for effect in effects):
             effects.append(Record(self._judge_network(state)))
         return effects

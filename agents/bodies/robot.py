@@ -241,7 +241,9 @@ class Robot:
         )
         epoch = None if self._orders is None else self._orders.authority.epoch
         news = (self.state.progress, self.state.refusing, self.state.mode == "holding", epoch)
-        self._effects += self._report.due(now_s, self.state, urgent=news != self._said)
+        self._effects += self._report.due(
+            now_s, self.state, urgent=news != self._said, calm=self._standing.is_calm(now_s)
+        )
         self._said = news
         self._wake_s = self._report.next_s
         if drives_s > 0.0:

@@ -29,6 +29,9 @@ SLIP_S: Final = 0.5
 STEADY: Final = 0.15
 """Share of each tick's pose in the controller's own estimate of its place; the rest is dead reckoning."""
 
+FORGOTTEN: Final = 30
+"""After so many ticks, less than a hundredth of that estimate is left. So a body that stands long costs no more."""
+
 
 class DifferentialDriver:
     """See the module.
@@ -65,6 +68,8 @@ class DifferentialDriver:
         self._way: tuple[Point, ...] = ()
         self._fastest_m_s, self._until_s = 0.0, -math.inf
         self._now_s, self._ticks = -math.inf, 0
+        self._rested = 0
+        """Ticks for which it has stood, and whose poses its controller has yet to take in."""
 
     def advance(self, now_s: float) -> None:
         """Live until ``now_s``, in whole ticks."""
@@ -72,6 +77,10 @@ class DifferentialDriver:
             self._ticks = math.ceil(now_s / TICK_S - 1e-9)
         self._now_s = max(now_s, self._now_s)
         while self._ticks * TICK_S <= self._now_s + 1e-9:
+            if not self._way and self._wheels == REST and all(wanted is REST for wanted in self._decided):
+                due = math.floor((self._now_s + 1e-9) / TICK_S) + 1
+                self._rested, self._ticks = self._rested + max(due - self._ticks, 1), max(due, self._ticks + 1)
+                continue
             self._tick(self._ticks * TICK_S)
             self._ticks += 1
 
@@ -108,6 +117,9 @@ class DifferentialDriver:
             for_s: time from the last :meth:`advance` on.
         """
         if way:
+            for tick in range(self._ticks - min(self._rested, FORGOTTEN), self._ticks):
+                self._take_pose(tick * TICK_S)
+            self._rested = 0
             self._way, self._fastest_m_s = (self._known, *way), min(speed_m_s, self._speed_limit_m_s)
         self._until_s = self._now_s + for_s if way else -math.inf
 
@@ -129,8 +141,12 @@ class DifferentialDriver:
         else:
             self._place = last_visible(self._free, self._place, place)
             self._wheels = Wheels(0.0, wheels.turning_rad_s)
-        x, y = self._known[0] + step[0], self._known[1] + step[1]
-        said = self._place if self._localisation is None else self._localisation.pose(self._place, now_s + TICK_S)
+        self._known = self._known[0] + step[0], self._known[1] + step[1]
+        self._take_pose(now_s + TICK_S)
+
+    def _take_pose(self, time_s: float) -> None:
+        x, y = self._known
+        said = self._place if self._localisation is None else self._localisation.pose(self._place, time_s)
         self._known = x + STEADY * (said[0] - x), y + STEADY * (said[1] - y)
 
     def _decide(self, now_s: float) -> Wheels:

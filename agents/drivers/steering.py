@@ -82,13 +82,15 @@ def foresee(
         tick_s: length of a tick.
         limits: of the body.
     """
-    x, y = here
-    for wanted in decided:
-        wheels = wheels.approach(wanted, tick_s, limits)
-        heading_rad += tick_s * wheels.turning_rad_s
-        forth_m = tick_s * wheels.speed_m_s
-        x, y = x + forth_m * math.cos(heading_rad), y + forth_m * math.sin(heading_rad)
-    return (x, y), heading_rad, wheels
+    (x, y), speed, turning = here, wheels.speed_m_s, wheels.turning_rad_s
+    gain, turn_gain = tick_s * limits.gain_m_s2, tick_s * limits.turn_gain_rad_s2
+    for wanted in decided:  # as `Wheels.approach` does, in a quarter of the time
+        more, faster = wanted.speed_m_s - speed, wanted.turning_rad_s - turning
+        speed += gain if more > gain else -gain if more < -gain else more
+        turning += turn_gain if faster > turn_gain else -turn_gain if faster < -turn_gain else faster
+        heading_rad += tick_s * turning
+        x, y = x + tick_s * speed * math.cos(heading_rad), y + tick_s * speed * math.sin(heading_rad)
+    return (x, y), heading_rad, Wheels(speed, turning)
 
 
 def steer(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import struct
 from typing import Final
 
 import numpy as np
@@ -25,9 +26,14 @@ _QUARTER: Final = 4
 OUTWARDS: Final = 1.0 / math.cos(0.25 * np.pi / _QUARTER)
 """A polygon with so many sides lies around the unit circle if its corners are at this distance."""
 
-_ANGLES = np.linspace(-0.5 * np.pi, 0.5 * np.pi, 2 * _QUARTER + 1)
-_FRONT = np.column_stack([np.cos(_ANGLES), np.sin(_ANGLES)]) * OUTWARDS
-"""Corners of a polygon around the front half of the unit disc; it is driving along x."""
+_FRONT: Final = [
+    (OUTWARDS * math.sin(turn), -OUTWARDS * math.cos(turn))
+    for turn in np.linspace(0.0, np.pi, 2 * _QUARTER + 1).tolist()
+]
+"""Corners of a polygon around the front half of the unit disc, from right to left; it is driving along x."""
+
+_POLYGON: Final = struct.Struct(f"<BIII{2 * len(_FRONT) + 6}d")
+"""Well-known binary of a polygon with two corners more. Shapely takes four times as long to make one of an array."""
 
 
 def ahead(place: Point, velocity: Point, for_s: float, apart_m: float) -> shapely.Geometry:
@@ -44,9 +50,12 @@ def ahead(place: Point, velocity: Point, for_s: float, apart_m: float) -> shapel
     """
     speed_m_s = math.hypot(*velocity)
     u, v = velocity[0] / speed_m_s, velocity[1] / speed_m_s
-    front = apart_m * _FRONT @ np.array([(u, v), (-v, u)])
-    end = np.array((speed_m_s * for_s * u, speed_m_s * for_s * v))
-    return shapely.LineString(np.concatenate([front, front + end]) + place).convex_hull
+    (x, y), length_m = place, speed_m_s * for_s
+    right, left = (0.0, apart_m * _FRONT[0][1]), (0.0, apart_m * _FRONT[-1][1])
+    ring = (right, *[(length_m + apart_m * forth, apart_m * aside) for forth, aside in _FRONT], left, right)
+    numbers = [number for forth, aside in ring for number in (x + forth * u - aside * v, y + forth * v + aside * u)]
+    polygon: shapely.Geometry = shapely.from_wkb(_POLYGON.pack(1, 3, 1, len(ring), *numbers))
+    return polygon
 
 
 class AgentReach:
@@ -70,9 +79,7 @@ class AgentReach:
 
     def may_reach(self, shape: shapely.Geometry | Point, until_s: float, now_s: float, reach_m: float = 0.0) -> bool:
         """Whether the agent can get within reach of a shape or place by some time if there are no walls."""
-        # What was known before is still true, and saves a look at what is known now.
-        if self._known is None or (self._known[1] < now_s and self._may_be_near(shape, until_s, reach_m)):
-            self._known = self._agent.where(now_s)
+        self._known = self._agent.where(now_s)
         return self._known is not None and self._may_be_near(shape, until_s, reach_m)
 
     def _may_be_near(self, shape: shapely.Geometry | Point, until_s: float, reach_m: float) -> bool:

@@ -31,6 +31,8 @@ class Braking:
         self._speed_m_s, self._kept_s = speed_m_s, brakes_s + REMEMBERS_S
         self._told = deque([(0.0, 0.0)])
         """Speeds, each with the time from which on another one was told; the last one is still in force."""
+        self._fastest = (math.nan, 0.0)
+        """The last question to :meth:`fastest_m_s`, and its answer: a robot tries many speeds in each step."""
 
     def tell(self, speed_m_s: float, now_s: float) -> None:
         """Note what the body is told."""
@@ -38,13 +40,16 @@ class Braking:
             return
         self._told[-1] = self._told[-1][0], now_s
         self._told.append((speed_m_s, now_s))
+        self._fastest = (math.nan, 0.0)
         while self._told[0][1] < now_s - self._kept_s:
             self._told.popleft()
 
     def fastest_m_s(self, since_s: float) -> float:
         """The greatest speed that the body can have from some time until now. O(n) for what it was told lately."""
-        *before, (speed_m_s, _) = self._told
-        return max([speed_m_s, *(self._left_m_s(*told, since_s) for told in before)])
+        if since_s != self._fastest[0]:
+            *before, (speed_m_s, _) = self._told
+            self._fastest = since_s, max([speed_m_s] + [self._left_m_s(*told, since_s) for told in before])
+        return self._fastest[1]
 
     def driven_m(self, since_s: float, now_s: float) -> float:
         """How far, at most, the body has got since some time."""

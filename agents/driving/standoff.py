@@ -60,7 +60,7 @@ class Standoff:
             stands: whether it stands.
             patient: whether it can hand back its way, and so gets another without everybody holding.
         """
-        if not (waits or (stands and self._bars(position) and self._is_beside(position, now_s))):
+        if not (waits or (stands and self._is_beside(position, now_s) and self._bars(position))):
             if not (patient and stands and now_s <= self._hindered_s + PATIENCE_S):  # it may wait for its next way
                 self._met_s = math.inf
             return False

@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from typing import Final
 
 import numpy as np
+from scipy.spatial.distance import cdist
 
 from agents.foresight.constants import FORESIGHT_COSTS, Urgency
 from agents.foresight.network import StopNetwork
@@ -92,7 +93,7 @@ class Outlook:
         """
         hidden = ~np.asarray(self.reaches[chain].any(axis=0))[self._which]
         due = np.arange(len(hidden)), np.maximum(hidden.argmax(axis=1), FORESIGHT_COSTS.lag_from)
-        legs_s = np.linalg.norm(self._places[:, None] - self._walks[due], axis=2) / self._speed_m_s
+        legs_s = (cdist(self._places, self._walks[due]) / self._speed_m_s).astype(np.float32)
         legs_s[~self._near[:, self._which[due]]] = np.inf
         have_s = self._due_s[due] + FORESIGHT_COSTS.set_off_m / self._speed_m_s
         lags_s = [np.clip(least_sums(np.sqrt(own), legs_s) - have_s, 0.0, NEVER_S) for own in costs_s2]

@@ -93,7 +93,7 @@ class MoveScene:
         """Some orders in which the robots that take part could make chains; the relays keep their order in all."""
         team, geodesics = self.team, self.model.graph.geodesics
         ends = (geodesics.nearest(end) for end in (self.model.base, self.soon.middle))
-        from_base_m, to_aim_m = (geodesics.lengths(end, team.positions) for end in ends)
+        from_base_m, to_aim_m = (np.array([geodesics.length(end, robot) for robot in team.positions]) for end in ends)
         spare = np.array([row not in team.relays for row in range(len(team.positions))])
         most = self.target.chains * int(self.network.relays.max()) + FORESIGHT_COSTS.more_robots
         rows = np.lexsort((to_aim_m, spare))[: max(most, len(team.relays) + 1)]

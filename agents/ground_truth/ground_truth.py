@@ -9,6 +9,7 @@ from agents.bodies.tracked_agent import TrackedAgent
 from agents.driver import CLEARANCE_M, DiscDriver
 from agents.drivers.differential import DifferentialDriver
 from agents.drivers.localisation import Localisation
+from agents.ground_truth.person_ranges import PersonRanges
 from agents.ground_truth.teammate_ranges import TeammateRanges
 from agents.mind import Part
 from agents.mission import Mission, Replay
@@ -65,6 +66,9 @@ class GroundTruth:
             walker = TrackedAgent(mission, space.free, space.geodesics, routine, passing, now_s)
         return [walker] if mission.announces else [walker, Transponder(mission, self.floor)]
 
-    def teammate_ranges(self, mission: Mission, name: str, ranger: Ranger) -> Part:
-        """The part that plays a voter's radio when it ranges team members. It has to come just before the ranger."""
-        return TeammateRanges(ranger, Transponder(mission, self.floor, name), name)
+    def radio(self, mission: Mission, name: str, ranger: Ranger) -> list[Part]:
+        """The parts that play a voter's ranging radio. They have to come just before the ranger."""
+        return [
+            TeammateRanges(ranger, Transponder(mission, self.floor, name), name),
+            PersonRanges(ranger, Transponder(mission, self.floor, asker=name), name),
+        ]

@@ -20,20 +20,22 @@ from typing import Final, Literal
 from msgspec import structs
 
 from agents.leading.agent_in_way import find_obstacle, is_in_way
-from agents.leading.dispatcher import Dispatcher, allow_for_s
+from agents.leading.dispatcher import Dispatcher
 from agents.leading.earlier_plans import EarlierPlans
 from agents.leading.lost_robots import LostRobots
 from agents.leading.node_drops import NodeDrops
 from agents.leading.operator_desk import HOLD, OperatorDesk
 from agents.leading.orders import changes_topology, first_order, is_decision, renew
+from agents.leading.plan_timer import PlanTimer
 from agents.leading.request_maker import RequestMaker
 from agents.leading.roll_call import RollCall
 from agents.leading.setbacks import Setbacks
 from agents.mission import Mission
 from agents.planner.result import PlanResult
+from agents.policies.loading import OWN_POLICY, policy_of
 from agents.policies.request import PlanMemory, PlanRequest
 from agents.records import Advance, Decision, LogLine, Ordered, Planned
-from agents.rhythm import EARLY_S, Rhythm
+from agents.rhythm import EARLY_S
 from agents.role import Effect, JobDone, Publish, Record
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
@@ -125,13 +127,12 @@ class LeaderTerm:
         self._roll = RollCall(robots, allegiance.name, reports, body, self._dispatcher)
         self._goal: object = None
         """Goal of the agent at the last check."""
-        self._replanning = Rhythm(mission.planning_period_s, now_s)
+        skips = policy_of(mission).policy == OWN_POLICY
+        self._timer = PlanTimer(mission.planning_period_s, mission.agent_speed_m_s, now_s, skips=skips)
         self._order_at_s, self._ordered_s = now_s, -math.inf
         self._advance: Advance | None = None
         """Progress as last recorded."""
         self._planning, self._urgent = False, True
-        self._slow_s, self._rests_until_s = 0.0, now_s
-        """By how much the last plan took too long, and until when only urgent ones follow."""
         self._given_up = False
         """Whether a robot has given up its way since the last motion: the agent may be in it."""
         self._setbacks = Setbacks()
@@ -142,7 +143,7 @@ class LeaderTerm:
     @property
     def next_s(self) -> float:
         """When the term needs attention next."""
-        return min(self._replanning.next_s, self._order_at_s, self._setbacks.next_s)
+        return min(self._timer.next_s, self._order_at_s, self._setbacks.next_s)
 
     @property
     def aside(self) -> Mapping[str, Point]:
@@ -188,12 +189,13 @@ class LeaderTerm:
         for text in self._dispatcher.reports:
             self._log("warning", text)
         self._dispatcher.reports.clear()
-        forgotten, awaited = self._dispatcher.forgotten, self._dispatcher.awaited and now_s >= self._rests_until_s
+        forgotten = self._dispatcher.forgotten
+        awaited = self._dispatcher.awaited and self._timer.may_hurry(now_s, joins=bool(self._dispatcher.newcomers))
         self._urgent, self._given_up = self._urgent or forgotten or awaited, self._given_up or forgotten
         self._dispatcher.forgotten = self._dispatcher.awaited = False
         # The motion that is being planned begins at the end of what is released now.
         if not self._planning and self._is_known():
-            self._dispatcher.release(now_s, self._slow_s)
+            self._dispatcher.release(now_s, self._timer.slow_s)
         if self._dispatcher.news:
             self._order_at_s = min(self._order_at_s, max(now_s, self._ordered_s + PACE_S))
 
@@ -220,8 +222,12 @@ class LeaderTerm:
     def draft(self, now_s: float, *, busy: bool) -> PlanRequest | None:
         """The request to prepare an auction with, as :meth:`ask` would give it. The team drives on meanwhile."""
         self._urgent = self._setbacks.due(now_s) or self._urgent
-        due = (self._replanning.due(now_s) and now_s >= self._rests_until_s) or self._urgent
+        due = (self._timer.begins_period(now_s) and self._has_changed(now_s)) or self._urgent
         return self._request(now_s) if due and not busy else None
+
+    def _has_changed(self, now_s: float) -> bool:
+        driving = any(state.mode != "arrived" for state in self._roll.states.values())
+        return self._stands or self._timer.has_changed(self._requests.tracker.glance(now_s), now_s, driving=driving)
 
     def ask_now(self, now_s: float) -> PlanRequest | None:
         """The request to plan after the auction, with the positions of now."""
@@ -243,6 +249,7 @@ class LeaderTerm:
         self._urgent = onset is None
         if onset is None:
             return None
+        self._timer.note_request(self._requests.tracker.glance(now_s), now_s)
         previous, in_way = self._plan, None
         self._given_up = self._given_up and self._stands
         if self._given_up and person is not None and person.position is not None:
@@ -269,8 +276,8 @@ class LeaderTerm:
     def take(self, done: JobDone, now_s: float) -> None:
         """Act on the result of a planning job: decide, or propose another tree, and order the motion."""
         self._planning = False
-        self._slow_s = allow_for_s(done.duration_s)
-        self._rests_until_s = now_s + 2.0 * self._slow_s
+        if slow := self._timer.note_result(done.duration_s, now_s):
+            self._complain("warning", "the leader plans less often: ", slow)
         self._complain("error", "planning failed, so the last deployment stays in force: ", done.failure)
         if not done.failure:
             result: PlanResult = done.result

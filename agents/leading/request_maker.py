@@ -12,7 +12,7 @@ from agents.mission_links import planned_links
 from agents.policies.request import PlanRequest
 from agents.records import LogLine
 from agents.role import Effect, Record
-from agents.targets.target import Target
+from agents.targets.target import Glance, Target
 from agents.team.link_watch import LinkWatch
 from agents.wording import describe_place
 from planning.links.link_model import LinkModel
@@ -25,6 +25,9 @@ class Tracker(Protocol):
 
     def goal(self) -> object:
         """A value that changes when the person announces another goal."""
+
+    def glance(self, now_s: float) -> Glance | None:
+        """Roughly where the person is; None if nobody knows."""
 
     def target(self, now_s: float) -> Target | None:
         """The person now; None if there is nothing to plan for yet."""

@@ -13,7 +13,7 @@ from agents.policies.site import Site
 
 SOCKET: Final = Socket(
     {"convoy": "agents.policies.convoy:Convoy", "thesis": "agents.policies.thesis:ThesisPolicy"},
-    "docs/planning.md says what a policy does",
+    "docs/policies.md says what a policy does",
     (FORESIGHT,),
 )
 

@@ -1,4 +1,4 @@
-"""Writes a rerun file continuously: single values at once, columns in bulk every half second."""
+"""Writes a rerun file continuously: single values at once, columns in bulk."""
 
 from __future__ import annotations
 
@@ -10,13 +10,16 @@ import numpy as np
 import rerun as rr
 import rerun.blueprint as rrb
 
-from agents.recording.recorder_columns import Columns
+from agents.recording.recorder_columns import Columns, journal_columns
 from agents.recording.recorder_layout import TIMELINE
 
 APPLICATION: Final = "sightline"
 
 FLUSH_PERIOD_S: Final = 0.5
 """Wall time. A killed process loses its tracks of about this time; decisions and log lines are written at once."""
+
+DRAW_PERIOD_S: Final = 2.0
+"""The same for the drawings in a file. A write costs the same for few rows as for many, and a peer has a dozen."""
 
 
 class Served(NamedTuple):
@@ -57,7 +60,8 @@ class RecordingFile:
         """Whether the file is still open for writing."""
         self._now_ns = 0
         self._rows: dict[tuple[str, Columns], list[tuple[int, Any]]] = {}
-        self._flushed_at = time.monotonic()
+        self._flushed_at = self._drawn_at = time.monotonic()
+        self._draw_period_s = DRAW_PERIOD_S if isinstance(file, Path) else FLUSH_PERIOD_S
 
     def set_time(self, now_ns: int) -> None:
         """Set the mission time of the following entries."""
@@ -81,9 +85,12 @@ class RecordingFile:
         """Write the gathered rows, if it is time or ``now`` is set."""
         if not now and time.monotonic() - self._flushed_at < FLUSH_PERIOD_S:
             return
+        draws = now or time.monotonic() - self._drawn_at >= self._draw_period_s
         for entity, columns in list(self._rows):
-            self.write(entity, columns)
+            if draws or columns is journal_columns:
+                self.write(entity, columns)
         self._flushed_at = time.monotonic()
+        self._drawn_at = self._flushed_at if draws else self._drawn_at
 
     def write(self, entity: str, columns: Columns) -> None:
         """Write the rows of one kind that have been gathered; there must be some."""

@@ -49,14 +49,14 @@ def range_to_wire(record: TimedRange) -> SharedRange:
     bound_m = max(record.bound_m) if isinstance(record.bound_m, tuple) else record.bound_m
     return SharedRange(
         owner=owner, start=start, number=record.number, time_s=record.time_s, anchor=record.anchor,
-        range_m=record.range_m, bound_m=bound_m, checks=checks_to_wire(record.checks),
+        range_m=record.range_m, bound_m=bound_m, checks=checks_to_wire(record.checks), spare=record.spare,
     )  # fmt: skip
 
 
 @lru_cache(maxsize=256)  # messages repeat the last ranges, and all peers of a simulation hear them
 def _range_of(said: SharedRange) -> TimedRange:
     source, checks = source_of(said.owner, said.start), checks_of(said.checks)
-    return TimedRange(source, said.number, said.time_s, said.anchor, said.range_m, said.bound_m, checks)
+    return TimedRange(source, said.number, said.time_s, said.anchor, said.range_m, said.bound_m, checks, said.spare)
 
 
 def digest_to_wire(digest: Digest) -> RangeDigest:

@@ -11,6 +11,9 @@ by this distance. Answers later than :data:`LATE_S` are worth little and ignored
 
 An asker that does not know exactly where it is widens the bound by its pose error, too.
 
+In virtual time the built-in radio reads the distance off the true world (:mod:`agents.ground_truth.person_ranges`). A
+question is sent only during a fault of the person's process or link.
+
 With each question the built-in radio also ranges a team member (:mod:`agents.sensing.radio_checks`). What that tells of
 its errors goes with the next range.
 
@@ -29,7 +32,7 @@ from typing import TYPE_CHECKING, Final
 from agents.mission import Mission
 from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Event, Heard, Publish, Ranged, Woken
-from agents.sensing.shared_estimate import SharedEstimate
+from agents.sensing.shared_estimate import MOST_CHECKS, SharedEstimate
 from estimation.measurements.learned_bounds import Check
 from planning.environment import Environment
 from planning.radio.reach import nominal_reach_m
@@ -41,11 +44,12 @@ if TYPE_CHECKING:
 LATE_S: Final = 0.3
 """Later answers are ignored."""
 
+AHEAD: Final = 0.25
+"""All peers range at the same moments, so that their ranges enter the set as one batch. These moments are this share of
+a period before its multiples, at some of which the leader plans."""
+
 MOST_OPEN: Final = 8
 """Most questions that wait for an answer."""
-
-MOST_CHECKS: Final = 8
-"""Most ranges to team members that go with one to the agent: the last ones."""
 
 
 class Ranger:
@@ -73,8 +77,9 @@ class Ranger:
         self._pose_error_m = mission.pose_error_m
         self._estimate = estimate
         period_s = 1.0 / mission.ranging.rate_hz
-        names = [entry.name for entry in mission.roster]
-        self._asking = Rhythm(period_s, period_s * (names.index(name) / len(names) - 1.0))
+        self._asking = Rhythm(period_s, -AHEAD * period_s)
+        self._reading: tuple[float | None] | None = None
+        """The range that the built-in radio has just read without the bus, if it has tried."""
         self._is_answered = mission.agent_simulated
         """Whether there is an agent's process, which plays the built-in radio."""
         self._asked = 0
@@ -94,9 +99,13 @@ class Ranger:
             case Ranged(anchor, range_m, bound_m):
                 return self._share(anchor, range_m, bound_m, self._real, now_s, LATE_S)
             case Woken(position, lost) if self._is_answered and self._asking.due(now_s):
+                reading, self._reading = self._reading, None
                 if lost:
                     return ()  # a range from an unknown place tells nothing
-                return (self._ask(position, now_s),)
+                if reading is None:
+                    return (self._ask(position, now_s),)
+                if reading[0] is not None:
+                    return self._share(position, reading[0], self._ranging.bound_m, self._simulated, now_s, 0.0)
             case Heard(address, envelope) if isinstance(envelope.body, RangeReply):
                 if address.speaker == self._agent and envelope.body.asker == self._name:
                     return self._take(envelope.body, now_s)
@@ -106,6 +115,10 @@ class Ranger:
         """The team member that the built-in radio is to range with the question that is due; None if none is."""
         is_due = now_s >= self.next_s - EARLY_S
         return self._checks.next_member() if self._checks is not None and is_due else None
+
+    def take_reading(self, range_m: float | None) -> None:
+        """Take the built-in radio's range to the person, metres, in place of the next question; None: silence."""
+        self._reading = (range_m,)
 
     def take_check(self, other: str, anchor: Point, range_m: float | None) -> None:
         """Take the built-in radio's range from ``anchor`` to a team member, metres; None: there was no answer."""
@@ -146,15 +159,16 @@ class Transponder:
         mission: bound, noise and faults of the ranges, and the seed of the noise.
         environment: the true floor. Its walls stop ranges, and its unexplored space does not.
         owner: whose radio it is; the agent's if empty.
+        asker: the only peer that it answers, so that each has noise of its own; empty if it answers all.
     """
 
     hears = frozenset({"range_request"})
 
-    def __init__(self, mission: Mission, environment: Environment, owner: str = "") -> None:
+    def __init__(self, mission: Mission, environment: Environment, owner: str = "", *, asker: str = "") -> None:
         self._ranging = mission.ranging
         self._environment = environment.unwalled or environment
         self._reach_m = nominal_reach_m(mission.radio)
-        self._noise = Random(f"{mission.seed}/{owner}/ranging" if owner else f"{mission.seed}/ranging")
+        self._noise = Random(f"{mission.seed}/{owner}/ranging" if owner else f"{mission.seed}/ranging{asker}")
         self._own_bias_m = 0.0 if owner else mission.ranging.simulated.bias_m.get(mission.tracked_agent.name, 0.0)
         self._waiting: dict[str, RangeRequest] = {}
         """The last question of each peer, until the next wake-up tells where the body is."""
@@ -179,7 +193,7 @@ class Transponder:
         """What the radio of an asker at ``anchor`` reads of one at ``position``, metres; None: it gets no answer."""
         if not self._answers(anchor, position):
             return None
-        return self._reply(asker, RangeRequest(position=anchor, correlation="check"), position).range_m
+        return self._measure_m(asker, anchor, position)
 
     def _answers(self, anchor: Point, position: Point) -> bool:
         if math.dist(anchor, position) > self._reach_m:
@@ -187,12 +201,15 @@ class Transponder:
         return self._ranging.simulated.through_walls or self._environment.line_of_sight(anchor, position)
 
     def _reply(self, asker: str, request: RangeRequest, position: Point) -> RangeReply:
+        range_m = self._measure_m(asker, request.position, position)
+        return RangeReply(asker=asker, correlation=request.correlation, range_m=range_m, bound_m=self._ranging.bound_m)
+
+    def _measure_m(self, asker: str, anchor: Point, position: Point) -> float:
         faults = self._ranging.simulated
         error_m = self._ranging.noise_m * (2.0 * self._noise.random() - 1.0)
         error_m += faults.bias_m.get(asker, 0.0) + self._own_bias_m
-        if faults.wall_m and not self._environment.line_of_sight(request.position, position):
+        if faults.wall_m and not self._environment.line_of_sight(anchor, position):
             error_m += faults.wall_m
         if faults.outliers and self._noise.random() < faults.outliers:
             error_m += faults.outlier_m
-        range_m = max(0.0, faults.scale.get(asker, 1.0) * math.dist(request.position, position) + error_m)
-        return RangeReply(asker=asker, correlation=request.correlation, range_m=range_m, bound_m=self._ranging.bound_m)
+        return max(0.0, faults.scale.get(asker, 1.0) * math.dist(anchor, position) + error_m)

@@ -13,16 +13,17 @@ from __future__ import annotations
 
 import math
 from collections import deque
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from typing import Final
 
 from agents.mission import Mission
 from agents.records import Estimate, LogLine
-from agents.rhythm import Rhythm
+from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Event, Heard, Publish, Record, Woken
 from agents.sensing.latest_ranges import Gap, LatestRanges, Receding, read_latest, read_least, read_receding
 from agents.sensing.radio_findings import findings
+from agents.sensing.range_batches import RangeBatches
 from agents.sensing.range_message import (
     MOST_RANGES,
     MOST_SOURCES,
@@ -32,10 +33,11 @@ from agents.sensing.range_message import (
     range_to_wire,
     source_of,
 )
+from agents.sensing.range_turns import RangeTurns
 from agents.sensing.sighted_set import AgentSight, SightedSet
 from agents.sensing.target_set import TargetSet
 from agents.sensing.walked_region import WalkedRegion
-from estimation.measurements.learned_bounds import Check
+from estimation.measurements.learned_bounds import Check, LearnedBounds
 from estimation.measurements.range_log import TimedRange
 from estimation.measurements.shared_ranges import SharedRanges
 from protocol.messages import Point, RangeBase, RangeDigest, Ranges
@@ -44,22 +46,15 @@ from protocol.shared_estimate import BASE, Debts
 DIGEST_S: Final = 1.0
 """Time between two digests."""
 
+CALM_DIGEST_S: Final = 2.5
+"""While no messages get lost and a peer knows of no range that it lacks, only programs that watch get each digest. The
+other peers get one after so long."""
+
 RECORD_S: Final = 0.5
 """Period at which each peer records its set."""
 
 FLIGHT_S: Final = 0.3
 """Ranges younger than this at the time of a digest may still have been on their way to its sender."""
-
-SETTLING_S: Final = 0.1
-"""Ranges of this age are taken into the set at the next moment. Those before them have mostly come by then. To wait
-until somebody asks for the set would cost as much, but all at once, while others wait for this peer's word."""
-
-AT_ONCE: Final = 2
-"""Ranges taken into the set at one moment, unless somebody asks for it. Among many walls, and on a busy host, each can
-take a tenth of a second, and votes have to be answered meanwhile."""
-
-BREATH_S: Final = 0.02
-"""If more are left, it goes on so much later."""
 
 KEPT_S: Final = 3.0
 """Ranges stay in the log at least so long, even if everybody has them, for comparisons between peers."""
@@ -70,6 +65,9 @@ SETTLED_S: Final = 2.0
 HORIZON_S: Final = 30.0
 """A peer waits so long for missing ranges, and keeps ranges so long for peers that lack them. A peer that was away for
 longer receives a base."""
+
+MOST_CHECKS: Final = 8
+"""Most ranges to team members that go with one to the person: the last ones."""
 
 REPEATED: Final = 3
 """Number of last ranges in each message with a new one: a lost range makes the set larger until the next digest."""
@@ -85,11 +83,20 @@ class SharedEstimate:
         sight: of the map.
         begun_s: mission time when its process began. Records are due from then on: processes begin one after the other,
             and each takes some 20 ms to work out the set, so together they would keep one another from their bodies.
+        is_calm: tells at a mission time whether messages have lately all arrived.
     """
 
     hears = frozenset({"ranges", "range_digest", "range_base"})
 
-    def __init__(self, mission: Mission, name: str, incarnation: int, sight: AgentSight, begun_s: float = 0.0) -> None:
+    def __init__(
+        self,
+        mission: Mission,
+        name: str,
+        incarnation: int,
+        sight: AgentSight,
+        begun_s: float = 0.0,
+        is_calm: Callable[[float], bool] = lambda _: False,
+    ) -> None:
         self._name, self._speaks_for_all = name, name == mission.base_station.name
         self._reported: set[str] = set()
         self._checks: tuple[Check, ...] = ()
@@ -105,23 +112,23 @@ class SharedEstimate:
             take=SightedSet.take,
             source=source_of(name, incarnation),
         )
+        self._batches = RangeBatches(self._ranges, 1.0 / mission.ranging.rate_hz, mission.agent_speed_m_s)
+        self._turns = RangeTurns(name, 1.0 / mission.ranging.rate_hz, mission.pose_error_m)
         self._voters = frozenset(voters)
         others = [voter for voter in voters if voter != name]
         self._debts = Debts(others, f"{mission.seed}/{name}/{incarnation}/turns")
         share = voters.index(name) / len(voters)
         self._digest = Rhythm(DIGEST_S, DIGEST_S * (share - 1.0))
+        self._is_calm, self._digested_s = is_calm, -math.inf
         self._joining, self._asks_s = True, math.inf
         """Whether it has yet to hear a digest of another peer; when to send a digest out of turn."""
         self._recording = Rhythm(RECORD_S, begun_s)
         self.recorded: TargetSet | None = None
         """The set as it was last recorded; readers that need no newer one save the work."""
-        self._goes_on_s = math.inf
         self._own: deque[TimedRange] = deque(maxlen=REPEATED)
         self._ages_s: deque[float] = deque(maxlen=2)
         self.newest_s = -math.inf
         """Time of the newest range that it knows."""
-        self._ranged_s: dict[str, float] = {}
-        """When each peer had its newest range."""
         self._said_s = -math.inf
         self._asks = mission.agent_simulated
         self._unseen_s = 2.0 / mission.ranging.rate_hz
@@ -133,34 +140,35 @@ class SharedEstimate:
         next_s, debts_s, recording_s = self._digest.next_s, self._debts.next_s, self._recording.next_s
         if self._asks_s < next_s:  # after every message: comparing takes a quarter of the time of `min`
             next_s = self._asks_s
-        if self._goes_on_s < next_s:
-            next_s = self._goes_on_s
+        if self._batches.next_s < next_s:
+            next_s = self._batches.next_s
         if debts_s < next_s:
             next_s = debts_s
         return recording_s if recording_s < next_s else next_s
 
-    def handle(self, event: Event, now_s: float) -> Iterator[Effect]:
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take in the others' messages; send answers, digests and records that are due."""
-        match event:
-            case Woken():
-                if self._digest.due(now_s) or now_s >= self._asks_s:
-                    self._asks_s = math.inf
-                    yield from self._sum_up(now_s)
-                yield from self._answer(now_s)
-                is_settled = self._ranges.follow(now_s - SETTLING_S, AT_ONCE)
-                self._goes_on_s = math.inf if is_settled else now_s + BREATH_S
-                if is_settled and self._recording.due(now_s) and (target := self.target(now_s)) is not None:
-                    self.recorded = target
-                    yield Record(self._describe(target, now_s))
-                    yield from self._report_radios(now_s)
-            case Heard(address, envelope):
-                match envelope.body:
-                    case Ranges():
-                        self._receive(envelope.body, now_s)
-                    case RangeDigest():
-                        self._compare(address.speaker, envelope.incarnation, envelope.body, now_s)
-                    case RangeBase():
-                        self._adopt(envelope.body, now_s)
+        if isinstance(event, Heard):
+            body = event.envelope.body
+            if isinstance(body, Ranges):
+                self._receive(body, now_s)
+            elif isinstance(body, RangeDigest):
+                self._compare(event.address.speaker, event.envelope.incarnation, body, now_s)
+            elif isinstance(body, RangeBase):
+                self._adopt(body, now_s)
+        elif isinstance(event, Woken) and now_s >= self.next_s - EARLY_S:
+            return self._work(now_s)
+        return ()
+
+    def _work(self, now_s: float) -> Iterator[Effect]:
+        self._batches.take(now_s)
+        if self._digest.due(now_s) or now_s >= self._asks_s:
+            yield from self._sum_up(now_s)
+        yield from self._answer(now_s)
+        if self._recording.due(now_s) and (target := self.target(now_s)) is not None:
+            self.recorded = target
+            yield Record(self._describe(target, now_s))
+            yield from self._report_radios()
 
     def record_from(self, time_s: float) -> None:
         """Record the set then and every :data:`RECORD_S` from then on, in place of when the process began.
@@ -170,8 +178,8 @@ class SharedEstimate:
         self._recording = Rhythm(RECORD_S, time_s)
 
     def checked(self, checks: Iterable[Check]) -> None:
-        """Note what this peer's radio has read to known places. It goes with the next range."""
-        self._checks = tuple(checks)
+        """Note what this peer's radio has read to known places. It goes with the next range that is not spare."""
+        self._checks = (*self._checks, *checks)[-MOST_CHECKS:]
 
     def measured(
         self, anchor: Point, range_m: float, bound_m: float, now_s: float, age_s: float = 0.0
@@ -189,26 +197,35 @@ class SharedEstimate:
             self._refused += 1
             return ()
         self._said_s = max(now_s, self._said_s)
-        self._own.append(self._ranges.record(self._said_s, anchor, range_m, bound_m, self._checks))
+        spare = self._turns.is_spare(anchor, self.seen_by(now_s), self.radios, now_s)
+        checks, self._checks = ((), self._checks) if spare else (self._checks, ())
+        self._own.append(self._ranges.record(self._said_s, anchor, range_m, bound_m, checks, spare=spare))
         self._ages_s.append(age_s)
-        self._checks = ()
         self.newest_s = max(self.newest_s, self._said_s)
-        self._ranged_s[self._name] = self._said_s
+        self._batches.note(self._name, self._said_s, now_s)
         return (Publish(Ranges(ranges=tuple(map(range_to_wire, self._own)))),)
+
+    @property
+    def radios(self) -> LearnedBounds:
+        """What the ranges in the snapshot tell of the radios."""
+        return self._batches.snapshot.radios
+
+    def state_at(self, now_s: float) -> SightedSet:
+        """The snapshot (:mod:`agents.sensing.range_batches`), grown until now."""
+        return self._batches.state_at(now_s)
 
     def target(self, now_s: float) -> TargetSet | None:
         """Where the agent may be, as far as this peer knows; None before the first range."""
-        sketch = self._ranges.state_at(now_s).sketch
+        sketch = self.state_at(now_s).sketch
         return None if sketch is None else replace(sketch, time_s=now_s, newest_s=self.newest_s)
 
     def latest(self, now_s: float) -> LatestRanges:
         """The ranges of the last moments."""
-        return read_latest(self._ranges.log, self._ranges.state_at(now_s).radios, now_s)
+        return read_latest(self._ranges.log, self.radios, now_s)
 
     def where(self, now_s: float) -> tuple[WalkedRegion, float] | None:
-        """Everywhere that the agent may be now, for all that this peer knows, and the time; None before any range."""
-        region = self._ranges.state_at(now_s).where
-        return None if region is None else (region, now_s)
+        """Everywhere that the person may have been at a recent time, and that time; None before the first range."""
+        return self._batches.where(now_s)
 
     def is_out_of_sight(self, now_s: float) -> bool:
         """Whether nobody has had a range for so long that all have asked in vain, twice."""
@@ -228,7 +245,7 @@ class SharedEstimate:
         last = [*self._own][-2:]
         if len(last) < 2 or not self._sight.pose_error_m or now_s - last[0].time_s > 1.5 * self._unseen_s:
             return ()  # with exact poses the set tells as much
-        radios = self._ranges.state_at(now_s).radios
+        radios = self.radios
         return tuple(
             Gap(read_least(one, radios), one.time_s - age_s, one.time_s)
             for one, age_s in zip(last, self._ages_s, strict=True)
@@ -238,25 +255,25 @@ class SharedEstimate:
         """What this peer's last three ranges say; None unless they came in a row, and lately."""
         if len(self._own) < REPEATED or now_s - self._own[0].time_s > 2.5 * self._unseen_s:
             return None
-        return read_receding([*self._own], self._ages_s[-1], self._ranges.state_at(now_s).radios)
+        return read_receding([*self._own], self._ages_s[-1], self.radios)
 
     def seen_by(self, now_s: float) -> frozenset[str]:
         """The peers that have not asked the agent in vain twice."""
-        return frozenset(name for name, time_s in self._ranged_s.items() if now_s - time_s <= self._unseen_s)
+        return frozenset(name for name, time_s in self._batches.ranged_s.items() if now_s - time_s <= self._unseen_s)
 
     @property
     def deaf(self) -> frozenset[str]:
         """The peers that may have no radio: they have never ranged the agent, and only the built-in radio is sure."""
-        return frozenset() if self._asks else self._voters - self._ranged_s.keys()
+        return frozenset() if self._asks else self._voters - self._batches.ranged_s.keys()
 
     @property
     def ranges(self) -> SharedRanges[SightedSet]:
         """The log of ranges; read only."""
         return self._ranges
 
-    def _report_radios(self, now_s: float) -> Iterator[Effect]:
+    def _report_radios(self) -> Iterator[Effect]:
         """Say once what is wrong with this peer's radio; the base station speaks for all radios, too."""
-        for subject, text in findings(self._ranges.state_at(now_s).radios, self._name, self._speaks_for_all).items():
+        for subject, text in findings(self.radios, self._name, self._speaks_for_all).items():
             if subject not in self._reported:
                 self._reported.add(subject)
                 yield Record(LogLine(level="warning", text=text))
@@ -264,8 +281,12 @@ class SharedEstimate:
     def _sum_up(self, now_s: float) -> Iterator[Effect]:
         """Fold old ranges into the base, and publish a digest."""
         self._said_s = max(now_s, self._said_s)
-        self._ranges.fold(now_s, KEPT_S)
-        yield Publish(digest_to_wire(self._ranges.digest(self._said_s)))
+        self._ranges.fold(now_s, KEPT_S if self._batches.next_s == math.inf else KEPT_S + now_s - self._batches.time_s)
+        digest = self._ranges.digest(self._said_s)
+        asks = self._joining or self._asks_s < math.inf or any(have.beyond for have in digest.heard.values())
+        repeats = not asks and now_s < self._digested_s + CALM_DIGEST_S and self._is_calm(now_s)
+        self._asks_s, self._digested_s = math.inf, self._digested_s if repeats else now_s
+        yield Publish(digest_to_wire(digest), repeats)
 
     def _describe(self, target: TargetSet, now_s: float) -> Estimate:
         ranges = self._ranges
@@ -286,21 +307,19 @@ class SharedEstimate:
         )
 
     def _receive(self, said: Ranges, now_s: float) -> None:
-        known = set(self._ranges.log.heard)
-        fit = []
-        for said_one in said.ranges:
-            record = self._vetting.range(said_one, now_s)
-            if record is not None and (record.peer in known or len(known) < MOST_SOURCES):
-                known.add(record.peer)
-                fit.append(record)
-        self._refused += len(said.ranges) - len(fit)
-        self._debts.settle((record.peer, record.number) for record in fit)
-        for record in fit:
-            name = record.peer.rpartition(".")[0]
-            if record.time_s > self._ranged_s.get(name, -math.inf):
-                self._ranged_s[name] = record.time_s
-        if self._ranges.receive(fit, now_s):
-            self.newest_s = max(self.newest_s, *(record.time_s for record in fit))
+        log = self._ranges.log
+        for one in said.ranges:
+            source = source_of(one.owner, one.start)
+            known = log.known_of(source)
+            if known is None or one.number not in known:  # most are repetitions
+                record = self._vetting.range(one, now_s)
+                if record is None or (known is None and len(log.heard) >= MOST_SOURCES):
+                    self._refused += 1
+                    continue
+                if self._ranges.receive((record,), now_s):
+                    self.newest_s = max(self.newest_s, record.time_s)
+                    self._batches.note(one.owner, record.time_s, now_s)
+            self._debts.settle(((source, one.number),))
 
     def _compare(self, peer: str, start: int, said: RangeDigest, now_s: float) -> None:
         """Owe a peer the ranges that its digest lacks."""
@@ -328,6 +347,7 @@ class SharedEstimate:
         self._debts.settle([BASE])
         if self._ranges.adopt(base):
             self.newest_s = max(self.newest_s, base.key[0])
+            self._batches.close(now_s)
 
     def _answer(self, now_s: float) -> Iterator[Effect]:
         """Send what others lack, if it is this peer's turn."""

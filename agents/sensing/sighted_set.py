@@ -19,14 +19,14 @@ from typing import Final
 
 import numpy as np
 import shapely
-from numpy.typing import ArrayLike, NDArray
+from numpy.typing import ArrayLike
 
 from agents.mission import RangingModel
 from agents.sensing.sighting import AgentMoved, Seen, SightedState, Sighting
 from agents.sensing.target_set import TargetSet, describe
 from agents.sensing.walkable_ground import WalkableGround, outlines, widened
 from agents.sensing.walked_region import WalkedRegion, can_walk
-from agents.sensing.walls_between import Reading, cut, hidden_ground, is_open_to, sees, sees_all, surely_near_sight
+from agents.sensing.walls_between import Reading, cut, hidden_ground, is_open_to, sees, sees_all
 from estimation.exact_sets.learning_set import freed, middle_of, middle_to_begin
 from estimation.exact_sets.tight_set import TightSet
 from estimation.measurements.common_error import CommonError
@@ -34,6 +34,7 @@ from estimation.measurements.learned_bounds import ENOUGH, AnchoredRange, Learne
 from estimation.measurements.range_log import TimedRange
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.environment.piece_distance import JoinedPolygons, distances_to_view
 from planning.environment.visible_region import seen_from_near, visible_region
 from protocol.messages import Point, RangeBase
 
@@ -94,6 +95,8 @@ class AgentSight:
         self._certain = certain or environment
         self.pose_error_m = pose_error_m
         self._pitch_m = max(pose_error_m / POSES_ALIKE, LEAST_PITCH_M) if pose_error_m else 0.0
+        self._blur_m = pose_error_m + self._pitch_m * math.sqrt(0.5)
+        """How far a peer may be from its rounded pose."""
         self.room = room
         self.ground = WalkableGround(room)
         self.nothing = TightSet()
@@ -113,7 +116,7 @@ class AgentSight:
         """Set and step → the next set."""
         self.clip = lru_cache(maxsize=KEPT_WALKS)(lambda held: self.ground.clip(held.polygons))
         """Tight set → its part in free space."""
-        self._pieces = lru_cache(maxsize=KEPT_WALKS)(lambda held: self.ground.unclipped(held.polygons))
+        self._pieces = lru_cache(maxsize=KEPT_WALKS)(lambda held: self.ground.unclipped(held.corners))
         self._strides = lru_cache(maxsize=KEPT_WALKS)(self._follow)
         self.walk = lru_cache(maxsize=KEPT_WALKS)(self._walk)
         """Sighting and length → where the agent can be after a walk of at most this length from there."""
@@ -150,7 +153,7 @@ class AgentSight:
 
     def _region(self, place: Point) -> shapely.Geometry:
         region: shapely.Geometry = (
-            seen_from_near(self.environment, place, self.pose_error_m + self._pitch_m * math.sqrt(0.5))
+            seen_from_near(self.environment, place, self._blur_m)
             if self.pose_error_m
             else visible_region(self.environment, place)
         )
@@ -175,7 +178,10 @@ class AgentSight:
         if strides:
             return self.ground.walked(self._strides(seen, strides - 1), STRIDE_M)
         region = self.clip(seen.held)
-        if seen.anchor is None or np.all(self.environment.line_of_sight(seen.anchor, shapely.get_coordinates(region))):
+        if seen.anchor is None:
+            return region
+        corners = shapely.get_coordinates(region)
+        if self._distances_m(seen.anchor, (corners, np.arange(len(corners) + 1)), seen.slack_m).max() <= seen.slack_m:
             return region  # at most the narrow shadow of a pillar could be left out
         in_sight = shapely.intersection(region, widened(self.region(seen.anchor), seen.slack_m))
         return region if in_sight.is_empty else in_sight
@@ -192,19 +198,20 @@ class AgentSight:
             case Seen(anchor, read, hidden, moved_m, sight_m, walk, through_walls):
                 after = cut(before, self._certain, anchor, read, hidden, self.hidden)
                 if after.started and after.rejections == 0:
-                    pieces = after.polygons
-                    kept = np.ones(len(pieces), dtype=np.bool_)
+                    pieces = after.corners
+                    kept = np.ones(len(pieces[1]) - 1, dtype=np.bool_)
                     if not through_walls:
-                        kept, unseen = self._look(anchor, pieces, sight_m, moved_m)
+                        distances_m = self._distances_m(anchor, pieces, sight_m)
+                        kept, unseen = distances_m <= sight_m, bool(distances_m.min() > min(moved_m, sight_m))
                     if walk is not None:
-                        kept &= shapely.dwithin(self.walk(*walk), outlines(pieces), sight_m)
+                        kept &= shapely.dwithin(self.walk(*walk), outlines(after.polygons), sight_m)
                     if kept.any() and not kept.all():
                         after.keep(kept)
         return after, unseen
 
     def is_open(self, anchor: Point, held: TightSet, moved_m: float) -> bool:
         """Whether a place sees all of a set, and what is within ``moved_m`` of it."""
-        corners = np.concatenate(held.polygons)
+        corners, _ = held.corners
         free = self.room.contains(corners)
         if free.any() and is_open_to(self._certain, anchor, corners, moved_m):  # else :attr:`clip` may lie elsewhere
             return True
@@ -216,17 +223,9 @@ class AgentSight:
         """Whether a place sees all places where the filter of the common error has the agent."""
         return bool(sees(self._certain, anchor, common.outline(time_s, self.stated.speed_m_s)).all())
 
-    def _look(
-        self, anchor: Point, pieces: tuple[Floats, ...], slack_m: float, moved_m: float
-    ) -> tuple[NDArray[np.bool_], bool]:
-        """Which pieces are within ``slack_m`` of the region that the anchor sees; and if none is within ``moved_m``."""
-        if (near := surely_near_sight(self.environment, anchor, pieces, slack_m)).all():
-            return near, False
-        hidden = np.flatnonzero(~near)
-        region, around = self.region(anchor), outlines([pieces[i] for i in hidden])
-        unseen = not near.any() and not shapely.dwithin(region, around, moved_m).any()
-        near[hidden] = shapely.dwithin(region, around, slack_m)
-        return near, unseen or not near.any()
+    def _distances_m(self, anchor: Point, pieces: JoinedPolygons, slack_m: float) -> Floats:
+        """How far each piece is at least from what the anchor may see; roughly, where that is within ``slack_m``."""
+        return distances_to_view(self.environment, anchor, self._blur_m, pieces, slack_m)
 
 
 class SightedSet:

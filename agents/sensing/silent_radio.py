@@ -73,7 +73,7 @@ class SilentRadio:
         return self._failed
 
     def _judge(self, position: Point, newest_s: float, now_s: float) -> bool:
-        state = self._estimate.ranges.state_at(now_s)
+        state = self._estimate.state_at(now_s)
         if state.region is None:
             return False
         if state.radios.through_walls and not state.radios.distrusted and self._reach_m == math.inf:

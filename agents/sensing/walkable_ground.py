@@ -15,6 +15,7 @@ from numpy.typing import NDArray
 
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.environment.piece_distance import JoinedPolygons
 
 ROUNDING_M: Final = 1e-4
 """Outlines of pieces are widened by this before they are joined, so that slivers remain polygons."""
@@ -46,11 +47,11 @@ class WalkableGround:
             return shapely.Point(shapely.get_coordinates(shapely.shortest_line(self.polygon, around[0]))[0])
         return region
 
-    def unclipped(self, pieces: Sequence[Floats]) -> shapely.Geometry | None:
+    def unclipped(self, pieces: JoinedPolygons) -> JoinedPolygons | None:
         """The pieces, which hold what :meth:`clip` leaves of them, but for rounding; None if that is not sure."""
-        if not self._room.contains(np.concatenate(pieces)).any():
+        if not self._room.contains(pieces[0]).any():
             return None  # perhaps nothing is left, and the nearest place counts
-        return shapely.GeometryCollection([*_hulls(pieces)])
+        return pieces
 
     def walked(self, region: shapely.Geometry, distance_m: float) -> shapely.Geometry:
         """Everything within walking distance of a region through free space, and a little more.

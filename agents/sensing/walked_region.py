@@ -10,10 +10,13 @@ import math
 from collections.abc import Callable
 from typing import Final
 
+import numpy as np
 import shapely
 
 from agents.sensing.walkable_ground import OUTWARDS, ROUNDING_M
+from planning.arrays import Floats
 from planning.environment import Environment
+from planning.environment.piece_distance import JoinedPolygons, shortest_line
 from protocol.messages import Point
 
 SURE_M: Final = 1e-6
@@ -43,7 +46,7 @@ class WalkedRegion:
         find: Callable[[], shapely.Geometry],
         begin: Callable[[], shapely.Geometry] | None = None,
         walked_m: float = 0.0,
-        hull: shapely.Geometry | None = None,
+        hull: JoinedPolygons | None = None,
         hull_walked_m: float = 0.0,
         circle: tuple[Point, float] | None = None,
         can_walk: Callable[[Point, Point], bool] | None = None,
@@ -64,7 +67,7 @@ class WalkedRegion:
     def circle(self) -> tuple[Point, float] | None:
         """Centre and radius, metres, of a circle around the region, not the smallest one; None: not known."""
         if self._circle is None and self._hull is not None:
-            x0, y0, x1, y1 = shapely.bounds(self._hull).tolist()
+            (x0, y0), (x1, y1) = self._hull[0].min(axis=0).tolist(), self._hull[0].max(axis=0).tolist()
             radius_m = 0.5 * math.hypot(x1 - x0, y1 - y0)
             self._circle = (0.5 * (x0 + x1), 0.5 * (y0 + y1)), radius_m + self._hull_reach_m
         return self._circle
@@ -78,32 +81,39 @@ class WalkedRegion:
                 return False
             if gap_m < distance_m - radius_m - SURE_M:
                 return True
-        return self.is_within(distance_m, shapely.points(place))
+        sure = self._by_hull(distance_m, np.array([place]))
+        return self._is_within(distance_m, shapely.points(place)) if sure is None else sure
 
     def is_within(self, distance_m: float, other: shapely.Geometry) -> bool:
         """Whether any of its places is within a distance of another shape."""
-        if self._shape is None:
-            if self._hull is not None and not shapely.is_empty(other):
-                start, end = _shortest_line(self._hull, other)
-                if math.dist(start, end) > distance_m + self._hull_reach_m:
-                    return False
-                place = self._walk_towards(start, end)
-                if place is not None and math.dist(place, end) <= max(distance_m - SURE_M, 0.0):
-                    return True
-            if self._begin is not None:
-                gap_m = shapely.distance(self._begin(), other)
-                if gap_m <= max(distance_m - SURE_M, 0.0):
-                    return True
-                if gap_m > distance_m + self._reach_m:
-                    return False
+        sure = self._by_hull(distance_m, _ring_of(other))
+        return self._is_within(distance_m, other) if sure is None else sure
+
+    def _by_hull(self, distance_m: float, ring: Floats | None) -> bool | None:
+        """The same for a point or a polygon, (n, 2) float; None if the hull does not tell."""
+        if self._hull is None or ring is None:
+            return None
+        x, y, u, v = shortest_line(*self._hull, ring)
+        if math.hypot(u - x, v - y) > distance_m + self._hull_reach_m:
+            return False
+        place = self._walk_towards((x, y), (u, v))
+        return True if place is not None and math.dist(place, (u, v)) <= max(distance_m - SURE_M, 0.0) else None
+
+    def _is_within(self, distance_m: float, other: shapely.Geometry) -> bool:
+        if self._shape is None and self._begin is not None:
+            gap_m = shapely.distance(self._begin(), other)
+            if gap_m <= max(distance_m - SURE_M, 0.0):
+                return True
+            if gap_m > distance_m + self._reach_m:
+                return False
         return bool(shapely.dwithin(self.shape, other, distance_m))
 
     def shortest_line(self, other: shapely.Geometry) -> tuple[Point, Point]:
         """Ends of a short line from one of its places to another shape; as a rule the shortest one."""
-        if self._hull is not None:
-            start, end = _shortest_line(self._hull, other)
-            if (place := self._walk_towards(start, end)) is not None:
-                return place, end
+        if self._hull is not None and (ring := _ring_of(other)) is not None:
+            x, y, u, v = shortest_line(*self._hull, ring)
+            if (place := self._walk_towards((x, y), (u, v))) is not None:
+                return place, (u, v)
         return _shortest_line(self.shape if self._begin is None else self._begin(), other)
 
     def _walk_towards(self, start: Point, end: Point) -> Point | None:
@@ -113,6 +123,15 @@ class WalkedRegion:
             share = self._hull_walked_m / length_m
             end = start[0] + share * (end[0] - start[0]), start[1] + share * (end[1] - start[1])
         return end if self._can_walk is not None and self._can_walk(start, end) else None
+
+
+def _ring_of(shape: shapely.Geometry) -> Floats | None:
+    """The corners (n, 2) of a polygon without holes; None for any other shape."""
+    if not isinstance(shape, shapely.Polygon):
+        return None
+    corners: Floats = shapely.get_coordinates(shape)
+    # The last ring ends where it has begun.
+    return corners if len(corners) and corners[0].tolist() == corners[-1].tolist() else None
 
 
 def _shortest_line(one: shapely.Geometry, other: shapely.Geometry) -> tuple[Point, Point]:

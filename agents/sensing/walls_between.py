@@ -12,7 +12,7 @@ from collections.abc import Callable
 from copy import deepcopy
 from dataclasses import replace
 from functools import partial
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 import shapely
@@ -30,9 +30,6 @@ from planning.environment.open_view import is_view_open
 from planning.environment.tiles import Tile, tile_around
 from planning.environment.visible_region import visible_region
 from protocol.messages import Point
-
-MOST_PAIRS: Final = 20_000
-"""To measure between more corners takes longer than to work out the region in sight."""
 
 
 class Reading(NamedTuple):
@@ -72,19 +69,6 @@ def is_open_to(certain: Environment, anchor: Point, corners: Floats, moved_m: fl
     Then :func:`sees_all` holds of every region that has no others.
     """
     return is_view_open(*anchor, corners, moved_m + 3.0 * ROUNDING_M, certain.triangles)
-
-
-def surely_near_sight(
-    walls: Environment, anchor: Point, pieces: tuple[Floats, ...], slack_m: float
-) -> NDArray[np.bool_]:
-    """Which pieces, (n, 2) metres each, are within ``slack_m`` of what a place sees, as far as their corners tell."""
-    begins, corners = np.cumsum([0, *map(len, pieces[:-1])]), np.concatenate(pieces)
-    in_sight = np.asarray(walls.line_of_sight(anchor, corners))
-    near = np.asarray(np.logical_or.reduceat(in_sight, begins))
-    if near.all() or not 0 < in_sight.sum() * len(corners) <= MOST_PAIRS:
-        return near
-    places = corners[:, 0] + 1j * corners[:, 1]  # the others are mostly beside one in sight, in a wall
-    return np.asarray(np.logical_or.reduceat(np.abs(places[:, None] - places[in_sight]).min(axis=1) <= slack_m, begins))
 
 
 def hidden_ground(

@@ -90,8 +90,6 @@ class RangedInView:
     def __init__(self, mission: Mission, links: Environment | LinkModel, estimate: SharedEstimate) -> None:
         self._links, self._estimate = LinkModel.of(links), estimate
         self._asks = mission.agent_simulated
-        self._through_walls = mission.ranging.through_walls
-        """Whether radios are known to pass walls, as of when the region was last asked for."""
 
     @property
     def heard_s(self) -> float:
@@ -100,7 +98,6 @@ class RangedInView:
 
     def region(self, now_s: float) -> AgentRegion | None:
         """The feasible set."""
-        self._through_walls = self._estimate.ranges.state_at(now_s).radios.through_walls
         target = self._estimate.target(now_s)
         if target is None:
             return None
@@ -108,7 +105,7 @@ class RangedInView:
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:
         """By the peer's latest ranges, if walls stop its radio; otherwise by links to the whole region."""
-        if not self._through_walls:
+        if not self._estimate.radios.through_walls:
             if peer in self._estimate.seen_by(now_s):
                 return True
             if self._asks:  # only the built-in radio is always there, so that its silence says something

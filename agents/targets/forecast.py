@@ -80,7 +80,7 @@ class Forecaster:
         """The forecast for a silent agent, which somebody sees or not, at these times (t,) after the guess. O(p n)."""
         places, velocities, shares = _gather(course)
         starts = [self._geodesics.nearest(place) for place in places]
-        away_m = np.array([self._goals.lengths(start) for start in starts])
+        away_m = np.array([self._goals.lengths_again(start) for start in starts])
         errands = share_of_errands(course, self._geodesics, self._speed_m_s)
         likely = np.array([self._weigh(*one, errands) for one in zip(starts, velocities, away_m, strict=True)])
         likely *= shares[:, None]
@@ -106,7 +106,7 @@ class Forecaster:
     def of_path(self, way: Floats, times_s: Floats) -> PathForecast:
         """The forecast for an agent at the beginning of its announced way (m, 2), metres, at these times (t,)."""
         arrives_s, end = length(way) / self._speed_m_s, self._geodesics.nearest(way[-1])
-        away_m = self._goals.lengths(end)
+        away_m = self._goals.lengths_again(end)
         goals, chances = self._choose(self._weigh(end, np.zeros(2), away_m, FORECAST.errands), away_m)
         walks = self._walk(end, goals, times_s - arrives_s - REST_S)
         ends_s = arrives_s + REST_S + away_m[goals] / self._speed_m_s
@@ -124,7 +124,7 @@ class Forecaster:
         if speed_m_s == 0.0:
             return chances
         behind = self._geodesics.nearest(start - PROBE_M * velocity / speed_m_s)
-        nearer = np.clip((self._goals.lengths(behind) - away_m) / PROBE_M, -1.0, 1.0)
+        nearer = np.clip((self._goals.lengths_again(behind) - away_m) / PROBE_M, -1.0, 1.0)
         ahead = chances * np.exp(FORECAST.insistence * speed_m_s / self._speed_m_s * nearer)
         return np.asarray(FORECAST.turns * chances + (1.0 - FORECAST.turns) * ahead / ahead.sum())
 

@@ -140,6 +140,10 @@ class ParticleFilter:
         kept = np.searchsorted(total, (np.arange(PARTICLES) + 0.5) * total[-1] / PARTICLES)
         return ParticleTrack(now_s, tracks[kept, -1], velocities[kept])
 
+    def begin(self, target: TargetSet) -> ParticleTrack:
+        """The guess at the time of a feasible set if nothing else is known."""
+        return self._draw(target, PARTICLES, np.random.default_rng(abs(round(1e3 * target.time_s))))
+
     def _draw(self, target: TargetSet, number: int, chance: np.random.Generator) -> ParticleTrack:
         places = np.array(target.samples)[chance.integers(len(target.samples), size=number)]
         return ParticleTrack(target.time_s, places, self._change(np.zeros((number, 2)), chance))
@@ -163,10 +167,20 @@ class ParticleFilter:
         tracks = before.places[:, None] + times_s[:, None] * velocities[:, None]
         straight_on = self._environment.line_of_sight(before.places, tracks[:, -1])
 
-        goals = self._goals.places[chance.integers(len(self._goals.places), size=(number, GOALS))]
+        goals = chance.integers(len(self._goals.places), size=(number, GOALS))
         least = 1.0 - chance.exponential(1.0 / INSISTENCE, (number, GOALS))
         tries = GOALS * (chance.random(number) < PURPOSEFUL)
-        found = walk_on(tracks, velocities, goals, least, tries, times_s, paths.environment.triangles, paths.paths)
+        found = walk_on(
+            tracks,
+            velocities,
+            goals,
+            least,
+            tries,
+            times_s,
+            self._goals.onward,
+            paths.environment.triangles,
+            paths.paths,
+        )
         stopped = np.logical_not(found | straight_on)
         tracks[stopped] = before.places[stopped, None]
         velocities[stopped] = self._change(velocities[stopped], chance)

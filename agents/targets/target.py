@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from agents.sensing.target_set import TargetSet
 from agents.targets.track import ParticleTrack
@@ -43,3 +44,11 @@ class Target:
         if self.region is not None:
             return self.region.center
         return self.announced_path[0] if self.announced_path else None
+
+
+class Glance(NamedTuple):
+    """What a leader can tell of the person at no cost, to see whether another plan is needed."""
+
+    position: Point
+    """Roughly; metres, map frame."""
+    ranged_by: frozenset[str] = frozenset()

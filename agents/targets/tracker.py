@@ -1,7 +1,7 @@
 """The part of a peer that turns what it knows of the person into a :class:`~agents.targets.target.Target`.
 
-Every voter runs the particle filter, so a new leader begins with a track and with the person's habit. A leader advances
-the track for each plan. The others advance it once a second, from the feasible set that they have worked out anyway.
+Only the leader runs the particle filter. The other voters note where the middle of the feasible set goes, which costs
+nothing. So a new leader knows the person's habit, and begins its track with the ranges of the last second.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.target_set import TargetSet
 from agents.targets.habit import leave_footprint
 from agents.targets.particle_filter import ParticleFilter
-from agents.targets.target import Target
+from agents.targets.target import Glance, Target
 from agents.targets.track import ParticleTrack
 from agents.team.latest_reports import LatestReports
 from protocol.messages import Point
@@ -30,8 +30,8 @@ PREPARING: Final = "preparing to track"
 DRIFT_OVER_S: Final = 2.0
 """Time over which the drift of a set is measured. Its middle jumps with every range, so that less would be noise."""
 
-STANDBY_S: Final = 0.9
-"""A peer that does not plan advances its track when that is this old. The estimate hands out a second of ranges."""
+STANDBY_S: Final = 2.4
+"""A peer whose track is this old does not plan, and follows the middle of the set instead."""
 
 
 class AnnouncedTracker:
@@ -49,6 +49,11 @@ class AnnouncedTracker:
         """A value that changes when the person announces another goal, and when they are first heard."""
         intent = self._reports.intent()
         return None if intent is None else (intent.goal,)
+
+    def glance(self, now_s: float) -> Glance | None:  # noqa: ARG002 - an intent that is too old is not given out
+        """The announced position; None while the person is not heard."""
+        intent = self._reports.intent()
+        return None if intent is None else Glance(intent.position)
 
     def target(self, now_s: float) -> Target | None:
         """The person now; None if nothing is known of their path.
@@ -94,11 +99,13 @@ class RangedTracker:
         self._position: Point | None = None
         self.track: ParticleTrack | None = None
         """The latest track; None before the first range."""
+        self._standby: TargetSet | None = None
+        """The set in whose middle the track is; None while the filter makes the track."""
         self._middles: deque[tuple[float, Point]] = deque()
         """Time and middle of the sets within the last :data:`DRIFT_OVER_S`, and of the one before; oldest first."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - sets bear their own times
-        """Note where this peer is, and advance the track if no plan has done so lately."""
+        """Note where this peer is, and follow the recorded set if no plan has advanced the track lately."""
         if self._build_filter is not None:
             build, self._build_filter = self._build_filter, None
             return (Compute(PREPARING, build),)
@@ -107,12 +114,18 @@ class RangedTracker:
         elif isinstance(event, Woken):
             self._position = None if event.lost else event.position
             region = self._estimate.recorded
-            if region is not None and (self.track is None or region.time_s >= self.track.time_s + STANDBY_S):
-                self._advance(region)
+            if region is not None and region is not self._standby:
+                self._stand_by(region)
         return ()
 
     def goal(self) -> None:
         """Nothing: the person announces no goal."""
+
+    def glance(self, now_s: float) -> Glance | None:
+        """The middle of the set, and who ranges the person; None while nobody does."""
+        known, seen_by = self._estimate.where(now_s), self._estimate.seen_by(now_s)
+        circle = None if known is None or not seen_by else known[0].circle
+        return None if circle is None else Glance(circle[0], seen_by)
 
     def target(self, now_s: float) -> Target:
         """The person now. Before the first range the target has neither region nor track."""
@@ -124,19 +137,30 @@ class RangedTracker:
             name=mission.tracked_agent.name,
             region=region,
             drift_m_s=self._drift_m_s(),
-            track=None if region is None else self.track,
+            track=None if region is None or self._standby is not None else self.track,
             ranged_by=estimate.seen_by(now_s),
             without_radio=estimate.deaf,
             chains=mission.redundancy,
         )
 
+    def _stand_by(self, region: TargetSet) -> None:
+        if self._standby is not None or self.track is None or region.time_s >= self.track.time_s + STANDBY_S:
+            self._standby = region
+            self._follow(ParticleTrack(region.time_s, np.array([region.center]), np.zeros((1, 2))), region)
+
     def _advance(self, region: TargetSet) -> None:
         if self._filter is None:
             return
         estimate, time_s = self._estimate, region.time_s
-        asking = [name for name in self._mission.voters.voters if name not in estimate.seen_by(time_s) | estimate.deaf]
+        excused = estimate.seen_by(time_s) | estimate.deaf
+        asking = [name for name in self._mission.voters.voters if name not in excused]
         silent = [position for name in asking if (position := self._position_of(name)) is not None]
-        track = self._filter.follow(self.track, region, estimate.latest(time_s), np.reshape(silent, (-1, 2)))
+        before = self.track if self._standby is None else self._filter.begin(self._standby)
+        self._standby = None
+        self._follow(self._filter.follow(before, region, estimate.latest(time_s), np.reshape(silent, (-1, 2))), region)
+
+    def _follow(self, track: ParticleTrack, region: TargetSet) -> None:
+        time_s = region.time_s
         self.track = leave_footprint(self.track, track)
         self._middles.append((time_s, region.center))
         while len(self._middles) > 1 and self._middles[1][0] <= time_s - DRIFT_OVER_S:

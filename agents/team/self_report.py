@@ -14,6 +14,9 @@ from protocol.messages import Heartbeat, Intent, RoleName, State
 WAY_TOLD_S: Final = 1.0
 """How often a robot says which way it has come."""
 
+CALM_S: Final = 0.5
+"""Longest time for which a peer keeps an unchanged report from the other peers."""
+
 
 def silence_s(control_hz: float) -> float:
     """Time without a record of its body after which a peer counts as absent."""
@@ -24,6 +27,9 @@ class SelfReport:
     """Reports the body at ``control_hz``, and that the mind is alive at ``heartbeat_hz``.
 
     A report of the body is a sign of life, too. So a heartbeat is needed only if there was no report for its period.
+
+    While the team is calm, a body that stands tells the other peers of changes only, and repeats itself to them every
+    :data:`CALM_S`. Programs that watch get every report.
 
     Args:
         mission: the rates.
@@ -40,12 +46,16 @@ class SelfReport:
         self._heartbeat = Rhythm(self._heartbeat_s, now_s)
         self._said_s = -math.inf
         """Time of the last report."""
+        self._calm_s = min(CALM_S, self._heartbeat_s)
+        self._sent: State | Intent | None = None
+        self._sent_s = -math.inf
+        """The last report that went to the other peers, and its time."""
         self._told_s = -math.inf
         """When it said last which way the body has come."""
 
     def tells_way(self, now_s: float) -> bool:
         """Whether the next report should say which way the body has come."""
-        return now_s >= self._told_s + WAY_TOLD_S
+        return now_s >= self._told_s + WAY_TOLD_S - EARLY_S
 
     @property
     def next_s(self) -> float:
@@ -53,7 +63,9 @@ class SelfReport:
         control_s, heartbeat_s = self._control.next_s, self._heartbeat.next_s
         return control_s if control_s < heartbeat_s else heartbeat_s
 
-    def due(self, now_s: float, body: State | Intent, *, urgent: bool = False, silent: bool = False) -> list[Effect]:
+    def due(
+        self, now_s: float, body: State | Intent, *, urgent: bool = False, silent: bool = False, calm: bool = False
+    ) -> list[Effect]:
         """Messages and records that are due now.
 
         Args:
@@ -61,15 +73,20 @@ class SelfReport:
             body: the report.
             urgent: publish it now, before it is due. If it is due soon after, it is then only recorded.
             silent: only record it.
+            calm: whether a leader is obeyed and no messages get lost, so that the others need no repetitions.
         """
         effects: list[Effect] = []
         due = self._control.due(now_s)
         stale = now_s >= self._said_s + 0.5 * self._control_s - EARLY_S
         if (urgent or (due and stale)) and not silent:
             self._said_s = now_s
-            if isinstance(body, State) and body.behind is not None:
-                self._told_s = now_s
-            effects.append(Publish(body))
+            may_wait = calm and not urgent and now_s + self._control_s <= self._sent_s + self._calm_s + EARLY_S
+            repeats = may_wait and _stands_as_before(body, self._sent)
+            if not repeats:
+                self._sent, self._sent_s = body, now_s
+                if isinstance(body, State) and body.behind is not None:
+                    self._told_s = now_s
+            effects.append(Publish(body, repeats))
         if due:
             track = Track(
                 role=self._role,
@@ -81,6 +98,21 @@ class SelfReport:
                 path=body.path,
             )
             effects.append(Record(track))
-        if self._heartbeat.due(now_s) and now_s >= self._said_s + self._heartbeat_s - EARLY_S:
+        if self._heartbeat.due(now_s) and now_s >= self._sent_s + self._heartbeat_s - EARLY_S:
             effects.append(Publish(Heartbeat(role=self._role, mode=body.mode)))
         return effects
+
+
+def _stands_as_before(body: State | Intent, before: State | Intent | None) -> bool:
+    """Whether a report of a body that stands tells the other peers nothing new.
+
+    The leader waits for the answer to an order only from a robot that follows no motion, or refuses one.
+    """
+    return (
+        isinstance(body, State)
+        and isinstance(before, State)
+        and body.velocity == before.velocity == (0.0, 0.0)
+        and (body.position, body.mode, body.target, body.progress, body.refusing, body.lost)
+        == (before.position, before.mode, before.target, before.progress, before.refusing, before.lost)
+        and (body.obeying == before.obeying or body.mode in ("arrived", "yielding"))
+    )

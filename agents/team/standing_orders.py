@@ -20,6 +20,9 @@ KIND = "deployment"
 REMEMBERED: Final = 200
 """Number of orders of which it is remembered when they were given."""
 
+UNEASY_S: Final = 5.0
+"""For so long after a peer has missed an order, it takes its own messages to get lost, too."""
+
 
 class StandingOrders:
     """See the module.
@@ -41,6 +44,8 @@ class StandingOrders:
         self._term: Term | None = None
         self._given: deque[tuple[int, int, float]] = deque(maxlen=REMEMBERED)
         """Epoch and sequence of the orders taken, and a time before which each was not given."""
+        self._missed_s = -math.inf
+        """When it last found that it had missed an order."""
         self._refused: tuple[str, str] = ("", "")
         """Sender of the last order refused, and why."""
 
@@ -48,6 +53,10 @@ class StandingOrders:
         """The order to follow; None: hold. This peer obeys nobody then, or its leader has given no order yet."""
         term = self._allegiance.obeyed(now_s)
         return self.latest if term is not None and term == self._term else None
+
+    def is_calm(self, now_s: float) -> bool:
+        """Whether orders are in force, and have lately all arrived."""
+        return now_s > self._missed_s + UNEASY_S and self.in_force(now_s) is not None
 
     def given_after_s(self, authority: Authority | None) -> float:
         """A time before which an order was not given, by this peer's clock; -inf if none is known.
@@ -84,6 +93,8 @@ class StandingOrders:
         if orders.motion is not None and (self.latest is None or _revision(self.latest) != _revision(orders)):
             self._learn(orders.authority.epoch, orders.motion)
         if not refusal:
+            if self.latest is not None and orders.authority.sequence > self.latest.authority.sequence + 1:
+                self._missed_s = now_s
             self.latest, self._term = orders, _term(orders, sender, incarnation)
             self._refused = ("", "")
             self._note_instructions(orders)

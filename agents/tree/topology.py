@@ -101,7 +101,7 @@ class TeamTree:
         self._name = allegiance.name
         self._voters = (mission.base_station.name, *(robot.name for robot in mission.robots))
         self._allegiance = allegiance
-        self._others = others
+        self._orders, self._others = orders, others
         self._surroundings = Surroundings(mission, environment, allegiance.name, orders, others, body, estimate)
         self._negotiation = Negotiation(self._voters)
         self._term: Term | None = None
@@ -354,10 +354,12 @@ class TeamTree:
         answer = self.held.confirmation
         if now_s < self._answer_at_s - ANSWER_EARLY_S and (answer is self._answer or answer == self._answer):
             return
+        is_asked = self.held.proposal is not None or self._answer_at_s == AT_ONCE_S
+        repeats = answer == self._answer and not is_asked and self._orders.is_calm(now_s)
         if answer != self._answer:
             self._effects.append(Record(_describe(answer)))
         self._answer, self._answer_at_s = answer, now_s + ANSWER_S
-        self._effects.append(Publish(answer))
+        self._effects.append(Publish(answer, repeats))
         if self._allegiance.leads(now_s):
             self._negotiate(core.PeerSaid(self._name, self._allegiance.incarnation, answer), now_s)
 

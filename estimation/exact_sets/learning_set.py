@@ -60,17 +60,17 @@ def freed(held: TightSet, known: LearnedBounds) -> LearnedBounds:
 
 def _parts(held: TightSet) -> list[TightSet]:
     """The parts of a set whose bounding boxes lie apart. O(m²) for m pieces."""
-    pieces = held.polygons
-    if len(pieces) == 1:
-        return [held]
-    low, high = (np.array([bound(piece, axis=0) for piece in pieces]) for bound in (np.min, np.max))
+    corners, starts = held.corners
+    low, high = np.minimum.reduceat(corners, starts[:-1]), np.maximum.reduceat(corners, starts[:-1])
     reach = np.all(low[:, None] <= high + TOUCH_M, axis=2)
     touch = reach & reach.T
-    left, parts = np.ones(len(pieces), dtype=np.bool_), []
+    left, parts = np.ones(len(low), dtype=np.bool_), []
     while left.any():
         part = touch[np.argmax(left)]
         while (more := touch[part].any(axis=0)).sum() > part.sum():
             part = more
+        if part.all():
+            return [held]
         left &= ~part
         parts.append(deepcopy(held))
         parts[-1].keep(part)

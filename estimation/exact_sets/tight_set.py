@@ -98,6 +98,7 @@ class _Union:
 
 
 _NO_ANNULI = np.empty((0, 4))
+_VERTICES = np.arange(MOST_VERTICES)
 
 
 class _Polygons:
@@ -363,6 +364,14 @@ class TightSet:
         pieces = tuple(piece[:count] for piece, count in zip(corners, union.counts.tolist(), strict=True))
         self._outlines = union, pieces
         return pieces
+
+    @property
+    def corners(self) -> tuple[Floats, Ints]:
+        """The corners of all :attr:`polygons` as a new array (n, 2), and where those of each begin and the last end."""
+        union = self._union
+        starts = np.zeros(len(union.counts) + 1, dtype=np.int64)
+        union.counts.cumsum(out=starts[1:])
+        return union.pieces[union.counts[:, None] > _VERTICES] + np.asarray(self._origin), starts
 
     def contains(self, points: ArrayLike) -> NDArray[np.bool_]:
         """Which points are in the set.

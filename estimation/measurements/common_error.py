@@ -17,6 +17,7 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass, replace
 from functools import lru_cache
+from itertools import chain
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -327,7 +328,7 @@ class CommonError:
         """
         if len(self.remainders) < ENOUGH:
             return before
-        distances, left, share = np.array(self.remainders).T
+        distances, left, share = np.fromiter(chain.from_iterable(self.remainders), np.float64).reshape(-1, 3).T
         count = len(left) - count_outliers(left, most_outliers)
         kept = np.argsort(np.abs(left), kind="stable")[:count]
         common = self.mean[4] + self.mean[5] * distances[kept]

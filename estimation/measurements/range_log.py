@@ -41,6 +41,7 @@ class TimedRange:
         range_m: the measured range, metres.
         bound_m: ε, or (below, above), metres.
         checks: what the same radio has read to known places since the peer's range before.
+        spare: whether it is only kept in the log, and replayed into no set.
         key: place in the canonical order.
 
     Raises:
@@ -54,6 +55,7 @@ class TimedRange:
     range_m: float
     bound_m: float | tuple[float, float]
     checks: tuple[Check, ...] = ()
+    spare: bool = False
     key: RangeKey = field(init=False, repr=False, compare=False)
     _hash: int = field(init=False, repr=False, compare=False)
 
@@ -85,6 +87,7 @@ def _fingerprint(record: TimedRange) -> int:
     below, above = record.bound_m if isinstance(record.bound_m, tuple) else (record.bound_m, record.bound_m)
     numbers = pack("<Q6d", record.number, record.time_s, *record.anchor, record.range_m, below, above)
     numbers += b"".join(pack("<2d2?", *check) for check in record.checks)
+    numbers += b"spare" * record.spare
     return int.from_bytes(blake2b(record.peer.encode() + numbers, digest_size=6).digest(), "little")
 
 
@@ -100,11 +103,13 @@ class KnownRanges:
 
     def and_number(self, number: int) -> KnownRanges:
         """These and one more; the same object if that one is among them."""
+        if number == self.below and not self.beyond:  # as nearly always
+            return KnownRanges(number + 1)
         return self if number in self else _compact(self.below, self.beyond | {number})
 
     def is_surely_in(self, other: KnownRanges) -> bool:
         """Whether another has all of these; False if that takes longer to find out."""
-        return self.below <= other.below and all(number in other for number in self.beyond)
+        return self.below <= other.below and (not self.beyond or all(number in other for number in self.beyond))
 
     def merged(self, other: KnownRanges) -> KnownRanges:
         """All that either of two has."""
@@ -143,6 +148,10 @@ class RangeLog:
     def heard(self) -> Mapping[str, KnownRanges]:
         """Summary per peer, ranges given up or folded included."""
         return dict(self._heard)
+
+    def known_of(self, peer: str) -> KnownRanges | None:
+        """The summary of one peer; None if none of its ranges was heard of."""
+        return self._heard.get(peer)
 
     def has(self, record: TimedRange) -> bool:
         """Whether the log has heard of this range."""

@@ -139,6 +139,8 @@ class SharedRanges(Generic[StateT]):
         range_m: float,
         bound_m: float | tuple[float, float],
         checks: tuple[Check, ...] = (),
+        *,
+        spare: bool = False,
     ) -> TimedRange:
         """Add a range that this peer has measured, and return it in the form that peers share.
 
@@ -150,7 +152,7 @@ class SharedRanges(Generic[StateT]):
                 f"{self._peer}: a range at {time_s} s is earlier than the last message at {self._last_s} s: "
                 "stamp ranges with a clock that never goes back"
             )
-        record = TimedRange(self._source, self._made, time_s, anchor, range_m, bound_m, checks)
+        record = TimedRange(self._source, self._made, time_s, anchor, range_m, bound_m, checks, spare)
         self._last_s, self._made = time_s, self._made + 1
         self.receive([record])
         return record
@@ -173,7 +175,8 @@ class SharedRanges(Generic[StateT]):
                 self._log.skip(record)
             elif self._log.add(record):
                 new += 1
-                self._go_back_before(record.key)
+                if not record.spare:
+                    self._go_back_before(record.key)
         return new
 
     def digest(self, now_s: float) -> Digest:
@@ -215,8 +218,11 @@ class SharedRanges(Generic[StateT]):
                     break
                 shared += 1
             count = max(count, shared)
+        records = list(self._log)
+        while count and records[count - 1].spare:  # the base holds at the time of its last range
+            count -= 1
         if count:
-            self._fold(list(self._log)[:count], given_up)
+            self._fold(records[:count], given_up)
         return count
 
     def state_at(self, time_s: float) -> StateT:
@@ -240,8 +246,20 @@ class SharedRanges(Generic[StateT]):
             Whether none of them is left.
         """
         self._replay(time_s, most)
-        left = self._log.after(self._now[0])
+        left = self._after(self._now[0])
         return not left or left[0].time_s >= time_s
+
+    def followed(self) -> tuple[float, StateT]:
+        """The time of the last range that has been replayed, -inf if there is none, and a copy of the set then.
+
+        It replays nothing. The set contains the target at that time, though later ranges may be waiting in the log.
+        """
+        key, state = self._now
+        if key is None:
+            return -math.inf, deepcopy(state)
+        if key != (self._marks[-1][0] if self._marks else self._base[0]):
+            self._marks.append((key, deepcopy(state)))  # most late ranges belong just behind this place
+        return key[0], deepcopy(state)
 
     def base(self) -> LogBase[StateT] | None:
         """What a peer needs besides the log if it has missed folded ranges; None before the first fold."""
@@ -318,7 +336,7 @@ class SharedRanges(Generic[StateT]):
         if passed:
             key, state = passed[-1][0], deepcopy(passed[-1][1])
         for record in records:
-            if key is None or record.key > key:
+            if not record.spare and (key is None or record.key > key):
                 key = self._step(key, state, record)
         for record in records[:given_up]:
             # A peer's times rise with its numbers: what is missing before this one would be late as well.
@@ -342,21 +360,24 @@ class SharedRanges(Generic[StateT]):
     def _replay(self, before_s: float = math.inf, most: int | None = None) -> tuple[RangeKey | None, StateT]:
         """Bring the current state up to a time, or to the end of the log, by at most so many ranges."""
         key, state = self._now
-        pending = self._log.after(key)
+        pending = self._after(key)
         if not pending or pending[0].time_s >= before_s:
             return self._now
         last_mark = self._marks[-1][0] if self._marks else self._base[0]
-        since = len(self._log.after(last_mark)) - len(pending)
+        since = len(self._after(last_mark)) - len(pending)
         for record in pending[:most]:
             if record.time_s >= before_s:
                 break
             key = self._step(key, state, record)
             since += 1
-            if since == _MARK_EVERY:
+            if since >= _MARK_EVERY:
                 self._marks.append((key, deepcopy(state)))
                 since = 0
         self._now = key, state
         return self._now
+
+    def _after(self, key: RangeKey | None) -> list[TimedRange]:
+        return [record for record in self._log.after(key) if not record.spare]
 
     def _step(self, key: RangeKey | None, state: StateT, record: TimedRange) -> RangeKey:
         if key is not None:

@@ -83,9 +83,9 @@ def _run(
     from launcher.evaluation.evaluate import Batch
     from launcher.evaluation.floors import read_floors
     from launcher.evaluation.outcomes import OutcomeFile
-    from launcher.kernels import warm_up
+    from launcher.kernels import parts_for, warm_up
 
-    warm_up(lambda text: tell(text, err), ["planning.mission", "estimation.mission"])
+    warm_up(lambda text: tell(text, err), parts_for("points", announces=False))
     file = OutcomeFile(output / "missions.jsonl")
     known = file.read()
     with busy("Reading maps ..."):

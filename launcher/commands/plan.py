@@ -234,7 +234,7 @@ def _answer(request: Request, as_json: bool) -> None:
 
     announce = choose_teller(as_json)
     cells = ["planning.cells"] if request.placements.kind == "cells" else []
-    warm_up(announce, ["planning.mission", *cells])
+    warm_up(announce, ["planning.mission", "planning.references", *cells])
     from launcher.offline.make_plan import make_plan
 
     with busy("Planning ..."):

@@ -40,10 +40,10 @@ from launcher.hosts.knocking import SILENT_S, distrust
 from launcher.hosts.parcels import send
 from launcher.hosts.places import address_of, elsewhere
 from launcher.hosts.sounding import Sounding
-from launcher.kernels import load, parts_for, warm_up
+from launcher.kernels import load, warm_up
 from launcher.live.fork_server import ForkServer
 from launcher.live.guest_team import GuestTeam
-from launcher.scenario_file.preparation import rehearse_planning
+from launcher.scenario_file.preparation import kernel_parts, rehearse_planning
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, tell
 from planning.environment import Environment
@@ -73,7 +73,7 @@ def join_team(folder: Path, names: Sequence[str], console: Console) -> int:
                 check(choice, name, RANGES if name == mission.base_station.name else NEEDED)
             except UnfitPlugIn as problem:
                 raise ScenarioFault(f"{home}: the driver of {name}, '{choice.driver}', {problem}") from problem
-    parts = parts_for(mission.placements, announces=mission.announces)
+    parts = kernel_parts(mission)
     warm_up(lambda text: tell(text, console), parts)
     with busy("Preparing ..."):
         casting = Casting.load(mission, home)

@@ -24,7 +24,7 @@ from agents.runtime import import_all
 from agents.team_identity import identity_of
 from launcher.hosts.meeting import Meeting
 from launcher.hosts.places import elsewhere
-from launcher.kernels import load, parts_for
+from launcher.kernels import load
 from launcher.live.admission import check_network_table, on_network
 from launcher.live.all_peers import AllPeers
 from launcher.live.chaos import Chaos, LiveFault, check_live
@@ -43,7 +43,7 @@ from launcher.live.status import shown
 from launcher.live.supervisor import PeerProcesses, Supervisor
 from launcher.scenario_file.fault_timetable import FaultyTimetable, describe, read_timetable
 from launcher.scenario_file.ground import Ground
-from launcher.scenario_file.preparation import Preparation, prepare
+from launcher.scenario_file.preparation import Preparation, kernel_parts, prepare
 from launcher.scenario_file.run_folder import RUNS, RunFolder
 from launcher.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.terminal import busy, tell
@@ -100,7 +100,7 @@ def run(
     with busy("Checking ..."):
         preparation = prepare(file, lambda text: tell(text, console), read)
         import_all()  # before mission time begins
-        load(parts_for(preparation.mission.placements, announces=preparation.mission.announces))
+        load(kernel_parts(preparation.mission))
     for warning in preparation.warnings:
         tell(f"Warning: {warning}", console, "yellow")
     mission, network = on_network(file, preparation), preparation.scenario.network

@@ -29,6 +29,7 @@ from agents.mission import (
     Wandering,
 )
 from agents.policies.deployments.deployment_planner import MOST_TO_PLAN_ON, remedy_for
+from agents.policies.loading import OWN_POLICY, policy_of
 from agents.policies.request import PlanRequest
 from agents.sensing.rehearsal import rehearse
 from agents.targets.target import Target
@@ -106,7 +107,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     """
     scenario, ground = read or read_with_map(file)
     drivers, policy = checked_drivers(file, scenario), checked_policy(file, scenario)
-    warm_up(announce, parts_for(scenario.planning.placements, announces=scenario.announces))
+    warm_up(announce, parts_for(scenario.planning.placements, announces=scenario.announces, own_policy=True))
     environment = ground.environment
     for assumption in environment.assumptions:
         announce(f"{Path(scenario.map).name}: {assumption}")
@@ -130,6 +131,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     ground.check_apart([("agent.start", agent.start, agent.radius_m), *robot_discs])
     replay = checked_replay(truth or ground, agent, announce) if agent.track else None
     mission = make_mission(scenario, starts, replay, drivers, policy)
+    warm_up(announce, kernel_parts(mission))  # those of a reference policy are left
     _check_faults(file, scenario, mission)
     check_reach(file, mission)
     casting = Casting(mission, environment, true_floor=None if truth is None else truth.environment)
@@ -152,6 +154,13 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         announce(f"{mission.voters.describe_majority()}.")
     warnings += (*check_openings(ground, truth), *_check_pace(scenario), *_check_yaw(environment, drivers))
     return Preparation(scenario, ground, mission, casting, warnings)
+
+
+def kernel_parts(mission: Mission) -> list[str]:
+    """The parts of :mod:`launcher.kernels` that a mission needs."""
+    return parts_for(
+        mission.placements, announces=mission.announces, own_policy=policy_of(mission).policy == OWN_POLICY
+    )
 
 
 def _check_faults(file: Path, scenario: Scenario, mission: Mission) -> None:

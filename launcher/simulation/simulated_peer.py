@@ -11,6 +11,7 @@ from collections.abc import Callable
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final, TypeVar
 
+from agents.ground_truth.person_ranges import PersonRanges
 from agents.passing_on import heard_kinds, pass_on
 from agents.records import AnyRecord
 from agents.role import Compute, JobDone, Persist, Role, Written
@@ -21,6 +22,7 @@ from launcher.simulation.simulated_hardware import SimulatedClock, SimulatedDisk
 from protocol.buses.bus import BusEvent
 from protocol.buses.inbox import Inbox
 from protocol.election.promises import decode_promise, read_instructions
+from protocol.relaying.parcels import decode_frame
 
 if TYPE_CHECKING:
     from agents.composition import Casting, PeerBody
@@ -33,6 +35,9 @@ APart = TypeVar("APart")
 
 read_shared: Final = lru_cache(maxsize=4096)(read)
 """Decoded messages. They are immutable, so all hearers and the tests' rules share them."""
+
+decode_shared: Final = lru_cache(maxsize=256)(decode_frame)
+"""The same for the frames of peers that pass messages on."""
 
 
 class SimulatedPeer:
@@ -70,6 +75,8 @@ class SimulatedPeer:
         """Of the latest process."""
         self.nodes: dict[str, Point] = {}
         """Those that its body has left behind, and where."""
+        self.person: SimulatedPeer | None = None
+        """Whom its built-in radio ranges directly; None: it asks over the bus."""
         self.watch = watch
         """Is called after each event that the peer has handled."""
         self.said: Callable[[SimulatedPeer, str, bytes], None] | None = None
@@ -147,11 +154,13 @@ class SimulatedPeer:
         self.allegiance = self.part(Allegiance)
         if (estimate := self.part(SharedEstimate)) is not None:
             estimate.record_from(0.0)
+        if (radio := self.part(PersonRanges)) is not None:
+            radio.locate = self._locate_person
         self._mover = true_body(body, self._time, self.clock)
         self._bus = self._network.attach(self.name, self._take, kinds=heard_kinds(self._mission, role.hears))
         self._relaying = pass_on(
             self._mission, self.name, self.incarnation, self._bus, kinds=role.hears, deliver=self._hand_over,
-            now=self._read_clock, record=self._note,
+            now=self._read_clock, record=self._note, decode=decode_shared,
         )  # fmt: skip
         self.shell = shell = PeerShell(
             role,
@@ -170,6 +179,7 @@ class SimulatedPeer:
             drop=lambda node: self.nodes.update({node: body.place}),
             hears=lambda: None if self._relaying is None else self._relaying.neighbours,
             read=read_shared,
+            repeat=self._repeat,
         )
         shell.start()
         self._sleep()
@@ -238,11 +248,24 @@ class SimulatedPeer:
         else:
             self._held.append((key, payload))
 
+    def _repeat(self, key: str, payload: bytes) -> None:
+        if self.said is not None:
+            self.said(self, key, payload)
+        if self._held is None:
+            self._bus.repeat(key, payload)
+
     def _send(self, key: str, payload: bytes) -> None:
         (self._relaying or self._bus).publish(key, payload)
 
     def close(self) -> None:
         """Do nothing: :meth:`kill` closes the bus."""
+
+    def _locate_person(self) -> tuple[Point, Point] | None:
+        """Where this peer and the person are; None during a fault between them, which then acts on real messages."""
+        person = self.person
+        if person is None or not (person.runs and self._network.is_sound(self.name, person.name)):
+            return None
+        return self.place, person.place
 
     def _note(self, _: float, record: AnyRecord) -> None:
         """Record with the true time, not with that of the peer's clock."""

@@ -63,6 +63,8 @@ class SimulatedTeam:
             entry.name: SimulatedPeer(time, self.network, casting, mission, entry.name, record, watch)
             for entry in mission.processes
         }
+        for peer in self.peers.values():
+            peer.person = self.peers.get(mission.tracked_agent.name)
         self.faults = FaultInjection(
             time,
             self.network,

@@ -47,7 +47,7 @@ from planning.arrays import Floats
 from planning.certificate.clearance import distance_from, find_contacts, inside_rings
 from planning.certificate.clock import check_clock, merge_intervals
 from planning.certificate.progress import check_progress
-from planning.certificate.sight import recede_walls
+from planning.certificate.sight import receded_walls
 from planning.certificate.violation import Violation as Violation
 from planning.motion_plan import InvalidSchedule, Schedule, TimedPath
 
@@ -128,8 +128,8 @@ def certify(
     required = None if links is None else sorted(set(_find_links(schedule, links)))
     joined = None if ends is None else _find_rows(schedule, ends)
     depth = 2.0 * environment.tolerance_m
-    walls = recede_walls(environment.walls, environment.successors, depth)
-    screens = walls if sight is None else recede_walls(sight.walls, sight.successors, depth)
+    walls = receded_walls(environment, depth)
+    screens = walls if sight is None else receded_walls(sight, depth)
     check_pairs = check_clock if schedule.stages is None else check_progress
     violations = [
         *_check_walls(schedule, walls, depth, touching=touching),
@@ -200,7 +200,9 @@ def _check_walls(schedule: Schedule, walls: Floats, depth: float, *, touching: b
         reach = 0.0 if unscheduled else float(radius)
         # At the sharpest corners, walls recede by less than the depth; a centre must keep at least that distance.
         contacts = find_contacts(path.times_s, path.waypoints, walls, max(reach, 0.0625 * depth))
-        if touching and len(contacts):
+        if not len(contacts):
+            continue
+        if touching:
             contacts = contacts[contacts[:, 0] > _leaves_wall(path, contacts, walls, depth)]
         for start, end in _join_in_solid(path, merge_intervals(contacts), walls):
             x, y = contacts[contacts[:, 0] == start][0, 2:]
@@ -215,6 +217,8 @@ def _check_walls(schedule: Schedule, walls: Floats, depth: float, *, touching: b
 def _check_speeds(schedule: Schedule, depth: float) -> list[Violation]:
     found = []
     for member, path, limit in zip(schedule.members, schedule.paths, schedule.speeds_m_s, strict=True):
+        if len(path.waypoints) == 1:
+            continue
         lengths = np.hypot(*np.diff(path.waypoints, axis=0).T)
         seconds = np.diff(path.times_s)
         for i in np.flatnonzero(lengths > limit * seconds * (1.0 + _FASTER) + depth):

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from planning.certificate.sight import recede_walls
+from planning.certificate.sight import receded_walls
 from planning.certificate.window import bound_pieces, find_distances, find_networks
 from planning.motion_plan import Schedule
 
@@ -41,7 +41,7 @@ class Precedence:
         assert schedule.stages is not None
         self._depth_m = 2.0 * sight.tolerance_m
         self._reach_m = max_link_m + self._depth_m
-        self._walls = recede_walls(sight.walls, sight.successors, self._depth_m)
+        self._walls = receded_walls(sight, self._depth_m)
         lengths = np.array([len(path.waypoints) for path in schedule.paths])
         starts = np.cumsum(lengths) - lengths
         roams = np.array([name in schedule.unscheduled for name in schedule.members])

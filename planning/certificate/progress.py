@@ -124,6 +124,8 @@ def _check_collisions(schedule: Schedule, windows: _Windows, depth: float, *, to
     near = found[..., 0] < separations[:, :, None] - depth
     free = np.array([name in schedule.unscheduled for name in schedule.members])
     near[np.ix_(free, free)] = False
+    if not near.any():
+        return
     roams = free & np.array([len(np.unique(path.waypoints, axis=0)) > 1 for path in schedule.paths])
     for i, j in np.argwhere(near[..., 0]) if touching else ():
         if not roams[i] and not roams[j]:

@@ -16,12 +16,16 @@ halved. It counts as blocked once nothing in it moves by more than an eighth of 
 from __future__ import annotations
 
 import math
-from typing import Final
+from functools import lru_cache
+from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
 from planning.arrays import Floats, Ints
 from planning.kernel import kernel
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
 
 _LONGEST_MITRE: Final = 10.0
 """Greatest distance by which a corner recedes, in depths: corners sharper than 11° recede less than a full mitre."""
@@ -29,6 +33,12 @@ _LONGEST_MITRE: Final = 10.0
 _MOST_HALVINGS: Final = 4096
 """Most halvings for each straight piece of motion. Undecided intervals then count as blocked, which bounds the time for
 any schedule."""
+
+
+@lru_cache(maxsize=8)
+def receded_walls(environment: Environment, depth_m: float) -> Floats:
+    """:func:`recede_walls` of a map, computed once. Nobody may change the array."""
+    return recede_walls(environment.walls, environment.successors, depth_m)
 
 
 def recede_walls(walls: Floats, successors: Ints, depth_m: float) -> Floats:

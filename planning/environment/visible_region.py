@@ -58,13 +58,16 @@ def seen_from_near(environment: Environment, place: tuple[float, float], distanc
 
     Complexity: that of seven regions in sight.
     """
-    half_m = 0.5 * distance_m
-    wider = _shrink_walls(environment, half_m)
-    turns = np.arange(6) * (math.pi / 3.0)
-    ring = 0.5 * math.sqrt(3.0) * distance_m * np.stack([np.cos(turns), np.sin(turns)], axis=1)
-    around = np.array(place) + np.concatenate([np.zeros((1, 2)), ring])
-    regions = [visible_region(wider, (x, y)) for x, y in around[wider.contains(around)].tolist()]
-    return shapely.union_all([_widen(region, half_m) for region in regions])
+    wider, eyes = look_from_near(environment, place, distance_m)
+    regions = [visible_region(wider, (x, y)) for x, y in eyes[wider.contains(eyes)].tolist()]
+    return shapely.union_all([_widen(region, 0.5 * distance_m) for region in regions])
+
+
+def look_from_near(
+    environment: Environment, place: tuple[float, float], distance_m: float
+) -> tuple[Environment, Floats]:
+    """The map with shrunk walls of :func:`seen_from_near`, and its seven places (7, 2), metres; the given one first."""
+    return _shrink_walls(environment, 0.5 * distance_m), distance_m * _SEVEN + place
 
 
 def seen_from_lines(environment: Environment, lines: shapely.Geometry, distance_m: float) -> shapely.Geometry:
@@ -112,6 +115,9 @@ def _widen(region: shapely.Polygon, distance_m: float) -> shapely.Polygon:
     with np.errstate(all="ignore"):  # corners that are nearly straight
         return shapely.buffer(region, distance_m, join_style="mitre", mitre_limit=_SHARPEST)
 
+
+_SEVEN = np.array([(0.0, 0.0), *((math.cos(n * math.pi / 3), math.sin(n * math.pi / 3)) for n in range(6))]) * 0.75**0.5
+"""Each point of the unit disc is within 1/2 of one of these."""
 
 _SHARPEST = 2.0
 """Corners are cut off that would be farther away than this multiple of the distance."""

@@ -14,11 +14,13 @@ import numpy as np
 from numpy.typing import ArrayLike
 
 from planning.arrays import Floats
+from planning.environment.line_of_sight import segments_are_visible
 from planning.environment.places_in_view import SortedPlaces, may_see, sort_places
 from planning.environment.triangulation import point_is_free
 from planning.paths.corner_paths import search_from
 from planning.paths.geodesic import GeodesicMap, finish, reach_corners
 from planning.paths.legs import Legs, find_all_legs
+from planning.paths.onward_table import OnwardTable, measure_bent
 
 
 class GeodesicTable:
@@ -62,6 +64,24 @@ class GeodesicTable:
         in_view = may_see(x, y, self._sorted, triangles)
         found: Floats = finish(x, y, self.places, in_view, *self.legs, reached, triangles)
         return found
+
+    @cached_property
+    def onward(self) -> OnwardTable:
+        """The lengths from the map's corners to the places, as kernels take and fill them."""
+        corners = len(self.geodesics.corners)
+        return self.places, *self.legs, np.empty((corners, len(self.places))), np.zeros(corners, dtype=np.bool_)
+
+    def lengths_again(self, p: Floats) -> Floats:
+        """The same as :meth:`lengths` up to rounding, for a free point; far cheaper near points that were asked before.
+
+        O(l N) for the l legs of the point, and one search from each corner that is new.
+        """
+        (x, y), triangles = p.tolist(), self.geodesics.environment.triangles
+        lengths: Floats = measure_bent(x, y, self.onward, triangles, self.geodesics.paths)
+        near = np.flatnonzero(may_see(x, y, self._sorted, triangles))
+        seen = near[segments_are_visible(np.array([(x, y)]), self.places[near], triangles)]
+        lengths[seen] = np.hypot(*(self.places[seen] - p).T)
+        return lengths
 
     @cached_property
     def between(self) -> Floats:

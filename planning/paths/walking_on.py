@@ -3,25 +3,32 @@
 from __future__ import annotations
 
 import math
+from typing import Final
 
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.environment.triangulation import Triangulation
+from planning.environment.line_of_sight import points_see
+from planning.environment.triangulation import Triangulation, point_is_free
 from planning.kernel import kernel
 from planning.paths.corner_paths import CornerPaths
 from planning.paths.geodesic import find_path
+from planning.paths.onward_table import OnwardTable, find_onward_legs
 from planning.paths.polyline import walk_points
+
+_AT_CORNER_M: Final = 1e-6
+"""A walker so near to a corner has passed it."""
 
 
 @kernel
 def walk_on(
     tracks: Floats,
     velocities: Floats,
-    goals: Floats,
+    goals: Ints,
     least: Floats,
     tries: Ints,
     times: Floats,
+    table: OnwardTable,
     triangles: Triangulation,
     paths: CornerPaths,
 ) -> Bools:
@@ -31,29 +38,44 @@ def walk_on(
         tracks: (n, t, 2) float, metres, map frame: the places at some times. Those of walkers who find a goal are
             overwritten, from the first on.
         velocities: (n, 2) float, m/s: at the first time; overwritten with those at the last.
-        goals: (n, g, 2) float, metres.
+        goals: (n, g) int: rows of the table's goals.
         least: (n, g) float: a goal lies ahead if the cosine between heading and path is at least this.
         tries: (n,) int, from 0 to g: how many of its goals each tries.
         times: (t,) float, seconds, from 0; t ≥ 2.
+        table: of the goals.
         triangles: of the space in which they can walk.
         paths: of the same.
 
     Returns:
         (n,) bool: who has found one. Nobody does who stands, or is outside that space.
 
-    Complexity: at most n g shortest paths.
+    Complexity: O(n g l) for l legs of a position, and a shortest path for each walker who passes a corner.
     """
     found = np.zeros(len(tracks), np.bool_)
     for i in range(len(tracks)):
         x, y, u, v = tracks[i, 0, 0], tracks[i, 0, 1], velocities[i, 0], velocities[i, 1]
         speed = math.sqrt(u * u + v * v)
-        for g in range(tries[i] if speed > 0.0 else 0):
-            path = find_path(x, y, goals[i, g, 0], goals[i, g, 1], triangles, paths)
-            if len(path) == 0:
-                break
-            dx, dy = path[1, 0] - x, path[1, 1] - y
-            if dx * u + dy * v <= least[i, g] * speed * math.sqrt(dx * dx + dy * dy):
+        if tries[i] == 0 or speed == 0.0 or not point_is_free(x, y, triangles):
+            continue
+        corners, legs = find_onward_legs(x, y, table, triangles, paths)
+        for g in range(tries[i]):
+            goal = goals[i, g]
+            gx, gy = table[0][goal, 0], table[0][goal, 1]
+            bx, by, shortest = gx, gy, math.inf
+            for k in range(0 if points_see(x, y, gx, gy, triangles) else len(corners)):
+                if legs[k] > _AT_CORNER_M and legs[k] + table[4][corners[k], goal] < shortest:
+                    shortest = legs[k] + table[4][corners[k], goal]
+                    bx, by = paths[0][corners[k], 1, 0], paths[0][corners[k], 1, 1]
+            first = math.sqrt((bx - x) ** 2 + (by - y) ** 2)
+            if (bx - x) * u + (by - y) * v <= least[i, g] * speed * first:
                 continue
+            if first >= speed * times[-1]:  # as a rule
+                path = np.empty((2, 2))
+                path[0, 0], path[0, 1], path[1, 0], path[1, 1] = x, y, bx, by
+            else:
+                path = find_path(x, y, gx, gy, triangles, paths)
+                if len(path) == 0:
+                    break
             places = walk_points(path, speed * times)
             for k in range(2):
                 velocities[i, k] = (places[-1, k] - places[-2, k]) / (times[-1] - times[-2])

@@ -12,8 +12,10 @@ from typing import Final, NamedTuple
 
 import numpy as np
 from scipy.spatial import KDTree
+from scipy.spatial.distance import cdist
 
 from planning.arrays import Bools, Float32s, Floats, Ints
+from planning.environment.places_in_view import visible_places
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.placement_points import GRID_SHARE, HEXAGON
 
@@ -52,6 +54,8 @@ class Lattice:
         self._placements = KDTree(graph.positions)
         self._onward_m = lru_cache(KEPT_POINTS)(lambda point: graph.distances_from(point).astype(np.float32))
         self._sees = lru_cache(KEPT_POINTS)(graph.sees)
+        self._last: tuple[dict[tuple[float, float], int], Bools] = {}, np.empty((0, 0), dtype=np.bool_)
+        """The row of each point of the last plan, and which of them see each other: most are the same in the next."""
         self._around = lru_cache(KEPT_POSITIONS)(self._find_around)
 
     def around(self, position: tuple[float, float]) -> Neighbourhood:
@@ -68,25 +72,38 @@ class Lattice:
         """Which of m points, metres, and then the N placements see each other: (m + N, m + N) bool."""
         m, graph = len(points), self._graph
         visible = np.empty((m + len(graph), m + len(graph)), dtype=np.bool_)
-        visible[:m, :m], visible[m:, m:] = graph.environment.visibility_matrix(points), graph.visible
+        visible[:m, :m], visible[m:, m:] = self._among(points), graph.visible
         visible[:m, m:] = [self._sees(point) for point in points]
         visible[m:, :m] = visible[:m, m:].T
         return visible
+
+    def _among(self, points: Sequence[tuple[float, float]]) -> Bools:
+        """Which of m points see each other: (m, m) bool. O(m) lines of sight for each that the last plan lacked."""
+        rows, known = self._last
+        before, positions = np.array([rows.get(point, -1) for point in points]), np.array(points)
+        new = np.flatnonzero(before < 0)
+        visible = known[before][:, before] if rows else np.empty((len(points), len(points)), dtype=np.bool_)
+        visible[new] = fresh = visible_places(positions[new], positions, self._graph.environment.triangles)
+        visible[:, new] = fresh.T
+        np.fill_diagonal(visible, True)
+        self._last = {point: row for row, point in enumerate(points)}, visible
+        return np.asarray(visible)
 
     def _find_around(self, position: tuple[float, float]) -> Neighbourhood:
         graph, onward_m = self._graph, self._graph.distances_from(position)
         near = np.flatnonzero(onward_m <= self._reach_m)
         grid = self._grid_near(np.array(position))
-        grid = grid[graph.geodesics.lengths(position, grid) <= self._reach_m]
+        to_grid_m = graph.geodesics.lengths(position, grid)
+        grid, to_grid_m = grid[to_grid_m <= self._reach_m], to_grid_m[to_grid_m <= self._reach_m]
         positions = np.vstack([position, graph.positions[near], grid])
         rows = [onward_m, *graph.distances[near], *(self._onward_m((x, y)) for x, y in grid.tolist())]
         table = np.array(rows, dtype=np.float32)
         # A shortest path is straight, or bends at corners, and each corner has a placement beside it.
         corners = table[:, np.flatnonzero(onward_m <= 2.0 * self._reach_m)]
         bent_m = (corners[:, None] + corners).min(axis=2, initial=np.inf)
-        straight_m = np.linalg.norm(positions[:, None] - positions, axis=2)
+        straight_m = cdist(positions, positions)
         between_m = np.where(graph.free.visibility_matrix(positions), straight_m, bent_m).astype(np.float32)
-        between_m[0] = between_m[:, 0] = graph.geodesics.lengths(position, positions)
+        between_m[0] = between_m[:, 0] = np.concatenate([[0.0], onward_m[near], to_grid_m])
         between_m = np.minimum(between_m, between_m[0, :, None] + between_m[0])
         return Neighbourhood(positions, np.concatenate([[-1], near, np.full(len(grid), -1)]), between_m, table)
 

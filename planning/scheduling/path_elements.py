@@ -41,6 +41,8 @@ def cut_path(path: Floats, longest_m: float, halvings: int = 0) -> PathElements:
         halvings: how often all pieces are halved after that. Every schedule that is possible with fewer halvings stays
             possible with more.
     """
+    if len(path) == 1:  # most members stand
+        return PathElements(np.array(path, dtype=np.float64), np.zeros(1, dtype=np.int64))
     steps = np.hypot(*np.diff(path, axis=0).T)
     path = path[np.append(True, steps > 0.0)]
     counts = np.ceil(steps[steps > 0.0] / longest_m).astype(np.int64) << halvings

@@ -47,6 +47,9 @@ WAITING: Final = 1.02
 """A schedule counts as good if it takes at most this many times as long as the slowest member alone; no further search
 tries to shorten it."""
 
+FEWEST_STAGES: Final = 3
+"""Of a schedule in which not all can drive at once: two successive stages are as free as a single one."""
+
 
 def schedule(
     paths: Sequence[ArrayLike],
@@ -117,7 +120,7 @@ def schedule(
         attempt = _attempt(request, halvings)
         for found in attempt.schedules():
             ends = max((float(found.paths[i].times_s[-1]) for i in driving), default=0.0) + lag_s * found.stage_count
-            if ends <= WAITING * alone:
+            if ends <= WAITING * alone + lag_s * min(found.stage_count, FEWEST_STAGES):
                 return found
             if best is None or ends < best[0]:
                 best = ends, found

@@ -14,7 +14,6 @@ from __future__ import annotations
 
 import mmap
 import threading
-import time
 from collections.abc import Sequence
 from pathlib import Path
 from random import Random
@@ -31,9 +30,6 @@ CUT: Final = 100
 
 TOKEN_S: Final = 1.0
 """Time from the cut of a link to the loss of the token: zenoh's lease."""
-
-LOOK_S: Final = 0.05
-"""Period at which a peer checks which tokens it should see."""
 
 
 class LinkTable:
@@ -111,10 +107,6 @@ class LinkFilter:
         """Peers whose token has been reported to this peer."""
         self._cut_since_s: dict[str, float] = {}
 
-    def watch(self) -> None:
-        """Check the table regularly from now on, in a daemon thread."""
-        threading.Thread(target=self._watch, name="links", daemon=True).start()
-
     def deliver(self, event: BusEvent) -> None:
         """Pass on an event of the bus, or drop it. Any thread."""
         match event:
@@ -139,7 +131,7 @@ class LinkFilter:
                         self._forward(event)
 
     def look(self, now_s: float) -> None:
-        """Report tokens that the table hides or shows by now; ``now_s`` is any monotonic clock."""
+        """Report tokens that the table hides or shows by now; call it several times a second by any steady clock."""
         with self._lock:
             if self._tokens == self._shown and not self._cut_since_s and self._table.is_whole:
                 return  # as a rule, and every peer looks many times a second
@@ -163,8 +155,3 @@ class LinkFilter:
 
     def _cut(self) -> set[str]:
         return {peer for peer in self._table.names if self._lost(peer) >= CUT}
-
-    def _watch(self) -> None:
-        while True:
-            time.sleep(LOOK_S)
-            self.look(time.monotonic())

@@ -89,8 +89,13 @@ class SimulatedBus:
             self.dropped += 1
 
     def echo(self, key: str, payload: bytes, _seal: bytes) -> None:
-        """Send what somebody else has said."""
-        self.publish(key, payload)
+        """Send what somebody else has said, for programs that watch."""
+        self.repeat(key, payload)
+
+    def repeat(self, key: str, payload: bytes) -> None:
+        """Send to operators only."""
+        if self._open and self._network._operators:
+            self._network._publish(self, Received(key, payload), to_peers=False)
 
     def close(self, noticed_after_s: float = 0.0) -> None:
         """Leave: nothing more is delivered here, and the others see the peer vanish. Closing again does nothing.
@@ -138,6 +143,7 @@ class SimulatedNetwork:
         self._delays = Delays(delay_s[0], 0.5 * (delay_s[1] - delay_s[0]))
         self._attachments = 0
         self._attached: dict[str, SimulatedBus] = {}
+        self._operators = 0
         self._links: dict[tuple[str, str], Link] = {}
         self._routes: dict[tuple[str, str], list[tuple[Link, SimulatedBus]]] = {}
         """By speaker and key, to the receivers attached now."""
@@ -164,6 +170,7 @@ class SimulatedNetwork:
         bus = SimulatedBus(self, name, self._attachments, deliver, operator, kinds)
         others = tuple(self._attached.values())
         self._attached[name] = bus
+        self._operators += operator
         self._routes.clear()
         for other in others:
             self._show_token(name, other)
@@ -192,6 +199,10 @@ class SimulatedNetwork:
         if hearer in self._attached:
             self._show_token(speaker, self._attached[hearer])
 
+    def is_sound(self, one: str, other: str) -> bool:
+        """Whether the link between two peers has no fault in either direction, whatever their radios carry."""
+        return self._link(one, other).is_sound and self._link(other, one).is_sound
+
     def hide_token(self, speaker: str, hearer: str) -> None:
         """If the link is cut, let the hearer see the speaker's token vanish now."""
         link, bus = self._link(speaker, hearer), self._attached.get(hearer)
@@ -201,6 +212,7 @@ class SimulatedNetwork:
 
     def _detach(self, bus: SimulatedBus, noticed_after_s: float) -> None:
         del self._attached[bus.peer]
+        self._operators -= bus.operator
         self._routes.clear()
         if noticed_after_s > 0.0:
             self._time.call_at(self._time.now_s + noticed_after_s, self._show_tokens, bus.peer)
@@ -224,7 +236,7 @@ class SimulatedNetwork:
             self._send(link, hearer, PeerAppeared(speaker))
         link.token = number
 
-    def _publish(self, sender: SimulatedBus, publication: Received) -> None:
+    def _publish(self, sender: SimulatedBus, publication: Received, *, to_peers: bool = True) -> None:
         self.published += 1
         routes = self._routes.get((sender.peer, publication.key))
         if routes is None:
@@ -238,8 +250,13 @@ class SimulatedNetwork:
             ]
         now_s, call_at = self._time.now_s, self._time.call_at
         for link, other in routes:
+            if not (to_peers or other.operator):
+                continue
             if link.faults is SOUND:
                 call_at(link.carry(now_s), other._arrive, publication)
+                continue
+            if link.faults.cut:
+                self.lost += 1
                 continue
             arrivals = list(link.carry_badly(publication, now_s))
             self.lost += not arrivals

@@ -104,6 +104,11 @@ class Link:
         self._losing = False
         self._last_arrival_s = self._last_token_s = 0.0
 
+    @property
+    def is_sound(self) -> bool:
+        """Whether nothing is wrong with it besides its radio."""
+        return self._wrong is SOUND or self._wrong == SOUND
+
     def set_faults(self, faults: LinkFaults) -> None:
         """Set what is wrong with it besides its radio."""
         self._wrong = faults

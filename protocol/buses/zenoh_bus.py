@@ -2,9 +2,12 @@
 
 - *Subscriptions*: each peer subscribes to one key expression for each kind that it needs, so that no peer receives
   messages only to discard them. Operators hear everything.
+- *Repetitions*: programs get each ``state`` and the like under its own key. Peers get only the news, under a second key
+  (:data:`protocol.keys.PEERS`).
 - *Reception*: arrivals wait in zenoh's ring buffers, one for each expression. The newest replace the oldest, so a flood
-  costs only its own kind. One thread of this bus polls all rings every few milliseconds: waking a thread costs as much
-  as receiving a message, and zenoh must not be called from its own threads.
+  costs only its own kind. All rings are polled every few milliseconds, by a thread of the bus or by its owner: waking a
+  thread costs more than receiving a message, and zenoh must not be called from its own threads. Frames have a thread
+  that sleeps until one comes, as every hop waits for them.
 - *Sending* uses congestion control DROP: blocking would stall the sender for 5 s when one listener is stuck, and every
   important message is repeated anyway. Deployments have priority.
 - *Late joiners ask*: a peer that sees another's token queries that peer's keys. The answer is the other's last message
@@ -43,8 +46,11 @@ CLOSE_WITHIN_S: Final = 1.0
 """Longest wait in :meth:`ZenohBus.close`. zenoh itself waits up to 10 s for a stuck listener, but the token is
 withdrawn first, so the process may end."""
 
-ECHO_EVERY_S: Final = 0.05
+ECHO_EVERY_S: Final = 0.1
 """Longest time that an echo waits."""
+
+POLL_BESIDE_FRAMES_S: Final = 0.1
+"""Time between two polls where frames bring everything but tokens and operators' orders."""
 
 MOST_WAITING: Final = 1024
 """Most messages of one expression that wait to be read."""
@@ -65,15 +71,15 @@ Take: TypeAlias = Callable[[], Any]
 
 
 def reading_period_s(linked: int, *, passes_on: bool) -> float:
-    """Time between two polls of a bus that is linked to so many peers, seconds.
+    """Least time between two reads of a bus that is linked to so many peers, seconds.
 
-    Each poll that finds something wakes the reader, and that costs more than the message. So the more peers speak, the
-    more is read at once. Where messages are passed on, every hop waits for a poll: in a chain, with two neighbours,
-    they are frequent. Among many there are few hops, and senders gather for longer anyway.
+    To wake a thread costs more than a message. So the more peers publish, the more is read at once. Where messages are
+    passed on, every hop may wait for a read: in a chain, with two neighbours, that is short. Among many there are few
+    hops, and senders gather for longer anyway.
     """
     if passes_on:
         return min(max(0.0005 * linked**2, 0.002), 0.0125)
-    return min(max(0.001 * linked, 0.01), 0.02)
+    return min(max(0.0015 * linked, 0.01), 0.03)
 
 
 class ZenohBus:
@@ -116,6 +122,7 @@ class ZenohBus:
         """Lasting kinds that this bus is to receive, and has not yet. They are sent only once, so it keeps asking."""
         self._said: dict[str, tuple[float, bytes, bytes | None]] = {}
         """Standing key → time, payload and seal of its last publication; None: it is this peer's own."""
+        self._asked_s = time.monotonic()
         self._leaving = threading.Event()
         self._left = threading.Event()
 
@@ -132,6 +139,7 @@ class ZenohBus:
         kinds: Collection[str] | None = None,
         identity: Identity | None = None,
         answers_ms: int = ANSWERS_MS,
+        polls: bool = True,
     ) -> ZenohBus:
         """Join a team. Returns at once; links come up as peers start, and :class:`PeerAppeared` reports each.
 
@@ -147,6 +155,7 @@ class ZenohBus:
             kinds: kinds of messages to receive, of addressed kinds only those for this peer; None: everything.
             identity: signs what is published, and judges what arrives; None: nobody is authenticated.
             answers_ms: how long a dial waits for an answer.
+            polls: whether a thread of the bus polls. If not, the caller calls :meth:`poll` every :attr:`poll_every_s`.
 
         Raises:
             BusUnavailable: a name or an endpoint is malformed, or the port to listen on is not available.
@@ -160,7 +169,7 @@ class ZenohBus:
         session = open_session(listen, connect, identity, answers_ms=answers_ms)
         bus = cls(session, team, name, deliver, None if kinds is None else frozenset(kinds), identity, operator)
         bus._declare(peer=not operator)
-        workers = [threading.Thread(target=bus._read, name="zenoh bus reads", daemon=True)]
+        workers = [threading.Thread(target=bus._read, name="zenoh bus reads", daemon=True)] if polls else []
         if bus._passes_on:
             workers.append(threading.Thread(target=bus._echo_all, name="zenoh bus echoes", daemon=True))
         for worker in workers:
@@ -171,6 +180,10 @@ class ZenohBus:
 
     def publish(self, key: str, payload: bytes) -> None:
         """Send to all linked listeners; a listener whose queue is full misses the message."""
+        self._put(key, payload, None, to_peers=not self._passes_on)
+
+    def repeat(self, key: str, payload: bytes) -> None:
+        """Send one of :data:`protocol.keys.REPEATED_KINDS` to the programs that watch, and not to the other peers."""
         self._put(key, payload, None)
 
     def echo(self, key: str, payload: bytes, seal: bytes) -> None:
@@ -187,22 +200,39 @@ class ZenohBus:
             for _ in range(len(self._echoes)):
                 self._put(*self._echoes.popleft())
 
-    def _put(self, key: str, payload: bytes, seal: bytes | None) -> None:
+    def _put(self, key: str, payload: bytes, seal: bytes | None, *, to_peers: bool = False) -> None:
         kind, _ = keys.route(key)
         if kind in STANDING_KINDS or kind in LASTING_KINDS:
             self._said[key] = (time.monotonic(), payload, seal)
+        attachment = self._seal(key, payload) if seal is None else seal or None
         try:
-            self._keep_route(key)
-            self._session.put(
-                key,
-                payload,
-                encoding=_FRAME if kind == keys.HOP else zenoh.Encoding.APPLICATION_JSON,
-                attachment=self._seal(key, payload) if seal is None else seal or None,
-                congestion_control=zenoh.CongestionControl.DROP,
-                priority=zenoh.Priority.INTERACTIVE_HIGH if kind == "deployment" else zenoh.Priority.DATA,
-            )
+            for expression in (keys.among_peers(key), key) if to_peers and kind in keys.REPEATED_KINDS else (key,):
+                self._keep_route(expression)
+                self._session.put(
+                    expression,
+                    payload,
+                    encoding=_FRAME if kind == keys.HOP else zenoh.Encoding.APPLICATION_JSON,
+                    attachment=attachment,
+                    congestion_control=zenoh.CongestionControl.DROP,
+                    priority=zenoh.Priority.INTERACTIVE_HIGH if kind == "deployment" else zenoh.Priority.DATA,
+                )
         except zenoh.ZError:  # the session is closed
             self.dropped += 1
+
+    @property
+    def poll_every_s(self) -> float:
+        """Longest time that should pass between two calls of :meth:`poll`."""
+        return POLL_BESIDE_FRAMES_S if self._passes_on else reading_period_s(len(self._linked), passes_on=False)
+
+    def poll(self) -> None:
+        """Deliver what has arrived. Never waits. Only for the owner of a bus that does not poll by itself."""
+        for take, handle in self._sources:
+            if (item := take()) is not None:
+                self._take_all(item, take, handle)
+        if self._missing and self._linked and time.monotonic() > self._asked_s + ANSWER_WITHIN_S:
+            self._asked_s = time.monotonic()
+            with suppress(zenoh.ZError):  # loses this query only
+                self._query("*", self._missing)
 
     def close(self) -> None:
         """Withdraw the token and leave. Returns within about a second; a second call does nothing."""
@@ -212,8 +242,15 @@ class ZenohBus:
 
     def _declare(self, *, peer: bool) -> None:
         session, remote = self._session, zenoh.Locality.REMOTE
-        for expression in _expressions(self.team, self.name, self._kinds):
-            self._listen(session.declare_subscriber(expression, _ring(), allowed_origin=remote), self._hear)
+        for expression in _expressions(self.team, self.name, self._kinds, peer=peer):
+            subscriber = session.declare_subscriber(expression, _ring(), allowed_origin=remote)
+            if keys.route(expression)[0] == keys.HOP:
+                self._declared.append(subscriber)
+                threading.Thread(
+                    target=self._read_frames, args=(subscriber,), name="zenoh bus frames", daemon=True
+                ).start()
+            else:
+                self._listen(subscriber, self._hear)
         if peer:
             answers = keys.everything(self.team) if self._passes_on else keys.Address(self.team, self.name, "*").key
             queries = session.declare_queryable(answers, _ring(), allowed_origin=remote)
@@ -249,26 +286,28 @@ class ZenohBus:
         self._left.set()
 
     def _read(self) -> None:
-        """Poll all sources until the bus is closed."""
-        asked_s = time.monotonic()
+        """Poll until the bus is closed."""
         while self._open:
-            for take, handle in self._sources:
-                self._take_all(take, handle)
-            if self._missing and self._linked and time.monotonic() > asked_s + ANSWER_WITHIN_S:
-                asked_s = time.monotonic()
-                with suppress(zenoh.ZError):  # loses this query only
-                    self._query("*", self._missing)
-            time.sleep(reading_period_s(len(self._linked), passes_on=self._passes_on))
+            self.poll()
+            time.sleep(self.poll_every_s)
 
-    def _take_all(self, take: Take, handle: Callable[[Any], None]) -> None:
-        for _ in range(MOST_WAITING):  # bounded, so that a flood of one kind cannot starve the others
-            item = take()
-            if item is None:
-                return
+    def _read_frames(self, subscriber: Any) -> None:
+        """Deliver frames as they come, until the subscriber is undeclared."""
+        ring = subscriber.handler
+        with suppress(zenoh.ZError):
+            while self._open:
+                self._take_all(ring.recv(), ring.try_recv, self._hear)
+                time.sleep(reading_period_s(len(self._linked), passes_on=True))
+
+    def _take_all(self, item: Any, take: Take, handle: Callable[[Any], None]) -> None:
+        """Handle an arrival and those behind it; not without end, so that a flood of one kind starves no other."""
+        for left in reversed(range(MOST_WAITING)):
             try:
                 handle(item)
             except Exception:  # loses this item only
                 traceback.print_exc()
+            if not left or (item := take()) is None:
+                return
 
     def _keep_route(self, key: str) -> None:
         """Let zenoh remember from now on where messages under this key go."""
@@ -284,7 +323,8 @@ class ZenohBus:
         if len(sample.payload) > MAXIMUM_PAYLOAD_BYTES:
             self.dropped += 1
             return
-        key, payload, attachment = str(sample.key_expr), sample.payload.to_bytes(), None
+        arrived_as = str(sample.key_expr)
+        key, payload, attachment = keys.for_programs(arrived_as), sample.payload.to_bytes(), None
         if self._identity is not None:
             attachment = None if sample.attachment is None else sample.attachment.to_bytes()
             if refusal := self._identity.judge(key, payload, attachment, asked=asked):
@@ -292,7 +332,7 @@ class ZenohBus:
                 if not (self._operator and refusal == REPLAYED):
                     self._refuse(key, refusal)
                 return
-        self._keep_route(key)
+        self._keep_route(arrived_as)
         if self._missing:
             self._missing.discard(keys.route(key)[0])
         self._deliver(Received(key, payload, attachment or b"" if self._passes_on else b""))
@@ -369,13 +409,14 @@ def _ring() -> Any:
     return zenoh.handlers.RingChannel(MOST_WAITING)
 
 
-def _expressions(team: str, name: str, kinds: Collection[str] | None) -> list[str]:
+def _expressions(team: str, name: str, kinds: Collection[str] | None, *, peer: bool) -> list[str]:
     """Key expressions that match these kinds and nothing else."""
     if kinds is None:
         return [keys.everything(team)]
-    return [
-        keys.Address(
+    expressions = {
+        kind: keys.Address(
             team, "*", kind, operator=kind in OPERATORS_KINDS, to=name if kind in keys.ADDRESSED_KINDS else ""
         ).key
         for kind in sorted(kinds)
-    ]
+    }
+    return [keys.among_peers(key) if peer and kind in keys.REPEATED_KINDS else key for kind, key in expressions.items()]

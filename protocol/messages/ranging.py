@@ -63,6 +63,9 @@ class SharedRange(msgspec.Struct, frozen=True, kw_only=True):
     checks: Annotated[tuple[RangeCheck, ...], msgspec.Meta(max_length=8)] = ()
     """Calibration measurements of the same radio since the owner's previous range. If their errors exceed ``bound_m``,
     the peers correct that radio's ranges."""
+    spare: bool = False
+    """Whether the set does without this range. Of four or more peers that range the person, those that stand take
+    turns."""
 
 
 class Ranges(MessageBody, frozen=True, kw_only=True, tag="ranges"):

@@ -5,10 +5,10 @@ same one say it (:mod:`protocol.relaying.neighbour_table`). So it needs no route
 anew all the time. Every parcel reaches whoever is joined to its origin by links that hold meanwhile. Its price is that
 each peer sends each parcel once at most.
 
-- *Who is there* follows from who is heard. A peer that has nothing to say says so ten times a second.
+- *Who is there* follows from who is heard. An idle peer sends a keep-alive about three times a second.
 - *Newcomers* are told what stands: a peer that hears a neighbour who was not there sends the latest parcel of each
   standing kind of everybody. So two parts of a team that meet again know of each other at once, however many hops away.
-- *A message for one peer* ends there.
+- *A message for one peer* ends there. It is not passed on by a peer whose next hop towards that one has it already.
 - *In a team with keys* every message bears its sender's seal all the way. What is not authentic is neither delivered,
   passed on, nor remembered, so nobody can say in another's name that something has been heard already.
 
@@ -19,6 +19,7 @@ Duke University, CS-2000-06 (what one lacks is told when two meet).
 
 from __future__ import annotations
 
+import math
 from typing import Final, Protocol, TypeAlias
 
 import msgspec
@@ -29,14 +30,17 @@ from protocol.keys import ALIVE, Address
 from protocol.messages import STANDS_FOR_S
 from protocol.relaying.last_hops import LastHops
 from protocol.relaying.memory import SILENT_S, HeardPeers, SeenParcels
-from protocol.relaying.neighbour_table import NeighbourTable
+from protocol.relaying.neighbour_table import FRESH_S, NeighbourTable
 from protocol.relaying.outbox import BUDGET_BYTES_S, LIFE_S, MOST_KEYS, Outbox
 from protocol.relaying.parcels import Handling, HopFrame, Identification, Parcel, handling_of, identify
 
 encode = msgspec.json.Encoder().encode
 
 BEAT_S: Final = 0.1
-"""A peer that has said nothing for so long says that it is there."""
+"""Time between two looks at who has fallen silent."""
+
+ALIVE_S: Final = 0.25
+"""A peer that has sent nothing to all for so long sends a keep-alive with its next beat."""
 
 FOREIGN: Final = "it does not match its relaying header"
 
@@ -88,8 +92,8 @@ class Flood:
         self._standing: dict[str, tuple[float, Parcel]] = {}
         """Key → the latest parcel of a standing kind, and when it was said."""
         self._beat_s = now_s
-        self._spoke = False
-        """Whether it has said anything since the last beat."""
+        self._spoke_s = -math.inf
+        """When it last sent something to all."""
 
     @property
     def next_s(self) -> float:
@@ -113,7 +117,8 @@ class Flood:
             return
         seal = b"" if self._seals is None else self._seals.seal(key, payload)
         parcel = Parcel(key, payload, name.incarnation, name.sequence, seal=seal)
-        self._spoke = True
+        if not handling.to:
+            self._spoke_s = now_s
         self._keep(parcel, handling, now_s)
         self.outbox.put(parcel, handling, now_s)
 
@@ -156,10 +161,19 @@ class Flood:
             self._last_hops.note(handling.origin, neighbour, now_s)
         if self.passes_on and handling.to != self._name:
             self._keep(parcel, handling, said_s)
-            if not neighbour or not self._neighbours.all_hear(neighbour, handling.origin, handling.to, now_s):
+            if not neighbour or self._is_needed(handling, neighbour, now_s):
                 self.outbox.put(parcel, handling, now_s)
         news.append(parcel)
         return news
+
+    def _is_needed(self, handling: Handling, speaker: str, now_s: float) -> bool:
+        """Whether somebody may lack a parcel that a neighbour has brought, unless this peer passes it on."""
+        to = handling.to
+        if to and to not in self._neighbours:
+            to = self._last_hops.latest(to, now_s - FRESH_S)
+            if to == speaker:
+                return False
+        return not self._neighbours.all_hear(speaker, handling.origin, to, now_s)
 
     def link(self, neighbour: str, now_s: float, *, is_up: bool) -> None:
         """Take note of a link that has come or gone. Without that, it shows by what is heard, a little later."""
@@ -174,10 +188,9 @@ class Flood:
         if now_s < self._beat_s:
             return []
         self._beat_s = now_s + BEAT_S
-        if not self._spoke:
+        if now_s >= self._spoke_s + ALIVE_S:
             self._beats += 1
             self.say(self._alive, encode(Identification(self._incarnation, self._beats)), now_s)
-        self._spoke = False
         missed = self._presence.miss(now_s)
         for peer in missed:
             self._last_hops.forget(peer)

@@ -17,18 +17,27 @@ class LastHops:
     def __init__(self) -> None:
         self._hops: dict[str, tuple[str, float]] = {}
         """Peer → neighbour, and when it last was the first."""
+        self._latest: dict[str, tuple[str, float]] = {}
+        """Peer → the neighbour that has brought its latest message, and when."""
 
     def note(self, peer: str, neighbour: str, now_s: float) -> None:
         """A neighbour has brought something new that a peer says. O(1)."""
         before = self._hops.get(peer)
+        self._latest[peer] = neighbour, now_s
         if before is None or neighbour in (peer, before[0]) or now_s - before[1] > CALM_S:
             self._hops[peer] = neighbour, now_s
             if len(self._hops) > MOST_ORIGINS:
-                del self._hops[next(iter(self._hops))]
+                self.forget(next(iter(self._hops)))
 
     def forget(self, peer: str) -> None:
         """Nobody hears the peer any more."""
         self._hops.pop(peer, None)
+        self._latest.pop(peer, None)
+
+    def latest(self, peer: str, since_s: float) -> str:
+        """The neighbour that has brought a peer's latest message; empty if none has come since some time."""
+        neighbour, heard_s = self._latest.get(peer, ("", since_s))
+        return neighbour if heard_s > since_s else ""
 
     def by_peer(self) -> dict[str, str]:
         """Peer → neighbour; the peer itself if there is nobody in between."""

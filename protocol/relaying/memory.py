@@ -18,9 +18,9 @@ MOST_ORIGINS: Final = 256
 """Most origins remembered at a time: operators may have any name."""
 
 SILENT_S: Final = 1.0
-"""A peer of whom nothing new has been heard for so long is not there. It says something ten times as often."""
+"""A peer of whom nothing new has been heard for so long is not there. It sends something three times as often."""
 
-CUT_SILENT_S: Final = 0.3
+CUT_SILENT_S: Final = 0.6
 """The same if the straight link to it has broken: it has ended, or others should have passed on a new word by now."""
 
 _ALL: Final = (1 << WINDOW) - 1

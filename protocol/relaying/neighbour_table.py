@@ -14,7 +14,7 @@ from typing import Final
 
 from protocol.relaying.memory import MOST_ORIGINS, SILENT_S
 
-FRESH_S: Final = 0.25
+FRESH_S: Final = 0.35
 """Whoever has not been heard for so long may be out of reach by now."""
 
 COUNTED_S: Final = 1.0
@@ -34,7 +34,7 @@ class _Neighbour:
     """Since when its frames are counted."""
     counts_from: int
     """The highest number before."""
-    hears: frozenset[str] = frozenset()
+    hears: tuple[str, ...] = ()
     """Whom it hears well, by its latest word."""
     count: int = 0
     well: bool = False
@@ -49,6 +49,9 @@ class NeighbourTable:
     def __len__(self) -> int:
         return len(self._neighbours)
 
+    def __contains__(self, name: str) -> bool:
+        return name in self._neighbours
+
     def hear(self, name: str, incarnation: int, number: int, hears: tuple[str, ...], now_s: float) -> None:
         """Note a frame of a neighbour, with its number and whom the neighbour hears well."""
         entry = self._neighbours.get(name)
@@ -61,7 +64,7 @@ class NeighbourTable:
             entry.count += 1
         entry.heard_s = now_s
         if number >= entry.last:
-            entry.last, entry.hears = number, frozenset(hears)
+            entry.last, entry.hears = number, hears
         if now_s - entry.counts_s >= COUNTED_S:
             entry.well = entry.last - entry.counts_from - entry.count <= MOST_MISSED
             entry.counts_s, entry.counts_from, entry.count = now_s, entry.last, 0
@@ -76,11 +79,11 @@ class NeighbourTable:
 
     def heard_well(self, now_s: float) -> tuple[str, ...]:
         """Who need not be told by others what their neighbours say. O(n) for n neighbours."""
-        return tuple(name for name, entry in self._neighbours.items() if entry.well and now_s - entry.heard_s < FRESH_S)
+        return tuple([name for name, one in self._neighbours.items() if one.well and now_s - one.heard_s < FRESH_S])
 
     def heard(self, now_s: float) -> tuple[str, ...]:
         """Who has been heard lately, well or not. O(n) for n neighbours."""
-        return tuple(name for name, entry in self._neighbours.items() if now_s - entry.heard_s <= SILENT_S)
+        return tuple([name for name, entry in self._neighbours.items() if now_s - entry.heard_s <= SILENT_S])
 
     def all_hear(self, speaker: str, origin: str, to: str, now_s: float) -> bool:
         """Whether all who need a word have it from the neighbour that has brought it. O(n) for n neighbours.
@@ -93,15 +96,13 @@ class NeighbourTable:
             to: the only peer that it is for; empty: all.
             now_s: the present time.
         """
-        if to in self._neighbours:
-            return self._hears(self._neighbours[to], speaker, now_s)
-        others = [
-            entry
-            for name, entry in self._neighbours.items()
-            if name != speaker and name != origin and now_s - entry.heard_s <= SILENT_S
-        ]
-        return bool(others) and all(self._hears(entry, speaker, now_s) for entry in others)
-
-    @staticmethod
-    def _hears(entry: _Neighbour, speaker: str, now_s: float) -> bool:
-        return speaker in entry.hears and now_s - entry.heard_s < FRESH_S
+        if (entry := self._neighbours.get(to)) is not None:
+            return speaker in entry.hears and now_s - entry.heard_s < FRESH_S
+        anybody = False
+        for name, entry in self._neighbours.items():  # for each parcel: a loop takes a third of the time of `all`
+            silent_s = now_s - entry.heard_s
+            if name != speaker and name != origin and silent_s <= SILENT_S:
+                if silent_s >= FRESH_S or speaker not in entry.hears:
+                    return False
+                anybody = True
+        return anybody

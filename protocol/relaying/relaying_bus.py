@@ -18,7 +18,7 @@ from protocol.buses.bus import Bus, BusEvent, Deliver, PeerAppeared, Received, R
 from protocol.keys import ALIVE, HOP, Address
 from protocol.messages import OPERATORS_KINDS
 from protocol.relaying.flood import Flood, News
-from protocol.relaying.parcels import DamagedFrame, Parcel, decode_frame, encode_frame, handling_of, identify
+from protocol.relaying.parcels import DamagedFrame, HopFrame, Parcel, decode_frame, encode_frame, handling_of, identify
 
 HEARD_KINDS: Final = frozenset({HOP}) | OPERATORS_KINDS
 """What the bus below has to deliver."""
@@ -45,6 +45,7 @@ class RelayingBus:
         deliver: takes what arrives.
         now: this peer's own clock, seconds.
         note: takes :attr:`~protocol.relaying.flood.Flood.last_hops` with every change, at most four times a second.
+        decode: reads a frame.
     """
 
     def __init__(
@@ -58,10 +59,11 @@ class RelayingBus:
         deliver: Deliver,
         now: Callable[[], float],
         note: Callable[[dict[str, str]], None] = lambda _: None,
+        decode: Callable[[bytes], HopFrame] = decode_frame,
     ) -> None:
         self.damaged = 0
         """Frames that were dropped because they had been damaged."""
-        self._below, self._flood = below, flood
+        self._below, self._flood, self._decode = below, flood, decode
         self._name, self._hop = name, Address(team, name, HOP).key
         self._kinds, self._deliver, self._now = frozenset(kinds), deliver, now
         self._note, self._noted, self._notes_s = note, dict[str, str](), now()
@@ -95,11 +97,12 @@ class RelayingBus:
                 self._hear_operator(event)
             elif handling.kind == HOP:
                 try:
-                    frame = decode_frame(event.payload)
+                    frame = self._decode(event.payload)
                 except DamagedFrame:
                     self.damaged += 1
                 else:
-                    self._tell(self._flood.hear(handling.origin, frame, self._now()))
+                    if news := self._flood.hear(handling.origin, frame, self._now()):
+                        self._tell(news)
         elif isinstance(event, Refused):
             self._deliver(event)
         else:  # of a neighbour; who is there shows by what is heard over all hops

@@ -8,6 +8,7 @@ import pytest
 from msgspec import structs
 
 from agents.composition import Casting
+from agents.ground_truth.person_ranges import PersonRanges
 from agents.ground_truth.teammate_ranges import TeammateRanges
 from agents.mission import Scripted
 from launcher.review.figures_in_words import tell_figures
@@ -50,7 +51,7 @@ def test_no_part_of_a_voters_mind_can_reach_the_true_floor(announces):
     for name in mission.voters.voters:
         parts = team.peers[name].role.parts
         assert reaches(parts, MAP)
-        assert not reaches([part for part in parts if not isinstance(part, TeammateRanges)], SCREENED)
+        assert not reaches([part for part in parts if not isinstance(part, TeammateRanges | PersonRanges)], SCREENED)
     assert reaches(team.peers["agent"].role, SCREENED), "the search would find it"
 
 

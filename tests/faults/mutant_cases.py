@@ -199,7 +199,7 @@ CASES: Final[dict[str, tuple[str, ChaosCase]]] = {
             Clock(at_s=0.0, who="base", offset_s=-0.025),
             Clock(at_s=0.0, who="robot1", offset_s=0.025),
             robots=1,
-            seed=24,
+            seed=26,
             announces=False,
         ),
     ),

@@ -15,7 +15,7 @@ from tests.faults.real_team import draw_real_case, draw_real_cut_case
 
 RULE = "the team keeps clear of lost robots"
 
-HASTY = (9, 49)
+HASTY = (8, 20)
 """In these missions the leader is cut off while robots drive, and misses the others before its lease ends."""
 
 

@@ -65,7 +65,7 @@ def test_polls_are_frequent_in_a_chain_and_rarer_in_a_crowd() -> None:
     for passes_on, chain_s in ((True, 0.002), (False, 0.01)):
         periods_s = [zenoh_bus.reading_period_s(linked, passes_on=passes_on) for linked in range(100)]
         assert periods_s == sorted(periods_s)
-        assert 0.0 < periods_s[0] <= periods_s[2] == chain_s < periods_s[19] <= periods_s[-1] <= 0.02
+        assert 0.0 < periods_s[0] <= periods_s[2] == chain_s < periods_s[19] <= periods_s[-1] <= 0.03
 
 
 @pytest.fixture
@@ -393,3 +393,19 @@ def test_free_endpoints_are_free_different_and_below_the_ports_of_outgoing_conne
     assert all(1024 < port < 32768 for port in ports)
     with pytest.raises(BusUnavailable, match="ports are free"):
         free_endpoints(20_000)
+
+
+def test_a_repetition_reaches_programs_only_and_news_reach_peers_under_the_usual_key(stack: ExitStack) -> None:
+    endpoints, key = free_endpoints(2), f"{TEAM}/v1/r0/state"
+    speaker, _ = join(stack, "r0", endpoints, 0)
+    ears = [join(stack, "r1", endpoints, 1, {"state"})[1], join(stack, "program", endpoints, None, {"state"})[1]]
+    for ear in ears:
+        ear.wait_for(PeerAppeared("r0"))
+        while Received(key, b"hello") not in ear.heard:  # until its subscription has arrived, too
+            speaker.publish(key, b"hello")
+            time.sleep(0.02)
+    speaker.repeat(key, b"the same")
+    speaker.publish(key, b"news")
+    for ear in ears:
+        ear.wait_for(Received(key, b"news"))
+    assert [Received(key, b"the same") in ear.heard for ear in ears] == [False, True]

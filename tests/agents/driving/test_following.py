@@ -29,9 +29,12 @@ class Tailgate(CostTerm):
 
 
 def turn_round(at_s, gain_m_s2):
-    """A person who heeds nobody: east at 1.3 m/s, and from some time on back again."""
+    """A person who heeds nobody: east, and from some time on back again at 1.3 m/s.
+
+    At the greatest speed from the start, the replay would lag behind its track, and then turn round in no time.
+    """
     times_s = np.arange(0.0, 10.0, 0.05)
-    speeds_m_s = np.clip(1.3 - gain_m_s2 * (times_s - at_s), -1.3, 1.3)
+    speeds_m_s = np.clip(1.25 - gain_m_s2 * (times_s - at_s), -1.3, 1.25)
     track = np.column_stack([times_s, 5.0 + 0.05 * np.cumsum(speeds_m_s), np.full(len(times_s), 2.0)])
     return Replay(track=tuple(map(tuple, track.tolist())))
 
@@ -56,6 +59,7 @@ def test_a_robot_close_behind_stands_before_a_person_who_turns_round_reaches_it(
         behaviour = turn_round(at_s, PERSON_M_S2)
     mission = make_mission((1.0, 2.0), (5.0, 2.0), [(3.3, 2.0)], behaviour=behaviour, announces=announces, **WHEELS)
     trace = simulate(mission, CORRIDOR, duration_s=9.5, seed=seed)
-    ahead, behind = (np.interp(at_s, trail.times_s, trail.positions[:, 0]) for trail in trace.trails[1:])
-    assert 1.2 < ahead - behind < 2.5
+    before_s = np.linspace(at_s - 2.0, at_s, 21)
+    ahead, behind = (np.interp(before_s, trail.times_s, trail.positions[:, 0]) for trail in trace.trails[1:])
+    assert 1.2 < np.mean(ahead - behind) < 2.5
     assert measure(trace, CORRIDOR).robot_drove == ()

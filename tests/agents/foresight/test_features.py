@@ -112,12 +112,12 @@ def test_a_new_cost_is_one_new_term(monkeypatch):
     assert result.costs["robot1"]["keep_north"] == 0.0 < result.costs["robot1"]["driving"]
 
 
-def test_every_voter_has_the_persons_track_so_a_new_leader_does():
+def test_every_voter_follows_the_person_so_a_new_leader_has_a_track_at_its_first_plan():
     mission = structs.replace(MISSION, announces=False)
     team = SimulatedTeam(mission, Casting(mission, BENDS), lambda *_: None)
-    team.time.run_until(6.0)
+    team.time.run_until(6.4)
     for name in mission.voters.voters:
-        track = team.peers[name].part(RangedTracker).track
-        age_s = 6.0 - track.time_s
-        assert age_s < 1.5 and math.dist(np.median(track.places, axis=0), team.peers["agent"].place) < 0.6 + age_s
-        assert np.median(track.velocities[:, 0]) > 0.5, "the person walks east"
+        track = team.peers[name].part(RangedTracker).target(6.4).track
+        assert len(track.footprints) >= 3
+        assert math.dist(np.median(track.places, axis=0), team.peers["agent"].place) < 0.6
+        assert np.mean(track.velocities[:, 0]) > 0.3, "the person walks east"

@@ -69,10 +69,15 @@ def test_a_silent_agent_as_fast_as_the_robots_is_held_round_two_corners_where_ra
 
 
 def test_robots_drive_on_although_plans_take_most_of_the_time():
-    mission = structs.replace(MISSION, planning_delay_s=0.35)
-    figures = measure(simulate(mission, BENDS, duration_s=19.0), BENDS)
-    assert not figures.failures
-    assert figures.since_first_deployment.chain_connected > 0.95
+    shares = []
+    for later_s in (0.0, 0.17, 0.33):  # it matters where in a period the person sets off
+        walk = structs.replace(MISSION.behaviour, start_after_s=MISSION.behaviour.start_after_s + later_s)
+        mission = structs.replace(MISSION, planning_delay_s=0.35, behaviour=walk)
+        figures = measure(simulate(mission, BENDS, duration_s=19.0), BENDS)
+        assert not figures.failures
+        assert sum("the leader plans less often" in warning for warning in figures.first_warnings) == 1
+        shares.append(figures.since_first_deployment.chain_connected)
+    assert sum(shares) / len(shares) > 0.95
 
 
 def test_a_robot_waits_at_the_corner_before_the_agent_sets_out_and_then_all_stand():

@@ -8,6 +8,7 @@ import pytest
 from msgspec import structs
 
 from agents.leading.leader_term import GRACE_S, PACE_S, REPEAT_S
+from agents.leading.plan_timer import DRIVING_S
 from agents.leading.setbacks import LONGEST_S, REST_S
 from agents.records import Planned
 from planning.paths.polyline import distance
@@ -57,7 +58,7 @@ def test_a_decision_that_stands_is_repeated_with_a_rising_sequence(team: Team) -
     sequences = [deployment.authority.sequence for _, deployment in team.deployments]
     assert sequences == sorted(set(sequences))
     assert {deployment.decision for _, deployment in team.deployments} == {1}
-    assert len(team.oracle.asked) == pytest.approx(20, abs=1)
+    assert len(team.oracle.asked) == pytest.approx(10.0 / DRIVING_S, abs=1), "the person stands"
     assert sum(isinstance(record, Planned) for record in team.records) == len(team.oracle.asked)
 
 

@@ -14,6 +14,7 @@ from agents.mission import Mission, OnDemand, RangingModel, RosterEntry
 from agents.records import AnyRecord, Estimate
 from agents.rhythm import Rhythm
 from agents.role import Drive, Effect, Event, Role, Woken
+from agents.sensing.range_batches import BREATH_S
 from agents.sensing.ranging import Ranger, Transponder
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
@@ -153,3 +154,9 @@ class EstimateTeam:
         place = self.peers["agent"].place
         if not may_be_at(self.estimate(peer.name), place, peer.now_s):
             self.escapes.append(f"at {self.now_s:.3f} s the agent at {place} is outside the set of {peer.name}")
+
+
+def settle(estimate: SharedEstimate, now_s: float) -> None:
+    """Wake an estimate whenever it asks for that until a time, and once more for the rest of a batch."""
+    while (due_s := estimate.next_s) <= now_s + BREATH_S:
+        list(estimate.handle(Woken((0.0, 0.0)), max(due_s, now_s)))

@@ -9,7 +9,7 @@ from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
 from estimation.measurements.learned_bounds import LATE_M
 from planning.environment import Environment
-from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, CORNER, make_mission
+from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, CORNER, make_mission, settle
 
 
 @pytest.mark.parametrize(("needs_sight", "least_m"), [(True, 1.9), (False, 1.9 - LATE_M)])
@@ -41,6 +41,7 @@ def test_neither_an_outlier_nor_a_late_answer_lets_a_robot_drive_into_the_agent(
                 wrong_m *= not is_near
             if asked and now_s >= asked[0][0] + round_trip_s - 1e-9:
                 estimate.measured(*asked.pop(0)[1:], 0.1 + round_trip_s + 0.15, now_s, round_trip_s)
+                settle(estimate, now_s)
             if step > 20 and step % 2:
                 speed_m_s = rule.grant(Leg((1.4, 0.0), 9.0), (x, 10.0), 0.1, now_s).velocity[0]
             x, agent_x = x + 0.05 * speed_m_s, agent_x - 0.05 * walks_m_s * (step > 20 and agent_x - x > 0.3)

@@ -25,7 +25,7 @@ from protocol.messages import (
     encode,
     kind_of,
 )
-from tests.agents.sensing.estimate_team import VOTERS, EstimateTeam, LightCasting, make_mission
+from tests.agents.sensing.estimate_team import VOTERS, EstimateTeam, LightCasting, make_mission, settle
 
 HORIZON_S = 8.0
 """Peers wait so long for ranges here, lest the tests take long."""
@@ -201,6 +201,7 @@ def test_sources_are_bounded_whatever_a_base_says() -> None:
         estimate = fresh()
         base = a_base(heard=tuple(HeardRanges(owner="robot1", start=start, below=10) for start in range(count)))
         list(estimate.handle(heard(base), 4.5))
+        settle(estimate, 4.5)
         assert (estimate.target(4.5) is not None) is taken
         assert len(estimate.ranges.log.heard) == (count if taken else 0)
 
@@ -218,6 +219,7 @@ def a_base(**changes: object) -> RangeBase:
 def test_a_base_is_gone_on_from() -> None:
     estimate = fresh()
     list(estimate.handle(heard(a_base()), 4.5))
+    settle(estimate, 4.5)
     target = estimate.target(4.0)
     assert target is not None and may_be_at(estimate, (4.0, 6.0), 4.0) and not may_be_at(estimate, (2.0, 4.0), 4.0)
 

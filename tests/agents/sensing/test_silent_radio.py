@@ -13,7 +13,7 @@ from agents.sensing.sighted_set import AgentSight
 from agents.sensing.silent_radio import FAILED_S, SilentRadio
 from planning.environment.visible_region import visible_region
 from protocol.messages import Point
-from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, CORNER, make_mission
+from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, CORNER, make_mission, settle
 
 BASE: Point = (9.0, 1.0)
 
@@ -30,6 +30,7 @@ def ranged_at(
     estimate = SharedEstimate(mission, "base", 0, sight)
     for step in range(13):
         list(estimate.measured(BASE, math.dist(BASE, agent), 0.1, 0.25 * step))
+        settle(estimate, 0.25 * step)
     return estimate, SilentRadio(mission, "robot1", sight, estimate, lambda _: seen_from)
 
 

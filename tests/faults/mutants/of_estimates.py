@@ -7,8 +7,6 @@ from copy import deepcopy
 from dataclasses import replace
 from typing import Any
 
-from msgspec import structs
-
 from agents.mission import RangingModel
 from agents.sensing.ranging import Transponder
 from agents.sensing.shared_estimate import SharedEstimate
@@ -77,11 +75,10 @@ def folds_at_the_present_time(patch: Patch) -> None:
 @mutant
 def believes_a_lying_radio(patch: Patch) -> None:
     """No rule of ours left out, but one of the radio's: its ranges are up to three times as wrong as it says."""
-    reply = Transponder._reply
+    measure_m = Transponder._measure_m
 
-    def lie(self: Any, asker: str, request: Any, position: Any) -> Any:
-        honest = reply(self, asker, request, position)
-        error_m = honest.range_m - math.dist(request.position, position)
-        return structs.replace(honest, range_m=max(0.0, honest.range_m + 2.0 * error_m))
+    def lie(self: Any, asker: str, anchor: Any, position: Any) -> float:
+        honest_m = measure_m(self, asker, anchor, position)
+        return max(0.0, honest_m + 2.0 * (honest_m - math.dist(anchor, position)))
 
-    patch.setattr(Transponder, "_reply", lie)
+    patch.setattr(Transponder, "_measure_m", lie)

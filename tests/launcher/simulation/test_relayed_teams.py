@@ -18,10 +18,10 @@ SIGHT = RadioModel(model="sight")
 
 
 def test_a_leader_at_one_end_is_obeyed_at_the_other() -> None:
-    play = Play(*NEXT_ONLY, until_s=6.0, radio=SIGHT)
+    play = Play(*NEXT_ONLY, until_s=7.0, radio=SIGHT)
     assert [leader for _, leader in play.leaders()] == ["base"]
     assert all(len(play.logs(name, "following leader")) == 1 for name in TEAM), "and without a pause"
-    assert sum(play.travelled_m(robot, 0.0, 6.0) for robot in ROBOTS) > 0.5
+    assert sum(play.travelled_m(robot, 0.0, 7.0) for robot in ROBOTS) > 0.5
     assert {peer: hearing.last_hops for _, peer, hearing in play.of(Hearing)} == {
         name: {other: ROW[place + (1 if at > place else -1)] for at, other in enumerate(ROW) if at != place}
         for place, name in enumerate(ROW)

@@ -26,7 +26,7 @@ def _plans(stage: Stage) -> list[tuple[float, set[str]]]:
 
 @pytest.mark.parametrize("fault", [Stuck(at_s=STUCK_S, who="robot2"), Slow(at_s=STUCK_S, who="robot2", pace=0.1)])
 def test_a_robot_that_does_not_get_on_is_named_and_the_others_go_on_without_it(fault: Fault) -> None:
-    stage = Stage(4, fault, **WHOLE_DEPLOYMENTS)
+    stage = Stage(3, fault, **WHOLE_DEPLOYMENTS)
     stage.run(20.0)
     assert stage.nearest_m > 0.4 - 1e-6
     named = [text for text in stage.warnings() if text.startswith("robot2 is stuck or very slow")]

@@ -112,7 +112,7 @@ def test_a_leader_that_comes_back_begins_afresh_from_where_they_are() -> None:
 
 
 def test_a_robot_that_is_cut_off_alone_holds_then_goes_back() -> None:
-    stage = begin(*(Kill(at_s=LEADERLESS_S, who=who) for who in ("base", "robot2")))
+    stage = begin(*(Kill(at_s=LEADERLESS_S, who=who) for who in ("base", "robot2")), seed=1)
     stage.run(LEADERLESS_S + 1.0)
     stands = stage.team.peers["robot1"].place
     stage.run(BACK_S - 0.1)

@@ -114,10 +114,11 @@ def test_one_that_is_too_near_to_a_wall_for_its_margin_leaves_it() -> None:
 def test_one_that_cannot_get_back_to_its_way_parts_although_nobody_else_has_to_move() -> None:
     watched = _resting([(2.0, 1.0), (3.0, 2.5)])
     watched.run(7.0)  # until both stand
-    x, y = watched.team.peers["robot1"].place
-    watched.team.peers["robot2"]._body._position = x + TOUCHING_M, y
+    one, other = (np.array(watched.team.peers[name].place) for name in ("robot1", "robot2"))
+    behind = one + TOUCHING_M * (one - other) / math.dist(one, other)  # so that robot1 bars its way back
+    watched.team.peers["robot2"]._body._position = tuple(behind.tolist())
     watched.run(12.0)
-    assert "off its path: all robots hold" in watched.warnings()
+    assert re.search("off its path, and cannot drive back: .*: all robots hold", watched.warnings())
     assert watched.nearest_m[-1] > APART_M
 
 

@@ -80,7 +80,7 @@ def test_the_report_lists_them(trace: MissionTrace, method: TreeMethod) -> None:
     metrics = measure(trace, CORNER)
     assert len(metrics.trees) == len(trace.trees) == len(settled_proposals(trace))
     assert {proposal.method for proposal in metrics.trees} == {method}
-    assert "came into force" in describe_trees(metrics.trees) and describe_trees(()) == "none negotiated"
+    assert "were committed" in describe_trees(metrics.trees) and describe_trees(()) == "none negotiated"
     if method == "auction":
         assert any(
             "bid by" in proposal.reason or "the tree is unchanged" in proposal.reason for proposal in metrics.trees

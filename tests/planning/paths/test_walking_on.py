@@ -5,6 +5,7 @@ import pytest
 
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
+from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.walking_on import walk_on
 
 HAIRPIN = Environment([(0, 0), (6, 0), (6, 5), (0, 5), (0, 3), (4, 3), (4, 2), (0, 2)])
@@ -13,9 +14,10 @@ BEHIND, ROUND = (0.5, 2.0), (0.5, 3.0)
 
 def go(place, velocity, goals, tries=2):
     tracks, velocities = np.tile(np.array(place, dtype=float), (1, 5, 1)), np.array([velocity], dtype=float)
+    table = GeodesicTable(GeodesicMap(HAIRPIN), goals)
     found = walk_on(
-        tracks, velocities, np.array([goals]), np.full((1, 2), 0.5), np.array([tries]), np.linspace(0.0, 2.0, 5),
-        HAIRPIN.triangles, GeodesicMap(HAIRPIN).paths,
+        tracks, velocities, np.array([[0, 1]]), np.full((1, 2), 0.5), np.array([tries]), np.linspace(0.0, 2.0, 5),
+        table.onward, HAIRPIN.triangles, table.geodesics.paths,
     )  # fmt: skip
     return found[0], tracks[0], velocities[0]
 

@@ -148,7 +148,7 @@ def test_a_word_is_passed_on_to_who_misses_some() -> None:
             table.hear("robot2", 0, number, ("robot1",), now_s)
     assert table.heard_well(now_s) == ("robot1",)
     assert table.all_hear("robot1", "robot1", "", now_s)
-    assert not table.all_hear("robot1", "robot1", "", now_s + FRESH_S), "it may be out of reach by now"
+    assert not table.all_hear("robot1", "robot1", "", now_s + FRESH_S + 1e-9), "it may be out of reach by now"
     table.gain("robot3", now_s)
     assert not table.all_hear("robot1", "robot1", "", now_s)
     assert table.all_hear("robot1", "robot1", "robot2", now_s)
@@ -304,3 +304,17 @@ def test_a_frame_arrives_as_it_was_or_not_at_all(payload: bytes, place: int, dam
     for wrong in (bytes(damaged), sent[: place % len(sent)]):
         with pytest.raises(DamagedFrame):
             decode_frame(wrong)
+
+
+def test_a_vote_travels_towards_its_leader_and_not_away_from_it() -> None:
+    team, row = Team(6), {frozenset((peer, peer + 1)) for peer in range(5)}
+    for _ in range(300):
+        team.step(row)
+    team.floods[0].say(key(0, "vote_request"), text(1), team.now_s)
+    for _ in range(10):
+        team.step(row)
+    vote = key(2, "vote", "robot0")
+    team.floods[2].say(vote, text(1), team.now_s)
+    for _ in range(20):
+        team.step(row)
+    assert [peer for peer in range(6) if any(parcel.key == vote for parcel in team.heard[peer])] == [0, 1, 3]

@@ -1,0 +1,88 @@
+"""When the leader plans: every period in which something has changed, and less often on a slow host.
+
+The default policy's plan depends on where the person and the robots are. So the leader skips a period if the person has
+hardly moved and is ranged by the same peers. Other policies are asked every period, as they may count on that.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+from agents.leading.dispatcher import allow_for_s
+from agents.rhythm import EARLY_S, Rhythm
+from agents.targets.target import Glance
+
+MOVED_M: Final = 0.4
+"""A person who has moved so far since the last plan needs another one. One who cannot have does not, while in sight."""
+
+DRIVING_S: Final = 1.0
+"""Longest time between two plans while a robot drives. A move lasts about twice as long."""
+
+STANDING_S: Final = 2.0
+"""The same while all robots stand. The particle filter, which advances with each plan, drops an older track."""
+
+
+class PlanTimer:
+    """The timer of one term. Times are mission time, seconds.
+
+    Args:
+        period_s: least time between two plans that are not urgent.
+        person_m_s: greatest speed of the person.
+        now_s: when the term begins.
+        skips: whether periods without a change go without a plan.
+    """
+
+    def __init__(self, period_s: float, person_m_s: float, now_s: float, *, skips: bool) -> None:
+        self._period_s, self._person_m_s, self._skips = period_s, person_m_s, skips
+        # At multiples of the period, as then the set of the person is worked out for the reports anyway.
+        self._rhythm = Rhythm(period_s, period_s * math.floor(now_s / period_s))
+        self._planned_s = -math.inf
+        self._glance: Glance | None = None
+        self.slow_s = 0.0
+        """By how much the last plan took too long."""
+        self.rests_until_s = now_s
+        """Until then only urgent plans are made."""
+
+    @property
+    def next_s(self) -> float:
+        """When the next period begins."""
+        return self._rhythm.next_s
+
+    def begins_period(self, now_s: float) -> bool:
+        """Whether a period begins now in which the leader has time to plan. True once for each."""
+        return self._rhythm.due(now_s) and now_s >= self.rests_until_s
+
+    def has_changed(self, glance: Glance | None, now_s: float, *, driving: bool) -> bool:
+        """Whether enough has changed since the last plan.
+
+        Args:
+            glance: at the person now.
+            now_s: the present time.
+            driving: whether a robot drives, or waits to drive on.
+        """
+        before, passed_s = self._glance, now_s - self._planned_s
+        if not self._skips or glance is None or before is None:
+            return True
+        if passed_s >= (DRIVING_S if driving else STANDING_S) - EARLY_S:
+            return True
+        if self._person_m_s * passed_s < MOVED_M:  # though the middle of a set may have jumped
+            return False
+        return glance.ranged_by != before.ranged_by or math.dist(glance.position, before.position) >= MOVED_M
+
+    def may_hurry(self, now_s: float, *, joins: bool) -> bool:
+        """Whether a robot that ``joins`` or is held up gets a plan at once. A slow person leaves it time to wait."""
+        slack_s = min(MOVED_M / self._person_m_s, DRIVING_S) if self._skips and self._glance and not joins else 0.0
+        return now_s >= self.rests_until_s and (slack_s <= self._period_s or now_s >= self._planned_s + slack_s)
+
+    def note_request(self, glance: Glance | None, now_s: float) -> None:
+        """A plan is being made for the person as they are now."""
+        self._glance, self._planned_s = glance, now_s
+
+    def note_result(self, planning_s: float, now_s: float) -> str:
+        """A plan has taken so long; returns a sentence if that makes the leader plan less often, else nothing."""
+        self.slow_s = allow_for_s(planning_s)
+        self.rests_until_s = now_s + 2.0 * self.slow_s
+        if planning_s + 2.0 * self.slow_s <= self._period_s:
+            return ""
+        return f"this host is too slow for a plan every {self._period_s:g} s, so robots react later"

@@ -1,0 +1,100 @@
+"""Takes the ranges of one period into the set together, and keeps the result for all readers of a peer.
+
+A *batch* opens with the first new range. It closes when everybody who ranged in the period before has been heard again,
+or after half a period. Only then does the set change. So ranges seldom come out of order, which would cost a replay,
+and the set is worked out once a period, however many readers ask how often.
+
+Readers get the *snapshot*, the set after the last batch, and never wait for newer ranges. A set that lacks some ranges
+is larger, and still contains the person. So a peer that falls behind on a slow host drives more carefully, and goes on
+answering votes.
+"""
+
+from __future__ import annotations
+
+import math
+from copy import deepcopy
+from typing import Final
+
+from agents.sensing.sighted_set import SightedSet
+from agents.sensing.walked_region import WalkedRegion
+from estimation.measurements.shared_ranges import SharedRanges
+
+AT_ONCE: Final = 4
+"""Ranges that are taken into the set at one wake-up."""
+
+BREATH_S: Final = 0.002
+"""If more are left, it goes on so much later, after the messages that have come meanwhile."""
+
+LATE_S: Final = 0.05
+"""A peer that wakes so late is short of processor time. It takes one range at a time, and pauses so long between."""
+
+FRESH_PERIODS: Final = 2.5
+"""For so long after the last range, readers widen its region themselves. Later it is widened here, along the walls."""
+
+
+class RangeBatches:
+    """The snapshot of one peer. Times are mission time by its clock, seconds.
+
+    Args:
+        ranges: the peer's log.
+        period_s: time between two ranges of one peer.
+        speed_m_s: greatest speed of the person.
+    """
+
+    def __init__(self, ranges: SharedRanges[SightedSet], period_s: float, speed_m_s: float) -> None:
+        self._ranges, self._period_s, self._speed_m_s = ranges, period_s, speed_m_s
+        self.next_s = math.inf
+        """When to :meth:`take` the open batch; infinite if there is none."""
+        self.ranged_s: dict[str, float] = {}
+        """Peer → time of its newest range. Read only."""
+        self.time_s, self.snapshot = ranges.followed()
+        """The time of the last range in the snapshot, -inf if there is none, and the set then. Read only."""
+        self._awaited: set[str] = set()
+        self._where: tuple[WalkedRegion, float] | None = None
+
+    def note(self, peer: str, time_s: float, now_s: float) -> None:
+        """A new range of a peer has entered the log."""
+        if self.next_s == math.inf:
+            since_s, until_s = now_s - 1.75 * self._period_s, now_s - 0.5 * self._period_s
+            self._awaited = {name for name, last_s in self.ranged_s.items() if since_s < last_s < until_s}
+            self.next_s = now_s + 0.5 * self._period_s
+        if time_s > self.ranged_s.get(peer, -math.inf):
+            self.ranged_s[peer] = time_s
+        self._awaited.discard(peer)
+        if not self._awaited:
+            self.close(now_s)
+
+    def close(self, now_s: float) -> None:
+        """Wait for no more ranges."""
+        self.next_s = min(self.next_s, now_s)
+
+    def take(self, now_s: float) -> None:
+        """Take the batch into the set, or a part of it, if that is due."""
+        if now_s < self.next_s:
+            return
+        is_late = now_s > self.next_s + LATE_S
+        is_done = self._ranges.follow(math.inf, 1 if is_late else AT_ONCE)
+        self.next_s = math.inf if is_done else now_s + (LATE_S if is_late else BREATH_S)
+        if is_done or is_late:
+            time_s, state = self._ranges.followed()
+            if is_done or time_s > self.time_s:  # a late range sets the log back for a moment
+                self.time_s, self.snapshot, self._where = time_s, state, None
+
+    def state_at(self, time_s: float) -> SightedSet:
+        """A copy of the snapshot, grown by what the person can have walked until a time."""
+        state = deepcopy(self.snapshot)
+        if self.time_s > -math.inf:
+            state.predict(self._speed_m_s * abs(time_s - self.time_s))
+        return state
+
+    def where(self, now_s: float) -> tuple[WalkedRegion, float] | None:
+        """Everywhere that the person may have been at a recent time, and that time; None before the first range."""
+        if self.time_s == -math.inf:
+            return None
+        time_s = min(self.time_s, now_s)  # another peer's clock may be ahead
+        if now_s > time_s + FRESH_PERIODS * self._period_s:
+            time_s = min(self._period_s * math.floor(now_s / self._period_s), now_s)
+        if self._where is None or self._where[1] != time_s:
+            region = self.state_at(time_s).where
+            self._where = None if region is None else (region, time_s)
+        return self._where

@@ -1,0 +1,121 @@
+"""Distances between a union of polygons and another polygon, or the region that some places see.
+
+A union is given as *pieces*: the corners of all its polygons in one array, and where those of each begin. A polygon is
+a ring in either direction, open or closed; a single corner is a point. All positions are metres in the map frame.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import TypeAlias
+
+import numpy as np
+
+from planning.arrays import Floats, Ints
+from planning.environment import Environment
+from planning.environment.line_of_sight import points_see
+from planning.environment.triangulation import Triangulation
+from planning.environment.visible_region import find_ring, look_from_near
+from planning.kernel import kernel
+
+JoinedPolygons: TypeAlias = tuple[Floats, Ints]
+"""``corners`` (n, 2) float, and ``starts`` (m + 1,) int: piece i has the corners from ``starts[i]`` to the next."""
+
+
+def distances_to_view(
+    environment: Environment, place: tuple[float, float], error_m: float, pieces: JoinedPolygons, enough_m: float
+) -> Floats:
+    """How far each piece is at least from all that may be seen from within ``error_m`` of a place.
+
+    Args:
+        environment: the walls.
+        place: (x, y); with an error, it may lie in a wall.
+        error_m: at least 0. With 0 the distances are exact.
+        pieces: m polygons.
+        enough_m: if some piece is in sight, other distances up to this one may come out as any value up to it.
+
+    Returns:
+        (m,) float, metres; inf if nothing is seen.
+
+    Complexity: O(n) lines of sight if each piece has a corner in sight, else O(n v) for v corners of the view.
+    """
+    if error_m == 0.0:
+        return _to_view(np.array([place]), *pieces, enough_m, environment.triangles)
+    wider, eyes = look_from_near(environment, place, error_m)
+    return np.maximum(_to_view(eyes, *pieces, enough_m + 0.5 * error_m, wider.triangles) - 0.5 * error_m, 0.0)
+
+
+@kernel
+def shortest_line(corners: Floats, starts: Ints, ring: Floats) -> tuple[float, float, float, float]:
+    """Ends of a shortest line from some pieces to a polygon (k, 2); one point twice where they overlap. O(n k)."""
+    best = (np.inf, 0.0, 0.0, 0.0, 0.0)
+    for i in range(len(starts) - 1):
+        found = _closest(corners[starts[i] : starts[i + 1]], ring)
+        if found[0] < best[0]:
+            best = found
+    return best[1], best[2], best[3], best[4]
+
+
+@kernel
+def _to_view(eyes: Floats, corners: Floats, starts: Ints, enough: float, triangles: Triangulation) -> Floats:
+    distances, limit = np.empty(len(starts) - 1), 0.0
+    for i in range(len(distances)):
+        distances[i] = np.inf
+        for k in range(starts[i], starts[i + 1]):
+            if points_see(eyes[0, 0], eyes[0, 1], corners[k, 0], corners[k, 1], triangles):
+                distances[i], limit = 0.0, enough
+                break
+    for e in range(len(eyes)):
+        ring, looked = corners[:0], False
+        for i in range(len(distances)):
+            if distances[i] > limit:
+                if not looked:
+                    ring, looked = find_ring(eyes[e, 0], eyes[e, 1], triangles)[0], True
+                if len(ring):
+                    distances[i] = min(distances[i], math.sqrt(_closest(corners[starts[i] : starts[i + 1]], ring)[0]))
+    return distances
+
+
+@kernel
+def _closest(one: Floats, other: Floats) -> tuple[float, float, float, float, float]:
+    """The squared distance between two polygons, and the point of each at which it is taken."""
+    if _holds(other, one[0, 0], one[0, 1]):
+        return 0.0, one[0, 0], one[0, 1], one[0, 0], one[0, 1]
+    if _holds(one, other[0, 0], other[0, 1]):
+        return 0.0, other[0, 0], other[0, 1], other[0, 0], other[0, 1]
+    best = (np.inf, 0.0, 0.0, 0.0, 0.0)
+    for i in range(len(one)):
+        ax, ay = one[i, 0], one[i, 1]
+        ux, uy = one[i - 1, 0] - ax, one[i - 1, 1] - ay
+        for j in range(len(other)):
+            bx, by = other[j, 0], other[j, 1]
+            vx, vy, wx, wy = other[j - 1, 0] - bx, other[j - 1, 1] - by, bx - ax, by - ay
+            turn = ux * vy - uy * vx
+            if turn != 0.0:
+                s, t = (wx * vy - wy * vx) / turn, (wx * uy - wy * ux) / turn
+                if (
+                    0.0 <= s <= 1.0
+                    and 0.0 <= t <= 1.0
+                    and math.hypot(s * ux - t * vx - wx, s * uy - t * vy - wy) < 1e-9
+                ):
+                    return 0.0, ax + s * ux, ay + s * uy, ax + s * ux, ay + s * uy
+            s = min(max((wx * ux + wy * uy) / max(ux * ux + uy * uy, 1e-300), 0.0), 1.0)
+            square = (s * ux - wx) ** 2 + (s * uy - wy) ** 2
+            if square < best[0]:
+                best = square, ax + s * ux, ay + s * uy, bx, by
+            t = min(max(-(wx * vx + wy * vy) / max(vx * vx + vy * vy, 1e-300), 0.0), 1.0)
+            square = (t * vx + wx) ** 2 + (t * vy + wy) ** 2
+            if square < best[0]:
+                best = square, ax, ay, bx + t * vx, by + t * vy
+    return best
+
+
+@kernel
+def _holds(ring: Floats, x: float, y: float) -> bool:
+    """Whether a point is inside a polygon, by the number of sides that a ray from it crosses."""
+    inside = False
+    for i in range(len(ring)):
+        ax, ay, bx, by = ring[i - 1, 0], ring[i - 1, 1], ring[i, 0], ring[i, 1]
+        if (ay > y) != (by > y) and x < ax + (y - ay) * (bx - ax) / (by - ay):
+            inside = not inside
+    return inside
