@@ -238,7 +238,7 @@ class CompilationProgress:
     def __init__(self, steps: int, announce: Callable[[str], None]) -> None:
         self._steps, self._announce = steps, announce
         self._said_s = time.monotonic()
-        announce("Compiling the numerical kernels, once for this version ...")
+        announce("Compiling numerical kernels for their first use ...")
 
     def show(self, steps_done: int, kernels_done: int) -> None:
         """Report the progress if a report is due."""

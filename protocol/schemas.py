@@ -66,7 +66,7 @@ SPEAKERS: Final = {
     ),
     "auction": ("the leader", "before a plan by auction; repeated until it closes"),
     "bid": ("base station, robots", "for each auction"),
-    "range_request": ("base station, robots", "at `ranging.rate_hz`, if the person announces no route"),
+    "range_request": ("base station, robots", "in a live run at `ranging.rate_hz`, if the person announces no route"),
     "range_reply": ("`agent`, to the requester", "for each request from a position with line of sight"),
     "ranges": ("base station, robots", "with each range measured, and when another peer lacks some"),
     "range_digest": ("base station, robots", "once a second"),
@@ -114,6 +114,9 @@ A program that drives a robot exchanges [its own messages](bodies.md) with that 
 called `{operator}`. Peers ignore a message whose `sender` is not the one in its key. A key that ends in `<to>`
 addresses one peer; a subscriber to `<team>/{version}/**` receives these messages too. *Latest only*: each message
 replaces the one before, so a slow reader may skip to the last. The mission file states the rates.
+
+Among themselves, peers send `state`, `confirmation` and `range_digest` under `<team>/@peers1/`, and leave out most
+repetitions there. `<team>/**` does not match these keys, and programs do not need them.
 
 ## Queries
 

@@ -188,7 +188,7 @@ def test_progress_is_said_now_and_then(monkeypatch: pytest.MonkeyPatch) -> None:
         now_s = 2.0 + done / 2
         progress.show(done // 10, done)
     assert len(said) == 7
-    assert said[0] == "Compiling the numerical kernels, once for this version ..."
+    assert said[0] == "Compiling numerical kernels for their first use ..."
     assert said[1] == "Compiling kernels: 1 of 10 steps are done (12 kernels)"
     assert said[-1] == "Compiling kernels: 9 of 10 steps are done (92 kernels)"
 

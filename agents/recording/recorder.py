@@ -31,8 +31,8 @@ entity                  what is there
 ======================  ==============================================================================
 
 Times are on the timeline ``run_time``: seconds of mission time, rounded to nanoseconds. The recorder never waits for a
-network or a viewer: it writes only to a file, in a thread of rerun's. Records of every control period are gathered for
-half a second of wall time and sent as columns, which in virtual time is five times cheaper.
+network or a viewer: it writes only to a file, in a thread of rerun's. Records of every control period are gathered and
+sent as columns, which is five times cheaper: the journal after half a second of wall time, drawings after two.
 """
 
 from __future__ import annotations

@@ -18,6 +18,12 @@ APPLICATION: Final = "sightline"
 FLUSH_PERIOD_S: Final = 0.5
 """Wall time. A killed process loses its tracks of about this time; decisions and log lines are written at once."""
 
+AT_ONCE: Final = 4
+"""Drawings that are written in one go. All together would keep a slow host from its votes for a third of a lease."""
+
+PAUSE_S: Final = 0.02
+"""Wall time between two such goes."""
+
 DRAW_PERIOD_S: Final = 2.0
 """The same for the drawings in a file. A write costs the same for few rows as for many, and a peer has a dozen."""
 
@@ -61,6 +67,9 @@ class RecordingFile:
         self._now_ns = 0
         self._rows: dict[tuple[str, Columns], list[tuple[int, Any]]] = {}
         self._flushed_at = self._drawn_at = time.monotonic()
+        self._due: list[tuple[str, Columns]] = []
+        """The drawings whose rows are next to be written."""
+        self._pauses_until = 0.0
         self._draw_period_s = DRAW_PERIOD_S if isinstance(file, Path) else FLUSH_PERIOD_S
 
     def set_time(self, now_ns: int) -> None:
@@ -83,14 +92,18 @@ class RecordingFile:
 
     def flush(self, *, now: bool) -> None:
         """Write the gathered rows, if it is time or ``now`` is set."""
-        if not now and time.monotonic() - self._flushed_at < FLUSH_PERIOD_S:
-            return
-        draws = now or time.monotonic() - self._drawn_at >= self._draw_period_s
-        for entity, columns in list(self._rows):
-            if draws or columns is journal_columns:
-                self.write(entity, columns)
-        self._flushed_at = time.monotonic()
-        self._drawn_at = self._flushed_at if draws else self._drawn_at
+        now_s = time.monotonic()
+        if now or now_s - self._flushed_at >= FLUSH_PERIOD_S:
+            self._flushed_at = now_s
+            if now or (not self._due and now_s - self._drawn_at >= self._draw_period_s):
+                self._drawn_at, self._due = now_s, [kind for kind in self._rows if kind[1] is not journal_columns]
+            for entity, columns in list(self._rows):
+                if columns is journal_columns:
+                    self.write(entity, columns)
+        if self._due and (now or now_s >= self._pauses_until):
+            for _ in range(len(self._due) if now else min(AT_ONCE, len(self._due))):
+                self.write(*self._due.pop())
+            self._pauses_until = time.monotonic() + PAUSE_S
 
     def write(self, entity: str, columns: Columns) -> None:
         """Write the rows of one kind that have been gathered; there must be some."""

@@ -5,8 +5,9 @@ or after half a period. Only then does the set change. So ranges seldom come out
 and the set is worked out once a period, however many readers ask how often.
 
 Readers get the *snapshot*, the set after the last batch, and never wait for newer ranges. A set that lacks some ranges
-is larger, and still contains the person. So a peer that falls behind on a slow host drives more carefully, and goes on
-answering votes.
+is larger, and still contains the person. So a peer whose host is *short* of processor time rests between two batches,
+takes only the newest range of each peer, and does not follow a lost person round walls. It then drives more carefully,
+and goes on answering votes.
 """
 
 from __future__ import annotations
@@ -26,7 +27,13 @@ BREATH_S: Final = 0.002
 """If more are left, it goes on so much later, after the messages that have come meanwhile."""
 
 LATE_S: Final = 0.05
-"""A peer that wakes so late is short of processor time. It takes one range at a time, and pauses so long between."""
+"""A peer that wakes so late twice within :data:`SHORT_S` is short of processor time. It takes one range at a time."""
+
+SHORT_S: Final = 4.0
+"""It counts as short for so long afterwards."""
+
+REST_S: Final = 0.4
+"""Time between two batches on such a host."""
 
 FRESH_PERIODS: Final = 2.5
 """For so long after the last range, readers widen its region themselves. Later it is widened here, along the walls."""
@@ -50,6 +57,10 @@ class RangeBatches:
         self.time_s, self.snapshot = ranges.followed()
         """The time of the last range in the snapshot, -inf if there is none, and the set then. Read only."""
         self._awaited: set[str] = set()
+        self.is_short = False
+        """Whether the host is short of processor time."""
+        self._late_at_s = self._short_until_s = self._rests_until_s = -math.inf
+        self._until_s = math.inf
         self._where: tuple[WalkedRegion, float] | None = None
 
     def note(self, peer: str, time_s: float, now_s: float) -> None:
@@ -57,7 +68,7 @@ class RangeBatches:
         if self.next_s == math.inf:
             since_s, until_s = now_s - 1.75 * self._period_s, now_s - 0.5 * self._period_s
             self._awaited = {name for name, last_s in self.ranged_s.items() if since_s < last_s < until_s}
-            self.next_s = now_s + 0.5 * self._period_s
+            self.next_s = max(now_s + 0.5 * self._period_s, self._rests_until_s)
         if time_s > self.ranged_s.get(peer, -math.inf):
             self.ranged_s[peer] = time_s
         self._awaited.discard(peer)
@@ -66,25 +77,39 @@ class RangeBatches:
 
     def close(self, now_s: float) -> None:
         """Wait for no more ranges."""
-        self.next_s = min(self.next_s, now_s)
+        self.next_s = min(self.next_s, max(now_s, self._rests_until_s))
+
+    def woke(self, due_s: float, now_s: float) -> None:
+        """The peer has woken for work that was due at a time."""
+        if now_s > due_s + LATE_S:
+            if now_s < self._late_at_s + SHORT_S:
+                self._short_until_s = now_s + SHORT_S
+            self._late_at_s = now_s
+        self.is_short = now_s < self._short_until_s
 
     def take(self, now_s: float) -> None:
         """Take the batch into the set, or a part of it, if that is due."""
         if now_s < self.next_s:
             return
-        is_late = now_s > self.next_s + LATE_S
-        is_done = self._ranges.follow(math.inf, 1 if is_late else AT_ONCE)
-        self.next_s = math.inf if is_done else now_s + (LATE_S if is_late else BREATH_S)
-        if is_done or is_late:
-            time_s, state = self._ranges.followed()
-            if is_done or time_s > self.time_s:  # a late range sets the log back for a moment
-                self.time_s, self.snapshot, self._where = time_s, state, None
+        if self.is_short and self._until_s == math.inf:
+            self._ranges.thin_out()
+            self._until_s = now_s  # or new ranges would keep the batch open for ever
+        if not self._ranges.follow(self._until_s, 1 if self.is_short else AT_ONCE):
+            self.next_s = now_s + BREATH_S
+            return
+        self._rests_until_s = now_s + REST_S if self.is_short else -math.inf
+        self.next_s = math.inf if self._until_s == math.inf else now_s + REST_S
+        self._until_s = math.inf
+        self.time_s, self.snapshot = self._ranges.followed()
+        self._where = None
 
     def state_at(self, time_s: float) -> SightedSet:
         """A copy of the snapshot, grown by what the person can have walked until a time."""
         state = deepcopy(self.snapshot)
         if self.time_s > -math.inf:
             state.predict(self._speed_m_s * abs(time_s - self.time_s))
+        if self.is_short:
+            state.hurry()
         return state
 
     def where(self, now_s: float) -> tuple[WalkedRegion, float] | None:

@@ -53,6 +53,9 @@ other peers get one after so long."""
 RECORD_S: Final = 0.5
 """Period at which each peer records its set."""
 
+SELDOM_S: Final = 1.9
+"""On a host that is short of processor time, the least time between two such records."""
+
 FLIGHT_S: Final = 0.3
 """Ranges younger than this at the time of a digest may still have been on their way to its sender."""
 
@@ -109,7 +112,7 @@ class SharedEstimate:
             speed_m_s=mission.agent_speed_m_s,
             clock_bound_s=mission.ranging.clock_bound_s,
             horizon_s=HORIZON_S,
-            take=SightedSet.take,
+            take=self._take,
             source=source_of(name, incarnation),
         )
         self._batches = RangeBatches(self._ranges, 1.0 / mission.ranging.rate_hz, mission.agent_speed_m_s)
@@ -161,11 +164,13 @@ class SharedEstimate:
         return ()
 
     def _work(self, now_s: float) -> Iterator[Effect]:
+        self._batches.woke(self.next_s, now_s)
         self._batches.take(now_s)
         if self._digest.due(now_s) or now_s >= self._asks_s:
             yield from self._sum_up(now_s)
         yield from self._answer(now_s)
-        if self._recording.due(now_s) and (target := self.target(now_s)) is not None:
+        is_spared = self._batches.is_short and self.recorded and now_s < self.recorded.time_s + SELDOM_S
+        if self._recording.due(now_s) and not is_spared and (target := self.target(now_s)) is not None:
             self.recorded = target
             yield Record(self._describe(target, now_s))
             yield from self._report_radios()
@@ -270,6 +275,11 @@ class SharedEstimate:
     def ranges(self) -> SharedRanges[SightedSet]:
         """The log of ranges; read only."""
         return self._ranges
+
+    def _take(self, state: SightedSet, record: TimedRange, bound_m: float | tuple[float, float]) -> None:
+        if self._batches.is_short:
+            state.hurry()
+        state.take(record, bound_m)
 
     def _report_radios(self) -> Iterator[Effect]:
         """Say once what is wrong with this peer's radio; the base station speaks for all radios, too."""

@@ -66,6 +66,9 @@ than ranges can be off. Once the whole set is hidden from who ranges the agent, 
 LONG_WALK_M: Final = 60.0
 """After a longer walk the tight set gives the region: walls hardly matter any more."""
 
+SHORT_WALK_M: Final = 1.5
+"""The same where time is short. Each stride of a larger region takes as long as several ranges."""
+
 
 class AgentSight:
     """What can be seen, and where the agent can be. All sets on a map share one instance and its caches.
@@ -375,6 +378,11 @@ class SightedSet:
         if self._tight.started and distance_m > 0.0:
             self._moves_m += (distance_m,)
             self._walked_m += distance_m
+
+    def hurry(self) -> None:
+        """Let all but a short walk since the last range lead through walls: a larger region, for much less work."""
+        if self._walked_m > SHORT_WALK_M:
+            self._walked_m += LONG_WALK_M
 
     @property
     def region(self) -> shapely.Geometry | None:

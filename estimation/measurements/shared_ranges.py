@@ -2,7 +2,8 @@
 
 *Containment.* A peer's set contains the target whichever true ranges the peer has and in whatever order they came,
 because a range removes only positions that the target cannot have. *Equality.* Peers with equal logs have equal sets,
-rejected ranges and restarts included: all replay in the canonical order, and the filters are deterministic.
+rejected ranges and restarts included: all replay in the canonical order, and the filters are deterministic. That ends
+when one of them has to leave ranges out (:meth:`SharedRanges.thin_out`).
 
 *Time.* Between ranges the set grows: a target with greatest speed v is predicted by v Δt. The clocks of any two peers
 differ by at most ``clock_bound_s``. Take one peer's clock as the reference. A range that another peer stamped t was
@@ -109,6 +110,7 @@ class SharedRanges(Generic[StateT]):
         self._tail: list[TimedRange] = []
         """The last ones folded: a base that is adopted may end before them."""
         self._now: tuple[RangeKey | None, StateT] = (None, begin())
+        self._left_out: set[RangeKey] = set()
         self._last_s = -math.inf
         self._late = self._folded = self._fingerprint = 0
 
@@ -219,7 +221,7 @@ class SharedRanges(Generic[StateT]):
                 shared += 1
             count = max(count, shared)
         records = list(self._log)
-        while count and records[count - 1].spare:  # the base holds at the time of its last range
+        while count and not self._counts(records[count - 1]):  # the base holds at the time of its last range
             count -= 1
         if count:
             self._fold(records[:count], given_up)
@@ -248,6 +250,16 @@ class SharedRanges(Generic[StateT]):
         self._replay(time_s, most)
         left = self._after(self._now[0])
         return not left or left[0].time_s >= time_s
+
+    def thin_out(self) -> None:
+        """Of the ranges that wait to be replayed, leave all but each peer's newest out of this peer's set, for good.
+
+        This is for a peer that is short of processor time. It costs area, never containment. The log keeps the ranges
+        for the others, whose sets may then be smaller than this one.
+        """
+        waiting = self._after(self._now[0])
+        newest = {record.peer: record for record in waiting}
+        self._left_out.update(record.key for record in waiting if record is not newest[record.peer])
 
     def followed(self) -> tuple[float, StateT]:
         """The time of the last range that has been replayed, -inf if there is none, and a copy of the set then.
@@ -336,12 +348,13 @@ class SharedRanges(Generic[StateT]):
         if passed:
             key, state = passed[-1][0], deepcopy(passed[-1][1])
         for record in records:
-            if not record.spare and (key is None or record.key > key):
+            if self._counts(record) and (key is None or record.key > key):
                 key = self._step(key, state, record)
         for record in records[:given_up]:
             # A peer's times rise with its numbers: what is missing before this one would be late as well.
             self._log.skip_below(record.peer, record.number)
         self._base = end, state
+        self._left_out = {left for left in self._left_out if left > end}
         self._marks = self._marks[len(passed) :]
         if self._now[0] is None or self._now[0] < end:
             self._now = end, deepcopy(state)
@@ -377,7 +390,10 @@ class SharedRanges(Generic[StateT]):
         return self._now
 
     def _after(self, key: RangeKey | None) -> list[TimedRange]:
-        return [record for record in self._log.after(key) if not record.spare]
+        return [record for record in self._log.after(key) if self._counts(record)]
+
+    def _counts(self, record: TimedRange) -> bool:
+        return not record.spare and not (self._left_out and record.key in self._left_out)
 
     def _step(self, key: RangeKey | None, state: StateT, record: TimedRange) -> RangeKey:
         if key is not None:

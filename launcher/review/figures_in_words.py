@@ -34,8 +34,7 @@ OVERLOADED_S = 0.2
 """Peers that wake so late miss a whole round of votes."""
 
 OVERLOADED = (
-    "too slow for this team, so leases may expire: end other programs, use more hosts, or in [ranging] lower "
-    "rate_hz, and set needs_sight = true if walls stop ranges"
+    "too slow for this team, so leases may expire: end other programs, use more hosts, or lower rate_hz in [ranging]"
 )
 
 

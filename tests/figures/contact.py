@@ -86,7 +86,8 @@ def tabulate(found: Mapping[str, list[Outcome]], duration_s: float) -> Table:
     headline = (
         f"Under field conditions the team stays in contact **{100 * share.value:.0f} %** of the time "
         f"({counted(len(field), 'simulated mission')} on {counted(len(maps), 'packaged map')}; 95 % interval: "
-        f"{100 * low:.0f} to {100 * high:.0f} %; worst mission: {100 * share.least:.0f} %). With exact discs and a "
-        f"radio that passes walls, the same missions give {100 * mean(one.chain for one in ideal):.0f} %."
+        f"{100 * low:.0f} to {100 * high:.0f} %; worst mission: {100 * share.least:.0f} %). With ideal robots, which "
+        f"have no inertia and no errors, and a radio that passes walls, the same missions give "
+        f"{100 * mean(one.chain for one in ideal):.0f} %."
     )
     return Table(titles, rows, notes, headline, failures_of(field + ideal))

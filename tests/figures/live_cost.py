@@ -32,23 +32,29 @@ def measure(size: Size, folder: Path) -> Table:
         ("8 peers under field conditions, the person stands", standing, 5.0),
     )
     runs, window_s = size.count(1), size.seconds(12.0)
-    rows = []
+    rows, notes = [], [f"Runs of each team and commit: {runs}, each measured for {window_s:g} s."]
     for name, text, aim in cases:
         (folder / "team.toml").write_text(text, encoding="utf-8")
         found = {baseline: [], ROOT: []}
         for turn in range(runs):
             for tree in reversed(found) if turn % 2 else found:
                 found[tree].append(_run(tree, folder, window_s))
-        (theirs, their_contact), (ours, our_contact) = (map(mean, zip(*side, strict=True)) for side in found.values())
+        before, now = (map(mean, zip(*side, strict=True)) for side in found.values())
+        (theirs, their_contact, they_are_late), (ours, our_contact, we_are_late) = before, now
+        notes += [
+            f"With {name.split(',')[0]}, {commit} had no deployment after {SETTLED_S:g} s, so the ratio says little."
+            for commit, is_late in ((f"`{BASELINE}`", they_are_late), ("this commit", we_are_late))
+            if is_late
+        ]
         rows.append((
             name, f"{theirs:.3f}", f"{ours:.3f}", f"{theirs / ours:.2f}", judged(f"{aim:g}", met=theirs >= aim * ours),
             percent(their_contact), percent(our_contact),
         ))  # fmt: skip
-    return Table(TITLES, rows, [f"Runs of each team and commit: {runs}, each measured for {window_s:g} s."])
+    return Table(TITLES, rows, notes)
 
 
-def _run(tree: Path, folder: Path, window_s: float) -> tuple[float, float]:
-    """The cores that all peers use together, and the share of the run in contact."""
+def _run(tree: Path, folder: Path, window_s: float) -> tuple[float, float, bool]:
+    """The cores that all peers use together, the share of the run in contact, and whether the team started late."""
     command = [*SIGHTLINE, "run", "team.toml", "--duration", str(SETTLED_S + window_s + 1.0)]
     with started(command, folder, environment_of(tree)) as run:
         run.sleep_until(SETTLED_S)
@@ -56,6 +62,5 @@ def _run(tree: Path, folder: Path, window_s: float) -> tuple[float, float]:
         time.sleep(window_s)
         cores = (run.peers_processor_s() - before_s) / (time.monotonic() - began_s)
         metrics = run.metrics()
-    if metrics["first_deployment_s"] is None or metrics["first_deployment_s"] > SETTLED_S:
-        raise RuntimeError(f"the team of {tree} had no deployment after {SETTLED_S:g} s; is the machine busy?")
-    return cores, contact_of(metrics)
+    first_s = metrics["first_deployment_s"]
+    return cores, contact_of(metrics), first_s is None or first_s > SETTLED_S

@@ -5,9 +5,9 @@ import math
 import pytest
 import shapely
 
-from agents.sensing.range_batches import AT_ONCE, LATE_S, RangeBatches
+from agents.sensing.range_batches import LATE_S, REST_S, SHORT_S, RangeBatches
 from agents.sensing.range_turns import AT_A_TIME, RangeTurns
-from agents.sensing.sighted_set import AgentSight, SightedSet
+from agents.sensing.sighted_set import SHORT_WALK_M, AgentSight, SightedSet
 from estimation.exact_sets.tight_set import TightSet
 from estimation.measurements.learned_bounds import WINDOW, LearnedBounds
 from estimation.measurements.range_log import TimedRange
@@ -58,18 +58,56 @@ def test_a_batch_waits_for_those_who_ranged_before_but_only_half_a_period():
     assert peer.batches.state_at(0.3).region.equals(peer.log.state_at(0.3).region)
 
 
-def test_a_peer_that_falls_behind_takes_one_range_at_a_time_and_its_set_holds_the_person():
-    peer = Peer()
-    for period in range(10):
+def test_one_late_wake_up_is_no_shortage_and_two_are_one_that_passes():
+    batches = Peer().batches
+    batches.woke(1.0, 1.0 + 2 * LATE_S)
+    assert not batches.is_short
+    batches.woke(2.0, 2.0 + 2 * LATE_S)
+    batches.woke(3.0, 3.0)
+    assert batches.is_short
+    batches.woke(3.0 + SHORT_S, 3.0 + SHORT_S)
+    assert not batches.is_short
+
+
+def test_a_peer_on_a_slow_host_takes_few_ranges_stays_up_to_date_and_its_set_holds_the_person():
+    peer, steps = Peer(), 0
+    for period in range(30):
         peer.hear(ANCHORS, period)
-    assert len(peer.log.log) > 10 * AT_ONCE
-    wakes, now_s = 0, 2.0
-    while peer.batches.next_s < math.inf:
-        now_s, wakes = max(now_s, peer.batches.next_s) + 1.1 * LATE_S, wakes + 1
-        peer.batches.take(now_s)
+        now_s = PERIOD_S * period + 0.01
+        peer.batches.woke(now_s - 2 * LATE_S, now_s)
+        while peer.batches.next_s < PERIOD_S * (period + 1):
+            now_s, steps = max(now_s, peer.batches.next_s), steps + 1
+            peer.batches.take(now_s)
         region, time_s = peer.batches.where(now_s)
         assert region.shape.intersects(shapely.Point(person(time_s)))
-    assert wakes == len(peer.log.log)
+        assert peer.batches.time_s >= now_s - REST_S - 2 * PERIOD_S
+    assert len(peer.log.log) == 30 * len(ANCHORS), "the others can still get all of them"
+    assert steps <= len(ANCHORS) * (1 + 30 * PERIOD_S / REST_S), "one range of each peer after each rest"
+
+
+def test_a_hurried_set_holds_the_one_that_follows_the_walls():
+    peer = Peer()
+    peer.hear(ANCHORS, 0)
+    peer.work()
+    for time_s in (0.5, 2.0, 6.0):
+        careful, hurried = peer.batches.state_at(time_s), peer.batches.state_at(time_s)
+        hurried.hurry()
+        corners = [(x + time_s * dx, y + time_s * dy) for x, y in [person(0.0)] for dx, dy in ((0.6, 0.8), (1, 0))]
+        reachable = [shapely.Point(one) for one in corners if careful.region.contains(shapely.Point(one))]
+        assert all(hurried.region.contains(one) for one in [*reachable, shapely.Point(person(time_s))])
+        assert hurried.region.equals(careful.region) == (time_s < SHORT_WALK_M)
+
+
+def test_a_log_that_is_thinned_out_has_the_set_of_one_that_heard_only_the_newest_ranges():
+    thinned, newest = (SharedRanges("r0", ["r0"], TightSet, speed_m_s=1.0, horizon_s=0.5) for _ in range(2))
+    for period in range(21):
+        thinned.receive([ranged(name, period) for name in ANCHORS])
+        if period % 3 == 2:
+            newest.receive([ranged(name, period) for name in ANCHORS])
+            thinned.thin_out()
+            thinned.fold(PERIOD_S * period + 0.2)
+            assert thinned.state_at(5.0).snapshot() == newest.state_at(5.0).snapshot()
+    assert thinned.folded > 90
 
 
 def test_spare_ranges_leave_the_set_of_a_log_without_them_however_it_is_folded():
