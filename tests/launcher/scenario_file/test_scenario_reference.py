@@ -34,4 +34,4 @@ def test_the_example_of_the_reference_can_be_run(tmp_path: Path) -> None:
     file.write_text(example.group(1), encoding="utf-8")
     prepared = prepare(file, lambda _: None)
     assert prepared.mission.team == "my_mission"
-    assert len(prepared.mission.robots) == 5
+    assert len(prepared.mission.robots) == 6
