@@ -11,8 +11,8 @@ time in the past, which wakes it immediately.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Sequence
-from typing import Protocol, TypeAlias
+from collections.abc import Iterable, Sequence
+from typing import Protocol
 
 from agents.role import RETRY_S, Effect, Event, Heard, WakeAt, Woken
 from protocol.messages import Point
@@ -36,12 +36,6 @@ class Part(Protocol):
         """
 
 
-Handle: TypeAlias = Callable[[Event, float], Iterable[Effect]]
-
-Turn: TypeAlias = tuple[Part, Handle | None, bool]
-"""A part's turn at an event: the part, its handler if it receives the event, and whether to ask for its ``next_s``."""
-
-
 class Mind:
     """A role that consists of parts.
 
@@ -52,8 +46,9 @@ class Mind:
     def __init__(self, parts: Sequence[Part]) -> None:
         self.parts = tuple(parts)
         self.hears = frozenset[str]().union(*(part.hears for part in parts))
-        self._hearers = {kind: self._plan([kind in part.hears for part in parts]) for kind in self.hears}
-        self._all, self._others = self._plan([True] * len(self.parts)), self._plan([False] * len(self.parts))
+        self._hearers = {kind: tuple(part for part in parts if kind in part.hears) for kind in self.hears}
+        self._wakers = tuple(part for part in parts if getattr(type(part), "next_s", None) != math.inf)
+        """The parts that may want wake-ups, as most do."""
 
     def start(self, now_s: float, position: Point) -> Iterable[Effect]:
         """Wake all parts for the first time."""
@@ -65,28 +60,19 @@ class Mind:
         A part that fails does not stop the others: its exception is raised after all have had their turn.
         """
         failure: Exception | None = None
-        wake_s = math.inf
-        turns = self._hearers.get(event.address.kind, self._others) if isinstance(event, Heard) else self._all
-        for part, handle, wakes in turns:
-            if handle is not None:
-                try:
-                    effects = handle(event, now_s)
-                    if effects:
-                        yield from effects
-                except Exception as problem:
-                    failure = problem
-                    wake_s = min(wake_s, now_s + RETRY_S)
-                    continue
-            if wakes:
-                next_s = part.next_s
-                if next_s < wake_s:
-                    wake_s = next_s
+        failed: tuple[Part, ...] = ()
+        for part in self._hearers.get(event.address.kind, ()) if isinstance(event, Heard) else self.parts:
+            try:
+                effects = part.handle(event, now_s)
+                if effects:
+                    yield from effects
+            except Exception as problem:
+                failure, failed = problem, (*failed, part)
+        wake_s = now_s + RETRY_S if failed else math.inf
+        for part in self._wakers:  # only now, because a part may have given work to an earlier one
+            next_s = math.inf if failed and part in failed else part.next_s
+            if next_s < wake_s:
+                wake_s = next_s
         yield WakeAt(wake_s if wake_s > now_s else now_s)
         if failure is not None:
             raise failure
-
-    def _plan(self, handles: Sequence[bool]) -> tuple[Turn, ...]:
-        """Turns of all parts that handle an event or want wake-ups, as most parts do."""
-        wakes = [getattr(type(part), "next_s", None) != math.inf for part in self.parts]
-        turns = zip(self.parts, handles, wakes, strict=True)
-        return tuple((part, part.handle if handle else None, wake) for part, handle, wake in turns if handle or wake)

@@ -164,8 +164,7 @@ class SharedEstimate:
         return ()
 
     def _work(self, now_s: float) -> Iterator[Effect]:
-        # Only the record is always woken for on time, so only its lateness tells of the host.
-        self._batches.woke(self._recording.next_s if self.recorded else math.inf, now_s)
+        self._batches.woke(min(self._batches.next_s, self._recording.next_s if self.recorded else math.inf), now_s)
         self._batches.take(now_s)
         if self._digest.due(now_s) or now_s >= self._asks_s:
             yield from self._sum_up(now_s)

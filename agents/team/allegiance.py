@@ -190,6 +190,9 @@ class Allegiance:
                     self.instructed = body.instructed
         elif isinstance(event, TOKENS):
             self._join(self.membership.handle(event, now_s))
+            if isinstance(event, PeerAppeared):
+                self.election.hasten(now_s)
+                self._election_s = now_s
         elif isinstance(event, Written):
             word = event
             if event.failure:

@@ -135,6 +135,15 @@ class Election:
         effects.append(TickAt(self._next_wake_s(now_s)))
         return effects
 
+    def hasten(self, now_s: float) -> None:
+        """A voter has come, so a majority may be there again: end the longer pauses after attempts in vain.
+
+        The caller sends a :class:`~protocol.core.Tick` next.
+        """
+        if self._slower > 1:
+            self._patience_s /= self._slower
+            self._next_round_s, self._slower = min(self._next_round_s, now_s + ROUND_S), 1
+
     def leads(self, now_s: float) -> bool:
         """Whether this peer holds an unexpired lease."""
         return self.term is not None and now_s < self.lease_until_s

@@ -67,3 +67,14 @@ def test_a_part_that_fails_keeps_none_of_the_others_from_its_work() -> None:
     assert len(effects) == 3
     assert effects[-1] == WakeAt(1.0 + RETRY_S), "it is not woken again and again"
     assert len(after.events) == 1
+
+
+def test_is_woken_for_work_that_a_later_part_gives_to_an_earlier_one() -> None:
+    earlier = Puppet(next_s=9.0)
+
+    class Employer(Puppet):
+        def handle(self, _event, now_s):
+            earlier.next_s = now_s + 0.1
+            return ()
+
+    assert list(Mind([earlier, Employer()]).handle(Woken((0.0, 0.0)), 1.0))[-1] == WakeAt(1.1)
