@@ -6,6 +6,7 @@ written.
 
 from __future__ import annotations
 
+import gc
 import os
 import tempfile
 
@@ -30,3 +31,9 @@ def pytest_configure(config: pytest.Config) -> None:
 def pytest_sessionstart(session: pytest.Session) -> None:
     reporter = session.config.pluginmanager.get_plugin("terminalreporter")
     warm_up(reporter.write_line if reporter is not None else print)
+
+
+def pytest_collection_finish() -> None:
+    # Modules and collected tests stay to the end, so the garbage collector need not search them again and again.
+    gc.freeze()
+    gc.set_threshold(20_000, 20, 20)

@@ -34,7 +34,7 @@ def turn_round(at_s, gain_m_s2):
     At the greatest speed from the start, the replay would lag behind its track, and then turn round in no time.
     """
     times_s = np.arange(0.0, 10.0, 0.05)
-    speeds_m_s = np.clip(1.3 - gain_m_s2 * (times_s - at_s), -1.3, 1.3)
+    speeds_m_s = np.clip(1.25 - gain_m_s2 * (times_s - at_s), -1.3, 1.25)
     track = np.column_stack([times_s, 5.0 + 0.05 * np.cumsum(speeds_m_s), np.full(len(times_s), 2.0)])
     return Replay(track=tuple(map(tuple, track.tolist())))
 
