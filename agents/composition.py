@@ -11,6 +11,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias
 
+from agents.advice.device import Device
 from agents.driver import DiscDriver
 from agents.drivers.base_radio import BaseRadio
 from agents.drivers.differential import DifferentialDriver
@@ -18,12 +19,15 @@ from agents.drivers.guarded import GuardedDriver
 from agents.drivers.loading import build
 from agents.floor_files import load_floors
 from agents.ground_truth.ground_truth import GroundTruth
-from agents.mind import Mind
+from agents.mind import Mind, Part
 from agents.mission import Mission
 from agents.policies.roadmap import Roadmap
 from agents.role import Role
 from agents.sensing.sighted_set import AgentSight
 from agents.team.allegiance import Allegiance
+from agents.team.data_routes import DataRoutes
+from agents.team.link_meter import LinkMeter
+from agents.team.team_links import TeamLinks
 from agents.voter_factory import VoterFactory
 from planning.environment import Environment
 from planning.world.world import World
@@ -101,7 +105,12 @@ class Casting:
         """
         mission, entry = self._mission, self._mission.entry(name)
         if entry.role == "tracked_agent":
-            parts = self.truth.person(mission, now_s)
+            device, meter = Device(mission, now_s), LinkMeter(mission, name, lambda: False, speaks=False)
+            parts: list[Part] = [device]
+            if mission.agent_simulated:
+                parts += self.truth.person(mission, now_s, lambda: device.advice.what, is_first=incarnation == 0)
+            team_links = TeamLinks(name, meter)
+            parts += [*((meter, team_links) if mission.is_relayed else ()), DataRoutes(mission, name, team_links, None)]
         else:
             allegiance = Allegiance(
                 mission.voters,
@@ -114,10 +123,12 @@ class Casting:
                 heartbeat_s=1.0 / mission.heartbeat_hz,
                 now_s=now_s,
             )
-            parts, ranger = self.voters.compose(mission, allegiance, incarnation, now_s)
+            parts, ranger, meter, reports = self.voters.compose(mission, allegiance, incarnation, now_s)
             if ranger is not None and mission.agent_simulated:
                 before = parts.index(ranger)
                 parts[before:before] = self.truth.radio(mission, name, ranger)
+                if not mission.is_relayed:  # else peers know their links by what they hear
+                    parts.insert(before, self.truth.teammate_answers(mission, name, meter, reports.state))
         if (choice := mission.drivers.get(name)) is None:
             return Mind(parts), self.truth.body(mission, name, incarnation)
         guard = BaseRadio if entry.role == "base_station" else GuardedDriver

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import math
 from abc import abstractmethod
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from random import Random
 from typing import Final, Protocol, runtime_checkable
@@ -85,6 +85,13 @@ class Driver(Protocol):
         """Ranges that its radio has measured since the last call."""
         return ()
 
+    def link_qualities(self) -> Mapping[str, float]:
+        """Name of a peer → the share of packets that its radio gets through to that peer at present, from 0 to 1.
+
+        Once a peer has been named, its link counts as broken whenever it is left out.
+        """
+        return {}
+
     def blocked(self) -> str:
         """What keeps the body from going on, in a few words; empty if nothing does."""
         return ""
@@ -147,6 +154,15 @@ class FallibleDriver(WayDriver, Protocol):
 
     def mishaps(self) -> Sequence[Mishap]:
         """What has gone wrong, and what is over, since the last call."""
+
+
+@runtime_checkable
+class MeasuringDriver(Protocol):
+    """A body whose radio may tell the quality of its links."""
+
+    @property
+    def link_qualities(self) -> Mapping[str, float]:
+        """The last valid answer of :meth:`Driver.link_qualities`."""
 
 
 class DiscDriver:

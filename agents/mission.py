@@ -9,11 +9,12 @@ from __future__ import annotations
 import os
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any, Final, Literal, TypeAlias
+from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
 
 from planning.radio.radio_model import RadioModel
+from protocol.carrying.channels import ChannelKind
 from protocol.election.roster import Roster
 from protocol.messages import Name, Point, RoleName, TreeMethod
 
@@ -73,6 +74,14 @@ class Replay(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
 
 
 Behaviour: TypeAlias = Scripted | Wandering | Touring | Evading | OnDemand | Replay
+
+
+class Remark(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """A text that the simulated person sends to the base station."""
+
+    at_s: Annotated[float, msgspec.Meta(ge=0, le=86400)]
+    """Mission time."""
+    text: Annotated[str, msgspec.Meta(min_length=1, max_length=500)]
 
 
 class SimulatedFaults(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -238,6 +247,13 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     agent_simulated: bool = True
     """Whether a process plays the agent. Otherwise it is a person without a program: only the radios of drivers range
     it, and nobody knows where it truly is."""
+    agent_device: bool = False
+    """Whether a real person carries a peer, which takes advice and data."""
+    heeds: bool = False
+    """Whether the simulated person follows the advice (:mod:`agents.bodies.heeding`)."""
+    says: tuple[Remark, ...] = ()
+    channels: dict[str, ChannelKind] = {}
+    """The channels for users' data besides the built-in ones (:mod:`protocol.carrying.channels`)."""
     drivers: dict[str, DriverChoice] = {}
     """Robot → its driver. The others have built-in bodies."""
     keys: str = ""
@@ -299,7 +315,13 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     @property
     def processes(self) -> tuple[RosterEntry, ...]:
         """The peers that are processes: all, but for an agent without a program."""
-        return tuple(entry for entry in self.roster if self.agent_simulated or entry.role != "tracked_agent")
+        has_peer = self.agent_simulated or self.agent_device
+        return tuple(entry for entry in self.roster if has_peer or entry.role != "tracked_agent")
+
+    @property
+    def is_relayed(self) -> bool:
+        """Whether peers pass on each other's messages: a radio is modelled, or they run on several hosts."""
+        return self.radio.model != "ideal" or bool(self.meeting)
 
     @property
     def endpoints(self) -> list[str]:

@@ -14,7 +14,7 @@ from protocol.relaying.relaying_bus import HEARD_KINDS, Neighbours, RelayingBus
 
 def heard_kinds(mission: Mission, kinds: Collection[str]) -> Collection[str]:
     """What a peer's link to the network has to deliver, if its role listens to these kinds."""
-    return kinds if mission.radio.model == "ideal" else HEARD_KINDS
+    return HEARD_KINDS if mission.is_relayed else kinds
 
 
 def pass_on(
@@ -44,7 +44,7 @@ def pass_on(
         seals: of a team with keys.
         decode: reads a frame; in simulation a cached version that all peers share.
     """
-    if mission.radio.model == "ideal":
+    if not mission.is_relayed:
         return None
     passes_on = mission.entry(name).role != "tracked_agent"
     flood = Flood(mission.team, name, incarnation, now(), passes_on=passes_on, seals=seals)

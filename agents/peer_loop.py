@@ -7,6 +7,7 @@ Plans are made in another thread, and the estimate takes a few ranges at a time 
 from __future__ import annotations
 
 import sys
+from collections import deque
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Final
 
@@ -34,10 +35,10 @@ class LaterRecords:
 
     def __init__(self, recorder: Recorder, name: str) -> None:
         self._recorder, self._name = recorder, name
-        self._waiting: list[tuple[float, AnyRecord]] = []
+        self._waiting: deque[tuple[float, AnyRecord]] = deque()
 
     def record(self, time_s: float, what: AnyRecord) -> None:
-        """Keep a record of this mission time."""
+        """Keep a record of this mission time. Any thread."""
         self._waiting.append((time_s, what))
         if isinstance(what, LogLine | Mishap):
             level = what.level if isinstance(what, LogLine) else "warning"
@@ -49,8 +50,8 @@ class LaterRecords:
 
     def write(self) -> None:
         """Write all that wait."""
-        waiting, self._waiting = self._waiting, []
-        for time_s, what in waiting:
+        for _ in range(len(self._waiting)):
+            time_s, what = self._waiting.popleft()
             self._recorder.record(time_s, self._name, what)
 
 

@@ -230,6 +230,35 @@ class Told(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="t
     body: ChainReport | EstimateReport | AlarmReport | OrderReply | GoalReply
 
 
+class Advised(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="advised"):
+    """The person's device gives another advice."""
+
+    what: Literal["go", "slow", "wait", "back"]
+    text: str
+    is_own: bool
+    """Whether the device gives it by itself, because it hears no advice of a leader."""
+
+
+class Heeded(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="heeded"):
+    """The simulated person follows another advice, or sets off, or has arrived."""
+
+    what: Literal["go", "slow", "wait", "back"] | None
+    """None: the person rests anyway."""
+
+
+class Carried(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="carried"):
+    """A user's message that is no voice has reached the recording peer over the chain."""
+
+    sender: str
+    channel: str
+    length_bytes: int
+    text: str
+    """Its payload, if the channel is of the kind ``text``."""
+    links: int
+    """Over how many it has come."""
+    took_s: float
+
+
 class LogLine(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="log"):
     """A sentence for the reviewer."""
 
@@ -270,6 +299,9 @@ AnyRecord: TypeAlias = (
     | Taken
     | Hearing
     | Told
+    | Advised
+    | Heeded
+    | Carried
 )
 
 

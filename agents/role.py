@@ -8,7 +8,7 @@ role is deterministic: equal events at equal times give equal effects. Most role
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any, Final, Protocol, TypeAlias
 
 import msgspec
@@ -22,7 +22,7 @@ from protocol.messages import AnyBody, Envelope, Point
 
 __all__ = [
     "RETRY_S", "Compute", "Drive", "DropNode", "Effect", "Event", "Heard", "JobDone", "Persist", "Publish", "Ranged",
-    "Record", "Role", "WakeAt", "Woken", "Written",
+    "Record", "Role", "SendData", "WakeAt", "Woken", "Written",
 ]  # fmt: skip
 
 
@@ -38,6 +38,10 @@ class Woken(msgspec.Struct, frozen=True):
     """Whether the driver does not know where the body is now. ``position`` is where it was last."""
     hears: tuple[str, ...] | None = None
     """Whom the peer has heard straight within the last second; None: radio reaches everybody."""
+    delivery: Mapping[str, float] | None = None
+    """Neighbour whose link holds → the share of its messages that arrive; None: radio reaches everybody."""
+    link_qualities: Mapping[str, float] | None = None
+    """What the driver says of its radio's links (:meth:`agents.driver.Driver.link_qualities`); None: nothing."""
 
 
 class Heard(msgspec.Struct, frozen=True):
@@ -87,6 +91,13 @@ class DropNode(msgspec.Struct, frozen=True):
     name: str
 
 
+class SendData(msgspec.Struct, frozen=True):
+    """Send a message over the chain, as a program at this peer would (:mod:`protocol.carrying`)."""
+
+    channel: str
+    payload: bytes
+
+
 class Record(msgspec.Struct, frozen=True):
     """Add this to the recording."""
 
@@ -111,7 +122,7 @@ class Compute(msgspec.Struct, frozen=True):
     arguments: tuple[Any, ...] = ()
 
 
-Effect: TypeAlias = Publish | Drive | DropNode | Record | WakeAt | Compute | Persist
+Effect: TypeAlias = Publish | Drive | DropNode | SendData | Record | WakeAt | Compute | Persist
 
 
 class Role(Protocol):

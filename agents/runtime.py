@@ -128,6 +128,7 @@ def import_all() -> None:
         "agents.peer_loop",
         "agents.recording.recorder",
         "agents.shell",
+        "agents.user_data",
         "protocol.buses.inbox",
         "protocol.buses.zenoh_bus",
     ):
@@ -153,6 +154,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     from agents.peer_loop import LaterRecords, PeerLoop
     from agents.shell import PeerShell
     from agents.team_identity import identity_of
+    from agents.user_data import carry_data
     from agents.voter_file import VoterFile
     from protocol.buses.inbox import Inbox
     from protocol.buses.link_faults import LINKS, LinkFilter, LinkTable
@@ -195,6 +197,11 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
         record=records.record, seals=identity,
     )  # fmt: skip
 
+    data = carry_data(
+        mission, folder, role, bus, incarnation=incarnation, identity=identity, links=links, now=now,
+        record=records.record,
+    )  # fmt: skip
+
     def poll() -> None:
         bus.poll()
         if links is not None:
@@ -225,6 +232,8 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
             drop=lambda node: None if bodies is None else bodies.put(node, driver.place),
             hears=lambda: None if relaying is None else relaying.neighbours,
             repeat=bus.repeat,
+            delivery=lambda: None if relaying is None else relaying.delivery,
+            send_data=data.put,
         )
         shell.start()
         loop = PeerLoop(shell, relaying, inbox, records, now, wake)

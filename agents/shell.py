@@ -13,13 +13,13 @@ from __future__ import annotations
 
 import math
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from functools import lru_cache
 from typing import Final, Literal, TypeAlias, TypeVar
 
 from msgspec import structs
 
-from agents.driver import FallibleDriver, RobotDriver, WayDriver
+from agents.driver import FallibleDriver, MeasuringDriver, RobotDriver, WayDriver
 from agents.records import AnyRecord, JobFailure, LogLine, Told, Track
 from agents.rhythm import EARLY_S
 from agents.role import (
@@ -36,6 +36,7 @@ from agents.role import (
     Ranged,
     Record,
     Role,
+    SendData,
     WakeAt,
     Woken,
     Written,
@@ -124,6 +125,8 @@ class PeerShell:
         hears: whom this peer has heard straight within the last second; None: radio reaches everybody.
         read: :func:`read`; in simulation a cached version that all peers share.
         repeat: publishes for programs that watch, and not for the other peers; None: the bus publishes for all.
+        delivery: the share of messages that arrive from each neighbour; None: radio reaches everybody.
+        send_data: sends a payload over the chain, in a channel.
     """
 
     def __init__(
@@ -146,6 +149,8 @@ class PeerShell:
         hears: Callable[[], tuple[str, ...] | None] = lambda: None,
         read: Callable[[Received], Heard | Refusal] = read,
         repeat: Callable[[str, bytes], None] | None = None,
+        delivery: Callable[[], Mapping[str, float] | None] = lambda: None,
+        send_data: Callable[[str, bytes], None] = lambda _channel, _payload: None,
     ) -> None:
         self.wake_at_s = math.inf
         """Mission time at which :meth:`wake` is due."""
@@ -157,6 +162,8 @@ class PeerShell:
         self._driver = driver
         self._follows = driver if isinstance(driver, WayDriver) else None
         self._fallible = driver if isinstance(driver, FallibleDriver) else None
+        self._measuring = driver if isinstance(driver, MeasuringDriver) else None
+        self._delivery, self._send_data = delivery, send_data
         self._bus = bus
         self._name = name
         self._team = team
@@ -233,10 +240,11 @@ class PeerShell:
         """Bring the body up to date, and see where it is."""
         self._driver.advance(now_s)
         if self._fallible is None:
-            return Woken(self._driver.pose(), hears=self._hears())
+            return Woken(self._driver.pose(), False, self._hears(), self._delivery())
         for mishap in self._fallible.mishaps():
             self._record(now_s, mishap)
-        return Woken(self._driver.pose(), lost=self._fallible.lost, hears=self._hears())
+        qualities = None if self._measuring is None else self._measuring.link_qualities
+        return Woken(self._driver.pose(), self._fallible.lost, self._hears(), self._delivery(), qualities)
 
     def _listen(self, key: str) -> Address | None:
         """The address of a new key, if its messages are for this peer."""
@@ -323,6 +331,8 @@ class PeerShell:
                 self._execute(effect)
             elif type(effect) is DropNode:
                 self._drop(effect.name)
+            elif type(effect) is SendData:
+                self._send_data(effect.channel, effect.payload)
             elif type(effect) is Persist:
                 self._persist(effect)
 

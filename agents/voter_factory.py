@@ -5,6 +5,8 @@ from __future__ import annotations
 from functools import cached_property
 from typing import NamedTuple
 
+from agents.advice.advisor import Advisor
+from agents.advice.breaks_ahead import BreaksAhead
 from agents.bodies.base_station import BaseStation
 from agents.bodies.node_dropper import NodeDropper
 from agents.bodies.robot import Robot
@@ -29,9 +31,12 @@ from agents.situation.situation_reports import SituationReports
 from agents.targets.particle_filter import ParticleFilter
 from agents.targets.tracker import AnnouncedTracker, RangedTracker
 from agents.team.allegiance import Allegiance
+from agents.team.data_routes import DataRoutes
 from agents.team.latest_reports import LatestReports
+from agents.team.link_meter import LinkMeter
 from agents.team.link_watch import LinkWatch
 from agents.team.standing_orders import StandingOrders
+from agents.team.team_links import TeamLinks
 from agents.tree.auction import Auctioneer
 from agents.tree.topology import TeamTree
 
@@ -40,9 +45,12 @@ class VoterParts(NamedTuple):
     """The parts of one voter's mind."""
 
     parts: list[Part]
-    """In the order in which they handle events: whom it obeys, what it knows, body, tree, leading."""
+    """In the order in which they handle events: whom it obeys, what it knows, body, tree, leading, advice."""
     ranger: Ranger | None
     """The one among them that takes ranges; None if the person announces."""
+    meter: LinkMeter
+    """The one that measures its links."""
+    reports: LatestReports
 
 
 class VoterFactory:
@@ -55,6 +63,7 @@ class VoterFactory:
     def __init__(self, roadmap: Roadmap) -> None:
         self.roadmap, self._world = roadmap, roadmap.world
         self.planners = Planners(roadmap)
+        self._breaks = BreaksAhead(roadmap)
         self.judge = certificate_judge(roadmap.mission, self._world.free)
         self._precedences = certified_precedences(roadmap.mission, self._world.free)
         self._nominal_links = nominal_links(roadmap.mission, self._world.free)
@@ -94,7 +103,7 @@ class VoterFactory:
             now_s: the present time by its clock.
         """
         name, person, floor, links = allegiance.name, mission.tracked_agent, self._world.free, self._nominal_links
-        start = person.start if mission.announces and mission.radio.model != "ideal" else None
+        start = person.start if mission.announces and mission.is_relayed else None
         orders, reports = StandingOrders(allegiance), LatestReports(allegiance, person.name, start)
         knowing: list[Part] = [allegiance, orders, reports]
         place, estimate, ranger = AnnouncedPlace(person.name, mission.pose_error_m), None, None
@@ -109,6 +118,14 @@ class VoterFactory:
             tracker = RangedTracker(mission, name, reports, estimate, self.particle_filter)
             in_view = RangedInView(mission, links, estimate)
             knowing += [estimate, ranger, tracker]
+        meter = LinkMeter(
+            mission,
+            name,
+            lambda: mission.ranging.needs_sight if estimate is None else not estimate.radios.through_walls,
+        )
+        team_links = TeamLinks(name, meter)
+        routes = DataRoutes(mission, name, team_links, lambda: () if orders.latest is None else orders.latest.edges)
+        knowing += [meter, team_links, routes]
         body: Robot | BaseStation
         if mission.entry(name).role == "robot":
             radio = None if estimate is None else SilentRadio(mission, name, self.sight, estimate, reports.heard_at)
@@ -126,12 +143,15 @@ class VoterFactory:
         if mission.topology == "auction":
             auctioneer = Auctioneer(allegiance, self.planners, mission.base_station.name)
             negotiating.append(auctioneer)
-        link_watch = LinkWatch([entry.name for entry in mission.roster], reports.neighbours)
-        requests = RequestMaker(mission, self._world, tracker, link_watch)
+        link_watch = LinkWatch([entry.name for entry in mission.roster], reports.neighbours, team_links.between)
+        advisor = Advisor(
+            mission, links, allegiance, orders, reports, tracker, self._breaks, robot, lambda: situation.holds
+        )
+        requests = RequestMaker(mission, self._world, tracker, link_watch, advisor.as_intended)
         leadership = Leadership(
             mission, allegiance, tree, orders, reports, requests, self.planners, auctioneer, robot, now_s
         )
-        situation = SituationReports(
-            mission, links, allegiance, orders, reports, in_view, leadership, robot, link_watch, now_s
+        situation: SituationReports = SituationReports(
+            mission, links, allegiance, orders, reports, in_view, leadership, robot, link_watch, now_s, team_links
         )
-        return VoterParts([*knowing, body, *negotiating, leadership, situation], ranger)
+        return VoterParts([*knowing, body, *negotiating, leadership, situation, advisor], ranger, meter, reports)

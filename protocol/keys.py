@@ -5,6 +5,9 @@ that peer's name behind its kind, ``<team>/v1/<peer>/<kind>/<to>``; the other pe
 
 Everything under ``<team>/v1`` is JSON. The binary frames of relaying are under ``<team>/@relay1/<peer>/hop``. No
 wildcard of zenoh matches a chunk that begins with ``@``, so a program gets frames only if it asks for them by name.
+
+Users' data is under ``<team>/data/<sender>/<channel>``, and travels from peer to peer under
+``<team>/@carry1/<peer>/carry/<to>`` (:mod:`protocol.carrying`).
 """
 
 from __future__ import annotations
@@ -25,6 +28,15 @@ HOP = "hop"
 
 RELAY = "@relay1"
 """Stands in place of :data:`VERSION` in the keys of these frames."""
+
+CARRY = "carry"
+"""Kind of the packets in which a peer hands users' data to the next one."""
+
+CARRYING = "@carry1"
+"""Stands in place of :data:`VERSION` in the keys of these packets."""
+
+DATA = "data"
+"""Stands in place of :data:`VERSION` in the keys under which programs put and get users' data."""
 
 PEERS = "@peers1"
 """Stands in place of :data:`VERSION` in the keys under which peers get each other's :data:`REPEATED_KINDS`."""
@@ -55,6 +67,8 @@ class Address:
         """The key expression."""
         if self.kind == HOP and not self.operator:
             return f"{self.team}/{RELAY}/{self.speaker}/{HOP}"
+        if self.kind == CARRY:
+            return f"{self.team}/{CARRYING}/{self.speaker}/{CARRY}/{self.to}"
         middle = f"{OPERATOR}/{self.speaker}" if self.operator else self.speaker
         return f"{self.team}/{VERSION}/{middle}/{self.kind}" + (f"/{self.to}" if self.to else "")
 
@@ -94,12 +108,40 @@ def parse(key: str) -> Address | None:
         return Address(chunks[0], chunks[3], chunks[4], operator=True)
     if len(chunks) == 5 and chunks[1] == VERSION and chunks[3] in ADDRESSED_KINDS and chunks[4]:
         return Address(chunks[0], chunks[2], chunks[3], to=chunks[4])
+    if len(chunks) == 5 and (chunks[1], chunks[3]) == (CARRYING, CARRY) and chunks[4]:
+        return Address(chunks[0], chunks[2], CARRY, to=chunks[4])
     return None
+
+
+def data_key(team: str, sender: str, channel: str) -> str:
+    """The key under which a program puts data, and under which programs at the other end get it."""
+    return f"{team}/{DATA}/{sender}/{channel}"
+
+
+def receipt_key(team: str, sender: str, channel: str) -> str:
+    """The key under which the peer that took the data says what has become of it."""
+    return f"{team}/receipt/{sender}/{channel}"
+
+
+def capacity_key(team: str, peer: str) -> str:
+    """The key under which an end of the chain says what the chain can carry."""
+    return f"{team}/capacity/{peer}"
+
+
+def texts_key(team: str, peer: str) -> str:
+    """The key under which a peer answers queries with the latest texts that it has sent and received."""
+    return f"{team}/texts/{peer}"
+
+
+def parse_data(key: str) -> tuple[str, str] | None:
+    """Sender and channel of a :func:`data_key`; None if the key is none."""
+    chunks = key.split("/")
+    return (chunks[2], chunks[3]) if len(chunks) == 4 and chunks[1] == DATA else None
 
 
 def route(key: str) -> tuple[str, str]:
     """Kind and addressee (empty: all) of a key, which is all that a bus needs. Cheap; accepts any text."""
     chunks = key.rsplit("/", 4)
-    if len(chunks) == 5 and chunks[3] in ADDRESSED_KINDS and chunks[2] != OPERATOR:
+    if len(chunks) == 5 and (chunks[1] == CARRYING or (chunks[3] in ADDRESSED_KINDS and chunks[2] != OPERATOR)):
         return chunks[3], chunks[4]
-    return chunks[-1], ""
+    return DATA if len(chunks) == 4 and chunks[1] == DATA else chunks[-1], ""

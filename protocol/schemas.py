@@ -25,6 +25,7 @@ from protocol.messages import (
     BODY_MESSAGES,
     OPERATORS_KINDS,
     PERIODIC_KINDS,
+    Advice,
     AlarmReport,
     Auction,
     ChainReport,
@@ -77,6 +78,11 @@ SPEAKERS: Final = {
     "map": ("base station", "once; later it answers queries for this key"),
     "order": ("an operator", "once, then repeated until the leader replies"),
     "order_reply": ("the leader", "for each order"),
+    "links": ("base station, robots", "with every change and every 1.5 s, if it measures any link"),
+    "advice": (
+        "the leader; `agent` repeats it, or gives its own",
+        "with every change; four times a second while anybody moves, else once",
+    ),
 }
 """Kind → its publisher, and how often it is published."""
 
@@ -84,7 +90,7 @@ PARTS: Final = (
     "Authority", "Progress", "OrderedMotion", "MemberWay", "Placement", "Router", "ChainReason", "Term", "Warrant",
     "LastHeard", "MemberTree", "TreeProposal", "NewLink", "Milestone", "LinkView", "Offer", "AuctionAim", "SharedRange",
     "HeardRanges", "ConvexPiece", "Ring", "ChainLink", "Alarm", "Instruction",
-    "Instructed",
+    "Instructed", "MeasuredLink",
 )  # fmt: skip
 """Names of the structs in bodies that the page explains."""
 
@@ -104,6 +110,7 @@ them. The other messages coordinate the team. The person's peer is named `agent`
 A team with [keys](../keys.md) accepts only senders that have a key. Each message then carries a signature beside the
 payload.
 
+Your own messages, voice and pictures travel over the chain under [other keys](../data.md).
 A program that drives a robot exchanges [its own messages](bodies.md) with that robot's peer.
 
 ## Keys
@@ -204,7 +211,7 @@ def _speaker(body: MessageBody) -> str:
             return "ada"
         case Intent() | GoalReply() | RangeReply():
             return "agent"
-        case DeploymentOrder():
+        case DeploymentOrder() | Advice():
             return "base"
         case VoteRequest() | Topology() | Auction() | EstimateReport() | ChainReport() | AlarmReport() | OrderReply():
             return "robot2"

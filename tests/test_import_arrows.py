@@ -46,7 +46,8 @@ MAY_USE = {
     "protocol": "maps protocol protocol/messages protocol/election protocol/tree",
     "protocol/messages": "protocol",
     "protocol/credentials": "protocol protocol/messages",
-    "protocol/buses": "protocol protocol/messages protocol/credentials",
+    "protocol/carrying": "protocol protocol/messages",
+    "protocol/buses": "protocol protocol/messages protocol/credentials protocol/carrying",
     "protocol/relaying": "protocol protocol/messages protocol/buses",
     "protocol/election": "protocol protocol/messages protocol/buses",
     "protocol/tree": "protocol protocol/messages",
@@ -60,10 +61,12 @@ MAY_USE = {
     "agents/sensing": "agents estimation/exact_sets estimation/measurements planning/environment protocol"
     " planning/radio protocol/messages",
     "agents/team": "agents agents/driving planning/environment planning/links protocol protocol/*",
-    "agents/bodies": "agents agents/driving agents/team planning/environment planning/links planning/paths"
-    " protocol/messages",
-    "agents/ground_truth": "agents agents/bodies agents/drivers agents/sensing planning/environment planning/world"
-    " protocol/messages",
+    "agents/bodies": "agents agents/advice agents/driving agents/team planning/environment planning/links"
+    " planning/paths protocol/carrying protocol/messages",
+    "agents/ground_truth": "agents agents/advice agents/bodies agents/drivers agents/sensing agents/team"
+    " planning/environment planning/world protocol/messages",
+    "agents/advice": "agents agents/policies agents/targets agents/team agents/tree planning/environment planning/links"
+    " planning/paths protocol/messages",
     "agents/targets": "agents agents/sensing agents/team planning/environment planning/links planning/paths"
     " planning/readiness protocol/messages",
     "agents/policies": "agents agents/driving agents/sensing agents/targets estimation/exact_sets planning/* protocol"
@@ -75,8 +78,8 @@ MAY_USE = {
     "agents/leading": "agents agents/driving agents/team agents/planner agents/policies agents/targets agents/tree"
     " planning/links planning/paths planning/world protocol protocol/*",
     "agents/situation": "agents agents/sensing agents/team agents/tree planning/environment protocol/messages"
-    " planning/links protocol/election",
-    "agents/recording": "agents agents/driving planning/environment protocol/messages",
+    " planning/links protocol/election protocol/relaying",
+    "agents/recording": "agents agents/driving planning/environment protocol/carrying protocol/messages",
     # Beside its folders, launcher has the command line, the Python API, and how it words things.
     "launcher": "maps launcher launcher/commands launcher/scenario_file launcher/review launcher/simulation"
     " launcher/pages planning/map_files protocol/messages",
@@ -116,6 +119,8 @@ FOR_TYPES_ONLY = {"planning/certificate": "planning/environment"}
 
 GATES = {
     "zenoh": [
+        "protocol/buses/data_bus.py",
+        "protocol/buses/data_client.py",
         "protocol/buses/questions.py",
         "protocol/buses/zenoh_bus.py",
         "protocol/buses/zenoh_settings.py",
@@ -133,6 +138,8 @@ PURE += ["agents/bodies/", "agents/driving/", "agents/sensing/", "agents/team/",
 PURE += ["agents/leading/", "agents/policies/", "agents/mind.py", "agents/role.py"]
 PURE += [
     "protocol/relaying/",
+    "protocol/carrying/",
+    "agents/advice/",
     "agents/foresight/",
     "agents/targets/",
     "agents/ground_truth/",

@@ -1,6 +1,7 @@
 """The agent's body: walks by itself, or where an operator sends it.
 
-The team does not direct it. It walks round robots that it sees (:mod:`agents.bodies.passing`). An agent that
+The team does not direct it, but it may heed advice (:mod:`agents.bodies.heeding`).
+It walks round robots that it sees (:mod:`agents.bodies.passing`). An agent that
 *announces* publishes position, goal and path. An *independent* one publishes only heartbeats and answers ranging
 (:mod:`agents.sensing.ranging`); its position goes into the recording alone.
 
@@ -17,8 +18,10 @@ import math
 from collections.abc import Sequence
 from typing import Final, Literal
 
+from agents.bodies.heeding import Heeding
 from agents.bodies.passing import Passing
 from agents.bodies.routine import Routine
+from agents.bodies.way_come import WayCome
 from agents.driver import patience_s
 from agents.driving.path_follower import STANDING, Leg, PathFollower, Routes, Unreachable
 from agents.mission import Mission, OnDemand, Replay
@@ -36,6 +39,9 @@ REMEMBERED_GOALS: Final = 256
 NOTHING_TO_DO_S: Final = 1.0
 """Time until a behaviour without a goal is asked again."""
 
+GIVES_UP_S: Final = 30.0
+"""It gives up a goal of its own from which advice has kept it for so long."""
+
 SECOND_THOUGHT_S: Final = 0.5
 """On its way to a goal of its own, the agent asks its behaviour so often whether it has another."""
 
@@ -50,6 +56,7 @@ class TrackedAgent:
         routine: source of its own goals.
         passing: gets it past robots.
         now_s: the present time by its clock.
+        heeding: follows the advice; None: it ignores that.
     """
 
     hears = frozenset({"goal", "state"})
@@ -62,6 +69,7 @@ class TrackedAgent:
         routine: Routine,
         passing: Passing,
         now_s: float = 0.0,
+        heeding: Heeding | None = None,
     ) -> None:
         self._mission = mission
         self._announces = mission.announces
@@ -87,19 +95,23 @@ class TrackedAgent:
         self._leg: Leg = STANDING
         self._leg_ends_s = math.inf
         self._logs: list[Effect] = []
+        self._heeding = heeding
+        self._trail = WayCome(routes, mission.agent_speed_m_s)
+        self._held_s = math.inf
+        """Since when advice has kept it from its goal."""
 
     @property
     def next_s(self) -> float:
         """When a report is due, or a leg or rest ends; at once after an operator's goal."""
         if self._ordered is not None:
             return -math.inf
-        wake_s = self._report.next_s
-        if self._mode == "moving":
-            return min(wake_s, self._leg_ends_s)
-        return min(wake_s, self._idle_until_s)
+        wake_s = self._report.next_s if self._heeding is None else min(self._report.next_s, self._heeding.next_s)
+        return min(wake_s, self._leg_ends_s, math.inf if self._mode == "moving" else self._idle_until_s)
 
     def handle(self, event: Event, now_s: float) -> Sequence[Effect]:
         """Answer goals when they arrive; walk when woken."""
+        if self._heeding is not None:
+            self._heeding.listen(now_s)
         match event:
             case Woken(position):
                 return self._live(now_s, position)
@@ -135,7 +147,7 @@ class TrackedAgent:
 
     def _live(self, now_s: float, position: Point) -> Sequence[Effect]:
         self._decide(now_s, position)
-        self._leg = self._passing.steer(self._follower, position, now_s)
+        self._leg = self._step(position, now_s)
         if self._mode == "moving" and self._follower.arrived:
             self._rest(now_s)
         effects, self._logs = self._logs, []
@@ -150,6 +162,25 @@ class TrackedAgent:
         self._leg_ends_s = now_s + self._leg.lasts_s if self._leg != STANDING else math.inf
         effects += self._report.due(now_s, intent, silent=not self._announces)
         return effects
+
+    def _step(self, position: Point, now_s: float) -> Leg:
+        """The next leg towards its goal, at the pace that is advised; or back the way that it came."""
+        heeding = self._heeding
+        if heeding is None:
+            return self._passing.steer(self._follower, position, now_s)
+        self._logs += heeding.record(has_goal=self._mode == "moving")
+        self._held_s = math.inf if heeding.pace or self._mode != "moving" else min(self._held_s, now_s)
+        if now_s > self._held_s + GIVES_UP_S and self._errand == "own":
+            self._follower.stop()
+            self._rest(now_s)
+        if heeding.counsel == "back":
+            return self._passing.steer(self._trail.back(position), position, now_s)
+        if self._trail.forward(position) and self._mode == "moving" and self._follower.target is not None:
+            self._go(position, self._follower.target, now_s)
+        if not heeding.pace:
+            return STANDING
+        leg = self._passing.steer(self._follower, position, now_s)
+        return Leg((heeding.pace * leg.velocity[0], heeding.pace * leg.velocity[1]), leg.lasts_s / heeding.pace)
 
     def _decide(self, now_s: float, position: Point) -> None:
         """Begin an operator's goal at once, and the next one when the agent is idle and has rested.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Collection, Mapping
 from typing import Any, Final
 
 from agents.driver import Pose, Ranged
@@ -64,6 +65,25 @@ def checked_obstacle(answer: Any) -> str:
         return f"blocked() returned {_kind(answer)} instead of a string"
     text = "" if isinstance(answer, bool) else " ".join((answer or "").split())[:200]
     return f"the robot is blocked{text and ': '}{text}" if answer else ""
+
+
+def checked_qualities(answer: Any, peers: Collection[str]) -> tuple[dict[str, float], str]:
+    """An answer of :meth:`agents.driver.Driver.link_qualities` in plain numbers, and what is wrong with it."""
+    if isinstance(answer, Wrong):
+        return {}, answer
+    if not isinstance(answer, Mapping):
+        is_missing = isinstance(answer, tuple) and not answer
+        return {}, "" if is_missing else f"link_qualities() returned {_kind(answer)} instead of a dict"
+    try:
+        qualities = {str(name): float(share) for name, share in answer.items()}
+    except (TypeError, ValueError):
+        return {}, f"link_qualities() returned values that are not numbers: {str(answer)[:200]}"
+    for name, share in qualities.items():
+        if name not in peers:
+            return {}, f"link_qualities() named {name[:32]!r}, which is not another peer of the team"
+        if not 0.0 <= share <= 1.0:
+            return {}, f"link_qualities() returned {share:g} for {name}, which is not a share from 0 to 1"
+    return qualities, ""
 
 
 class RangeCheckpoint:

@@ -25,7 +25,7 @@ from typing import Any, Final, cast
 
 from agents.driver import ClockedDriver, Driver, Ranged, patience_s
 from agents.drivers.call_thread import CallThread
-from agents.drivers.checked_answers import RangeCheckpoint, Wrong, checked_obstacle, said
+from agents.drivers.checked_answers import RangeCheckpoint, Wrong, checked_obstacle, checked_qualities, said
 from agents.drivers.loading import follows_clock
 from agents.drivers.pose_checkpoint import PoseCheckpoint
 from agents.drivers.troubles import Troubles
@@ -54,6 +54,7 @@ class _Look:
     pose: Any
     ranges: Any
     blocked: Any
+    link_qualities: Any
 
 
 class GuardedDriver:
@@ -73,7 +74,10 @@ class GuardedDriver:
         self.heading_rad: float | None = None
         self.lost = True
         """Whether nobody knows where the body is now."""
+        self.link_qualities: dict[str, float] = {}
+        """What the driver has last said of its links; empty while it hangs."""
         self._name, self._build = name, build
+        self._others = frozenset(entry.name for entry in mission.roster) - {name}
         self._driver: Driver | None = None
         self._clocked: ClockedDriver | None = None
         """The same, if it follows a given clock."""
@@ -114,6 +118,7 @@ class GuardedDriver:
                 wait([self._look], VIRTUALLY_HANGS_S if self._virtual else LOOKS_S)
                 self._take_look()
         if self._look is not None and (self._virtual or now_s - self._looked_s > self._patience_s):
+            self.link_qualities = {}
             self._lose(f"{self._does}() does not return")
 
     def place_at(self, _time_s: float) -> Point:
@@ -166,7 +171,7 @@ class GuardedDriver:
         if self._clocked is not None:
             self._does = "advance"
             self._clocked.advance(now_s)
-        return _Look(*(self._try(method) for method in ("pose", "ranges", "blocked")))
+        return _Look(*(self._try(method) for method in ("pose", "ranges", "blocked", "link_qualities")))
 
     def _try(self, method: str) -> Any:
         ask = getattr(self._driver, method, None)
@@ -214,6 +219,8 @@ class GuardedDriver:
             self._measured += ranges
             self._troubles.judge("ranges", f"{wrong}; such ranges are ignored" if wrong else "", now_s)
         self._troubles.judge("blocked", checked_obstacle(seen.blocked), now_s)
+        self.link_qualities, wrong = checked_qualities(seen.link_qualities, self._others)
+        self._troubles.judge("links", f"{wrong}; the answer is ignored" if wrong else "", now_s)
 
     def _take_pose(self, answer: Any, at_s: float) -> None:
         begins = self._poses.known_s == -math.inf

@@ -1,6 +1,6 @@
 """A driver for bodies that are moved by another program, in any language: both speak JSON over zenoh.
 
-The program dials the driver and says ``pose`` and ``range``; the driver says ``waypoints`` and ``stop``
+The program dials the driver and says ``pose``, ``range`` and ``link``; the driver says ``waypoints`` and ``stop``
 (:mod:`protocol.messages.bodies`). While the program is silent, nobody knows where the body is.
 """
 
@@ -18,10 +18,10 @@ import msgspec
 from agents.driver import Driver, Pose, Ranged
 from protocol.buses.zenoh_settings import open_session
 from protocol.credentials.holders import is_exposed
-from protocol.messages import BodyMessage, BodyPose, BodyRange, BodyStop, BodyWaypoints, Point, body_key
+from protocol.messages import BodyLink, BodyMessage, BodyPose, BodyRange, BodyStop, BodyWaypoints, Point, body_key
 
 SILENT_S: Final = 0.5
-"""Older poses say nothing about where the body is now."""
+"""Older poses and link qualities say nothing about the present."""
 
 FIRST_PORT: Final = 17500
 """The driver of robot 1 listens at the next port, and so on."""
@@ -50,6 +50,8 @@ class ZenohDriver(Driver):
         self._name, self._number = name, time.time_ns() // 1_000_000  # greater than all of the process before
         self._pose: tuple[BodyPose, float] | None = None
         self._ranges: deque[BodyRange] = deque(maxlen=MOST_RANGES)
+        self._links: dict[str, tuple[float, float]] = {}
+        """Peer → the quality of the link to it, and when that was said."""
         self._wrong: dict[str, str] = {}
         """Kind of message → why the last one that could not be read was none."""
         self._listen = listen = listen or f"tcp/127.0.0.1:{FIRST_PORT + number}"
@@ -62,6 +64,7 @@ class ZenohDriver(Driver):
         self._listening = [
             self._session.declare_subscriber(body_key(name, "pose"), self._hear_pose),
             self._session.declare_subscriber(body_key(name, "range"), self._hear_range),
+            self._session.declare_subscriber(body_key(name, "link"), self._hear_link),
         ]
 
     def pose(self) -> Pose:
@@ -91,6 +94,17 @@ class ZenohDriver(Driver):
         anchor = (self._pose[0].x_m, self._pose[0].y_m)
         said = [self._ranges.popleft() for _ in range(len(self._ranges))]
         return [Ranged(anchor, one.range_m, one.bound_m, one.to) for one in said]
+
+    def link_qualities(self) -> dict[str, float]:
+        """What the program has said of each link within the last half second.
+
+        Raises:
+            ValueError: the program has said a link that is none.
+        """
+        if wrong := self._wrong.pop("link", ""):
+            raise ValueError(wrong)
+        since_s = time.monotonic() - SILENT_S
+        return {peer: share for peer, (share, said_s) in self._links.items() if said_s >= since_s}
 
     def drive(self, way: Sequence[Point], speed_m_s: float, valid_for_s: float) -> None:
         """Say ``waypoints``."""
@@ -127,6 +141,12 @@ class ZenohDriver(Driver):
         measured = self._read(sample, "range", BodyRange)
         if measured is not None:
             self._ranges.append(measured)
+
+    def _hear_link(self, sample: Any) -> None:
+        link, now_s = self._read(sample, "link", BodyLink), time.monotonic()
+        if link is not None:
+            fresh = {peer: said for peer, said in self._links.items() if said[1] >= now_s - SILENT_S}
+            self._links = fresh | {link.to: (link.delivery, now_s)}  # replaced whole, as another thread reads it
 
     def _read(self, sample: Any, kind: str, form: type[Any]) -> Any:
         """The message, in a thread of zenoh; None if it is none."""

@@ -2,21 +2,28 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
+from agents.advice.advice_words import Counsel
 from agents.bodies.behaviour import begin
+from agents.bodies.heeding import Heeding
 from agents.bodies.passing import Passing
+from agents.bodies.remarks import Remarks
 from agents.bodies.replayed_agent import ReplayedAgent
 from agents.bodies.tracked_agent import TrackedAgent
 from agents.driver import CLEARANCE_M, DiscDriver
 from agents.drivers.differential import DifferentialDriver
 from agents.drivers.localisation import Localisation
 from agents.ground_truth.person_ranges import PersonRanges
+from agents.ground_truth.teammate_answers import TeammateAnswers
 from agents.ground_truth.teammate_ranges import TeammateRanges
 from agents.mind import Part
 from agents.mission import Mission, Replay
 from agents.sensing.ranging import Ranger, Transponder
+from agents.team.link_meter import LinkMeter
 from planning.environment import Environment
 from planning.world.world import World
-from protocol.messages import Point
+from protocol.messages import Point, State
 
 
 class GroundTruth:
@@ -54,17 +61,34 @@ class GroundTruth:
         room = self.room(mission.robot_radius_m, entry.start)
         return kind(entry.start, mission.robot_speed_m_s, room, localisation, slip=mission.slip, seed=f"{seed}/slip")
 
-    def person(self, mission: Mission, now_s: float) -> list[Part]:
-        """The parts of the simulated person's mind: walking, and answering ranges unless the person announces."""
+    def person(
+        self, mission: Mission, now_s: float, advised: Callable[[], Counsel] | None = None, *, is_first: bool = True
+    ) -> list[Part]:
+        """The parts of the simulated person's mind: walking, talking, and answering ranges unless the person announces.
+
+        Args:
+            mission: how the person behaves.
+            now_s: the present time.
+            advised: returns what the person's device says.
+            is_first: whether no process has played the person before.
+        """
         walker: Part
+        heeding = Heeding(advised) if mission.heeds and advised is not None else None
         if isinstance(mission.behaviour, Replay):
-            walker = ReplayedAgent(mission, mission.behaviour, now_s)
+            walker = ReplayedAgent(mission, mission.behaviour, now_s, heeding)
         else:
             space = self._world.space(mission.agent_radius_m, mission.tracked_agent.start)
             passing = Passing(mission, self.floor, space.free)
             routine = begin(mission, space.free, space.geodesics, self.floor, passing.team)
-            walker = TrackedAgent(mission, space.free, space.geodesics, routine, passing, now_s)
-        return [walker] if mission.announces else [walker, Transponder(mission, self.floor)]
+            walker = TrackedAgent(mission, space.free, space.geodesics, routine, passing, now_s, heeding)
+        talker = [Remarks(mission.says, 0.0 if is_first else now_s)] if mission.says else []
+        return [walker, *talker, *([] if mission.announces else [Transponder(mission, self.floor)])]
+
+    def teammate_answers(
+        self, mission: Mission, name: str, meter: LinkMeter, state_of: Callable[[str], State | None]
+    ) -> Part:
+        """The part that tells a voter's meter which team members answer its radio."""
+        return TeammateAnswers(mission, name, Transponder(mission, self.floor, name), meter, state_of)
 
     def radio(self, mission: Mission, name: str, ranger: Ranger) -> list[Part]:
         """The parts that play a voter's ranging radio. They have to come just before the ranger."""

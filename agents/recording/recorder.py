@@ -68,7 +68,9 @@ from agents.recording.recorder_style import CELL, ROLE_COLOURS, TRUE_WALL, UNKNO
 from agents.recording.tree_layout import lay_out
 from agents.records import (
     Advance,
+    Advised,
     AnyRecord,
+    Carried,
     Connectivity,
     Decision,
     Estimate,
@@ -81,6 +83,7 @@ from agents.records import (
     TreeAnswer,
 )
 from agents.wording import describe_cost
+from protocol.carrying.channels import MAYDAY
 from protocol.messages import OrderedMotion, Point
 
 if TYPE_CHECKING:
@@ -185,7 +188,7 @@ class RerunRecorder:
         style(self._file, mission)
         if not mission.announces:
             style_estimates(self._file, mission)
-        if mission.radio.model != "ideal":
+        if mission.is_relayed:
             style_hops(self._file)
         self._file.open_with(lay_out_views(mission, self._bounds, without))
 
@@ -236,6 +239,12 @@ class RerunRecorder:
                 said = f"{peer}: tree {record.number[0]}.{record.number[1]} {what}: {record.reason}"
                 level = rr.TextLogLevel.INFO if record.committed else rr.TextLogLevel.WARN
                 self._log(f"log/{peer}", rr.TextLog(said, level=level))
+            case Advised():
+                self._log(f"log/{peer}", rr.TextLog(f"advice: {record.text}", level=rr.TextLogLevel.INFO))
+            case Carried():
+                said = record.text or f"{record.length_bytes} bytes"
+                level = rr.TextLogLevel.WARN if record.channel == MAYDAY else rr.TextLogLevel.INFO
+                self._log(f"log/{peer}", rr.TextLog(f"{record.sender} on {record.channel}: {said}", level=level))
             case LogLine():
                 self._log(f"log/{peer}", rr.TextLog(f"{peer}: {record.text}", level=_LEVELS[record.level]))
         if isinstance(record, Decision | LogLine | Mishap | TopologyChange | TreeAnswer):

@@ -184,18 +184,19 @@ class Transponder:
             case Woken(position):
                 waiting, self._waiting = self._waiting, {}
                 for asker, request in waiting.items():
-                    if self._answers(request.position, position):
+                    if self.answers(request.position, position):
                         yield Publish(self._reply(asker, request, position))
             case Heard(address, envelope) if isinstance(envelope.body, RangeRequest) and not address.operator:
                 self._waiting[address.speaker] = envelope.body
 
     def read_m(self, asker: str, anchor: Point, position: Point) -> float | None:
         """What the radio of an asker at ``anchor`` reads of one at ``position``, metres; None: it gets no answer."""
-        if not self._answers(anchor, position):
+        if not self.answers(anchor, position):
             return None
         return self._measure_m(asker, anchor, position)
 
-    def _answers(self, anchor: Point, position: Point) -> bool:
+    def answers(self, anchor: Point, position: Point) -> bool:
+        """Whether a radio at ``anchor`` gets an answer from one at ``position``."""
         if math.dist(anchor, position) > self._reach_m:
             return False
         return self._ranging.simulated.through_walls or self._environment.line_of_sight(anchor, position)

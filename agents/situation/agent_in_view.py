@@ -44,6 +44,12 @@ class AgentInView(Protocol):
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:
         """Whether a peer that is at a place sees it; None: that cannot be told."""
 
+    def measured_by(self, peer: str, now_s: float) -> bool | None:
+        """Whether a peer's ranges show a link to it, or their lack shows none; None: they tell nothing."""
+
+    def answered(self, peer: str, now_s: float) -> float:
+        """The share of a peer's recent ranges that it has answered."""
+
 
 class AnnouncedInView:
     """An agent that announces where it is.
@@ -77,6 +83,13 @@ class AnnouncedInView:
             return None
         return self._links.direct(place, region.center)
 
+    def measured_by(self, peer: str, now_s: float) -> None:
+        """Nothing."""
+
+    def answered(self, peer: str, now_s: float) -> float:  # noqa: ARG002 - nobody ranges it
+        """None of them."""
+        return 0.0
+
 
 class RangedInView:
     """An agent of which only ranges tell.
@@ -89,7 +102,7 @@ class RangedInView:
 
     def __init__(self, mission: Mission, links: Environment | LinkModel, estimate: SharedEstimate) -> None:
         self._links, self._estimate = LinkModel.of(links), estimate
-        self._asks = mission.agent_simulated
+        self._silent_s = 2.5 / mission.ranging.rate_hz
 
     @property
     def heard_s(self) -> float:
@@ -105,13 +118,23 @@ class RangedInView:
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:
         """By the peer's latest ranges, if walls stop its radio; otherwise by links to the whole region."""
-        if not self._estimate.radios.through_walls:
-            if peer in self._estimate.seen_by(now_s):
-                return True
-            if self._asks:  # only the built-in radio is always there, so that its silence says something
-                return False
+        if (measured := self.measured_by(peer, now_s)) is not None:
+            return measured
         target = self._estimate.target(now_s)
         if target is None:
             return None
         seen: Bools = np.asarray(self._links.direct(place, target.samples))
         return True if seen.all() else None if seen.any() else False
+
+    def measured_by(self, peer: str, now_s: float) -> bool | None:
+        """By the peer's latest ranges, if walls stop its radio. If all radios have fallen silent, nobody has a link."""
+        estimate = self._estimate
+        if -math.inf < estimate.newest_s < now_s - self._silent_s:
+            return False
+        if estimate.radios.through_walls or peer in estimate.deaf:
+            return None
+        return peer in estimate.seen_by(now_s)
+
+    def answered(self, peer: str, now_s: float) -> float:
+        """The share of a peer's recent ranges that it has answered."""
+        return self._estimate.answered(peer, now_s)

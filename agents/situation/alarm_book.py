@@ -6,6 +6,7 @@ that one that comes and goes is one alarm.
 
 from __future__ import annotations
 
+import math
 from dataclasses import dataclass
 from typing import Final, TypeAlias
 
@@ -70,6 +71,12 @@ class AlarmBook:
                 raised.append(entry.concern)
         self._over = [(over_s, alarm) for over_s, alarm in self._over if now_s < over_s + REMEMBERED_S]
         return raised, ended
+
+    @property
+    def next_s(self) -> float:
+        """When the next concern becomes an alarm, if it lasts."""
+        waiting = (entry for entry in self._entries.values() if not entry.raised)
+        return min((entry.began_s + entry.concern.patience_s for entry in waiting), default=math.inf)
 
     def lasting(self, now_s: float) -> tuple[Alarm, ...]:
         """The alarms that last, the newest first."""

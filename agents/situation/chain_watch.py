@@ -1,16 +1,20 @@
 """Whether the chain holds, which of its links do, and since when.
 
+What is measured of a link decides (:mod:`agents.team.link_meter`). The map decides only where nothing is measured.
 Every voter watches, so that a new leader knows since when the chain is broken.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from itertools import combinations
 from typing import Final
 
 import numpy as np
 
 from agents.team.link_watch import LinkWatch
+from agents.team.team_links import LinkFinding
+from planning.arrays import Bools
 from planning.environment import Environment
 from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
@@ -28,13 +32,23 @@ class ChainWatch:
         base: name of the base station.
         agent: name of the agent.
         link_watch: knows which links carry nothing, though their ends see each other.
+        measured: says what has been measured of the link between two members by a time; None: nothing.
     """
 
-    def __init__(self, links: Environment | LinkModel, base: str, agent: str, link_watch: LinkWatch) -> None:
+    def __init__(
+        self,
+        links: Environment | LinkModel,
+        base: str,
+        agent: str,
+        link_watch: LinkWatch,
+        measured: Callable[[str, str, float], LinkFinding | None] = lambda *_: None,
+    ) -> None:
         self._link_model, self._base, self._agent = LinkModel.of(links), base, agent
-        self._link_watch = link_watch
+        self._link_watch, self._measured = link_watch, measured
         self.holds: bool | None = None
-        """Whether lines of sight join the agent to a base station that is heard; None: nobody can tell."""
+        """Whether links join the agent to a base station that is heard; None: nobody can tell."""
+        self.by_map = True
+        """Whether that depends on a link that nobody measures."""
         self.links: tuple[ChainLink, ...] = ()
         """The planned links."""
         self.joined: frozenset[str] = frozenset()
@@ -84,16 +98,14 @@ class ChainWatch:
             places = {name: place for name, place in places.items() if name not in self.silent}
         self.dead = tuple(ends for ends in edges if found[frozenset(ends)] and self._is_dead(ends, known, now_s))
         found |= dict.fromkeys(map(frozenset, self.dead), False)
-        ends_there = bool(edges) and self._agent in edges[-1]
-        if ends_there and all(found.values()):
+        findings = self._judge(edges, found, places, now_s)
+        found |= {frozenset(ends): False for ends, one in zip(edges, findings, strict=True) if one.holds is False}
+        is_whole = bool(edges) and self._agent in edges[-1] and all(one.holds for one in findings)
+        self.by_map = not findings or any(one.rests_on == "map" for one in findings)
+        if is_whole:
             self.holds, self.joined = True, frozenset(end for ends in edges for end in ends if end != self._agent)
         else:
-            self.joined = self._join(places, now_s)
-            seen = {
-                sees_agent(name, places[name]) and not self._is_dead((name, self._agent), known, now_s)
-                for name in self.joined
-            }
-            self.holds = True if True in seen else None if None in seen else False
+            self._search(places, known, sees_agent, now_s)
         found[WHOLE] = self.holds
         before = self._since
         self._since = {
@@ -101,10 +113,57 @@ class ChainWatch:
             for what, sees in found.items()
         }
         self.links = tuple(
-            ChainLink(ends=ends, sees=found[frozenset(ends)], since_s=now_s - self._since[frozenset(ends)][1])
-            for ends in edges
-        )
+            ChainLink(
+                ends=ends, sees=found[frozenset(ends)], since_s=now_s - self._since[frozenset(ends)][1],
+                holds=one.holds, rests_on=one.rests_on, delivery=one.delivery,
+            )
+            for ends, one in zip(edges, findings, strict=True)
+        )  # fmt: skip
         return {what: sees for what, (sees, _) in before.items()} != found
+
+    def _judge(
+        self,
+        edges: Sequence[NamedEdge],
+        sees: Mapping[frozenset[str], bool | None],
+        places: Mapping[str, Point],
+        now_s: float,
+    ) -> list[LinkFinding]:
+        """Whether each planned link holds. A router measures nothing, but the members that it joins hear each other."""
+        findings, is_peer = [], self._link_watch.is_peer
+        for row, ends in enumerate(edges):
+            near = next((one for one, _ in reversed(edges[: row + 1]) if is_peer(one)), ends[0])
+            far = next((other for _, other in edges[row:] if is_peer(other)), ends[1])
+            found = self._measured(near, far, now_s)
+            if found is None or ((near, far) != ends and found.rests_on != "heard"):
+                found = LinkFinding(sees[frozenset(ends)])
+            elif found.holds and any(end != self._agent and end not in places for end in (near, far)):
+                found = LinkFinding(None, found.rests_on)  # its last report may be all that is left of a member
+            findings.append(found)
+        return findings
+
+    def _search(
+        self,
+        places: Mapping[str, Point],
+        known: Mapping[str, Point],
+        sees_agent: Callable[[str, Point], bool | None],
+        now_s: float,
+    ) -> None:
+        """Look for any chain, while the planned one is not whole."""
+        self.joined, surely = self._join(places, now_s)
+        ends: dict[str, LinkFinding] = {}
+        for name in sorted(self.joined):
+            found = self._measured(name, self._agent, now_s)
+            if found is None or found.rests_on == "heard":  # the planner learns of dead links here
+                seen = sees_agent(name, places[name]) and not self._is_dead((name, self._agent), known, now_s)
+                found = found or LinkFinding(seen)
+            ends[name] = found
+        verdicts = {found.holds for found in ends.values()}
+        self.holds = True if True in verdicts else None if None in verdicts else False
+        measured = {name for name, found in ends.items() if found.rests_on != "map"}
+        if self.holds:
+            self.by_map = not any(ends[name].holds for name in measured & surely)
+        else:
+            self.by_map = self.holds is None or (bool(ends) and not measured)
 
     def _sees(
         self, ends: NamedEdge, places: Mapping[str, Point], sees_agent: Callable[[str, Point], bool | None]
@@ -123,16 +182,26 @@ class ChainWatch:
         known = one in places and other in places
         return known and self._link_watch.note(ends, (places[one], places[other]), now_s)
 
-    def _join(self, places: Mapping[str, Point], now_s: float) -> frozenset[str]:
-        """The members that lines of sight join to the base station, without dead links."""
+    def _join(self, places: Mapping[str, Point], now_s: float) -> tuple[frozenset[str], frozenset[str]]:
+        """The members that links join to the base station, and those of them that measured links alone do."""
         if self._base not in places:
-            return frozenset()
+            return frozenset(), frozenset()
         names = [self._base, *(name for name in places if name != self._base)]
-        seen = self._link_model.matrix([places[name] for name in names])
-        for one, other in np.argwhere(np.triu(seen, 1)).tolist():
-            if self._is_dead((names[one], names[other]), places, now_s):
-                seen[one, other] = seen[other, one] = False
-        labels = component_labels(seen)
-        return frozenset(
-            name for name, label in zip(names, np.asarray(labels).tolist(), strict=True) if label == labels[0]
-        )
+        linked = self._link_model.matrix([places[name] for name in names])
+        measured, is_heard = np.eye(len(names), dtype=np.bool_), False
+        for one, other in combinations(range(len(names)), 2):
+            ends = names[one], names[other]
+            holds = bool(linked[one, other]) and not self._is_dead(ends, places, now_s)
+            if (found := self._measured(*ends, now_s)) is not None:
+                holds, is_heard = bool(found.holds), is_heard or found.rests_on == "heard"
+                measured[one, other] = measured[other, one] = holds
+            linked[one, other] = linked[other, one] = holds
+        surely = _with_first(names, measured)
+        # Peers hear each other over routers too, so the map need not be asked what these join.
+        return surely if is_heard else _with_first(names, linked), surely
+
+
+def _with_first(names: Sequence[str], linked: Bools) -> frozenset[str]:
+    """The names that links (n, n) join to the first one."""
+    labels = np.asarray(component_labels(linked)).tolist()
+    return frozenset(name for name, label in zip(names, labels, strict=True) if label == labels[0])

@@ -15,6 +15,10 @@ from agents.situation.situation_words import describe_time
 from agents.wording import count_relays, describe_place
 from protocol.election.roster import Roster
 from protocol.messages import DeploymentOrder, Instruction, Point
+from protocol.relaying.neighbour_table import HOLDS_S
+
+UNPROVEN_S: Final = 2.0
+"""A chain without evidence for so long is worth an alarm."""
 
 UNHEARD_S: Final = 5.0
 """An agent that has not been heard of for longer is worth an alarm."""
@@ -56,13 +60,16 @@ def chain_concerns(
         remedy = "check that it has power; the team avoids it where possible"
         concerns.append(Concern("router_silent", f"no messages arrive via {', '.join(chain.silent)}", remedy))
     instructions = () if plan is None else plan.instructions
+    # A measured link counts as broken only after some silence.
+    patience_s = UNPROVEN_S if chain.by_map else UNPROVEN_S - HOLDS_S
     if not chain.joined:
         remedy = "check that the base station is on and within network range; the robots continue without it"
-        concerns.append(Concern("chain_broken", f"the chain is {text}", remedy))
+        concerns.append(Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s))
     elif chain.holds is False and last is not None:
         near = min(chain.joined, key=lambda name: math.dist(places[name], last.center))
         remedy = f"ask {agent} to wait, or to go towards {near} at {describe_place(places[near])}, which is in contact"
-        concerns.append(_under_orders(Concern("chain_broken", f"the chain is {text}", remedy), instructions))
+        broken = Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s)
+        concerns.append(_under_orders(broken, instructions))
     searches = plan is not None and plan.why is not None and plan.why.searches
     if last is None or last.age_s > UNHEARD_S:
         known = "yet" if last is None else f"for {describe_time(last.age_s)}"

@@ -1,8 +1,8 @@
 """Tells programs outside the team how the mission stands: messages ``estimate``, ``chain`` and ``alarm``.
 
-The leader speaks twice a second, and at once when a link breaks or holds again. While nobody leads, the base station
-does: that is where operators are. It also says the ``map``, once. All voters watch, so that whoever speaks next knows
-since when everything is so.
+The leader speaks twice a second, and at once when a link breaks or holds again. While it hears no leader, the base
+station does: that is where operators are. It also says the ``map``, once. All voters watch, so that whoever speaks next
+knows since when everything is so.
 """
 
 from __future__ import annotations
@@ -27,6 +27,7 @@ from agents.team.latest_reports import LatestReports
 from agents.team.link_watch import LinkWatch
 from agents.team.routers import known_routers
 from agents.team.standing_orders import StandingOrders
+from agents.team.team_links import LinkFinding, TeamLinks
 from agents.tree.surroundings import OwnBody
 from agents.wording import PERSON
 from planning.links.link_model import LinkModel
@@ -65,7 +66,7 @@ class Leading(Protocol):
 
 
 class SituationReports:
-    """See the module. It needs no wake-ups of its own: every body wakes its mind often.
+    """See the module.
 
     Args:
         mission: the roster.
@@ -78,10 +79,10 @@ class SituationReports:
         body: its own body, if it is a robot.
         link_watch: takes what is measured of links.
         now_s: the present time.
+        team_links: what the peers measure of their links; None: nothing.
     """
 
     hears = frozenset[str]()
-    next_s = math.inf
 
     def __init__(
         self,
@@ -95,13 +96,17 @@ class SituationReports:
         body: OwnBody | None,
         link_watch: LinkWatch,
         now_s: float,
+        team_links: TeamLinks | None = None,
     ) -> None:
         self._mission, self._environment = mission, links.sight
         self._allegiance, self._orders, self._reports = allegiance, orders, reports
         self._agent_in_view, self._leading, self._body = agent, leading, body
         self._agent, self._base = mission.tracked_agent.name, mission.base_station
         self._robots, self._voters = tuple(robot.name for robot in mission.robots), mission.voters
-        self._chain = ChainWatch(links, self._base.name, self._agent, link_watch)
+        self._team_links, self._changes = team_links, 0
+        self._chain = ChainWatch(links, self._base.name, self._agent, link_watch, self._measured)
+        self._alarm_s = math.inf
+        """When the next concern becomes an alarm."""
         self._alarms, self._standstill = AlarmBook(), Standstill()
         self._looking, self._speaking, self._listening = (Rhythm(time_s, 0.0) for time_s in (LOOK_S, SPEAK_S, LISTEN_S))
         self._begun_s, self._begun, self._looked_s = now_s, False, now_s
@@ -110,10 +115,23 @@ class SituationReports:
         self._heard_s = -math.inf
         """When that was."""
 
+    @property
+    def next_s(self) -> float:
+        """At once if a link has come or gone, or when an alarm is due. For all else its body wakes the mind often."""
+        if self._allegiance.term is None and self._allegiance.name != self._base.name:
+            return math.inf
+        return self._alarm_s if self._team_links is None or self._team_links.changes == self._changes else -math.inf
+
+    @property
+    def holds(self) -> bool | None:
+        """Whether the chain held at the last look; None: unknown."""
+        return self._chain.holds
+
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Look at the chain when that is due, and speak if it is this peer's turn."""
-        if not isinstance(event, Woken) or not self._looking.due(now_s):
+        if not isinstance(event, Woken) or not (self._looking.due(now_s) or now_s >= self.next_s):
             return ()
+        self._changes = 0 if self._team_links is None else self._team_links.changes
         effects: list[Effect] = []
         if not self._begun and self._allegiance.name == self._base.name:
             effects.append(Publish(describe_map(self._environment)))
@@ -129,7 +147,7 @@ class SituationReports:
             None if (intent := self._reports.intent()) is None else intent.position,
         )  # fmt: skip
         due = self._speaking.due(now_s)
-        if not due and not changed:
+        if not due and not changed and now_s < self._alarm_s:
             return effects
         led = self._allegiance.leads(now_s)
         speaks = led or self._is_alone(now_s)
@@ -138,19 +156,36 @@ class SituationReports:
         last = self._last_place(now_s)
         chain = self._report_chain(epoch, last, led=led, now_s=now_s)
         effects += [Publish(chain)] if speaks else []
-        if due:
-            effects += self._watch_alarms(chain, places, last, led=led, speaks=speaks, now_s=now_s)
-            if speaks:
-                effects.append(Publish(self._report_estimate(epoch, region)))
-                effects.append(
-                    Publish(AlarmReport(epoch=epoch, alarms=self._alarms.lasting(now_s), over=self._alarms.over))
-                )
+        news = self._watch_alarms(chain, places, last, led=led, speaks=speaks, now_s=now_s)
+        self._alarm_s = self._alarms.next_s
+        effects += news
+        if speaks and due:
+            effects.append(Publish(self._report_estimate(epoch, region)))
+        if speaks and (due or news):
+            effects.append(
+                Publish(AlarmReport(epoch=epoch, alarms=self._alarms.lasting(now_s), over=self._alarms.over))
+            )
         return effects
 
+    def _measured(self, one: str, other: str, now_s: float) -> LinkFinding | None:
+        """What the peers have measured of a link; for one to the agent, else, what ranges tell."""
+        found = None if self._team_links is None else self._team_links.between(one, other, now_s)
+        peer = one if other == self._agent else other if one == self._agent else ""
+        if found is not None or peer not in self._voters.voters:
+            return found
+        holds = self._agent_in_view.measured_by(peer, now_s)
+        if holds is None:
+            return None
+        return LinkFinding(holds, "ranged", round(self._agent_in_view.answered(peer, now_s), 2) if holds else 0.0)
+
     def _is_alone(self, now_s: float) -> bool:
-        """Whether this is the base station, and nobody has led for a while."""
-        led_s = max(self._allegiance.obeyed_until_s, self._begun_s)
-        return self._allegiance.name == self._base.name and now_s > led_s + LEADERLESS_S
+        """Whether this is the base station, and nobody has led for a while, or a break has cut the leader off."""
+        if self._allegiance.name != self._base.name:
+            return False
+        followed, chain = self._allegiance.followed, self._chain
+        if self._mission.is_relayed and followed and chain.holds is False and followed.leader not in chain.joined:
+            return True
+        return now_s > max(self._allegiance.obeyed_until_s, self._begun_s) + LEADERLESS_S
 
     def _places(self) -> dict[str, Point]:
         """Where the base station and the robots are that are heard."""
@@ -182,6 +217,7 @@ class SituationReports:
             epoch=epoch,
             leader=self._allegiance.name if led else None,
             holds=chain.holds,
+            rests_on="map" if chain.by_map else "measurements",
             since_s=since_s,
             links=chain.links,
             instructions=() if self._orders.latest is None else self._orders.latest.instructions,
@@ -195,6 +231,7 @@ class SituationReports:
                 last,
                 silent=None if chain.joined else self._base.name,
                 dead=chain.dead,
+                by_map=chain.by_map,
             ),
         )
 

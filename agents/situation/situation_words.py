@@ -17,6 +17,8 @@ def describe_chain(
     last: AgentRegion | None,
     silent: str | None = None,
     dead: Collection[NamedEdge] = (),
+    *,
+    by_map: bool = False,
 ) -> str:
     """Whether the chain holds, where it is broken, since when, and where the agent was last.
 
@@ -28,11 +30,14 @@ def describe_chain(
         last: where it was last; None: nothing is known.
         silent: name of the base station, if it is not heard.
         dead: those of the links whose ends see each other, and do not hear each other.
+        by_map: whether a link that matters is not measured.
     """
     where = ""
     if last is not None:
         where = f"; {PERSON} was at {describe_place(last.center)} {describe_time(last.age_s)} ago"
     since = f"for {describe_time(since_s)}"
+    if by_map and holds is not None and silent is None:
+        since += ", by the map"
     if holds:
         return f"connected {since}"
     if holds is None:
@@ -43,7 +48,7 @@ def describe_chain(
         " and ".join(PERSON if end == agent else end for end in link.ends)
         + (" (no radio contact)" if link.ends in dead else "")
         for link in links
-        if not link.sees
+        if not (link.sees or link.holds)
     ]
     if not gaps and links and agent not in links[-1].ends:
         return f"broken beyond {links[-1].ends[-1]} {since}{where}"

@@ -69,6 +69,10 @@ class AnnouncedTracker:
             name=mission.tracked_agent.name, announced_path=path, is_heard=is_heard, chains=mission.redundancy
         )
 
+    def latest(self, now_s: float) -> Target | None:
+        """The same as :meth:`target`."""
+        return self.target(now_s)
+
 
 class RangedTracker:
     """Follows a person who only answers ranging.
@@ -142,6 +146,12 @@ class RangedTracker:
             without_radio=estimate.deaf,
             chains=mission.redundancy,
         )
+
+    def latest(self, now_s: float) -> Target | None:
+        """The person with the latest track, at no cost; None before the first range."""
+        if self.track is None:
+            return None
+        return Target(name=self._mission.tracked_agent.name, track=self.track, ranged_by=self._estimate.seen_by(now_s))
 
     def _stand_by(self, region: TargetSet) -> None:
         if self._standby is not None or self.track is None or region.time_s >= self.track.time_s + STANDBY_S:

@@ -1,7 +1,8 @@
 """Notices dead links: two peers see each other, and yet one does not hear the other straight.
 
-Others may pass on the words of both, so nobody is missing. Where radio reaches everybody, nobody says whom it hears,
-and no link is dead. Every voter watches the chain's links, so that a new leader knows what was measured.
+Others may pass on the words of both, so nobody is missing. Ranges and drivers' reports count as hearing does
+(:mod:`agents.team.link_meter`). Where nothing is measured, no link is dead. Every voter watches the chain's links, so
+that a new leader knows what was measured.
 """
 
 from __future__ import annotations
@@ -12,6 +13,7 @@ from dataclasses import dataclass
 from typing import Final, TypeAlias
 
 from agents.team.router_watch import RouterWatch
+from agents.team.team_links import LinkFinding
 from protocol.messages import NamedEdge, Point
 
 PlacePair: TypeAlias = tuple[Point, Point]
@@ -52,21 +54,32 @@ class LinkWatch:
     Args:
         peers: names on the roster. Links of routers are watched by :attr:`routers`.
         hears: says whom a peer hears straight; None: it has not said so.
+        measured: says what has been measured of the link between two peers by a time; None: nothing.
     """
 
-    def __init__(self, peers: Collection[str], hears: Callable[[str], frozenset[str] | None]) -> None:
-        self._peers, self._hears = frozenset(peers), hears
+    def __init__(
+        self,
+        peers: Collection[str],
+        hears: Callable[[str], frozenset[str] | None],
+        measured: Callable[[str, str, float], LinkFinding | None] = lambda *_: None,
+    ) -> None:
+        self._peers, self._hears, self._measured = frozenset(peers), hears, measured
         self.routers = RouterWatch(peers, hears)
         self._silences: dict[frozenset[str], _Silence] = {}
         self._found_s: dict[PlacePair, float] = {}
         """Ends of dead links → when each was dead last."""
+
+    def is_peer(self, name: str) -> bool:
+        """Whether a member of a chain is on the roster; all others are routers."""
+        return name in self._peers
 
     def note(self, ends: NamedEdge, places: PlacePair, now_s: float) -> bool:
         """Take note that two members see each other from these places, metres; whether their link is dead. O(1)."""
         key = frozenset(ends)
         if not key <= self._peers:
             return False
-        if self._hear(*ends):
+        found = self._measured(*ends, now_s)
+        if self._hear(*ends) if found is None else found.holds:
             self._silences.pop(key, None)
             if self._found_s and now_s >= self._found_s.get(_link(places), math.inf) + PATIENCE_S:
                 del self._found_s[_link(places)]

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import math
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from agents.mission import Mission
 from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
@@ -58,6 +58,8 @@ class Contact:
     """None: the team cannot tell, or has not reported it lately."""
     since_s: float
     """Mission time from which on that has been so."""
+    by_map: bool = False
+    """Whether the team takes that from its map, for lack of a measurement."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -195,6 +197,8 @@ class TeamView:
                 holds = False
             if holds is not self._contact.holds:
                 self._contact = Contact(holds, now_s)
+            by_map = holds is not None and holds is self._chain[0].holds and self._chain[0].rests_on == "map"
+            self._contact = replace(self._contact, by_map=by_map)
         return Status(peers, self.goal, self.deployment, self.leader(now_s), self._whereabouts(now_s), self._contact)
 
     def _note_contact(self, chain: ChainReport, now_s: float) -> None:

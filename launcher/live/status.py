@@ -110,7 +110,7 @@ def _contact(status: Status) -> Text:
     if status.contact is None:
         return Text("NO CONTACT yet", "bold yellow")
     words, style = _CONTACT[status.contact.holds]
-    return Text(f"{words} since {status.contact.since_s:.1f} s", style)
+    return Text(f"{words} since {status.contact.since_s:.1f} s{', by the map' * status.contact.by_map}", style)
 
 
 def _leader(status: Status) -> str | None:

@@ -9,6 +9,7 @@ from typing import Final, TypeAlias
 from launcher.review.chain_breaks import describe_cause
 from launcher.review.figures_in_words import OVERLOADED_S
 from launcher.review.report import Metrics, Shares
+from launcher.review.report_person import describe_messages, describe_waiting
 from launcher.wording import counted
 
 MeasuredMissions: TypeAlias = Mapping[int, Metrics]
@@ -18,8 +19,8 @@ _UNKNOWN: Final = "unknown, because the true position of a real person is not kn
 
 
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
-    """At most eight lines, each a heading and a text. The first gives the share of the time in contact."""
-    return [*_contact(missions), *_leader(missions), *_troubles(missions)]
+    """At most ten lines, each a heading and a text. The first gives the share of the time in contact."""
+    return [*_contact(missions), *_person(missions), *_leader(missions), *_troubles(missions)]
 
 
 def counted_shares(metrics: Metrics) -> tuple[Shares, str]:
@@ -72,6 +73,14 @@ def _breaks(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         yield "Breaks", f"{which} lasted {longest.lasted_s:.1f} s, {when}: {describe_cause(longest)}"
     elif any(metrics.chain_made_s is not None for metrics in missions.values()):
         yield "Breaks", "none"
+
+
+def _person(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """A line on what advice cost, if the person heeds, and one on the messages that arrived."""
+    if waiting := [metrics.waiting for metrics in missions.values() if metrics.waiting is not None]:
+        yield "Advice", describe_waiting(waiting)
+    if messages := [message for metrics in missions.values() for message in metrics.messages]:
+        yield "Messages", describe_messages(messages)
 
 
 def _leader(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:

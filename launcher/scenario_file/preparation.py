@@ -34,6 +34,7 @@ from agents.policies.request import PlanRequest
 from agents.sensing.rehearsal import rehearse
 from agents.targets.target import Target
 from launcher.kernels import parts_for, warm_up
+from launcher.scenario_file.channels_table import channels_of
 from launcher.scenario_file.drivers import blaming_policy, checked_drivers, checked_policy
 from launcher.scenario_file.enough_robots import check_reach, check_robots_suffice
 from launcher.scenario_file.fault_timetable import FaultyTimetable, Timetable, checked
@@ -284,6 +285,10 @@ def make_mission(
         seed=scenario.seed,
         announces=scenario.announces,
         agent_simulated=agent.simulated,
+        agent_device=agent.device,
+        heeds=agent.heeds,
+        says=agent.says,
+        channels=channels_of(scenario.channels),
         ranging=_ranging(scenario, is_built_in=not drivers),
         radio=radio_model(scenario.radio),
         epoch_unix_s=0.0,

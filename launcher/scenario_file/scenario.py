@@ -18,7 +18,8 @@ from msgspec import Meta
 
 import maps
 from agents.drivers.limits import OFF_M
-from agents.mission import FORESIGHT
+from agents.mission import FORESIGHT, Remark
+from launcher.scenario_file.channels_table import misdeclared
 from launcher.scenario_file.fault_timetable import Duration, Fault, FaultyTimetable, timetable_of
 from launcher.scenario_file.network_table import Network, misplaced
 from launcher.scenario_file.planning_table import Planning, misplanned
@@ -75,6 +76,12 @@ class Agent(_Table, frozen=True, kw_only=True):
     simulated."""
     simulated: bool = True
     """Whether a process plays the agent. Otherwise it is a person without a program, whom only drivers range."""
+    device: bool = False
+    """Whether a real person carries a peer, which takes advice and data. A simulated person always has one."""
+    heeds: bool = False
+    """Whether the simulated person follows the team's advice."""
+    says: tuple[Remark, ...] = ()
+    """Texts that the simulated person sends to the base station."""
     speed_m_s: Speed = 0.5
     radius_m: Metres = 0.2
 
@@ -114,6 +121,8 @@ class Scenario(_Table, frozen=True, kw_only=True):
     ranging: Ranging = Ranging()
     radio: Radio = Radio()
     network: Network = Network()
+    channels: dict[str, Any] = {}
+    """``[channels]``: name → kind of each further channel for users' data."""
     faults: tuple[Fault, ...] = ()
     """``[[faults]]``: what goes wrong on purpose, see :mod:`launcher.scenario_file.fault_timetable`."""
     own: dict[str, OwnTable] = {}
@@ -145,7 +154,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
     @property
     def processes(self) -> tuple[str, ...]:
         """Names of the peers that are processes."""
-        return (*self.radios, *(["agent"] if self.agent.simulated else []))
+        return (*self.radios, *(["agent"] if self.agent.simulated or self.agent.device else []))
 
     @property
     def announces(self) -> bool:
@@ -170,6 +179,7 @@ _EXAMPLES = {
     "base.position": "position = [2.0, 3.0]",
     "agent": "[agent] with start = [3.0, 3.0]",
     "agent.start": "start = [3.0, 3.0]",
+    "agent.says": 'says = [{ at_s = 20, text = "The door is locked." }]',
     "robots": "[robots] with count = 4",
 }
 
@@ -293,7 +303,7 @@ def _contradiction(scenario: Scenario) -> str:
     through_walls, weighed = scenario.ranging.simulated.through_walls, scenario.planning.weights == "radio"
     if fault := misheard(scenario.radio, through_walls=through_walls, weighed=weighed):
         return fault
-    if fault := misplaced(scenario.network, scenario.processes):
+    if fault := misplaced(scenario.network, scenario.processes) or misdeclared(scenario.channels):
         return fault
     planning, nodes = scenario.planning, robots.nodes
     if nodes and (planning.policy != FORESIGHT or planning.topology == "auction"):
@@ -314,13 +324,18 @@ def _misled(scenario: Scenario) -> str:
     agent, usual = scenario.agent, Agent(start=scenario.agent.start)
     if agent.announces:
         return "agent.announces is true and agent.simulated is false; a real person announces no route, remove one"
-    for key in ("behaviour", "track", "goals", "pause_s", "start_after_s", "around_corner_share"):
+    for key in ("behaviour", "track", "goals", "pause_s", "start_after_s", "around_corner_share", "heeds", "says"):
         if getattr(agent, key) != getattr(usual, key):
             return f"agent.{key} is given and agent.simulated is false; it is for simulated people only, remove {key}"
     if not (scenario.base.driver or drivers_of(scenario.robots, scenario.own)):
         return (
             "agent.simulated is false and no robot has a driver, so nothing measures ranges to the person; add "
             "robots.driver, or base.driver"
+        )
+    if agent.device and scenario.radio.model != "ideal" and not scenario.network.hosts:
+        return (
+            f"agent.device is true and radio.model is '{scenario.radio.model}', but the radio of a real person cannot "
+            "be modelled, as their true position is unknown; name the device's host in network.hosts, or remove [radio]"
         )
     return ""
 
@@ -333,7 +348,7 @@ def _explain(message: str, table: str) -> str:
         return _unknown_key(unknown[1], place)
     if missing := re.fullmatch(r"Object missing required field `(.*)`", what):
         key = f"{place}.{missing[1]}" if place else missing[1]
-        return f"{key} is missing; add {_EXAMPLES[key]}"
+        return f"{key} is missing; add {_EXAMPLES[key.partition('[')[0]]}"
     if wrong := misfit(what):
         return f"{place} {wrong}{'' if 'out of range' in wrong else _like(place)}"
     if length := re.fullmatch(r"Expected `array` of length 2, got (\d+)", what):
@@ -350,6 +365,8 @@ def _like(place: str) -> str:
     """An example for a place or a list of places."""
     if place.startswith("ranging"):
         return ""
+    if place.startswith("agent.says"):
+        return f", like {_EXAMPLES['agent.says']}"
     if place.endswith(("position", "start", "]")):
         return ", a position is [x, y] in metres"
     return ", like [[x, y], [x, y]]" if place.endswith(("goals", "starts", "routers")) else ""
@@ -359,7 +376,7 @@ def _table_at(place: str) -> type[msgspec.Struct]:
     """The struct of the table at a place."""
     table: type[msgspec.Struct] = Scenario
     for key in filter(None, place.split(".")):
-        table = OwnTable if _ROBOT.match(key) else get_type_hints(table)[key]
+        table = OwnTable if _ROBOT.match(key) else Remark if key.startswith("says[") else get_type_hints(table)[key]
     return table
 
 

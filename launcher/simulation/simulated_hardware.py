@@ -147,6 +147,11 @@ class TrueGuardedBody(TrueWayBody):
         """Of the last pose."""
         return self._guarded.heading_rad
 
+    @property
+    def link_qualities(self) -> dict[str, float]:
+        """What the driver has last said of its links."""
+        return self._guarded.link_qualities
+
     def mishaps(self) -> Sequence[Mishap]:
         """What has gone wrong, and what is over, since the last call."""
         return self._guarded.mishaps()

@@ -18,10 +18,13 @@ from agents.role import Compute, JobDone, Persist, Role, Written
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.shell import PeerShell, read
 from agents.team.allegiance import Allegiance
+from agents.team.data_routes import DataRoutes
+from launcher.simulation.simulated_data import SimulatedData
 from launcher.simulation.simulated_hardware import SimulatedClock, SimulatedDisk, TrueBody, true_body
-from protocol.buses.bus import BusEvent
+from protocol.buses.bus import BusEvent, Received
 from protocol.buses.inbox import Inbox
 from protocol.election.promises import decode_promise, read_instructions
+from protocol.keys import CARRY, route
 from protocol.relaying.parcels import decode_frame
 
 if TYPE_CHECKING:
@@ -92,6 +95,8 @@ class SimulatedPeer:
         self._relaying: RelayingBus | None = None
         """Of the present process, if radio ends at walls."""
         self._relays_at_s = math.inf
+        self._data: SimulatedData | None = None
+        """Of the latest process, if the person says anything."""
         self.inbox: Inbox[JobDone | Written] | None = None
         """Holds arriving events while the process is paused; None while it runs."""
         self._held: list[tuple[str, bytes]] | None = None
@@ -157,7 +162,14 @@ class SimulatedPeer:
         if (radio := self.part(PersonRanges)) is not None:
             radio.locate = self._locate_person
         self._mover = true_body(body, self._time, self.clock)
-        self._bus = self._network.attach(self.name, self._take, kinds=heard_kinds(self._mission, role.hears))
+        kinds = {*heard_kinds(self._mission, role.hears), *([CARRY] if self._mission.says else [])}
+        self._bus = self._network.attach(self.name, self._take, kinds=kinds)
+        if self._mission.says and (routes := self.part(DataRoutes)) is not None:
+            kept, incarnation = b"" if self._data is None else self._data.kept, self.incarnation
+            self._data = SimulatedData(
+                self._time, routes.carrier(incarnation, kept), self._mission.team, self._bus,
+                lambda: self.runs and self.incarnation == incarnation, self._note, kept,
+            )  # fmt: skip
         self._relaying = pass_on(
             self._mission, self.name, self.incarnation, self._bus, kinds=role.hears, deliver=self._hand_over,
             now=self._read_clock, record=self._note, decode=decode_shared,
@@ -180,6 +192,8 @@ class SimulatedPeer:
             hears=lambda: None if self._relaying is None else self._relaying.neighbours,
             read=read_shared,
             repeat=self._repeat,
+            delivery=lambda: None if self._relaying is None else self._relaying.delivery,
+            send_data=lambda channel, payload: None if self._data is None else self._data.put(channel, payload),
         )
         shell.start()
         self._sleep()
@@ -224,6 +238,8 @@ class SimulatedPeer:
         self._sleep()
         self._wake(self._due_s)
         self._relay(self._relays_at_s)
+        if self._data is not None:
+            self._data.resume()
 
     def set_clock(self, rate: float, ahead_s: float | None = None) -> None:
         """Change the clock's rate. A clock in use does not jump."""
@@ -275,7 +291,10 @@ class SimulatedPeer:
         return self.clock.read(self._time.now_s)
 
     def _take(self, event: BusEvent) -> None:
-        if self.inbox is not None:
+        if self._data is not None and isinstance(event, Received) and route(event.key)[0] == CARRY:
+            if self.runs:
+                self._data.hear(event.payload)
+        elif self.inbox is not None:
             self.inbox.put(event)
         elif self.shell is not None:
             (self._relaying or self.shell).take(event)

@@ -10,10 +10,13 @@ import numpy as np
 
 from agents.mission import Mission
 from agents.records import (
+    Advised,
     AnyRecord,
+    Carried,
     Decision,
     Estimate,
     Hearing,
+    Heeded,
     JobFailure,
     Lateness,
     LogLine,
@@ -84,6 +87,12 @@ class MissionTrace:
     """Of the mission; it decides where the radio's shadows fall."""
     is_live: bool = False
     """Whether real processes ran, whose modelled links are either up or down."""
+    advised: tuple[tuple[float, Advised], ...] = ()
+    """What the person's device said, with every change."""
+    heeded: tuple[tuple[float, Heeded], ...] = ()
+    """What a simulated person who heeds did, with every change."""
+    carried: tuple[tuple[float, str, Carried], ...] = ()
+    """Users' messages, each when it arrived, and where."""
 
     @classmethod
     def of(
@@ -137,6 +146,9 @@ class MissionTrace:
                 ordered, mission.epoch_unix_s, mission.ranging.clock_bound_s if mission.meeting else 0.0
             ),
             hearings=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Hearing)),
+            advised=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Advised)),
+            heeded=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Heeded)),
+            carried=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Carried)),
             redundancy=mission.redundancy,
             true_floor=true_floor,
             radio=mission.radio,

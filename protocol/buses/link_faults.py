@@ -112,8 +112,7 @@ class LinkFilter:
         match event:
             case Received(key):
                 address = keys.parse(key)
-                lost = 0 if address is None or address.operator else self._lost(address.speaker)
-                if lost == 0 or (lost < CUT and self._chance.random() * CUT >= lost):
+                if address is None or address.operator or self.passes(address.speaker):
                     self._forward(event)
             case Refused():
                 self._forward(event)
@@ -129,6 +128,11 @@ class LinkFilter:
                     if self._lost(peer) < CUT:
                         self._shown.discard(peer)
                         self._forward(event)
+
+    def passes(self, speaker: str) -> bool:
+        """Draw whether one publication of a peer gets through. Any thread."""
+        lost = self._lost(speaker)
+        return lost == 0 or (lost < CUT and self._chance.random() * CUT >= lost)
 
     def look(self, now_s: float) -> None:
         """Report tokens that the table hides or shows by now; call it several times a second by any steady clock."""

@@ -220,6 +220,11 @@ class ZenohBus:
             self.dropped += 1
 
     @property
+    def session(self) -> Any:
+        """The session, which :mod:`protocol.buses.data_bus` shares."""
+        return self._session
+
+    @property
     def poll_every_s(self) -> float:
         """Longest time that should pass between two calls of :meth:`poll`."""
         return POLL_BESIDE_FRAMES_S if self._passes_on else reading_period_s(len(self._linked), passes_on=False)

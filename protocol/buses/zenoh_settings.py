@@ -32,8 +32,8 @@ os.environ.setdefault("ZENOH_RUNTIME", "(rx: (worker_threads: 16))")
 
 import zenoh
 
+from protocol.carrying.channels import LONGEST_BYTES
 from protocol.credentials.holders import why_unprotected
-from protocol.messages import MAXIMUM_PAYLOAD_BYTES
 
 if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
@@ -129,7 +129,7 @@ def _settings(listen: str | None, others: Sequence[str]) -> dict[str, Any]:
         "scouting/gossip/enabled": False,
         "transport/link/tx/lease": LEASE_MS,
         "transport/link/tx/keep_alive": 4,
-        "transport/link/rx/max_message_size": 2 * MAXIMUM_PAYLOAD_BYTES,
+        "transport/link/rx/max_message_size": 4 * LONGEST_BYTES["bulk"],  # so that a peer can refuse in words
         "transport/shared_memory/enabled": False,
     }
 

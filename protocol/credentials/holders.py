@@ -24,7 +24,7 @@ _DRIVER: Final = re.compile(r"(base|robot[0-9]{1,3})_driver")
 _SOCKET_SETTINGS: Final = frozenset({"iface", "bind", "dscp", "so_sndbuf", "so_rcvbuf"})
 """Settings behind the ``#`` of an endpoint that leave TLS alone. Others, such as ``enable_mtls``, replace ours."""
 
-_BODY_SAYS: Final = frozenset({"pose", "range"})
+_BODY_SAYS: Final = frozenset({"pose", "range", "link"})
 
 
 class KeyFault(ValueError):
@@ -52,6 +52,8 @@ class Holder(NamedTuple):
             robot = self.name.removesuffix("_driver")
             says = _BODY_SAYS if self.office == "driver" else BODY_MESSAGES.keys() - _BODY_SAYS
             return self.office != "operator" and key in {body_key(robot, kind) for kind in says}
+        if (data := keys.parse_data(key)) is not None:
+            return self.office != "driver" and data[0] == self.name
         address = keys.parse(key)
         if address is None or self.office == "driver":
             return False

@@ -6,6 +6,7 @@ bodies of one subject. This package exports everything.
 
 from protocol.messages.bodies import (
     BODY_MESSAGES,
+    BodyLink,
     BodyMessage,
     BodyPose,
     BodyRange,
@@ -13,6 +14,7 @@ from protocol.messages.bodies import (
     BodyWaypoints,
     body_key,
 )
+from protocol.messages.contact import Advice, LinkReport, MeasuredLink
 from protocol.messages.envelope import (
     BODIES,
     LASTING_KINDS,
@@ -91,6 +93,7 @@ from protocol.messages.wire_types import (
     Coordinate,
     Correlation,
     Count,
+    Evidence,
     Extent,
     LinkVerdict,
     MessageBody,
@@ -117,6 +120,7 @@ __all__ = [
     "SCHEMA_VERSION",
     "STANDING_KINDS",
     "STANDS_FOR_S",
+    "Advice",
     "Alarm",
     "AlarmReport",
     "AnyBody",
@@ -124,6 +128,7 @@ __all__ = [
     "AuctionAim",
     "Authority",
     "Bid",
+    "BodyLink",
     "BodyMessage",
     "BodyPose",
     "BodyRange",
@@ -141,6 +146,7 @@ __all__ = [
     "DeploymentOrder",
     "Envelope",
     "EstimateReport",
+    "Evidence",
     "Extent",
     "Goal",
     "GoalReply",
@@ -151,10 +157,12 @@ __all__ = [
     "Intent",
     "KnownRadios",
     "LastHeard",
+    "LinkReport",
     "LinkVerdict",
     "LinkView",
     "MalformedMessage",
     "MapReport",
+    "MeasuredLink",
     "MemberTree",
     "MemberWay",
     "MessageBody",

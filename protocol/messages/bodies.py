@@ -9,7 +9,7 @@ from typing import Annotated, TypeAlias
 
 import msgspec
 
-from protocol.messages.wire_types import Coordinate, Count, Extent, Name, Point, Seconds, Text
+from protocol.messages.wire_types import Coordinate, Count, Extent, Name, Point, Seconds, Share, Text
 
 
 class BodyPose(msgspec.Struct, frozen=True, kw_only=True):
@@ -35,6 +35,15 @@ class BodyRange(msgspec.Struct, frozen=True, kw_only=True):
     """The other end of the range: the person (``agent``), or a team member that stands still."""
 
 
+class BodyLink(msgspec.Struct, frozen=True, kw_only=True):
+    """The quality of a radio link. Optional. Send it four times a second: without it, the link counts as broken."""
+
+    to: Name
+    """The peer at the other end."""
+    delivery: Share
+    """The share of packets that get through at present."""
+
+
 class BodyWaypoints(msgspec.Struct, frozen=True, kw_only=True):
     """A path to follow, which replaces the previous one. Sent about ten times a second while the robot is to drive."""
 
@@ -56,11 +65,12 @@ class BodyStop(msgspec.Struct, frozen=True, kw_only=True):
     """Counted together with ``number`` of ``waypoints``."""
 
 
-BodyMessage: TypeAlias = BodyPose | BodyRange | BodyWaypoints | BodyStop
+BodyMessage: TypeAlias = BodyPose | BodyRange | BodyLink | BodyWaypoints | BodyStop
 
 BODY_MESSAGES: dict[str, type[BodyMessage]] = {
     "pose": BodyPose,
     "range": BodyRange,
+    "link": BodyLink,
     "waypoints": BodyWaypoints,
     "stop": BodyStop,
 }

@@ -14,6 +14,7 @@ from typing import Final, Literal, TypeAlias
 
 import msgspec
 
+from protocol.messages.contact import Advice, LinkReport
 from protocol.messages.leading import Vote, VoteRequest
 from protocol.messages.moving import DeploymentOrder, Goal, GoalReply, Heartbeat, Intent, State
 from protocol.messages.operating import OperatorOrder, OrderReply, UnreadableOrder
@@ -52,6 +53,8 @@ AnyBody: TypeAlias = (
     | MapReport
     | OperatorOrder
     | OrderReply
+    | LinkReport
+    | Advice
 )
 
 BODIES: dict[str, type[MessageBody]] = {
@@ -80,6 +83,8 @@ BODIES: dict[str, type[MessageBody]] = {
         MapReport,
         OperatorOrder,
         OrderReply,
+        LinkReport,
+        Advice,
     )
 }
 """Kind → body."""
@@ -90,7 +95,7 @@ OPERATORS_KINDS: Final = frozenset({"goal", "order"})
 PERIODIC_KINDS: Final = frozenset(
     {
         "heartbeat", "state", "intent", "vote_request", "topology", "confirmation", "auction", "bid", "range_request",
-        "range_digest", "range_base", "estimate", "chain", "alarm",
+        "range_digest", "range_base", "estimate", "chain", "alarm", "links", "advice",
     }
 )  # fmt: skip
 """Kinds of which only the latest message matters: it replaces all earlier ones."""
@@ -98,7 +103,7 @@ PERIODIC_KINDS: Final = frozenset(
 STANDING_KINDS: Final = frozenset(
     {
         "heartbeat", "state", "intent", "deployment", "topology", "confirmation", "range_digest", "estimate", "chain",
-        "alarm",
+        "alarm", "links",
     }
 )  # fmt: skip
 """Kinds that are repeated, so that late joiners hear them soon. A query for them is answered at once."""

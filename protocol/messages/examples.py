@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from protocol.messages import (
+    Advice,
     Alarm,
     AlarmReport,
     AnyBody,
@@ -12,6 +13,7 @@ from protocol.messages import (
     AuctionAim,
     Authority,
     Bid,
+    BodyLink,
     BodyMessage,
     BodyPose,
     BodyRange,
@@ -30,8 +32,10 @@ from protocol.messages import (
     Heartbeat,
     Intent,
     LastHeard,
+    LinkReport,
     LinkView,
     MapReport,
+    MeasuredLink,
     MemberTree,
     MemberWay,
     Milestone,
@@ -247,11 +251,12 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
         epoch=3,
         leader="robot2",
         holds=False,
+        rests_on="measurements",
         since_s=3.2,
         links=(
-            ChainLink(ends=("base", "robot2"), sees=True, since_s=41.5),
-            ChainLink(ends=("robot2", "robot5"), sees=False, since_s=3.2),
-            ChainLink(ends=("robot5", "agent"), sees=True, since_s=12.0),
+            ChainLink(ends=("base", "robot2"), sees=True, since_s=41.5, holds=True, rests_on="heard", delivery=0.96),
+            ChainLink(ends=("robot2", "robot5"), sees=False, since_s=3.2, holds=False, rests_on="heard", delivery=0.0),
+            ChainLink(ends=("robot5", "agent"), sees=True, since_s=12.0, holds=True, rests_on="ranged", delivery=1.0),
         ),
         last_place=(9.1, 3.4),
         last_place_s=0.11,
@@ -276,11 +281,16 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
     ),
     OperatorOrder(what="leave", robot="robot3", correlation="77d0e1"),
     OrderReply(correlation="77d0e1", accepted=True),
+    LinkReport(
+        links=(MeasuredLink(to="base", by="heard", delivery=0.96), MeasuredLink(to="robot5", by="heard", delivery=0.0))
+    ),
+    Advice(epoch=3, what="wait", for_s=3.0, valid_for_s=0.8, text="Wait here for about 3 s."),
 )
 
 BODY_EXAMPLES: Final[dict[str, BodyMessage]] = {
     "pose": BodyPose(x_m=4.0, y_m=2.5, heading_rad=1.57, error_m=0.05),
     "range": BodyRange(range_m=3.71, bound_m=0.2),
+    "link": BodyLink(to="robot2", delivery=0.96),
     "waypoints": BodyWaypoints(number=311, way=((6.5, 2.5), (7.0, 3.0)), speed_m_s=0.6, valid_for_s=0.5),
     "stop": BodyStop(number=312),
 }

@@ -5,12 +5,24 @@ The leader publishes them from its own observations. While there is no leader, t
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, Literal
 
 import msgspec
 
 from protocol.messages.leading import Instruction
-from protocol.messages.wire_types import Count, Extent, MessageBody, Name, NamedEdge, Outline, Point, Seconds, Text
+from protocol.messages.wire_types import (
+    Count,
+    Evidence,
+    Extent,
+    MessageBody,
+    Name,
+    NamedEdge,
+    Outline,
+    Point,
+    Seconds,
+    Share,
+    Text,
+)
 
 
 class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
@@ -40,6 +52,12 @@ class ChainLink(msgspec.Struct, frozen=True, kw_only=True):
     only as a region. Also false if the peers have measured that the link carries no messages."""
     since_s: Seconds
     """How long ``sees`` has had this value."""
+    holds: bool | None = None
+    """Whether the link holds, by the evidence that ``rests_on`` names; null: unknown. A radio that passes walls can
+    hold a link without line of sight."""
+    rests_on: Evidence = "map"
+    delivery: Share | None = None
+    """The share of recent messages or ranges that got through; null if nothing is measured."""
 
 
 class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
@@ -50,9 +68,10 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     leader: Name | None
     """The leader; null: there is none, and the base station publishes this message."""
     holds: bool | None
-    """Whether lines of sight connect the person to the base station, via the planned links or any other robots. False
-    while the base station is unreachable. Null: unknown. Links that are too long, or carry no messages, do not
-    count."""
+    """Whether links that hold connect the person to the base station, via the planned links or any other robots.
+    False while the base station is unreachable. Null: unknown."""
+    rests_on: Literal["measurements", "map"] = "map"
+    """``map`` if ``holds`` depends on a link that nobody measures. A door or a shelf may then make it wrong."""
     since_s: Seconds
     """How long ``holds`` has had this value."""
     links: Annotated[tuple[ChainLink, ...], msgspec.Meta(max_length=63)]

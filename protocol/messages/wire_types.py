@@ -55,6 +55,11 @@ LinkVerdict: TypeAlias = Literal["sees", "will", "refuses"]
 """Verdict of one end of a link. ``sees``: it sees the other end now. ``will``: it will see the other end from the
 proposed stage on. ``refuses``: neither is true."""
 
+Evidence: TypeAlias = Literal["heard", "ranged", "driver", "map"]
+"""What a statement about a link rests on. ``heard``: whether its ends receive each other directly. ``ranged``: whether
+they range each other, with radios that need line of sight. ``driver``: a driver reports its quality. ``map``: nothing
+is measured, and the map says whether there is a line of sight."""
+
 TreeMethod: TypeAlias = Literal["optimum", "auction"]
 """How a tree was found: ``optimum``, by the leader's planner alone, or ``auction``, from the bids of all robots."""
 

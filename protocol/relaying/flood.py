@@ -110,6 +110,10 @@ class Flood:
         """Who has been heard straight within the last second. O(n) for n neighbours."""
         return self._neighbours.heard(now_s)
 
+    def delivery(self, now_s: float) -> dict[str, float]:
+        """Neighbour whose link holds → the share of its frames that arrive. O(n) for n neighbours."""
+        return self._neighbours.delivery(now_s)
+
     def say(self, key: str, payload: bytes, now_s: float) -> None:
         """Send a message of this peer."""
         handling, name = handling_of(key), identify(payload)

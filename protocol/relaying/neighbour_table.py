@@ -17,6 +17,9 @@ from protocol.relaying.memory import MOST_ORIGINS, SILENT_S
 FRESH_S: Final = 0.35
 """Whoever has not been heard for so long may be out of reach by now."""
 
+HOLDS_S: Final = 0.65
+"""A link holds for so long after the last frame. That outlasts the loss of one keep-alive."""
+
 COUNTED_S: Final = 1.0
 """Frames are counted for so long before it is known how many get lost."""
 
@@ -38,6 +41,8 @@ class _Neighbour:
     """Whom it hears well, by its latest word."""
     count: int = 0
     well: bool = False
+    delivery: float = 1.0
+    """The share of its frames that arrived while they were last counted."""
 
 
 class NeighbourTable:
@@ -67,6 +72,7 @@ class NeighbourTable:
             entry.last, entry.hears = number, hears
         if now_s - entry.counts_s >= COUNTED_S:
             entry.well = entry.last - entry.counts_from - entry.count <= MOST_MISSED
+            entry.delivery = min(entry.count / max(entry.last - entry.counts_from, 1), 1.0)
             entry.counts_s, entry.counts_from, entry.count = now_s, entry.last, 0
 
     def gain(self, name: str, now_s: float) -> None:
@@ -84,6 +90,11 @@ class NeighbourTable:
     def heard(self, now_s: float) -> tuple[str, ...]:
         """Who has been heard lately, well or not. O(n) for n neighbours."""
         return tuple([name for name, entry in self._neighbours.items() if now_s - entry.heard_s <= SILENT_S])
+
+    def delivery(self, now_s: float) -> dict[str, float]:
+        """Neighbour whose link holds → the share of its frames that arrive. O(n) for n neighbours."""
+        entries = self._neighbours.items()
+        return {name: one.delivery for name, one in entries if now_s - one.heard_s <= HOLDS_S and one.incarnation >= 0}
 
     def all_hear(self, speaker: str, origin: str, to: str, now_s: float) -> bool:
         """Whether all who need a word have it from the neighbour that has brought it. O(n) for n neighbours.

@@ -17,8 +17,10 @@ from protocol import keys
 from protocol.messages import LASTING_KINDS, PERIODIC_KINDS, STANDING_KINDS, Count
 from protocol.messages.wire_types import Seconds
 
-URGENT_KINDS: Final = frozenset({"vote_request", "vote", "deployment", "topology", "confirmation", "goal", "order"})
-"""Votes and orders: without them nobody leads, and all stand."""
+URGENT_KINDS: Final = frozenset(
+    {"vote_request", "vote", "deployment", "topology", "confirmation", "goal", "order", "advice"}
+)
+"""Votes, orders and advice: without them nobody leads, all stand, and the person walks out of contact."""
 
 RANGING_KINDS: Final = frozenset({"range_request", "range_reply", "ranges", "range_digest", "range_base"})
 

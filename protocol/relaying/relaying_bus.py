@@ -78,6 +78,11 @@ class RelayingBus:
         """Whom this peer has heard straight within the last second. O(n) for n neighbours."""
         return self._flood.neighbours(self._now())
 
+    @property
+    def delivery(self) -> dict[str, float]:
+        """Neighbour whose link holds → the share of its frames that arrive. O(n) for n neighbours."""
+        return self._flood.delivery(self._now())
+
     def publish(self, key: str, payload: bytes) -> None:
         """Send to the whole team."""
         self._below.publish(key, payload)

@@ -1,0 +1,24 @@
+"""Each piece of advice: the pace that it allows, and its words."""
+
+from __future__ import annotations
+
+from typing import Final, Literal, TypeAlias
+
+Counsel: TypeAlias = Literal["go", "slow", "wait", "back"]
+
+PACES: Final[dict[Counsel, float]] = {"go": 1.0, "slow": 0.5, "wait": 0.0, "back": 0.0}
+"""The share of their speed at which a person who heeds gets on."""
+
+REACTS_S: Final = 0.7
+"""Time from an advice until a person follows it."""
+
+WORDS: Final[dict[Counsel, str]] = {"go": "Go on.", "slow": "Slow down.", "wait": "Wait here.", "back": "Go back."}
+
+OUT_OF_CONTACT: Final = "Out of contact. Go back the way you came."
+UNLED: Final = "Wait here. The team gives no advice at present."
+AT_THE_END: Final = "Wait here, or turn back. The robots cannot follow any farther."
+
+
+def describe_wait(for_s: float) -> str:
+    """The advice to wait for about so many seconds."""
+    return f"Wait here for about {max(round(for_s), 1)} s."

@@ -1,0 +1,36 @@
+"""Sends the texts of a simulated person at their times."""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Iterable, Sequence
+
+from agents.mission import Remark
+from agents.role import Effect, Event, SendData, Woken
+from protocol.carrying.channels import TEXT
+
+
+class Remarks:
+    """See the module.
+
+    Args:
+        remarks: what the person says.
+        since_s: earlier ones were an earlier process's to send.
+    """
+
+    hears = frozenset[str]()
+
+    def __init__(self, remarks: Sequence[Remark], since_s: float) -> None:
+        self._coming = deque(sorted((one for one in remarks if one.at_s >= since_s), key=lambda one: one.at_s))
+
+    @property
+    def next_s(self) -> float:
+        """When the next text is due."""
+        return self._coming[0].at_s if self._coming else math.inf
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Send a text that is due."""
+        if isinstance(event, Woken) and now_s >= self.next_s:
+            return (SendData(TEXT, self._coming.popleft().text.encode()),)
+        return ()

@@ -1,0 +1,46 @@
+"""Which team members answer the built-in radio. That is evidence of links where peers do not relay."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable
+
+from agents.mission import Mission
+from agents.rhythm import Rhythm
+from agents.role import Effect, Event, Woken
+from agents.sensing.ranging import AHEAD, Transponder
+from agents.team.link_meter import LinkMeter
+from protocol.messages import State
+
+
+class TeammateAnswers:
+    """Ranges all team members once a period, on the true floor. Only who has answered reaches the meter.
+
+    Args:
+        mission: the roster, and the rate of ranges.
+        name: of this peer.
+        radio: answers as a team member's radio would.
+        meter: of this peer's links.
+        state_of: the last report of a peer; None if it is absent.
+    """
+
+    hears = frozenset[str]()
+    next_s = math.inf
+
+    def __init__(
+        self, mission: Mission, name: str, radio: Transponder, meter: LinkMeter, state_of: Callable[[str], State | None]
+    ) -> None:
+        self._others = [voter for voter in mission.voters.voters if voter != name]
+        self._radio, self._meter, self._state_of = radio, meter, state_of
+        period_s = 1.0 / mission.ranging.rate_hz
+        self._asking = Rhythm(period_s, -AHEAD * period_s)  # when the ranger wakes the mind anyway
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Tell the meter who answers."""
+        if isinstance(event, Woken) and self._asking.due(now_s) and not event.lost:
+            for other in self._others:
+                if (state := self._state_of(other)) is not None:
+                    self._meter.expect_ranges((other,))
+                    if self._radio.answers(event.position, state.position):
+                        self._meter.ranged(other, now_s)
+        return ()

@@ -1,0 +1,129 @@
+"""Measures the links of one peer, and tells the team: message ``links``.
+
+Each link is judged by the first of these that covers it:
+
+1. A peer that is not heard directly has no link, where peers relay.
+2. The driver's report of the link's quality, once it has named that peer.
+3. The messages that are heard directly, where peers relay.
+4. Ranges to that peer, if they need line of sight and the radio has measured them steadily.
+
+Ranges to the person need no report, because every peer has them (:mod:`agents.situation.agent_in_view`).
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Callable, Iterable, Mapping
+from typing import Final
+
+from agents.mission import Mission
+from agents.role import Effect, Event, Publish, Ranged, Woken
+from protocol.messages import LinkReport, MeasuredLink
+
+REPEAT_S: Final = 1.5
+"""Time between two reports while no link comes or goes."""
+
+AGAIN_S: Final = 0.3
+"""A change is repeated after so long, since the first report may be lost. A new link may wait so long for its report;
+a lost one never waits."""
+
+STEADY: Final = 5
+"""A radio measures a link steadily once it has given so many ranges in a row. From then on its silence is evidence."""
+
+COUNTED: Final = 8
+"""The delivery rate of ranges is counted over so many periods."""
+
+LEAST_SHARE: Final = 0.01
+
+
+class LinkMeter:
+    """See the module. It needs no wake-ups of its own: every body wakes its mind often.
+
+    Args:
+        mission: the roster, and the rate of ranges.
+        name: of this peer.
+        needs_sight: says whether walls are known to stop ranges.
+        speaks: whether it publishes what it measures. The person's peer does not, so that nobody routes over it.
+    """
+
+    hears = frozenset[str]()
+    next_s = math.inf
+
+    def __init__(self, mission: Mission, name: str, needs_sight: Callable[[], bool], *, speaks: bool = True) -> None:
+        self.links: Mapping[str, MeasuredLink] = {}
+        """Other end → what is measured of the link. Replaced whole, so that other threads may read it."""
+        self._peers = tuple(entry.name for entry in mission.processes if entry.name != name)
+        self._needs_sight, self._speaks = needs_sight, speaks
+        self._period_s = 1.0 / mission.ranging.rate_hz
+        self._silent_s = 2.5 * self._period_s
+        self._ranged_s: dict[str, deque[float]] = {}
+        self._steady: set[str] = set()
+        self._named: set[str] = set()
+        """The peers of whose links the driver has ever said something."""
+        self._inputs: object = None
+        self._told: frozenset[str] | None = None
+        """The peers that the last report gave a link that holds."""
+        self._told_s, self._tells_s = -math.inf, math.inf
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Note a range to a team member; look at the links when woken."""
+        if isinstance(event, Ranged) and event.to:
+            self.ranged(event.to, now_s)
+        if not isinstance(event, Woken):
+            return ()
+        ranged = self._ranged(now_s) if self._steady and event.delivery is None and self._needs_sight() else {}
+        if (inputs := (event.delivery, event.link_qualities, ranged)) != self._inputs:
+            self._inputs, self.links = inputs, self._judge(event.delivery, event.link_qualities or {}, ranged)
+            holding = self._holding()
+            if self.links and holding != self._told:
+                is_lost = self._told is None or not self._told <= holding
+                self._tells_s = min(self._tells_s, now_s if is_lost else self._told_s + AGAIN_S)
+        if now_s < self._tells_s or not self._speaks:
+            return ()
+        holding = self._holding()
+        self._tells_s = now_s + (REPEAT_S if holding == self._told else AGAIN_S)
+        self._told, self._told_s = holding, now_s
+        return (Publish(LinkReport(links=tuple(self.links.values()))),)
+
+    def ranged(self, other: str, now_s: float) -> None:
+        """The radio has measured a range to a team member."""
+        times_s = self._ranged_s.setdefault(other, deque(maxlen=COUNTED))
+        if times_s and now_s < times_s[-1] + 0.5 * self._period_s:
+            return
+        times_s.append(now_s)
+        if len(times_s) >= STEADY and now_s - times_s[-STEADY] <= (STEADY + 0.5) * self._period_s:
+            self._steady.add(other)
+
+    def expect_ranges(self, others: Iterable[str]) -> None:
+        """The radio is known to try a range to each of these team members in every period."""
+        self._steady.update(others)
+
+    def _holding(self) -> frozenset[str]:
+        return frozenset(name for name, link in self.links.items() if link.delivery)
+
+    def _ranged(self, now_s: float) -> dict[str, float]:
+        """The share of ranges that were answered, for each link that is ranged steadily."""
+        shares = dict.fromkeys(self._steady, 0.0)
+        for other in self._steady:
+            times_s = self._ranged_s.get(other)
+            if times_s and now_s - times_s[-1] <= self._silent_s:
+                recent = [time_s for time_s in times_s if time_s > times_s[-1] - (COUNTED - 0.5) * self._period_s]
+                shares[other] = len(recent) / max(1 + round((recent[-1] - recent[0]) / self._period_s), len(recent))
+        return shares
+
+    def _judge(
+        self, heard: Mapping[str, float] | None, qualities: Mapping[str, float], ranged: Mapping[str, float]
+    ) -> dict[str, MeasuredLink]:
+        self._named.update(qualities)
+        links = {
+            other: MeasuredLink(to=other, by="ranged", delivery=round(ranged[other], 2)) for other in sorted(ranged)
+        }
+        for other in self._peers if heard is not None else ():
+            assert heard is not None
+            share = max(round(heard[other], 2), LEAST_SHARE) if other in heard else 0.0
+            links[other] = MeasuredLink(to=other, by="heard", delivery=share)
+        for other in sorted(self._named):
+            if heard is None or other in heard or other not in self._peers:
+                links[other] = MeasuredLink(to=other, by="driver", delivery=round(qualities.get(other, 0.0), 2))
+        return links

@@ -1,0 +1,81 @@
+"""What all peers have measured of their links, as far as this peer has heard."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Mapping
+from typing import Final, NamedTuple
+
+from agents.role import Effect, Event, Heard, Woken
+from agents.team.link_meter import REPEAT_S, LinkMeter
+from protocol.buses.bus import PeerVanished
+from protocol.messages import Evidence, LinkReport, MeasuredLink
+
+VOID_S: Final = 3.0 * REPEAT_S
+"""An older report says nothing."""
+
+
+class LinkFinding(NamedTuple):
+    """Whether a link holds, and how that is known."""
+
+    holds: bool | None
+    rests_on: Evidence = "map"
+    delivery: float | None = None
+
+
+class TeamLinks:
+    """See the module.
+
+    Args:
+        name: of this peer.
+        meter: measures its own links.
+    """
+
+    hears = frozenset({"links"})
+    next_s = math.inf
+
+    def __init__(self, name: str, meter: LinkMeter) -> None:
+        self.changes = 0
+        """Rises whenever a link comes or goes."""
+        self._name, self._meter = name, meter
+        self._reports: dict[str, tuple[Mapping[str, MeasuredLink], float]] = {}
+        """Peer → its links, and when they were heard. Replaced whole, so that other threads may read it."""
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Note a report, and forget those of peers that are gone."""
+        if isinstance(event, Heard):
+            if isinstance(body := event.envelope.body, LinkReport):
+                self._note(event.envelope.sender, {link.to: link for link in body.links}, now_s)
+        elif isinstance(event, Woken):
+            own = self._reports.get(self._name)
+            if self._meter.links and (own is None or own[0] is not self._meter.links):
+                self._note(self._name, self._meter.links, math.inf)
+        elif isinstance(event, PeerVanished) and event.peer in self._reports:
+            self._reports = {peer: report for peer, report in self._reports.items() if peer != event.peer}
+            self.changes += 1
+        return ()
+
+    def between(self, one: str, other: str, now_s: float) -> LinkFinding | None:
+        """The worse of what the two ends of a link have measured; None if neither measures it."""
+        worst: MeasuredLink | None = None
+        for end, to in ((one, other), (other, one)):
+            report = self._reports.get(end)
+            link = None if report is None or now_s > report[1] + VOID_S else report[0].get(to)
+            if link is not None and (worst is None or link.delivery < worst.delivery):
+                worst = link
+        return None if worst is None else LinkFinding(worst.delivery > 0.0, worst.by, worst.delivery)
+
+    def delivery(self) -> dict[str, dict[str, float]]:
+        """Peer → other peer → the share of messages that get through, for routes. Any thread."""
+        return {
+            peer: {other: link.delivery for other, link in links.items()} for peer, (links, _) in self._reports.items()
+        }
+
+    def _note(self, peer: str, links: Mapping[str, MeasuredLink], heard_s: float) -> None:
+        before = self._reports.get(peer)
+        self.changes += before is None or _holding(before[0]) != _holding(links)
+        self._reports = {**self._reports, peer: (links, heard_s)}
+
+
+def _holding(links: Mapping[str, MeasuredLink]) -> set[str]:
+    return {name for name, link in links.items() if link.delivery}

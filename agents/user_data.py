@@ -1,0 +1,72 @@
+"""Lets a live peer carry users' data (:mod:`protocol.carrying`), and keeps its texts across a restart."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from agents.mission import Mission
+from agents.records import AnyRecord
+from agents.team.data_routes import DataRoutes, describe_arrival
+from protocol.buses.data_bus import DataBus
+
+if TYPE_CHECKING:
+    from agents.role import Role
+    from protocol.buses.link_faults import LinkFilter
+    from protocol.buses.zenoh_bus import ZenohBus
+    from protocol.credentials.identity import Identity
+
+TEXTS: Final = "texts"
+"""Folder of a run in which each peer keeps the texts that it has sent and received."""
+
+
+def carry_data(
+    mission: Mission,
+    folder: Path,
+    role: Role,
+    bus: ZenohBus,
+    *,
+    incarnation: int,
+    identity: Identity | None,
+    links: LinkFilter | None,
+    now: Callable[[], float],
+    record: Callable[[float, AnyRecord], None],
+) -> DataBus:
+    """Begin to carry data, until the bus is closed.
+
+    Args:
+        mission: the roster and the channels.
+        folder: of the run.
+        role: the peer's mind, which knows the links.
+        bus: the peer's.
+        incarnation: of its process.
+        identity: its keys; None: the team has none.
+        links: simulates faults of links; None: nothing does.
+        now: mission time, seconds.
+        record: puts a record into the recording; any thread calls it.
+    """
+    name, file, kept = bus.name, folder / TEXTS / f"{bus.name}.msgpack", b""
+    with suppress(FileNotFoundError):
+        kept = file.read_bytes()
+    routes = next(part for part in getattr(role, "parts", ()) if isinstance(part, DataRoutes))
+    return DataBus(
+        bus.session, mission.team, name, routes.carrier(incarnation, kept),
+        others=[entry.name for entry in mission.roster if entry.name != name],
+        is_end=mission.entry(name).role != "robot", now=now, identity=identity,
+        keep=lambda content: _keep(file, content), note=lambda arrival: record(now(), describe_arrival(arrival, now())),
+        passes=(lambda _: True) if links is None else links.passes,
+    )  # fmt: skip
+
+
+def _keep(file: Path, content: bytes) -> None:
+    """Replace a file whole. Texts still travel if that fails."""
+    partial = file.with_name(f".{file.name}")
+    try:
+        file.parent.mkdir(exist_ok=True)
+        partial.write_bytes(content)
+        partial.rename(file)
+    except OSError as problem:
+        print(f"{file} cannot be written ({problem.strerror}), so a restart would lose texts", file=sys.stderr)

@@ -1,0 +1,84 @@
+"""What the chain did for the person: what the advice cost, and which messages arrived."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+
+import msgspec
+
+from agents.advice.advice_words import PACES
+from launcher.trace.mission_trace import MissionTrace
+from launcher.wording import counted
+from protocol.carrying.channels import MAYDAY
+
+
+class WaitingFigures(msgspec.Struct, frozen=True, kw_only=True):
+    """What following the advice cost a simulated person. Only the time in which they had a goal counts."""
+
+    waits: int
+    """How often they stopped."""
+    waited_s: float
+    slowed_s: float
+    went_back_s: float
+    lost_s: float
+    """How much later they are than without advice. Going back costs its time twice."""
+    pace: float
+    """The share of their speed at which they got on."""
+
+
+class ArrivedMessage(msgspec.Struct, frozen=True, kw_only=True):
+    """A user's message that came over the chain. Voice is not listed."""
+
+    at_s: float
+    sender: str
+    to: str
+    channel: str
+    length_bytes: int
+    text: str
+    """Empty unless the channel is of the kind ``text``."""
+    links: int
+    took_s: float
+
+
+def measure_waiting(trace: MissionTrace) -> WaitingFigures | None:
+    """None unless the person is simulated, and heeds."""
+    if not trace.heeded:
+        return None
+    seconds: dict[str | None, float] = defaultdict(float)
+    ends_s = [*(time_s for time_s, _ in trace.heeded[1:]), trace.duration_s]
+    for (from_s, heeded), until_s in zip(trace.heeded, ends_s, strict=True):
+        seconds[heeded.what] += max(until_s - from_s, 0.0)
+    walking_s = sum(seconds[what] for what in PACES)
+    lost_s = sum((1.0 - pace) * seconds[what] for what, pace in PACES.items()) + seconds["back"]
+    return WaitingFigures(
+        waits=sum(heeded.what == "wait" for _, heeded in trace.heeded),
+        waited_s=seconds["wait"], slowed_s=seconds["slow"], went_back_s=seconds["back"],
+        lost_s=lost_s, pace=max(1.0 - lost_s / walking_s, 0.0) if walking_s else 1.0,
+    )  # fmt: skip
+
+
+def list_messages(trace: MissionTrace) -> tuple[ArrivedMessage, ...]:
+    """The messages in the order in which they arrived."""
+    return tuple(
+        ArrivedMessage(at_s=time_s, to=peer, **msgspec.structs.asdict(carried))
+        for time_s, peer, carried in trace.carried
+    )
+
+
+def describe_waiting(missions: list[WaitingFigures]) -> str:
+    """What the advice cost in some missions, on average."""
+    count = len(missions)
+    waits, lost_s = sum(one.waits for one in missions) / count, sum(one.lost_s for one in missions) / count
+    stops = counted(missions[0].waits, "time") if count == 1 else f"{waits:.1f} times a mission"
+    pace = sum(one.pace for one in missions) / count
+    return f"the person waited {stops}; advice cost {lost_s:.1f} s, and left {100.0 * pace:.0f} % of the pace"
+
+
+def describe_messages(messages: list[ArrivedMessage]) -> str:
+    """How many messages arrived, and how the slowest did."""
+    slowest, calls = max(messages, key=lambda one: one.took_s), sum(one.channel == MAYDAY for one in messages)
+    which = "it" if len(messages) == 1 else "the slowest"
+    return (
+        f"{len(messages)} arrived{f', {calls} of them on the mayday channel' * bool(calls)}; "
+        f"{which} took {slowest.took_s:.2f} s over {counted(slowest.links, 'link')}"
+    )

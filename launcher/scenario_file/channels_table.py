@@ -1,0 +1,30 @@
+"""The table ``[channels]``: the name and the kind of each channel for users' data, besides the built-in ones."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Final, cast, get_args
+
+from protocol.carrying.channels import BUILT_IN, ChannelKind
+from protocol.keys import is_name
+
+MOST_CHANNELS: Final = 16
+
+
+def misdeclared(channels: Mapping[str, Any]) -> str:
+    """Say what does not fit in the table, and what to do; empty if all does."""
+    if len(channels) > MOST_CHANNELS:
+        return f"[channels] has {len(channels)} channels, and at most {MOST_CHANNELS} are allowed; remove some"
+    for name, kind in channels.items():
+        if not is_name(name):
+            return f"'{name}' in [channels] cannot name a channel; use at most 32 of a-z, 0-9 and _, a letter first"
+        if kind not in get_args(ChannelKind):
+            return f'channels.{name} is not a kind of channel; write {name} = "text", "voice" or "bulk"'
+        if BUILT_IN.get(name, kind) != kind:
+            return f"channels.{name} is built in, and is of the kind '{BUILT_IN[name]}'; choose another name"
+    return ""
+
+
+def channels_of(channels: Mapping[str, Any]) -> dict[str, ChannelKind]:
+    """The kind of each channel in a table that fits."""
+    return cast("dict[str, ChannelKind]", dict(channels))

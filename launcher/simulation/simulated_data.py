@@ -1,0 +1,75 @@
+"""Runs a :class:`~protocol.carrying.carrier.Carrier` in virtual time, for the texts of a simulated person."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable
+
+from agents.records import AnyRecord
+from agents.team.data_routes import describe_arrival
+from protocol.buses.simulated_bus import SimulatedBus, VirtualTime
+from protocol.carrying.carrier import Arrival, Carrier, CarrierEffect, Handover, KeepTexts
+from protocol.keys import CARRY, Address
+
+LOOK_S = 0.05
+"""Least time between two wake-ups. No bulk needs more."""
+
+
+class SimulatedData:
+    """See the module.
+
+    Args:
+        time: true time, which stands for mission time.
+        carrier: of the process.
+        team: its name.
+        bus: of the process.
+        runs: says whether the process runs now.
+        record: takes a record of the peer.
+        kept: what the process before has kept of its texts.
+    """
+
+    def __init__(
+        self,
+        time: VirtualTime,
+        carrier: Carrier,
+        team: str,
+        bus: SimulatedBus,
+        runs: Callable[[], bool],
+        record: Callable[[float, AnyRecord], None],
+        kept: bytes,
+    ) -> None:
+        self.kept = kept
+        self._time, self._carrier, self._team, self._bus = time, carrier, team, bus
+        self._runs, self._record = runs, record
+        self._due_s = math.inf
+        self._carry_out([])
+
+    def put(self, channel: str, payload: bytes) -> None:
+        """Send a message of the peer itself."""
+        self._carry_out(self._carrier.put(self._bus.peer, channel, payload, "", self._time.now_s))
+
+    def hear(self, payload: bytes) -> None:
+        """Take a neighbour's packet."""
+        self._carry_out(self._carrier.hear(payload, self._time.now_s))
+
+    def resume(self) -> None:
+        """Go on after a pause."""
+        self._wake(self._due_s)
+
+    def _wake(self, due_s: float) -> None:
+        if due_s == self._due_s and self._runs():
+            self._due_s = math.inf
+            self._carry_out(self._carrier.wake(self._time.now_s))
+
+    def _carry_out(self, effects: list[CarrierEffect]) -> None:
+        now_s = self._time.now_s
+        for effect in effects:
+            if isinstance(effect, Handover):
+                self._bus.publish(Address(self._team, self._bus.peer, CARRY, to=effect.neighbour).key, effect.payload)
+            elif isinstance(effect, Arrival):
+                self._record(now_s, describe_arrival(effect, now_s))
+            elif isinstance(effect, KeepTexts):
+                self.kept = effect.content
+        if (due_s := max(self._carrier.next_s, now_s + LOOK_S)) < self._due_s:
+            self._due_s = due_s
+            self._time.call_at(due_s, self._wake, due_s)

@@ -1,0 +1,99 @@
+"""A program's link to one end of the chain, for users' data. Any zenoh program can do the same (docs/data.md)."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any, Final, TypeAlias
+
+import msgspec
+import zenoh
+
+from protocol import keys
+from protocol.buses.zenoh_settings import open_session
+from protocol.carrying.channels import VOICE
+from protocol.carrying.notices import Capacity, PastText, Receipt
+from protocol.carrying.packets import Datum
+
+if TYPE_CHECKING:
+    from protocol.credentials.identity import Identity
+
+ANSWER_WITHIN_S: Final = 1.0
+"""Longest wait for the peer's texts, and for the end of the session."""
+
+Tidings: TypeAlias = Datum | Receipt | Capacity
+"""What a peer tells its programs."""
+
+
+class DataClient:
+    """See the module.
+
+    Args:
+        team: its name.
+        peer, endpoint: name and endpoint of the base station, or of the person's peer.
+        deliver: is called from a thread of the client with each message from the other end, each receipt of the peer,
+            and its capacity once a second.
+        identity: signs the messages, and gives them its name as their sender; None: they bear the peer's name.
+
+    Raises:
+        BusUnavailable: the endpoint is malformed.
+    """
+
+    def __init__(
+        self, team: str, peer: str, endpoint: str, deliver: Callable[[Tidings], None], identity: Identity | None = None
+    ) -> None:
+        self.sender = peer if identity is None else identity.name
+        self._team, self._peer, self._identity = team, peer, identity
+        self._session = open_session(None, [endpoint], identity)
+        for expression, read in (
+            (keys.data_key(team, "*", "*"), _read_datum),
+            (keys.receipt_key(team, "*", "*"), lambda sample: _read_json(sample, Receipt)),
+            (keys.capacity_key(team, peer), lambda sample: _read_json(sample, Capacity)),
+        ):
+            ring: Any = zenoh.handlers.RingChannel(1024)
+            subscriber = self._session.declare_subscriber(expression, ring, allowed_origin=zenoh.Locality.REMOTE)
+            threading.Thread(target=_pass_on, args=(subscriber, read, deliver), name="data client", daemon=True).start()
+
+    def put(self, channel: str, payload: bytes) -> None:
+        """Send a message to the other end. Only a receipt tells that the peer has taken it."""
+        key, is_voice = keys.data_key(self._team, self.sender, channel), channel == VOICE
+        with suppress(zenoh.ZError):  # the session is closed
+            self._session.put(
+                key, payload, attachment=None if self._identity is None else self._identity.seal(key, payload),
+                congestion_control=zenoh.CongestionControl.DROP if is_voice else zenoh.CongestionControl.BLOCK,
+                priority=zenoh.Priority.DATA if is_voice else zenoh.Priority.DATA_LOW, express=True,
+            )  # fmt: skip
+
+    def past_texts(self) -> tuple[PastText, ...] | None:
+        """The latest texts that the peer has sent and received; None if it does not answer within a second."""
+        with suppress(zenoh.ZError, msgspec.DecodeError):
+            for reply in self._session.get(keys.texts_key(self._team, self._peer), timeout=ANSWER_WITHIN_S):
+                if reply.ok is not None:
+                    return msgspec.json.decode(reply.ok.payload.to_bytes(), type=tuple[PastText, ...])
+        return None
+
+    def close(self) -> None:
+        """Leave. Returns within a second."""
+        closing = threading.Thread(target=self._session.close, name="data client ends", daemon=True)
+        closing.start()
+        closing.join(ANSWER_WITHIN_S)
+
+
+def _read_datum(sample: Any) -> Datum | None:
+    named = keys.parse_data(str(sample.key_expr))
+    return None if named is None else Datum(*named, sample.payload.to_bytes(), str(sample.encoding))
+
+
+def _read_json(sample: Any, form: type[Receipt | Capacity]) -> Receipt | Capacity | None:
+    try:
+        return msgspec.json.decode(sample.payload.to_bytes(), type=form)
+    except msgspec.DecodeError:
+        return None
+
+
+def _pass_on(subscriber: Any, read: Callable[[Any], Tidings | None], deliver: Callable[[Tidings], None]) -> None:
+    with suppress(zenoh.ZError):  # until the session is closed
+        while True:
+            if (tidings := read(subscriber.recv())) is not None:
+                deliver(tidings)

@@ -1,0 +1,7 @@
+"""How does users' data get from one end of the chain to the other?
+
+:mod:`protocol.carrying.carrier` is one peer's part. It takes data into :mod:`~protocol.carrying.channels`, sends it in
+:mod:`~protocol.carrying.packets` along :mod:`~protocol.carrying.routes`, repeats what must arrive
+(:mod:`~protocol.carrying.streams`), and keeps bulk from filling queues (:mod:`~protocol.carrying.pacing`).
+Programs get :mod:`~protocol.carrying.notices`.
+"""

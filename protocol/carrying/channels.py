@@ -1,0 +1,34 @@
+"""The kinds of channel for users' data, and their limits."""
+
+from __future__ import annotations
+
+from typing import Final, Literal, TypeAlias
+
+ChannelKind: TypeAlias = Literal["text", "voice", "bulk"]
+"""``text``: arrives once and in order, also across a break or a restart. ``voice``: what is late is dropped. ``bulk``:
+arrives once and in order, as fast as the capacity that is left allows."""
+
+TEXT: Final = "text"
+VOICE: Final = "voice"
+MAYDAY: Final = "mayday"
+"""A channel of its own, so that a call for help waits behind no other text."""
+
+BUILT_IN: Final[dict[str, ChannelKind]] = {TEXT: "text", MAYDAY: "text", VOICE: "voice"}
+
+LONGEST_BYTES: Final[dict[ChannelKind, int]] = {"text": 2_000, "voice": 4_000, "bulk": 8_000_000}
+"""Length of one message."""
+
+WAITING_BYTES: Final[dict[ChannelKind, int]] = {"text": 250_000, "bulk": 32_000_000}
+MOST_WAITING: Final = 1000
+"""Length and number of the messages of one channel that a peer keeps until they have arrived."""
+
+VOICE_BIT_S: Final = 256_000
+"""Rate of all voice that one peer sends, with :data:`VOICE_HEAD_BYTES` for each message."""
+
+VOICE_HEAD_BYTES: Final = 100
+
+VOICE_LATE_S: Final = 0.4
+"""Older voice is dropped. This is the limit for a conversation in ITU-T G.114."""
+
+BULK_BIT_S: Final = 4_000_000
+"""Rate of all bulk that one peer sends, if the chain has so much to spare."""

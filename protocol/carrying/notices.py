@@ -1,0 +1,50 @@
+"""What a peer tells the programs that send data through it. All of it is published as JSON (docs/data.md)."""
+
+from __future__ import annotations
+
+from hashlib import sha256
+from typing import Literal
+
+import msgspec
+
+
+class Receipt(msgspec.Struct, frozen=True, kw_only=True):
+    """What has become of one message."""
+
+    sender: str
+    channel: str
+    digest: str
+    """Names the message by its payload (:func:`digest_of`)."""
+    state: Literal["accepted", "delivered", "refused"]
+    """``delivered``: the peer at the other end has it. Voice gets a receipt only if it is refused."""
+    reason: str = ""
+    """Why it was refused, and what to do."""
+
+
+class Capacity(msgspec.Struct, frozen=True, kw_only=True):
+    """What the chain carries from one end to the other at present."""
+
+    route: tuple[str, ...]
+    """The peers that the last probe has passed; empty: the other end does not answer."""
+    round_trip_s: float | None
+    at_least_bit_s: int
+    """A rate that the chain has just carried. It is a lower bound, and a low one while nobody sends bulk."""
+    waiting_bytes: dict[str, int]
+    """Channel → length of the messages that have not arrived yet."""
+
+
+class PastText(msgspec.Struct, frozen=True, kw_only=True):
+    """A message of a text channel that a peer has sent or received."""
+
+    sender: str
+    channel: str
+    text: str
+    """Its payload, read as UTF-8."""
+    at_s: float
+    """Mission time at which its first peer took it."""
+    state: Literal["waiting", "delivered", "received"]
+
+
+def digest_of(payload: bytes) -> str:
+    """The first 16 hexadecimal digits of the SHA-256 of a payload."""
+    return sha256(payload).hexdigest()[:16]

@@ -1,0 +1,77 @@
+"""Decides how much bulk may be under way, so that it takes only the capacity that votes, orders and voice leave.
+
+A queue anywhere on the path shows as a longer round trip. The window grows while the round trip stays near its least,
+and shrinks when it does not (LEDBAT, RFC 6817). Times are seconds.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from typing import Final
+
+from protocol.carrying.channels import BULK_BIT_S
+from protocol.carrying.packets import PIECE_BYTES
+
+QUEUE_S: Final = 0.02
+"""The delay that bulk may add to other messages."""
+
+MOST_BYTES: Final = 32 * PIECE_BYTES
+
+REMEMBERED_S: Final = 10.0
+"""The least round trip counts for so long. Robots move, so paths change."""
+
+LATEST: Final = 4
+"""The least of so many round trips stands for the present one, as a busy host delays some by itself."""
+
+PATIENCE_S: Final = (0.25, 2.0)
+"""Least and greatest time after which a packet without an answer counts as lost."""
+
+
+class Pacer:
+    """The window and the rate of one peer's bulk."""
+
+    def __init__(self) -> None:
+        self.window_bytes: float = PIECE_BYTES
+        self.next_s = -math.inf
+        """When the rate allows the next piece."""
+        self._latest_s: deque[float] = deque(maxlen=LATEST)
+        self._least: deque[tuple[float, float]] = deque()
+        """Times and rising round trips; the first is the least that is remembered."""
+        self._hops = 0
+        self._shrunk_s = -math.inf
+
+    @property
+    def patience_s(self) -> float:
+        """Time after which a packet without an answer counts as lost."""
+        return min(max(3.0 * max(self._latest_s, default=0.0), PATIENCE_S[0]), PATIENCE_S[1])
+
+    def sent(self, length: int, now_s: float) -> None:
+        """A piece of so many bytes has left."""
+        gap_s = 8.0 * length / BULK_BIT_S
+        self.next_s = max(self.next_s, now_s - gap_s) + gap_s
+
+    def answered(self, round_trip_s: float, confirmed_bytes: int, hops: int, now_s: float) -> None:
+        """An answer over so many links has confirmed some bytes."""
+        if confirmed_bytes < PIECE_BYTES:
+            return  # a short packet is quicker, so its round trip cannot be compared
+        if hops != self._hops:
+            self._hops = hops
+            self._least.clear()
+            self._latest_s.clear()
+        while self._least and self._least[-1][1] >= round_trip_s:
+            self._least.pop()
+        self._least.append((now_s, round_trip_s))
+        while self._least[0][0] < now_s - REMEMBERED_S:
+            self._least.popleft()
+        self._latest_s.append(round_trip_s)
+        room = max(1.0 - (min(self._latest_s) - self._least[0][1]) / QUEUE_S, -1.0)
+        grown = self.window_bytes + room * confirmed_bytes * PIECE_BYTES / self.window_bytes
+        # More than the greatest rate can use would only be a queue when the path becomes slower.
+        useful = BULK_BIT_S / 8.0 * (max(self._latest_s) + QUEUE_S) + PIECE_BYTES
+        self.window_bytes = max(min(grown, useful, MOST_BYTES), PIECE_BYTES)
+
+    def lost(self, now_s: float) -> None:
+        """A piece was lost."""
+        if now_s > self._shrunk_s + self.patience_s:
+            self._shrunk_s, self.window_bytes = now_s, max(0.5 * self.window_bytes, PIECE_BYTES)

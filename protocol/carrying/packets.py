@@ -1,0 +1,115 @@
+"""What one peer hands to the next: a packet, as MessagePack behind its CRC-32 (4 bytes, big-endian).
+
+Peers on the way read only the head, and keep nothing. So a relay or a leader that is lost takes no data with it.
+"""
+
+from __future__ import annotations
+
+from typing import Annotated, Final, TypeAlias
+from zlib import crc32
+
+import msgspec
+
+from protocol.messages import Count, Name
+
+PIECE_BYTES: Final = 8_000
+"""A longer message travels in several pieces. A vote waits for one of them at most: 11 ms at 6 Mbit/s."""
+
+_CHECKSUM_BYTES: Final = 4
+
+Moment: TypeAlias = Annotated[float, msgspec.Meta(ge=-1e9, le=1e10)]
+"""Mission time, seconds."""
+
+
+class Datum(msgspec.Struct, frozen=True, array_like=True):
+    """A message of a user, or a piece of one."""
+
+    sender: Name
+    channel: Name
+    payload: bytes
+    encoding: str = ""
+    """zenoh's name for the format of the payload, as the sender gave it."""
+    taken_s: Moment = 0.0
+    """When its first peer took it."""
+
+
+class Piece(msgspec.Struct, frozen=True, array_like=True, tag=0):
+    """A part of a stream, which is repeated until it is acknowledged (:mod:`protocol.carrying.streams`)."""
+
+    stream: Count
+    """Rises when the sender has lost its memory, and counts from 0 again."""
+    number: Count
+    first: Count
+    """The number of the first piece of the oldest message that the sender still has."""
+    is_last: bool
+    """Whether it ends a message."""
+    datum: Datum
+
+
+class Acknowledgement(msgspec.Struct, frozen=True, array_like=True, tag=1):
+    """Which pieces of a stream have arrived."""
+
+    channel: Name
+    stream: Count
+    below: Count
+    """All pieces with lower numbers …"""
+    beyond: Annotated[tuple[Count, ...], msgspec.Meta(max_length=1024)]
+    """… and these."""
+    answers_s: Moment
+    """When the packet that it answers was sent."""
+
+
+class Sound(msgspec.Struct, frozen=True, array_like=True, tag=2):
+    """A message of a voice channel. It is sent once."""
+
+    datum: Datum
+
+
+class Probe(msgspec.Struct, frozen=True, array_like=True, tag=3):
+    """Asks the other end for an :class:`Echo`. Its padding shows how fast the chain carries."""
+
+    padding: bytes
+
+
+class Echo(msgspec.Struct, frozen=True, array_like=True, tag=4):
+    """The answer to a :class:`Probe`."""
+
+    answers_s: Moment
+    route: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)]
+    """The peers that the probe has passed, with both ends."""
+
+
+Cargo: TypeAlias = Piece | Acknowledgement | Sound | Probe | Echo
+
+
+class Packet(msgspec.Struct, frozen=True, array_like=True):
+    """Cargo on its way."""
+
+    passed: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=63)]
+    """The peers that have sent it so far, its origin first. It visits none of them again."""
+    to: Name
+    sent_s: Moment
+    is_bulk: bool
+    """Whether it gives way to all other messages."""
+    cargo: Cargo
+
+
+_encode = msgspec.msgpack.Encoder().encode
+_decode = msgspec.msgpack.Decoder(Packet).decode
+
+
+def encode_packet(packet: Packet) -> bytes:
+    """The payload of a packet."""
+    content = _encode(packet)
+    return crc32(content).to_bytes(_CHECKSUM_BYTES, "big") + content
+
+
+def decode_packet(payload: bytes) -> Packet | None:
+    """The packet in an untrusted payload; None if there is none, or it was damaged on the way."""
+    content = memoryview(payload)[_CHECKSUM_BYTES:]
+    if crc32(content) != int.from_bytes(payload[:_CHECKSUM_BYTES], "big"):
+        return None
+    try:
+        return _decode(content)
+    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+        return None

@@ -1,0 +1,118 @@
+"""Messages of one channel arrive once and in order: the two ends of a stream of numbered pieces.
+
+The sender keeps a message until all its pieces are acknowledged. It repeats a piece when one that was sent later has
+arrived (as RFC 8985 does), or when no answer comes. Both ends are plain data, so that a peer can keep those of texts on
+its disk. Times are mission time, seconds.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator
+from typing import Final
+
+import msgspec
+from msgspec import structs
+
+from protocol.carrying.packets import PIECE_BYTES, Acknowledgement, Datum, Piece
+
+AHEAD: Final = 256
+"""No piece is sent, or kept, that is more than so many beyond the first one that is missing."""
+
+HEAD_BYTES: Final = 150
+"""About what a packet is longer than its payload."""
+
+
+def count_pieces(datum: Datum) -> int:
+    """The number of pieces in which a message travels."""
+    return max(1, math.ceil(len(datum.payload) / PIECE_BYTES))
+
+
+class Outflow(msgspec.Struct):
+    """The sender's end."""
+
+    stream: int
+    first: int = 0
+    """Number of the first piece of the first message that waits."""
+    waiting: list[Datum] = []
+    below: int = 0
+    beyond: set[int] = set()
+    """The pieces that the latest acknowledgement names."""
+    answered_s: float = -1e9
+    """When the packet was sent that this acknowledgement answers."""
+    flying: dict[int, tuple[float, int]] = {}
+    """Piece that is under way → when it was sent, and its length."""
+
+    @property
+    def waiting_bytes(self) -> int:
+        """Length of the messages that have not arrived."""
+        return sum(len(datum.payload) for datum in self.waiting)
+
+    @property
+    def flying_bytes(self) -> int:
+        """Length of the packets that are under way."""
+        return sum(length for _, length in self.flying.values())
+
+    def next_piece(self, now_s: float) -> Piece | None:
+        """The first piece that has neither arrived nor is under way; from now on it is under way."""
+        start = self.first
+        for datum in self.waiting:
+            end = start + count_pieces(datum)
+            for number in range(max(start, self.below), min(end, self.below + AHEAD)):
+                if number not in self.flying and number not in self.beyond:
+                    offset = (number - start) * PIECE_BYTES
+                    part = structs.replace(datum, payload=datum.payload[offset : offset + PIECE_BYTES])
+                    self.flying[number] = now_s, len(part.payload) + HEAD_BYTES
+                    return Piece(self.stream, number, self.first, number == end - 1, part)
+            if (start := end) >= self.below + AHEAD:
+                break
+        return None
+
+    def acknowledge(self, answer: Acknowledgement) -> tuple[list[Datum], int]:
+        """Take in an answer. Return the messages that have arrived whole by it, and the bytes that it confirms."""
+        if answer.stream != self.stream or answer.answers_s < self.answered_s:
+            return [], 0
+        # The answer replaces what was known: a receiver that has restarted lacks pieces that it once had.
+        self.below, self.beyond, self.answered_s = max(answer.below, self.first), set(answer.beyond), answer.answers_s
+        arrived = [number for number in self.flying if number < self.below or number in self.beyond]
+        confirmed_bytes = sum(self.flying.pop(number)[1] for number in arrived)
+        whole = []
+        while self.waiting and (end := self.first + count_pieces(self.waiting[0])) <= self.below:
+            self.first = end
+            whole.append(self.waiting.pop(0))
+        return whole, confirmed_bytes
+
+    def give_up(self, before_s: float) -> bool:
+        """Take the pieces for lost that were sent before a time. Return whether there are any."""
+        lost = [number for number, (sent_s, _) in self.flying.items() if sent_s < before_s]
+        for number in lost:
+            del self.flying[number]
+        return bool(lost)
+
+
+class Inflow(msgspec.Struct):
+    """The receiver's end."""
+
+    stream: int
+    below: int
+    """Number of the first piece that is missing."""
+    early: dict[int, Piece] = {}
+    parts: list[bytes] = []
+    """The beginning of the next message."""
+
+    def take(self, piece: Piece, longest_bytes: int) -> Iterator[Datum]:
+        """Take in a piece of this stream, and yield the messages that it completes, unless they are too long."""
+        if self.below <= piece.number < self.below + AHEAD:
+            self.early[piece.number] = piece
+        while (following := self.early.pop(self.below, None)) is not None:
+            self.below += 1
+            if len(self.parts) * PIECE_BYTES <= longest_bytes:
+                self.parts.append(following.datum.payload)
+            if following.is_last:
+                payload, self.parts = b"".join(self.parts), []
+                if len(payload) <= longest_bytes:
+                    yield structs.replace(following.datum, payload=payload)
+
+    def answer(self, channel: str, answers_s: float) -> Acknowledgement:
+        """The acknowledgement for a packet that was sent at this time."""
+        return Acknowledgement(channel, self.stream, self.below, tuple(self.early), answers_s)

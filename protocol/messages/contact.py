@@ -1,0 +1,43 @@
+"""Messages on contact: what each peer measures of its links, and what the person is advised to do (docs/contact.md)."""
+
+from __future__ import annotations
+
+from typing import Annotated, Literal
+
+import msgspec
+
+from protocol.messages.wire_types import Count, Evidence, MessageBody, Name, Point, Seconds, Share, Text
+
+
+class MeasuredLink(msgspec.Struct, frozen=True, kw_only=True):
+    """What one end measures of a link."""
+
+    to: Name
+    """The other end."""
+    by: Evidence
+    """How the link is measured; never ``map``."""
+    delivery: Share
+    """The share of recent messages or ranges that got through; 0: the link does not hold."""
+
+
+class LinkReport(MessageBody, frozen=True, kw_only=True, tag="links"):
+    """The links that the sender measures. Links that it cannot measure are left out."""
+
+    links: Annotated[tuple[MeasuredLink, ...], msgspec.Meta(max_length=64)]
+
+
+class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
+    """What the person should do to stay in contact."""
+
+    epoch: Count
+    """Epoch of the leader that gives the advice; 0 if the person's peer gives it because it hears no leader."""
+    what: Literal["go", "slow", "wait", "back"]
+    """``go``: go on. ``slow``: walk at half the pace. ``wait``: wait here. ``back``: go back."""
+    for_s: Seconds | None = None
+    """About how long the person has to wait; null: unknown, or the advice is not ``wait``."""
+    way: Annotated[tuple[Point, ...], msgspec.Meta(max_length=64)] = ()
+    """With ``back``, the path from the person to the last position in contact; empty: the way that they came."""
+    valid_for_s: Seconds
+    """The advice is void after this time, unless it has been repeated."""
+    text: Text
+    """The advice in words."""
