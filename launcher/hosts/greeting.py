@@ -9,6 +9,8 @@ from typing import Final
 from agents.mission import Mission
 from launcher.hosts.guest_book import Guest
 from launcher.hosts.places import address_of
+from launcher.hosts.team_reach import cut_off, relays_to
+from launcher.wording import counted
 
 STEP_S: Final = 1.0
 """Wall clocks that differ by less are not worth a word."""
@@ -28,10 +30,8 @@ def describe_guest(mission: Mission, guest: Guest) -> tuple[str, str]:
         odd = f"it has version {guest.report.version}, and this host has {own}: install the same version on all hosts"
     elif not mission.announces and (error_s is None or error_s > bound_s / 2):
         odd = f"make ranging.clock_bound_s, {1e3 * bound_s:g} ms, more than twice that error, or use a faster network"
-    return (
-        f"{names} joined from {address_of(mission.entry(guest.report.peers[0].name).endpoint)[0]}; {known}{wall}",
-        odd,
-    )
+    address = address_of(mission.entry(guest.report.peers[0].name).endpoint)[0]
+    return f"{names} joined from {address}{_over(guest.report.over[::-1])}; {known}{wall}", odd
 
 
 def describe_missing(mission: Mission, missing: Sequence[str]) -> str:
@@ -41,15 +41,36 @@ def describe_missing(mission: Mission, missing: Sequence[str]) -> str:
 
 
 def describe_deaf(mission: Mission, unheard: Sequence[tuple[str, str]]) -> tuple[str, str]:
-    """Who does not hear whom, and what to do about it."""
-    name, other = unheard[0]
-    more = f" (and {len(unheard) - 1} more pairs)" if len(unheard) > 1 else ""
-    first, last = address_of(mission.endpoints[0])[1], address_of(mission.meeting)[1]
+    """Whom no path joins to the base station, and what to do about it. There must be such a peer."""
+    apart = cut_off(mission, unheard)
+    name, other = next(pair for pair in unheard if (pair[0] in apart) != (pair[1] in apart))
     return (
-        f"{name} gets no answer from {other}{more}",
-        f"let tcp ports {first} to {last} pass all firewalls, in both directions; if small packets pass and large ones "
-        "do not, lower the MTU",
+        f"no path leads from {mission.base_station.name} to {', '.join(apart)} ({name} gets no answer from {other})",
+        f"bring each host into range of a robot or of the base station, and {_open_ports(mission)}; if small packets "
+        "pass and large ones do not, lower the MTU",
     )
+
+
+def describe_relays(mission: Mission, unheard: Sequence[tuple[str, str]]) -> str:
+    """Who is reached over whom in a team that is connected, although some peers do not hear each other."""
+    name, other = unheard[0]
+    more = len({frozenset(pair) for pair in unheard}) - 1
+    deaf = f"{name} gets no answer from {other}" + (f" (and {counted(more, 'more pair')})" if more else "")
+    far = [f"{peer}{_over(relays)}" for peer, relays in relays_to(mission, unheard).items() if relays]
+    reached = "; ".join(far) or "everybody directly"
+    return (
+        f"{deaf}, so peers relay: {mission.base_station.name} reaches {reached}. If all hosts are in range of each "
+        f"other, {_open_ports(mission)}"
+    )
+
+
+def _over(relays: Sequence[str]) -> str:
+    return f" over {', then '.join(relays)}" if relays else ""
+
+
+def _open_ports(mission: Mission) -> str:
+    first, last = address_of(mission.endpoints[0])[1], address_of(mission.meeting)[1]
+    return f"let tcp ports {first} to {last} pass all firewalls, in both directions"
 
 
 def _describe_lead(ahead_s: float) -> str:

@@ -2,12 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+import math
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 
 from msgspec import structs
 
-from launcher.hosts.host_messages import GONE_AFTER_S, HostCommand, HostReport, HostWord, PeerThere, RunBegins
+from launcher.hosts.host_messages import (
+    GONE_AFTER_S,
+    LONGEST_WAIT_S,
+    HostCommand,
+    HostReport,
+    HostWord,
+    PeerThere,
+    RunBegins,
+)
 
 
 @dataclass(frozen=True)
@@ -44,6 +53,7 @@ class GuestBook:
         self._incarnations: dict[str, int] = {}
         self._commands: dict[str, list[HostCommand]] = {}
         self._number = 0
+        self._sent_s: dict[str, float] = {}
 
     def answer(self, report: HostReport, now_s: float, unix_s: float, doubt: str = "") -> HostWord:
         """Take in a report that arrived at ``now_s``, and answer it. The caller sets when the answer leaves.
@@ -81,6 +91,7 @@ class GuestBook:
             begins = structs.replace(begins, incarnations=incarnations)
         return structs.replace(
             word, missing=tuple(self.missing(now_s)), begins=begins, over=self.over, lost=lost, paces=paces,
+            awaited=tuple(self.awaited(now_s)) if self.over else (),
             commands=tuple(sorted(commands, key=lambda command: command.number)),
         )  # fmt: skip
 
@@ -114,6 +125,18 @@ class GuestBook:
     def undelivered(self) -> list[str]:
         """Peers whose host has not sent what it recorded."""
         return [name for name, guest in self._guests.items() if not guest.report.delivered]
+
+    def awaited(self, now_s: float) -> list[str]:
+        """Those of :meth:`undelivered` whose host is in reach, or has sent a piece of a recording of late."""
+        return [
+            name
+            for name in self.undelivered()
+            if self.guest(name, now_s) is not None or now_s - self._sent_s.get(name, -math.inf) < LONGEST_WAIT_S
+        ]
+
+    def note_piece(self, peers: Iterable[str], now_s: float) -> None:
+        """The host of these peers has sent a piece of a recording. On a slow link, pieces crowd out its reports."""
+        self._sent_s |= dict.fromkeys(peers, now_s)
 
     def _objection(self, report: HostReport, now_s: float) -> str:
         names = [peer.name for peer in report.peers]

@@ -3,6 +3,7 @@
 Those who join ask the one that runs, five times a second, and it answers. Both say what is so and what shall be, rather
 than what has changed. So a lost answer costs nothing, and one who comes late needs no history. Only commands are
 numbered, as each is to be carried out once. Each exchange also compares the clocks (:mod:`launcher.hosts.clock_match`).
+Hosts that are out of range ask over others (:mod:`launcher.hosts.uplink`).
 """
 
 from __future__ import annotations
@@ -17,6 +18,12 @@ ASK_EVERY_S: Final = 0.2
 ANSWER_WITHIN_S: Final = 1.0
 GONE_AFTER_S: Final = 2.5
 """Who has not asked for so long is out of reach."""
+
+LONGEST_WAIT_S: Final = 10.0
+"""No question waits longer for its answer."""
+
+PARTING_S: Final = 3 * ASK_EVERY_S
+"""Launchers stay for so long after the last recording has arrived, so that the hosts behind them learn that too."""
 
 
 class PeerThere(msgspec.Struct, frozen=True, kw_only=True):
@@ -55,6 +62,12 @@ class HostReport(msgspec.Struct, frozen=True, kw_only=True):
     done: int | None = None
     """Number of the last command that it has carried out; None: it has just started, and earlier ones do not concern
     it."""
+    over: tuple[Name, ...] = ()
+    """The launchers that pass this report on, the nearest to its sender first."""
+    meeting: str = ""
+    """:attr:`HostWord.meeting` of the last answer. A report counts only with the right one, …"""
+    number: int = 0
+    """… and only if this has risen. So a host that has passed a report on cannot use it again, in any run."""
 
 
 class RunBegins(msgspec.Struct, frozen=True, kw_only=True):
@@ -89,6 +102,8 @@ class HostWord(msgspec.Struct, frozen=True, kw_only=True):
     """When the question arrived, by the clock of the host that answers;"""
     said_s: float
     """and when the answer left."""
+    meeting: str = ""
+    """Names the process that answers."""
     refused: str = ""
     """Why the sender cannot take part."""
     missing: tuple[Name, ...] = ()
@@ -96,6 +111,8 @@ class HostWord(msgspec.Struct, frozen=True, kw_only=True):
     begins: RunBegins | None = None
     over: bool = False
     """Whether the run is over, and all processes shall end."""
+    awaited: tuple[Name, ...] = ()
+    """After the run: peers whose hosts are still sending their recordings, and may need others to pass them on."""
     commands: tuple[HostCommand, ...] = ()
     lost: dict[Name, dict[Name, int]] = {}
     """Speaker → hearer → percentage of messages that are lost on purpose."""
@@ -106,6 +123,16 @@ class HostWord(msgspec.Struct, frozen=True, kw_only=True):
 def meeting_key(team: str) -> str:
     """The key under which the launcher of a run answers."""
     return f"host/v1/{team}/run"
+
+
+def offer_key(team: str, name: str) -> str:
+    """The key under which a launcher offers its neighbours a route to the launcher of the run."""
+    return f"host/v1/{team}/offer/{name}"
+
+
+def errand_key(team: str, name: str) -> str:
+    """The key under which a launcher takes questions to pass on."""
+    return f"host/v1/{team}/errand/{name}"
 
 
 def echo_key(team: str, peer: str) -> str:

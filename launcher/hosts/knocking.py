@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import socket
 import ssl
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 from typing import Final
 
 from agents.mission import Mission
 from launcher.hosts.finding import Finding
-from launcher.hosts.places import address_of
+from launcher.hosts.places import address_of, doors_of
 from protocol.credentials.certificates import AUTHORITY
 
 SILENT_S: Final = 10.0
@@ -42,7 +44,9 @@ def knock(mission: Mission, name: str) -> Finding:
         return Finding(
             name,
             f"no answer from {where} ({problem.strerror or problem})",
-            f"check cable or Wi-Fi, the address in network.hosts, and the firewall there; then {join}",
+            f"check cable or Wi-Fi, the address in network.hosts, and the firewall there; then {join}. If it is in "
+            f"range of other hosts only, these must have joined, and their port {address_of(mission.meeting)[1]} must "
+            "be open",
         )
 
 
@@ -60,11 +64,20 @@ def _doubt(door: socket.socket, keys: Path) -> str:
 
 
 def distrust(mission: Mission) -> str:
-    """Why this host cannot talk to whoever listens where ``sightline run`` should; empty if it can, or nobody does."""
-    address, port = address_of(mission.meeting)
+    """Why this host cannot talk to the launcher of another one that is in range; empty if it can, or none is."""
+    if not mission.keys:
+        return ""
+    doors = doors_of(mission)
+    with ThreadPoolExecutor(len(doors)) as knocking:
+        return next(filter(None, knocking.map(partial(_distrust_at, Path(mission.keys)), doors)), "")
+
+
+def _distrust_at(keys: Path, place: str) -> str:
+    address, port = address_of(place)
     try:
         with socket.create_connection((address, port), timeout=KNOCK_S) as door:
-            doubt = _doubt(door, Path(mission.keys)) if mission.keys else ""
+            doubt = _doubt(door, keys)
     except OSError:
         return ""
-    return f"{address} is reachable, but its keys do not fit those here ({doubt}): {ANEW}" if doubt else ""
+    anew = "run `sightline prepare` again, and copy the new folders to the hosts"
+    return f"{address} is reachable, but its keys do not fit those here ({doubt}): {anew}" if doubt else ""

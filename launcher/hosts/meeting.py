@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import secrets
 import threading
 import time
 from collections.abc import Callable, Sequence
@@ -14,7 +15,7 @@ from agents.mission import Mission
 from agents.mission_clock import since_start_s
 from agents.team_identity import identity_of
 from launcher.hosts.guest_book import GuestBook
-from launcher.hosts.host_messages import HostReport, HostWord, meeting_key
+from launcher.hosts.host_messages import HostReport, HostWord, meeting_key, offer_key
 from launcher.hosts.parcels import parcel_key, take_into
 from launcher.hosts.places import hosts_of
 from protocol.buses.questions import QuestionBus
@@ -38,16 +39,23 @@ class Meeting:
         self.book = book
         self.lock = threading.Lock()
         self._mission = mission
+        self._name = secrets.token_hex(8)
+        self._numbers: dict[str, int] = {}
+        """Launcher that has joined → the number of its last report."""
         self._bus = QuestionBus(mission.meeting, [], identity_of(mission, LAUNCHER, time.time))
         self._bus.answer(meeting_key(mission.team), self._answer)
+        self._bus.answer(offer_key(mission.team, LAUNCHER), lambda *_: msgspec.json.encode(()))
 
     def take_parcels(self, run: Path) -> None:
         """Take what the other hosts have recorded into the folder of the run."""
 
         def take(said: bytes, speaker: Speaker) -> bytes | None:
-            return take_into(run, self._represented(speaker))(said)
+            peers = self._represented(speaker)
+            with self.lock:
+                self.book.note_piece(peers, since_start_s())
+            return take_into(run, peers)(said)
 
-        self._bus.answer(parcel_key(self._mission.team), take)
+        self._bus.answer(parcel_key(self._mission.team, self._name), take)
 
     def wait_until(self, done: Callable[[], bool], within_s: float) -> bool:
         """Wait for those who join. Return whether it is done in time."""
@@ -85,6 +93,12 @@ class Meeting:
             doubt += "; run `sightline prepare` again, and copy the new folder to that host"
         elif false := [peer.name for peer in report.peers if peer.name in self.book.peers and peer.name not in may]:
             doubt = f"{speaker.name} signed the message, but may not publish as {false[0]}"
+        if not doubt and report.meeting != self._name:  # its first report, or one that was meant for another run
+            return msgspec.json.encode(HostWord(heard_s=heard_s, said_s=since_start_s(), meeting=self._name))
+        if not doubt:
+            if report.number <= self._numbers.get(report.joined, -1):
+                return None
+            self._numbers[report.joined] = report.number
         with self.lock:
             word = self.book.answer(report, heard_s, time.time(), doubt)
-        return msgspec.json.encode(msgspec.structs.replace(word, said_s=since_start_s()))
+        return msgspec.json.encode(msgspec.structs.replace(word, said_s=since_start_s(), meeting=self._name))

@@ -2,26 +2,33 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Final
 
 from agents.mission import Mission
 from agents.mission_clock import since_start_s
 from launcher.hosts.finding import Finding
-from launcher.hosts.greeting import describe_deaf, describe_guest
+from launcher.hosts.greeting import describe_deaf, describe_guest, describe_relays
 from launcher.hosts.guest_book import GuestBook
 from launcher.hosts.host_folder import digest_mission
+from launcher.hosts.host_messages import HostReport
 from launcher.hosts.knocking import knock
 from launcher.hosts.meeting import Meeting
 from launcher.hosts.places import address_of, elsewhere, hosts_of
 from launcher.hosts.sounding import Sounding
+from launcher.hosts.team_reach import cut_off
 from planning.environment import Environment
 from protocol.buses.zenoh_settings import BusUnavailable
 from protocol.credentials.key_folder import KeyFolder, as_day
 
+SETTLE_S: Final = 3.0
+"""Links that are not up so long after the team is connected count as missing."""
+
 
 def check_network(mission: Mission, environment: Environment, within_s: float) -> Iterator[Finding]:
-    """Stand in for `sightline run` until all other hosts have joined and hear each other, or the time is over.
+    """Stand in for `sightline run` until all other hosts have joined and are connected, or the time is over.
 
     Args:
         mission: with endpoints on several hosts.
@@ -48,12 +55,24 @@ def check_network(mission: Mission, environment: Environment, within_s: float) -
         first_s = min(folder.ends_s(name) for name in folder.names())
         yield Finding("keys", f"{folder.path} has the keys of all peers; the first expires on {as_day(first_s)}")
 
-    def is_whole() -> bool:
-        now_s = since_start_s()
-        return not (meeting.book.missing(now_s) or meeting.book.unheard(now_s) or sounding.unheard())
+    def unheard() -> list[tuple[str, str]]:
+        return [*meeting.book.unheard(since_start_s()), *sounding.unheard()]
+
+    def reports() -> list[HostReport | None]:
+        guests = (meeting.book.guest(name, since_start_s()) for name in meeting.book.peers)
+        return [None if guest is None else guest.report for guest in guests]
+
+    def is_connected() -> bool:
+        has_joined = all(report is not None and report.clock_error_s is not None for report in reports())
+        return has_joined and not cut_off(mission, unheard())
+
+    def is_direct() -> bool:
+        return not unheard() and all(report is not None and not report.over for report in reports())
 
     try:
-        meeting.wait_until(is_whole, within_s)
+        until_s = time.monotonic() + within_s
+        if meeting.wait_until(is_connected, within_s):
+            meeting.wait_until(is_direct, min(SETTLE_S, until_s - time.monotonic()))
         yield from _judge(mission, meeting, sounding)
     finally:
         sounding.close()
@@ -66,7 +85,7 @@ def _judge(mission: Mission, meeting: Meeting, sounding: Sounding) -> Iterator[F
         book = meeting.book
         guests = {name: guest for name in book.peers if (guest := book.guest(name, now_s)) is not None}
         refused = dict(book.refused)
-        unheard = [*book.unheard(now_s), *(pair for pair in sounding.unheard() if pair[1] in guests)]
+        unheard = [*sounding.unheard(), *book.unheard(now_s)]
     for name in elsewhere(mission):
         if name in guests:
             text, odd = describe_guest(mission, guests[name])
@@ -75,8 +94,11 @@ def _judge(mission: Mission, meeting: Meeting, sounding: Sounding) -> Iterator[F
             yield Finding(name, "asks to join, but is refused", refused[name])
         else:
             yield knock(mission, name)
-    if unheard:
-        said, remedy = describe_deaf(mission, unheard)
-        yield Finding("messages", said, remedy)
-    elif len(guests) == len(elsewhere(mission)):
+    if len(guests) < len(elsewhere(mission)):
+        return  # a host that is missing may be the one that connects the others
+    if cut_off(mission, unheard):
+        yield Finding("messages", *describe_deaf(mission, unheard))
+    elif unheard:
+        yield Finding("messages", describe_relays(mission, unheard), careful=True)
+    else:
         yield Finding("messages", "every host receives messages from every other host")

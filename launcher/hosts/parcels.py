@@ -3,21 +3,20 @@
 from __future__ import annotations
 
 import re
+import time
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
 import msgspec
 
-from protocol.buses.questions import QuestionBus
+from launcher.hosts.host_messages import ASK_EVERY_S, LONGEST_WAIT_S
 
 FOLDERS: Final = {"recordings": "*.rrd", "logs": "*.log"}
 """Folders in that of a run that are sent, and which of their files."""
 
-_PIECE_B: Final = 1 << 19
-"""Sent at a time."""
-
-_ARRIVES_WITHIN_S: Final = 10.0
+_PIECE_B: Final = 48_000
+"""Sent at a time. A piece fits into one batch of zenoh's, and holds up the reports on a slow link only briefly."""
 
 _TRIES: Final = 3
 
@@ -33,9 +32,9 @@ class Piece(msgspec.Struct, frozen=True, kw_only=True):
     content: bytes
 
 
-def parcel_key(team: str) -> str:
-    """The key under which pieces are taken."""
-    return f"host/v1/{team}/piece"
+def parcel_key(team: str, meeting: str) -> str:
+    """The key under which pieces are taken. It names the process that takes them, so they are void in other runs."""
+    return f"host/v1/{team}/piece/{meeting}"
 
 
 def files_to_send(run: Path) -> list[Path]:
@@ -43,15 +42,14 @@ def files_to_send(run: Path) -> list[Path]:
     return [file for folder, pattern in FOLDERS.items() for file in sorted((run / folder).glob(pattern))]
 
 
-def send(bus: QuestionBus, team: str, run: Path) -> bool:
+def send(ask: Callable[[bytes, float], bytes | None], run: Path) -> bool:
     """Send everything. Return whether it has arrived.
 
     Args:
-        bus: connected to the launcher of the run.
-        team: its name.
+        ask: sends a piece to the launcher of the run, and returns its answer, or None after so many seconds at most.
         run: folder of the run here.
     """
-    return all(_send_piece(bus, team, piece) for file in files_to_send(run) for piece in _pieces(run, file))
+    return all(_send_piece(ask, piece) for file in files_to_send(run) for piece in _pieces(run, file))
 
 
 def take_into(run: Path, peers: Sequence[str]) -> Callable[[bytes], bytes | None]:
@@ -67,7 +65,8 @@ def take_into(run: Path, peers: Sequence[str]) -> Callable[[bytes], bytes | None
             return None
         file = run / piece.file
         file.parent.mkdir(exist_ok=True)
-        with file.open("r+b" if piece.start else "wb") as opened:
+        file.touch()
+        with file.open("r+b") as opened:  # nothing is cut off: a piece may come again, after later ones
             opened.seek(piece.start)
             opened.write(piece.content)
         return b"taken"
@@ -84,6 +83,12 @@ def _pieces(run: Path, file: Path) -> Iterator[Piece]:
             start += max(len(content), 1)
 
 
-def _send_piece(bus: QuestionBus, team: str, piece: Piece) -> bool:
-    said = msgspec.msgpack.encode(piece)
-    return any(bus.ask(parcel_key(team), said, _ARRIVES_WITHIN_S) for _ in range(_TRIES))
+def _send_piece(ask: Callable[[bytes, float], bytes | None], piece: Piece) -> bool:
+    """Try several times, and for long enough to find another route."""
+    said, tries, until_s = msgspec.msgpack.encode(piece), 1, time.monotonic() + LONGEST_WAIT_S
+    while ask(said, LONGEST_WAIT_S) is None:
+        if tries >= _TRIES and time.monotonic() > until_s:
+            return False
+        tries += 1
+        time.sleep(ASK_EVERY_S)
+    return True

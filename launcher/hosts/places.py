@@ -1,7 +1,7 @@
 """Where each peer of a team listens: at the address of its host, at a port that all know beforehand.
 
 A host is an address. Zenoh peers do not relay, so each dials all others, and no two share a port, whatever their hosts:
-then one rule opens all firewalls.
+then one rule opens all firewalls. The launchers of all hosts listen at the port after those of the peers.
 """
 
 from __future__ import annotations
@@ -84,6 +84,24 @@ def hosts_of(mission: Mission) -> Mapping[str, Sequence[str]]:
     for entry in mission.processes:
         hosts.setdefault(address_of(entry.endpoint)[0], []).append(entry.name)
     return hosts
+
+
+def doors_of(mission: Mission) -> list[str]:
+    """The endpoints at which the launchers of all hosts listen, that of ``sightline run`` first."""
+    return [endpoint(address, address_of(mission.meeting)[1]) for address in hosts_of(mission)]
+
+
+def launcher_endpoints(mission: Mission, names: Sequence[str]) -> tuple[str | None, list[str]]:
+    """Where the launcher that joins with these peers listens, and whom it dials.
+
+    Of two launchers only one dials the other (:mod:`protocol.buses.zenoh_settings`), and that of the run dials nobody.
+    If a host has several launchers, only the one that runs its first peer listens.
+    """
+    doors = doors_of(mission)
+    for place, peers in enumerate(hosts_of(mission).values()):
+        if place and peers[0] in names:
+            return doors[place], doors[:place]
+    return None, doors
 
 
 def elsewhere(mission: Mission) -> tuple[str, ...]:

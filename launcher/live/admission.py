@@ -22,13 +22,8 @@ def check_network_table(file: Path, scenario: Scenario) -> None:
     """Check what can be told of ``[network]`` at once, before the map is prepared.
 
     Raises:
-        ScenarioFault: keys are missing or void, or a radio is to be modelled between hosts.
+        ScenarioFault: keys are missing or void.
     """
-    if scenario.network.hosts and scenario.radio.model != "ideal":
-        raise ScenarioFault(
-            f"{file}: radio.model is '{scenario.radio.model}' and network.hosts is given, but a radio can be modelled "
-            "on one machine only; remove one of the two"
-        )
     key_folder(file, scenario)
 
 

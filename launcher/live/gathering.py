@@ -1,4 +1,4 @@
-"""Before a run on several hosts: waits until all have joined and hear each other, and says who is missing."""
+"""Before a run on several hosts: waits until all have joined and are connected, and says who is missing."""
 
 from __future__ import annotations
 
@@ -16,11 +16,12 @@ from agents.mission_clock import MissionClock, since_start_s
 from launcher.hosts.greeting import describe_deaf, describe_guest, describe_missing
 from launcher.hosts.guest_book import Guest, GuestBook
 from launcher.hosts.host_folder import digest_mission
-from launcher.hosts.host_messages import RunBegins
+from launcher.hosts.host_messages import PARTING_S, RunBegins
 from launcher.hosts.knocking import SILENT_S, knock
 from launcher.hosts.meeting import LOOK_S, Meeting
 from launcher.hosts.places import elsewhere, hosts_of
 from launcher.hosts.sounding import Sounding
+from launcher.hosts.team_reach import cut_off
 from launcher.terminal import tell
 from planning.environment import Environment
 from protocol.buses.link_faults import LinkTable
@@ -68,7 +69,8 @@ def _wait(mission: Mission, meeting: Meeting, sounding: Sounding, console: Conso
             guests = {name: guest for name in book.peers if (guest := book.guest(name, now_s)) is not None}
             unheard = [*book.unheard(now_s), *(pair for pair in sounding.unheard() if pair[1] in guests)]
         greeted = reception.greet(guests)
-        if greeted and not missing and not unheard:
+        apart = cut_off(mission, unheard)
+        if greeted and not missing and not apart:
             return
         whole_s = math.inf if missing else min(whole_s, now_s)
         text = told
@@ -77,7 +79,7 @@ def _wait(mission: Mission, meeting: Meeting, sounding: Sounding, console: Conso
             text += "".join(
                 f"; {name} is reachable but cannot join: {refused[name]}" for name in missing if name in refused
             )
-        elif unheard and now_s - whole_s > DEAF_AFTER_S:
+        elif apart and now_s - whole_s > DEAF_AFTER_S:
             text = f"Waiting, because {': '.join(describe_deaf(mission, unheard))}"
         if text != told:
             told = text
@@ -146,13 +148,10 @@ def dismiss(meeting: Meeting | None, run: Path) -> str:
     if meeting is None:
         return ""
 
-    def done() -> bool:
-        now_s = since_start_s()
-        return not any(meeting.book.guest(name, now_s) for name in meeting.book.undelivered())
-
     with meeting.lock:
         meeting.book.over = True
-    meeting.wait_until(done, DELIVERED_WITHIN_S)
+    meeting.wait_until(lambda: not meeting.book.awaited(since_start_s()), DELIVERED_WITHIN_S)
+    time.sleep(PARTING_S)
     with meeting.lock:
         left = meeting.book.undelivered()
     meeting.close()

@@ -2,16 +2,19 @@
 
 It waits for that launcher, starts the peers when the run begins, follows its clock, does what it says, and ends with
 the run. If the other host is out of reach, the peers go on: they are a team, and the launcher is none of it.
+Meanwhile it passes on the questions of hosts that do not reach that launcher themselves.
 """
 
 from __future__ import annotations
 
 import asyncio
 import contextlib
+import math
 import secrets
 import signal
 import time
 from collections.abc import Sequence
+from functools import partial
 from importlib.metadata import version
 from pathlib import Path
 from typing import Any
@@ -25,21 +28,23 @@ from agents.mission import Mission
 from agents.mission_clock import since_start_s
 from agents.plug_ins import UnfitPlugIn
 from agents.runtime import import_all
-from agents.team_identity import identity_of
 from launcher.hosts.clock_match import ClockMatch
 from launcher.hosts.host_folder import check_keys, digest_mission, find_host_folder, read_host_folder
 from launcher.hosts.host_messages import (
     ANSWER_WITHIN_S,
     ASK_EVERY_S,
+    GONE_AFTER_S,
+    PARTING_S,
     HostReport,
     HostWord,
     PeerThere,
     meeting_key,
 )
 from launcher.hosts.knocking import SILENT_S, distrust
-from launcher.hosts.parcels import send
+from launcher.hosts.parcels import parcel_key, send
 from launcher.hosts.places import address_of, elsewhere
 from launcher.hosts.sounding import Sounding
+from launcher.hosts.uplink import Uplink
 from launcher.kernels import load, warm_up
 from launcher.live.fork_server import ForkServer
 from launcher.live.guest_team import GuestTeam
@@ -47,8 +52,6 @@ from launcher.scenario_file.preparation import kernel_parts, rehearse_planning
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, tell
 from planning.environment import Environment
-from protocol.buses.questions import QuestionBus
-from protocol.credentials.holders import LAUNCHER
 
 LATE_S = 10.0
 """Who hears nothing of the end of a run waits so long beyond its duration."""
@@ -102,7 +105,9 @@ class _Guest:
         self._clock = ClockMatch()
         self._team: GuestTeam | None = None
         self._sounding: Sounding | None = None
-        self._bus: QuestionBus | None = None
+        self._uplink: Uplink | None = None
+        self._meeting, self._reports = "", 0
+        self._answered_s = -math.inf
         self._host = address_of(mission.meeting)[0]
         self._said = ""
         self._delivered = False
@@ -115,9 +120,7 @@ class _Guest:
             loop.add_signal_handler(number, stop.set)
         try:
             self._sounding = Sounding(self._mission, self._names)
-            self._bus = QuestionBus(
-                None, [self._mission.meeting], identity_of(self._mission, self._names[0], time.time)
-            )
+            self._uplink = Uplink(self._mission, self._names)
             self._tell(f"Waiting for `sightline run` at {self._host}, with {' and '.join(self._names)}.")
             knocks_s = since_start_s() + SILENT_S
             while not stop.is_set():
@@ -144,22 +147,38 @@ class _Guest:
                 self._tell(
                     f"The recordings of this host are in {self._team.folder}{await self._deliver(self._team.folder)}."
                 )
-            for open_one in (self._sounding, self._bus):
+                await self._stay_for_others(stop)
+            for open_one in (self._sounding, self._uplink):
                 if open_one is not None:
                     open_one.close()
 
     async def _deliver(self, folder: Path) -> str:
         """Send what was recorded to the host of the run if it is in reach. Return what is to be said about it."""
-        assert self._bus is not None
-        loop = asyncio.get_running_loop()
-        word = await loop.run_in_executor(None, self._ask)
+        assert self._uplink is not None
+        word = await self._ask_patiently()
         if word is None or word.begins is None:  # or it is another run's
             return ""
-        sending = loop.run_in_executor(None, send, self._bus, self._mission.team, folder)
+        ask = partial(self._uplink.ask, parcel_key(self._mission.team, word.meeting))
+        sending = asyncio.get_running_loop().run_in_executor(None, send, ask, folder)
         await self._meanwhile(sending)
         self._delivered = True
-        await loop.run_in_executor(None, self._ask)
         return f", and at {self._host}" if sending.result() else f"; it could not be sent to {self._host}"
+
+    async def _stay_for_others(self, stop: asyncio.Event) -> None:
+        """Report the delivery. After a run, stay while other hosts send their recordings, perhaps over this one."""
+        while (word := await self._ask_patiently()) is not None and word.over and not stop.is_set():
+            await asyncio.sleep(ASK_EVERY_S if word.awaited else PARTING_S)
+            if not word.awaited:
+                return
+
+    async def _ask_patiently(self) -> HostWord | None:
+        """Report until there is an answer, as the route may just have changed; None if the launcher is out of reach."""
+        loop = asyncio.get_running_loop()
+        while (word := await loop.run_in_executor(None, self._ask)) is None:
+            if since_start_s() > self._answered_s + 2 * GONE_AFTER_S:
+                break
+            await asyncio.sleep(ASK_EVERY_S)
+        return word
 
     async def _meanwhile(self, work: asyncio.Future[Any]) -> None:
         """Report until something is done: who does not counts as gone."""
@@ -194,8 +213,10 @@ class _Guest:
 
     def _ask(self) -> HostWord | None:
         """Report to the launcher of the run, and return its answer; None if there is none. Also compares the clocks."""
-        assert self._bus is not None
+        assert self._uplink is not None
+        route = self._uplink.find_route()
         team, asked_s = self._team, since_start_s()
+        self._reports += 1
         error_s = None
         if self._clock.is_settled(asked_s):
             error_s = self._clock.ahead_s(asked_s)[1] + (abs(team.behind_s) if team is not None else 0.0)
@@ -210,19 +231,23 @@ class _Guest:
             run=team.run if team is not None else "",
             delivered=self._delivered or team is None,
             done=team.done if team is not None else None,
+            over=route,
+            meeting=self._meeting,
+            number=self._reports,
         )
         asked_s = since_start_s()
         question = msgspec.json.encode(report)
-        answers = self._bus.ask(meeting_key(self._mission.team), question, ANSWER_WITHIN_S, of=LAUNCHER)
-        answered_s = since_start_s()
-        for answer in answers.values():
-            try:
-                word = msgspec.json.decode(answer, type=HostWord)
-            except msgspec.DecodeError:
-                return HostWord(heard_s=0.0, said_s=0.0, refused="install the same version of Sightline on all hosts")
-            self._clock.learn(asked_s, word.heard_s, word.said_s, answered_s)
-            return word
-        return None
+        answer = self._uplink.ask(meeting_key(self._mission.team), question, ANSWER_WITHIN_S)
+        if answer is None:
+            return None
+        self._answered_s = since_start_s()
+        try:
+            word = msgspec.json.decode(answer, type=HostWord)
+        except msgspec.DecodeError:
+            return HostWord(heard_s=0.0, said_s=0.0, refused="install the same version of Sightline on all hosts")
+        self._meeting = word.meeting
+        self._clock.learn(asked_s, word.heard_s, word.said_s, self._answered_s)
+        return word
 
     def _is_overdue(self) -> bool:
         return self._team is not None and self._team.is_overdue(LATE_S)

@@ -115,7 +115,9 @@ def run(
         tell(f"Warning: {scarce}", console, "yellow")
     folder = RunFolder.create(name, mission.team)
     meeting, forks = _gather(mission, preparation, folder, console) if network.hosts else (None, None)
-    radio = None if mission.radio.model == "ideal" else RadioProcess(mission)  # it listens, so nothing is refused now
+    # Between hosts the radios are real, and [radio] only tells the planner what they are like.
+    is_modelled = mission.radio.model != "ideal" and not network.hosts
+    radio = RadioProcess(mission) if is_modelled else None  # it listens, so nothing is refused now
     mission = structs.replace(mission if radio is None else radio.mission, epoch_unix_s=time.time())
     folder.write(file, mission, preparation.environment, preparation.casting.true_floor)
     team = f"base station, {'person, ' if mission.agent_simulated else ''}{counted(len(mission.robots), 'robot')}"

@@ -2,6 +2,7 @@
 
 An answer proves that messages pass in both directions, through the same settings as a team's
 (:mod:`protocol.buses.zenoh_settings`). In a team with keys both are signed, an answer together with its question.
+The signatures stay valid when somebody else passes a question on, and brings the answer back.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
+import msgspec
 import zenoh
 
 from protocol.buses.zenoh_settings import open_session
@@ -22,8 +24,20 @@ if TYPE_CHECKING:
 CLOSED_WITHIN_S: Final = 1.0
 """Longest wait in :meth:`QuestionBus.close`; zenoh itself waits up to 10 s for a stuck listener."""
 
+MOST_PENDING: Final = 128
+"""Most questions under one key whose answers are awaited from elsewhere; further ones stay unanswered."""
+
 Responder: TypeAlias = Callable[[bytes, Speaker], bytes | None]
 """Answers a question of somebody, in a thread of the bus; None: it stays unanswered."""
+
+
+class SignedWords(msgspec.Struct, frozen=True):
+    """A question or an answer as it travels."""
+
+    key: str
+    content: bytes
+    seal: bytes | None
+    """None if it is not signed."""
 
 
 class QuestionBus:
@@ -43,13 +57,39 @@ class QuestionBus:
         self._identity = identity
         self._listening: list[Any] = []
 
-    def answer(self, key: str, answer: Responder) -> None:
-        """Answer all questions under a key from now on."""
+    def answer(self, key: str, answer: Responder, *, waits: bool = False) -> Callable[[], None]:
+        """Answer all questions under a key from now on. Return a function that ends this.
+
+        Args:
+            key: of the questions.
+            answer: is called with each.
+            waits: whether ``answer`` may wait for others. Each question then has a thread of its own.
+        """
         questions = self._session.declare_queryable(key, allowed_origin=zenoh.Locality.REMOTE)
         self._listening.append(questions)
-        threading.Thread(
-            target=_answer_all, args=(questions, key, answer, self._identity), name="answers", daemon=True
-        ).start()
+        room = threading.Semaphore(MOST_PENDING)
+
+        def answer_one(question: Any) -> None:
+            try:
+                self._reply(question, key, answer)
+            finally:
+                room.release()
+
+        def answer_all() -> None:
+            for question in questions:  # until the queryable is undeclared
+                if not room.acquire(blocking=False):
+                    question.drop()
+                elif waits:
+                    threading.Thread(target=answer_one, args=(question,), name="an answer", daemon=True).start()
+                else:
+                    answer_one(question)
+
+        def withdraw() -> None:
+            self._listening.remove(questions)
+            questions.undeclare()
+
+        threading.Thread(target=answer_all, name="answers", daemon=True).start()
+        return withdraw
 
     def ask(self, key: str, question: bytes, within_s: float, of: str = "") -> dict[str, bytes]:
         """Ask all who answer under a key, or under keys that match an expression. Return key → answer.
@@ -57,23 +97,34 @@ class QuestionBus:
         Returns as soon as all have answered, or ``within_s`` is over; those who have not are missing. In a team with
         keys only the answer of ``of`` counts, unless that is empty.
         """
-        answers = {}
+        answers = self.ask_signed(self.sign(key, question), within_s)
+        return {answer.key: answer.content for answer in answers if not of or self.is_answer(answer, question, of)}
+
+    def sign(self, key: str, question: bytes) -> SignedWords:
+        """A question of this process, which anybody can pass on."""
+        return SignedWords(key, question, None if self._identity is None else self._identity.seal(key, question))
+
+    def ask_signed(self, question: SignedWords, within_s: float) -> list[SignedWords]:
+        """Ask anybody's question as :meth:`ask` does, and return the answers unchecked."""
         with suppress(zenoh.ZError):  # the session is closed
-            for reply in self._session.get(
-                key,
-                payload=question,
-                attachment=None if self._identity is None else self._identity.seal(key, question),
+            replies = self._session.get(
+                question.key,
+                payload=question.content,
+                attachment=question.seal,
                 target=zenoh.QueryTarget.ALL,
                 consolidation=zenoh.ConsolidationMode.NONE,
                 timeout=within_s,
                 congestion_control=zenoh.CongestionControl.DROP,
                 allowed_destination=zenoh.Locality.REMOTE,
-            ):
-                if reply.ok is not None:
-                    under, said = str(reply.ok.key_expr), bytes(reply.ok.payload.to_bytes())
-                    if not of or _speaker(self._identity, under, question + said, reply.ok) in (Speaker(), (of, "")):
-                        answers[under] = said
-        return answers
+            )
+            return [_words(reply.ok) for reply in replies if reply.ok is not None]
+        return []
+
+    def is_answer(self, answer: SignedWords, question: bytes, of: str) -> bool:
+        """Whether ``of`` has given this answer to this question. Always true in a team without keys."""
+        if self._identity is None:
+            return True
+        return self._identity.speaker(answer.key, question + answer.content, answer.seal) == Speaker(of)
 
     def close(self) -> None:
         """Leave. Returns within a second."""
@@ -86,19 +137,16 @@ class QuestionBus:
             listening.undeclare()
         self._session.close()
 
-
-def _answer_all(questions: Any, key: str, answer: Responder, identity: Identity | None) -> None:
-    for question in questions:  # until the queryable is undeclared
+    def _reply(self, question: Any, key: str, answer: Responder) -> None:
         with question, suppress(zenoh.ZError):  # loses this answer only
-            asked = question.payload
-            content = b"" if asked is None else asked.to_bytes()
-            said = answer(content, _speaker(identity, str(question.key_expr), content, question))
-            if said is not None:
-                question.reply(key, said, attachment=None if identity is None else identity.seal(key, content + said))
+            asked, identity = _words(question), self._identity
+            speaker = Speaker() if identity is None else identity.speaker(asked.key, asked.content, asked.seal)
+            if (said := answer(asked.content, speaker)) is not None:
+                question.reply(key, said, attachment=self.sign(key, asked.content + said).seal)
 
 
-def _speaker(identity: Identity | None, key: str, content: bytes, said: Any) -> Speaker:
-    """Who has signed a question, or a sample of zenoh's; nobody if the team has no keys."""
-    if identity is None:
-        return Speaker()
-    return identity.speaker(key, content, None if said.attachment is None else said.attachment.to_bytes())
+def _words(said: Any) -> SignedWords:
+    """The content of a query or a sample of zenoh's."""
+    content = b"" if said.payload is None else bytes(said.payload.to_bytes())
+    seal = None if said.attachment is None else bytes(said.attachment.to_bytes())
+    return SignedWords(str(said.key_expr), content, seal)

@@ -33,7 +33,7 @@ os.environ.setdefault("ZENOH_RUNTIME", "(rx: (worker_threads: 16))")
 import zenoh
 
 from protocol.carrying.channels import LONGEST_BYTES
-from protocol.credentials.holders import why_unprotected
+from protocol.credentials.holders import is_exposed, why_unprotected
 
 if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
@@ -42,6 +42,10 @@ LEASE_MS: Final = 1000
 
 ANSWERS_MS: Final = 10_000
 """A dial that nobody answers for so long is given up, and repeated up to half a second later: zenoh's default."""
+
+REMOTE_ANSWERS_MS: Final = 2000
+"""The same at most if other hosts are dialled. The kernel repeats an unanswered dial after ever longer pauses, and a
+host that comes into range would have to wait for the next repetition."""
 
 RADIO_ANSWERS_MS: Final = 24 * 3_600_000
 """The same if a process that models radios takes the dial. It answers as soon as the radios carry, so nobody has to
@@ -64,7 +68,7 @@ def open_session(
         connect: endpoints of the team; none needs to be up. If ``listen`` is among them, the list counts as the roster
             that all peers share, and only the endpoints after ``listen`` in alphabetical order are dialled.
         identity: whose keys protect all links by mutual TLS, ``tcp/`` endpoints included; None: links are plain.
-        answers_ms: how long a dial waits for an answer.
+        answers_ms: how long a dial waits for an answer; at most :data:`REMOTE_ANSWERS_MS` if other hosts are dialled.
 
     Raises:
         BusUnavailable: an endpoint is malformed or cannot be protected by the keys, or the port
@@ -75,6 +79,8 @@ def open_session(
         if identity is not None and (why := why_unprotected(endpoint)):
             raise BusUnavailable(why)
     others = [endpoint for endpoint in connect if listen is None or listen not in connect or endpoint > listen]
+    if any(map(is_exposed, others)):
+        answers_ms = min(answers_ms, REMOTE_ANSWERS_MS)
     configuration = zenoh.Config()
     settings = _settings(listen, others) | {"transport/unicast/open_timeout": answers_ms}
     if identity is not None:

@@ -1,4 +1,4 @@
-"""Hosts on one machine: network namespaces joined by a bridge, with clocks of their own where the kernel has them."""
+"""Hosts on one machine: network namespaces in a row, with clocks of their own where the kernel has them."""
 
 from __future__ import annotations
 
@@ -15,6 +15,9 @@ class NoNamespaces(Exception):
 class HostNetwork:
     """Hosts 10.77.0.1, 10.77.0.2 and so on. Close it whatever happens.
 
+    Each host reaches only its neighbours, and forwards nothing. As on a radio channel, all have one subnet, and what
+    is sent to a host out of range is lost without notice.
+
     Args:
         leads_s: how far the clock of each host is ahead of this machine's, seconds.
 
@@ -30,17 +33,18 @@ class HostNetwork:
         self._made: list[str] = []
         try:
             self._make(f"{self._name}s")
-            self._ip("-n", f"{self._name}s", "link", "add", "bridge", "type", "bridge")
-            self._ip("-n", f"{self._name}s", "link", "set", "bridge", "up")
             for number in range(1, len(leads_s) + 1):
-                host = f"{self._name}h{number}"
-                self._make(host)
-                pair = ("link", "add", f"to{number}", "type", "veth", "peer", "name", "eth0", "netns", host)
-                self._ip("-n", f"{self._name}s", *pair)
-                self._ip("-n", f"{self._name}s", "link", "set", f"to{number}", "master", "bridge", "up")
-                self._ip("-n", host, "address", "add", f"10.77.0.{number}/24", "dev", "eth0")
-                for device in ("lo", "eth0"):
-                    self._ip("-n", host, "link", "set", device, "up")
+                self._make(f"{self._name}h{number}")
+                # A new namespace may inherit the forwarding of this machine.
+                forwards_nothing = ["sh", "-c", "! grep -q 1 $0 || echo 0 > $0", "/proc/sys/net/ipv4/ip_forward"]
+                inside = ["ip", "netns", "exec", f"{self._name}h{number}"]
+                subprocess.run([*inside, *forwards_nothing], check=True, capture_output=True, text=True)
+            for number in range(1, len(leads_s)):
+                self._ip("s", f"link add bridge{number} up type bridge")
+                self._wire(number, number + 1)
+                self._wire(number + 1, number)
+            for number in range(1, len(leads_s) + 1):
+                self._ip(f"h{number}", "link set lo up", f"route add 10.77.0.0/24 dev to{number - 1 or 2}")
         except subprocess.CalledProcessError as problem:
             self.close()
             raise NoNamespaces(f"no network namespaces here: {problem.stderr.strip()}") from problem
@@ -55,9 +59,9 @@ class HostNetwork:
             inside += ["unshare", "--time", "--boottime", lead, "--monotonic", lead, "--fork", "--kill-child"]
         return [*inside, *command]
 
-    def plug(self, host: int, *, connected: bool) -> None:
-        """Pull out the cable of a host, or put it back."""
-        self._ip("-n", f"{self._name}s", "link", "set", f"to{host}", "up" if connected else "down")
+    def link(self, host: int, *, holds: bool) -> None:
+        """Cut the link between a host and the next one, or heal it. Neither is told."""
+        self._ip("s", f"link set from{host}to{host + 1} " + (f"master bridge{host}" if holds else "nomaster"))
 
     def close(self) -> None:
         """Remove everything."""
@@ -65,8 +69,19 @@ class HostNetwork:
             subprocess.run(["ip", "netns", "delete", name], check=False)
 
     def _make(self, name: str) -> None:
-        self._ip("netns", "add", name)
+        subprocess.run(["ip", "netns", "add", name], check=True, capture_output=True, text=True)
         self._made.append(name)
 
-    def _ip(self, *arguments: str) -> None:
-        subprocess.run(["ip", *arguments], check=True, capture_output=True, text=True)
+    def _wire(self, host: int, other: int) -> None:
+        """Connect a host to the bridge that it shares with a neighbour."""
+        port, device = f"from{host}to{other}", f"to{other}"
+        self._ip(
+            "s",
+            f"link add {port} type veth peer name {device} netns {self._name}h{host}",
+            f"link set {port} master bridge{min(host, other)} up",
+        )
+        self._ip(f"h{host}", f"address add 10.77.0.{host} peer 10.77.0.{other} dev {device}", f"link set {device} up")
+
+    def _ip(self, place: str, *commands: str) -> None:
+        words = ["ip", "-n", f"{self._name}{place}", "-batch", "-"]
+        subprocess.run(words, input="\n".join(commands) + "\n", check=True, capture_output=True, text=True)

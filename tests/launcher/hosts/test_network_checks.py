@@ -14,12 +14,14 @@ import msgspec
 import pytest
 
 from agents.mission import Mission
+from launcher.hosts.finding import Finding
 from launcher.hosts.host_folder import digest_mission
-from launcher.hosts.host_messages import ASK_EVERY_S, HostReport, PeerThere, meeting_key
+from launcher.hosts.host_messages import ASK_EVERY_S, HostReport, HostWord, PeerThere, meeting_key
 from launcher.hosts.knocking import distrust
 from launcher.hosts.network_checks import check_network
 from launcher.hosts.places import address_of, spread
 from launcher.hosts.sounding import Sounding
+from launcher.hosts.team_reach import cut_off, relays_to
 from launcher.scenario_file.network_table import Network
 from planning.environment import Environment
 from protocol.buses.questions import QuestionBus
@@ -33,46 +35,74 @@ pytestmark = pytest.mark.processes
 ROOM = Environment([(0, 0), (9, 0), (9, 9), (0, 9)])
 
 
-def ask_to_join(mission: Mission, name: str, until: threading.Event) -> None:
+def ask_to_join(mission: Mission, name: str, unheard: list[str], until: threading.Event) -> None:
     """Report as `sightline join` does, but answer no other host."""
     bus = QuestionBus(None, [mission.meeting])
     report = HostReport(
         joined=name, peers=(PeerThere(name=name),), version=version("sightline"), unix_s=time.time() + 10800.0,
-        mission=digest_mission(mission, ROOM), clock_error_s=0.001,
+        mission=digest_mission(mission, ROOM), clock_error_s=0.001, unheard=tuple((name, other) for other in unheard),
     )  # fmt: skip
     while not until.is_set():
-        bus.ask(meeting_key(mission.team), msgspec.json.encode(report), 1.0)
+        for word in bus.ask(meeting_key(mission.team), msgspec.json.encode(report), 1.0).values():
+            meeting = msgspec.json.decode(word, type=HostWord).meeting
+            report = msgspec.structs.replace(report, meeting=meeting, number=report.number + 1)
         until.wait(ASK_EVERY_S)
     bus.close()
 
 
-def test_each_host_is_said_to_be_there_or_deaf_or_missing() -> None:
-    hosts = {f"robot{number}": f"127.0.0.{number + 1}" for number in (1, 2, 3)}
+def examine(robots: int, unheard: dict[str, list[str]], within_s: float) -> tuple[dict[str, Finding], int]:
+    """The findings, and the first port. Robots in ``unheard`` join, and only robot1 answers the base station."""
+    hosts = {f"robot{number}": f"127.0.0.{number + 1}" for number in range(1, robots + 1)}
     port = 20000 + 8 * (os.getpid() % 1500)  # another one for each process that tests
     mission = spread(
-        make_mission((1, 1), (2, 1), [(3, 1), (4, 1), (5, 1)]),
+        make_mission((1, 1), (2, 1), [(3 + number, 1) for number in range(robots)]),
         Network(address="127.0.0.1", base_port=port, hosts=hosts),
     )
     over = threading.Event()
-    guests = [threading.Thread(target=ask_to_join, args=(mission, name, over)) for name in ("robot1", "robot2")]
+    guests = [threading.Thread(target=ask_to_join, args=(mission, *said, over)) for said in unheard.items()]
     sounding = Sounding(mission, ["robot1"])
     for guest in guests:
         guest.start()
     try:
-        found = {finding.what: finding for finding in check_network(mission, ROOM, within_s=4.0)}
+        return {finding.what: finding for finding in check_network(mission, ROOM, within_s)}, port
     finally:
         over.set()
         sounding.close()
         for guest in guests:
             guest.join()
+
+
+def test_each_host_is_said_to_be_there_or_missing() -> None:
+    found, _ = examine(2, {"robot1": []}, within_s=2.0)
     assert not found["ports"].remedy
-    assert "joined from 127.0.0.2" in found["robot1"].text
+    assert "joined from 127.0.0.2;" in found["robot1"].text
     assert "3.0 h ahead, which changes nothing" in found["robot1"].text
     assert not found["robot1"].remedy
-    assert "has not joined, although 127.0.0.4 is reachable" in found["robot3"].text
-    assert "sightline join FOLDER robot3" in found["robot3"].remedy
-    assert "no answer from robot2" in found["messages"].text, "robot2 looks connected, and exchanges nothing"
-    assert f"tcp ports {port} to {port + 5}" in found["messages"].remedy
+    assert "has not joined, although 127.0.0.3 is reachable" in found["robot2"].text
+    assert "sightline join FOLDER robot2" in found["robot2"].remedy
+
+
+def test_a_host_that_is_reached_over_another_is_named_and_is_no_fault(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("launcher.hosts.network_checks.SETTLE_S", 0.0)
+    found, _ = examine(2, {"robot1": [], "robot2": []}, within_s=30.0)
+    assert found["messages"].grade == "note"
+    assert "so peers relay: base reaches robot2 over robot1." in found["messages"].text
+
+
+def test_a_host_that_has_joined_and_exchanges_nothing_is_named() -> None:
+    found, port = examine(2, {"robot1": ["robot2"], "robot2": []}, within_s=2.0)
+    assert "no path leads from base to " in found["messages"].text
+    assert "robot2 (" in found["messages"].text
+    assert f"tcp ports {port} to {port + 4}" in found["messages"].remedy
+
+
+def test_the_person_connects_nobody() -> None:
+    mission = make_mission((1, 1), (2, 1), [(3, 1), (4, 1)])
+    unheard = [("base", "robot2"), ("robot2", "robot1")]
+    assert cut_off(mission, unheard) == ["robot2"]
+    assert relays_to(mission, [("base", "agent"), ("agent", "robot1"), ("robot2", "base")]) == {
+        "base": (), "robot1": (), "robot2": ("robot1",), "agent": ("robot1", "robot2"),
+    }  # fmt: skip
 
 
 def test_a_port_that_is_taken_is_named() -> None:

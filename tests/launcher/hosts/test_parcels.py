@@ -14,18 +14,18 @@ class Wire:
     """Stands in for the bus: answers are lost now and then."""
 
     def __init__(self, run: Path) -> None:
-        self.take, self.asked = take_into(run, ["robot1"]), 0
+        self.take, self.asked = take_into(run, ["robot1"]), []
 
-    def ask(self, key: str, question: bytes, _: float) -> dict[str, bytes]:
-        self.asked += 1
+    def ask(self, question: bytes, _: float) -> bytes | None:
+        self.asked.append(question)
         answer = self.take(question)
-        return {key: answer} if answer and self.asked % 3 else {}
+        return answer if len(self.asked) % 3 else None
 
 
 def test_files_arrive_as_they_are(tmp_path: Path) -> None:
     there, here = tmp_path / "there", tmp_path / "here"
     contents = {
-        "recordings/robot1.0.rrd": bytes(range(256)) * 5000,
+        "recordings/robot1.0.rrd": bytes(range(256)) * 500,
         "recordings/launcher_robot1.0.rrd": b"",
         "logs/robot1.log": b"up\n",
     }
@@ -34,7 +34,10 @@ def test_files_arrive_as_they_are(tmp_path: Path) -> None:
         (there / name).write_bytes(content)
     (there / "bodies").write_bytes(b"is not sent")
     here.mkdir()
-    assert send(Wire(here), "team", there)
+    wire = Wire(here)
+    assert send(wire.ask, there)
+    for late in wire.asked[:2]:  # they took another route, and come again
+        wire.take(late)
     assert {file.relative_to(here).as_posix(): file.read_bytes() for file in here.rglob("*.*")} == contents
 
 

@@ -1,0 +1,44 @@
+"""A user's program at one end of the chain: ``python -m tests.processes.talking_program TEAM ENDPOINT KEYS NAME``.
+
+It prints a line of JSON for each text, receipt, capacity and chain report. It puts each line of its input as a text,
+and signs it unless it begins with "unsigned".
+"""
+
+from __future__ import annotations
+
+import json
+import sys
+from pathlib import Path
+from queue import SimpleQueue
+from threading import Thread
+
+import zenoh
+
+from protocol.buses.zenoh_settings import open_session
+from protocol.credentials.identity import Identity
+
+
+def show(heard: SimpleQueue) -> None:
+    while True:
+        print(json.dumps(heard.get()), flush=True)
+
+
+def main(team: str, endpoint: str, keys: str, name: str) -> None:
+    identity, heard = Identity(Path(keys), name, ()), SimpleQueue()
+    session = open_session(None, [endpoint], identity)
+    for expression in ("data/**", "receipt/**", "capacity/*", "v1/*/chain"):
+        session.declare_subscriber(
+            f"{team}/{expression}",
+            lambda sample: heard.put((str(sample.key_expr), sample.payload.to_string())),
+            allowed_origin=zenoh.Locality.REMOTE,
+        )
+    Thread(target=show, args=(heard,), daemon=True).start()
+    key = f"{team}/data/{name}/text"
+    for line in sys.stdin:
+        text = line.strip().encode()
+        session.put(key, text, attachment=None if text.startswith(b"unsigned") else identity.seal(key, text))
+    session.close()
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
