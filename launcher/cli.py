@@ -14,6 +14,7 @@ from launcher.commands import (
     check,
     console,
     describe_map,
+    device,
     doctor,
     evaluate,
     hosts,
@@ -52,6 +53,7 @@ app.command()(evaluate.evaluate)
 app.command()(plan.plan)
 app.command(name="map")(describe_map.show)
 app.command()(console.console)
+app.command()(device.device)
 app.command()(review.review)
 app.command()(rviz.rviz)
 app.add_typer(keys.app, name="keys")

@@ -91,6 +91,8 @@ MAY_USE = {
     "launcher/console": "launcher launcher/live launcher/review launcher/scenario_file launcher/simulation agents"
     " agents/recording agents/situation"
     " planning/environment protocol protocol/*",
+    "launcher/device": "launcher launcher/console launcher/hosts launcher/scenario_file agents protocol/buses"
+    " protocol/credentials protocol/messages",
     "launcher/trace": "agents planning/environment planning/radio protocol/messages protocol/tree",
     "launcher/simulation": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment"
     " planning/radio protocol protocol/*",

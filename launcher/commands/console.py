@@ -11,6 +11,14 @@ import typer
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import plainly
 
+Listen = Annotated[
+    str,
+    typer.Option(
+        metavar="ADDRESS", help="IP address of this machine. Other machines may connect only if the team has keys."
+    ),
+]
+Port = Annotated[int | None, typer.Option(min=1, max=65535, help="Port of the page; a free port if not given.")]
+
 
 def console(
     run: Annotated[
@@ -21,15 +29,8 @@ def console(
         Path | None, typer.Option(help="Folder of the team's keys, if it has any. Default: the folder in mission.json.")
     ] = None,
     operator: Annotated[str, typer.Option("--as", help="Name of the operator whose keys are used.")] = "launcher",
-    listen: Annotated[
-        str,
-        typer.Option(
-            metavar="ADDRESS", help="IP address of this machine. Other machines may connect only if the team has keys."
-        ),
-    ] = "127.0.0.1",
-    port: Annotated[
-        int | None, typer.Option(min=1, max=65535, help="Port of the page; a free port if not given.")
-    ] = None,
+    listen: Listen = "127.0.0.1",
+    port: Port = None,
     browser: Annotated[bool, typer.Option("--open/--no-open", help="Open the page in a browser.")] = True,
 ) -> None:
     """Show a running mission in a browser, where you can give orders. This also works from another machine."""
@@ -39,7 +40,7 @@ def console(
         from launcher.live.fault_order import CONTROL
         from launcher.scenario_file.run_folder import RunFolder
 
-        speaker, note, exposed = Operator(operator, keys), None, _is_exposed(listen)
+        speaker, note, exposed = Operator(operator, keys), None, is_exposed_address(listen)
         if run is not None and Path(run).is_file():
             team = join_from_elsewhere(Path(run), speaker)
         else:
@@ -53,10 +54,10 @@ def console(
             raise ScenarioFault(
                 f"--listen {listen}: anybody on that network could steer this team; make keys first (docs/keys.md)"
             )
-        show(team, host=listen, port=port, note=note, browser=browser)
+        show(team, host=listen, port=port, note=note, browser=browser, talk=team.talk)
 
 
-def _is_exposed(address: str) -> bool:
+def is_exposed_address(address: str) -> bool:
     """Whether other machines can reach an address. Raises ScenarioFault if it is none."""
     try:
         return not ip_address(address).is_loopback

@@ -26,7 +26,7 @@ LOOPBACK: Final = "127.0.0.1"
 
 
 class Door(msgspec.Struct, frozen=True, kw_only=True):
-    """Where a console listens."""
+    """Where the server of a page listens."""
 
     host: str = LOOPBACK
     """An IP address of this machine."""
@@ -66,7 +66,7 @@ def open_door(host: str = LOOPBACK, port: int | None = None, note: Path | None =
     Args:
         host: IP address of this machine.
         port: to listen on; None: a free one.
-        note: file that keeps the address, so that a console that is started again has the same; None: it is new.
+        note: file that keeps the address, so that a server that is started again has the same; None: it is new.
 
     Raises:
         ScenarioFault: there is no such address, or the port is taken.
@@ -74,14 +74,14 @@ def open_door(host: str = LOOPBACK, port: int | None = None, note: Path | None =
     if note is not None:
         with contextlib.suppress(OSError, msgspec.DecodeError):
             known = msgspec.json.decode(note.read_bytes(), type=Door)
-            if port in (None, known.port):
+            if known.host == host and port in (None, known.port):
                 return known, _listen(known.host, known.port)
     try:
         listener = _listen(host, port or 0)
     except (OSError, ValueError) as problem:
         why = problem.strerror if isinstance(problem, OSError) else "not an IP address"
         raise ScenarioFault(
-            f"the console cannot listen on {host}{f':{port}' if port else ''} ({why}); choose another address or port"
+            f"the page cannot listen on {host}{f':{port}' if port else ''} ({why}); choose another address or port"
         ) from problem
     door = Door(host=host, port=listener.getsockname()[1], secret=secrets.token_urlsafe(24))
     if note is not None:
@@ -91,8 +91,19 @@ def open_door(host: str = LOOPBACK, port: int | None = None, note: Path | None =
     return door, listener
 
 
+def is_own_address(host: str) -> bool:
+    """Whether an IP address is one of this machine."""
+    try:
+        _listen(host, 0).close()
+    except OSError:
+        return False
+    return True
+
+
 def _listen(host: str, port: int) -> socket.socket:
-    listener = socket.socket(socket.AF_INET6 if ip_address(host).version == 6 else socket.AF_INET)
+    family = socket.AF_INET6 if ip_address(host).version == 6 else socket.AF_INET
+    # Only if the protocol is named does asyncio turn off Nagle's algorithm, which would hold voice back.
+    listener = socket.socket(family, socket.SOCK_STREAM, socket.IPPROTO_TCP)
     try:
         listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)  # closed connections do not count
         listener.bind((host, port))

@@ -9,13 +9,13 @@ from typing import Final, TypeAlias
 from launcher.console.frames import MessagesFrame
 from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.keys import parse
-from protocol.messages import Envelope, MalformedMessage, MapReport, decode
+from protocol.messages import STANDS_FOR_S, Envelope, MalformedMessage, MapReport, decode
 
 REPLIES: Final = frozenset({"order_reply", "goal_reply"})
 """Each of these counts. Of other kinds, a speaker's latest message replaces those before."""
 
 KINDS: Final = REPLIES | {
-    "heartbeat", "state", "intent", "deployment", "topology", "estimate", "chain", "alarm", "map",
+    "heartbeat", "state", "intent", "deployment", "topology", "estimate", "chain", "alarm", "map", "advice",
 }  # fmt: skip
 """Kinds of messages that pages draw from."""
 
@@ -35,7 +35,7 @@ class Feed:
 
     def __init__(self, names: Collection[str]) -> None:
         self.up: frozenset[str] = frozenset()
-        """Whose processes are up."""
+        """Whose tokens are there."""
         self.map: MapReport | None = None
         """The map, once the base station has said it."""
         self.latest: Gathered = {}
@@ -78,6 +78,27 @@ class Feed:
         gather(self.latest, [envelope], replies=False)
         gather(self._new, [envelope])
         return envelope
+
+
+class PeersUp:
+    """Which peers of a running team are up: those that are linked to this program, and those whose messages arrive.
+
+    On several hosts a program sees the tokens of nearby peers only, and these pass on the messages of the others.
+    """
+
+    def __init__(self) -> None:
+        self._heard_s: dict[str, float] = {}
+
+    def note(self, event: BusEvent, message: Envelope | None, now_s: float) -> None:
+        """Take in an event, and what :meth:`Feed.hear` has made of it."""
+        if message is not None:
+            self._heard_s[message.sender] = now_s
+        elif isinstance(event, PeerVanished):
+            self._heard_s.pop(event.peer, None)
+
+    def at(self, now_s: float, linked: frozenset[str]) -> frozenset[str]:
+        """Who is up at a mission time, given whose tokens are there."""
+        return linked | {name for name, heard_s in self._heard_s.items() if now_s < heard_s + STANDS_FOR_S}
 
 
 class Past:

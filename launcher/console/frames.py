@@ -1,4 +1,7 @@
-"""What server and page say to each other: JSON texts on a WebSocket, each an object with a ``kind``."""
+"""What server and page say to each other: JSON texts on a WebSocket, each an object with a ``kind``.
+
+A binary message, in either direction, is one Opus packet of voice.
+"""
 
 from __future__ import annotations
 
@@ -8,6 +11,7 @@ import msgspec
 
 from agents.mission import Mission
 from launcher.live.fault_order import Action
+from protocol.carrying.notices import Capacity
 from protocol.messages import Envelope, Instruction, MapReport, Name, Point
 from protocol.messages.wire_types import Seconds
 
@@ -89,6 +93,41 @@ class EndedFrame(_Frame, frozen=True, kw_only=True, tag="ended"):
     text: str
 
 
+TextState: TypeAlias = Literal["sending", "waiting", "delivered", "refused", "received"]
+"""``sending``: the peer at this end does not have the text yet. ``waiting``: it has, and the other end has not."""
+
+
+class TextLine(msgspec.Struct, frozen=True, kw_only=True):
+    """A text or a mayday that this end of the chain has sent or received."""
+
+    id: str
+    sender: str
+    channel: str
+    text: str
+    at_s: float
+    """Mission time at which it was sent."""
+    state: TextState
+    reason: str = ""
+    """Why it was refused."""
+    acknowledgement: TextState | None = None
+    """The state of the acknowledgement of a mayday; None: this end knows of none."""
+
+
+class TextsFrame(_Frame, frozen=True, kw_only=True, tag="texts"):
+    """All the latest texts, the oldest first."""
+
+    lines: tuple[TextLine, ...]
+
+
+class CapacityFrame(_Frame, frozen=True, kw_only=True, tag="capacity"):
+    """What the chain carries. A page that gets this frame may send texts and voice."""
+
+    capacity: Capacity | None
+    """None: the peer at this end is silent."""
+    voice_refusal: str
+    """Why that peer has just refused voice; empty if it has not."""
+
+
 ConsoleFrame: TypeAlias = (
     MissionFrame
     | MapFrame
@@ -99,6 +138,8 @@ ConsoleFrame: TypeAlias = (
     | PlayingFrame
     | AnswerFrame
     | EndedFrame
+    | TextsFrame
+    | CapacityFrame
 )
 
 
@@ -132,6 +173,26 @@ class Play(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="pla
     """Mission time to go to."""
     speed: Annotated[float, msgspec.Meta(ge=0.1, le=100.0)] | None = None
     paused: bool | None = None
+
+
+class _Sending(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", forbid_unknown_fields=True):
+    id: int
+    token: Annotated[str, msgspec.Meta(pattern="^[0-9a-f-]{1,40}$")]
+    """Stays the same if the page sends this again after its connection broke."""
+
+
+class Write(_Sending, frozen=True, kw_only=True, tag="write"):
+    """A page sends a text to the other end of the chain."""
+
+    channel: Literal["text", "mayday"]
+    text: Annotated[str, msgspec.Meta(min_length=1)]
+
+
+class Acknowledge(_Sending, frozen=True, kw_only=True, tag="acknowledge"):
+    """An operator acknowledges a mayday."""
+
+    at_s: float
+    """That of its :class:`TextLine`."""
 
 
 def describe_mission(mission: Mission) -> dict[str, Any]:

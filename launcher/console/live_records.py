@@ -95,7 +95,7 @@ class LiveRecords:
         links = [(link, (self._places[link.ends[0]], self._places[link.ends[1]])) for link in chain.links
                  if set(link.ends) <= self._places.keys()]  # fmt: skip
         return Connectivity(
-            links=tuple(places for link, places in links if link.sees),
+            links=tuple(places for link, places in links if (link.sees if link.holds is None else link.holds)),
             agent_visible=None,
             chain_connected=chain.holds,
             team_connected=None,

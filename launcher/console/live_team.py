@@ -17,7 +17,7 @@ from msgspec import structs
 from agents.mission import Mission, read_mission
 from agents.mission_clock import MissionClock
 from agents.team_identity import identity_of
-from launcher.console.feed import KINDS, Feed, Past
+from launcher.console.feed import KINDS, Feed, Past, PeersUp
 from launcher.console.frames import (
     AnswerFrame,
     Ask,
@@ -34,6 +34,7 @@ from launcher.console.frames import (
 )
 from launcher.console.requests import Requests
 from launcher.console.source import Reply
+from launcher.console.talk import Talk
 from launcher.live.fault_order import FaultOrder, give_order
 from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault
@@ -85,6 +86,7 @@ class LiveTeam:
         """Whether the team hears only those whom it knows."""
         self._mission, self._now_s, self._cause = mission, now_s, cause
         self._feed, self._past = Feed([entry.name for entry in mission.roster]), Past()
+        self._up = PeersUp()
         self._told_map, self._told_up = False, frozenset[str]()
         self._gone_s: float | None = None
         """Since when nobody has been up, if pages have not been told; None: somebody is, or they have."""
@@ -94,6 +96,9 @@ class LiveTeam:
             mission.team, name, None, mission.endpoints, self._inbox.put, operator=True, kinds=KINDS, identity=identity
         )
         self._requests = Requests(mission.team, name, self._bus.publish, lambda: mission.epoch_unix_s + now_s())
+        has_peer = mission.tracked_agent in mission.processes
+        self.talk = Talk(mission.team, mission.base_station, now_s, identity) if has_peer else None
+        """Joins pages to the base station, for texts and voice; None: the person carries no peer."""
         self._launcher = ThreadPoolExecutor(1, "console faults")
         self._causing: list[tuple[int, Future[str], Reply]] = []
 
@@ -104,15 +109,18 @@ class LiveTeam:
             MissionFrame(mission=describe_mission(self._mission), source="live", orders=orders),
             *([] if self._feed.map is None else [MapFrame(map=self._feed.map)]),
             PastFrame(frames=tuple(self._past.frames)),
-            PeersFrame(up=tuple(sorted(self._feed.up))),
+            PeersFrame(up=tuple(sorted(self._told_up))),
             MessagesFrame(time_s=self._now_s(), messages=tuple(self._feed.latest.values())),
         ]
 
     def look(self) -> list[ConsoleFrame]:
         """What is new since the last look."""
         for event in self._inbox.wait(0.0):
-            if event is not None and (envelope := self._feed.hear(event)):
-                self._requests.hear(envelope)
+            if event is not None:
+                envelope = self._feed.hear(event)
+                self._up.note(event, envelope, self._now_s())
+                if envelope is not None:
+                    self._requests.hear(envelope)
         self._requests.repeat(time.monotonic())
         self._answer_faults()
         now_s, said, frames = self._now_s(), self._feed.take(), list[ConsoleFrame]()
@@ -120,10 +128,9 @@ class LiveTeam:
         if self._feed.map is not None and not self._told_map:
             self._told_map = True
             frames.append(MapFrame(map=self._feed.map))
-        if self._feed.up != self._told_up:
-            self._gone_s = None if self._feed.up else now_s
-            self._told_up = self._feed.up
-            frames.append(PeersFrame(up=tuple(sorted(self._feed.up))))
+        if (up := self._up.at(now_s, self._feed.up)) != self._told_up:
+            self._gone_s, self._told_up = None if up else now_s, up
+            frames.append(PeersFrame(up=tuple(sorted(up))))
         if said:
             frames.append(MessagesFrame(time_s=now_s, messages=said))
         if self._gone_s is not None and now_s > self._gone_s + SILENT_S:
@@ -149,6 +156,8 @@ class LiveTeam:
         """Leave the team."""
         self._launcher.shutdown(wait=False, cancel_futures=True)
         self._bus.close()
+        if self.talk is not None:
+            self.talk.close()
 
     def _answer_faults(self) -> None:
         """Tell the pages which faults the launcher has caused."""

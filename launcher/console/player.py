@@ -19,6 +19,8 @@ from launcher.console.frames import (
     PeersFrame,
     Play,
     PlayingFrame,
+    TextLine,
+    TextsFrame,
     TruthFrame,
     describe_mission,
 )
@@ -67,6 +69,7 @@ class Player:
         self._shown = 0
         """Moments that pages know."""
         self._up: frozenset[str] = frozenset()
+        self._texts: tuple[TextLine, ...] = ()
         self._looked_s = clock()
         self._told_s = -TELL_S
         self._jumped = self._ended = False
@@ -142,11 +145,15 @@ class Player:
             if last.agent is not None:
                 frames.append(TruthFrame(time_s=last.time_s, agent=last.agent))
             self._shown = count
+        if self._film.reel.texts(self._at_s) != self._texts:
+            frames.append(self._arrived())
         return frames
 
     def _all(self) -> list[ConsoleFrame]:
         """All that is true at the present moment."""
         frames: list[ConsoleFrame] = [self._playing()]
+        if self._texts or self._film.reel.texts(self._at_s):
+            frames.append(self._arrived())
         if self._shown:
             moment = self._film.reel.moments[self._shown - 1]
             frames += [
@@ -160,6 +167,10 @@ class Player:
     def _peers(self, up: frozenset[str]) -> PeersFrame:
         self._up = up
         return PeersFrame(up=tuple(sorted(up)))
+
+    def _arrived(self) -> TextsFrame:
+        self._texts = self._film.reel.texts(self._at_s)
+        return TextsFrame(lines=self._texts)
 
     def _playing(self) -> PlayingFrame:
         self._told_s = self._clock()

@@ -14,7 +14,9 @@ from msgspec import structs
 
 from agents.mission import Mission
 from agents.records import (
+    Advised,
     AnyRecord,
+    Carried,
     Connectivity,
     Decision,
     Estimate,
@@ -28,6 +30,7 @@ from agents.records import (
 from agents.situation.situation_words import describe_chain
 from launcher.console.reel import MOMENT_S, Instant, Reel
 from protocol.messages import (
+    Advice,
     AnyBody,
     Authority,
     ChainLink,
@@ -44,6 +47,9 @@ from protocol.messages import (
 
 PRESENT_S: Final = 2.0
 """A peer that has recorded nothing for so long was down."""
+
+UNTIL_NEXT_S: Final = 86400.0
+"""Only changes of the advice are recorded, so each stays valid for the longest mission."""
 
 DEADLY: Final = ("kill", "crash")
 """Mishaps that end a process."""
@@ -70,6 +76,8 @@ def make_reel(records: Iterable[tuple[float, str, AnyRecord]], mission: Mission)
             if isinstance(record, Track):
                 tracks[peer] = record
                 continue
+            if isinstance(record, Carried):
+                reel.add_text(time_s, record, at_base=peer == mission.base_station.name)
             if isinstance(record, Mishap) and record.kind in DEADLY and not record.over:
                 for name in record.who:
                     seen_s.pop(name, None)
@@ -98,6 +106,7 @@ class _Remade:
         self._base, self._agent = mission.base_station.name, mission.tracked_agent.name
         self._complete = complete
         self._order: DeploymentOrder | None = None
+        self._advice: Advice | None = None
         self._leader: str | None = None
         self._epoch = 0
         self._holds: tuple[bool | None, float] = (None, 0.0)
@@ -108,6 +117,12 @@ class _Remade:
         match record:
             case Told(body=body):
                 yield peer, body
+            case Advised():
+                epoch = 0 if record.is_own else self._epoch
+                self._advice = Advice(epoch=epoch, what=record.what, valid_for_s=UNTIL_NEXT_S, text=record.text)
+                yield peer, self._advice
+            case Mishap(over=False) if record.kind in DEADLY and self._agent in record.who and self._advice is not None:
+                yield self._agent, structs.replace(self._advice, valid_for_s=0.0)
             case Decision(deployment=order):
                 self._order = order
                 yield peer, order

@@ -7,8 +7,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Final
 
+from agents.records import Carried
+from launcher.console.conversation import MOST_LINES, SHOWN_CHANNELS, fold_acknowledgements
 from launcher.console.feed import Gathered, gather
-from launcher.console.frames import MessagesFrame
+from launcher.console.frames import MessagesFrame, TextLine
 from protocol.messages import Envelope, Point
 
 MOMENT_S: Final = 0.1
@@ -41,6 +43,7 @@ class Reel:
     moments: list[Instant] = field(default_factory=list)
     _latest: Gathered = field(default_factory=dict)
     _snaps: list[Gathered] = field(default_factory=list)
+    _texts: list[tuple[float, TextLine]] = field(default_factory=list)
 
     def add(self, moment: Instant) -> None:
         """Add the next moment."""
@@ -48,6 +51,20 @@ class Reel:
             self._snaps.append(dict(self._latest))
         self.moments.append(moment)
         gather(self._latest, moment.said, replies=False)
+
+    def add_text(self, time_s: float, arrived: Carried, *, at_base: bool) -> None:
+        """Add the next message that has arrived at an end of the chain; pages see it as the base station did."""
+        if arrived.channel in SHOWN_CHANNELS:
+            line = TextLine(
+                id=str(len(self._texts)), sender=arrived.sender, channel=arrived.channel, text=arrived.text,
+                at_s=time_s - arrived.took_s, state="received" if at_base else "delivered",
+            )  # fmt: skip
+            self._texts.append((time_s, line))
+
+    def texts(self, time_s: float) -> tuple[TextLine, ...]:
+        """The latest texts that have arrived until a time."""
+        count = bisect_right(self._texts, time_s, key=lambda entry: entry[0])
+        return fold_acknowledgements(line for _, line in self._texts[max(count - MOST_LINES, 0) : count])
 
     @property
     def ends_s(self) -> float:

@@ -1,6 +1,6 @@
 """Gives out the page, and forwards between pages and a source. It has a thread of its own for the source.
 
-A page that does not keep up misses messages, and nobody waits for it.
+A page that does not keep up misses messages and voice, and nobody waits for it. Voice is passed on as it comes.
 """
 
 from __future__ import annotations
@@ -8,14 +8,16 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
+import math
 import socket
 import ssl
 from collections import deque
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from http import HTTPStatus
 from pathlib import Path
-from typing import Final, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Final, TypeAlias, TypeVar
 
 import msgspec
 from websockets.asyncio.server import ServerConnection, serve
@@ -24,14 +26,31 @@ from websockets.exceptions import ConnectionClosed
 from websockets.http11 import Request, Response
 
 from launcher.console.door import Door
-from launcher.console.frames import AnswerFrame, Ask, ConsoleFrame, EndedFrame, MessagesFrame, Play
+from launcher.console.frames import (
+    Acknowledge,
+    AnswerFrame,
+    Ask,
+    CapacityFrame,
+    ConsoleFrame,
+    EndedFrame,
+    MessagesFrame,
+    Play,
+    TextsFrame,
+    Write,
+)
 from launcher.console.source import Source
+
+if TYPE_CHECKING:
+    from launcher.console.talk import Talk
 
 LOOK_S: Final = 0.1
 """Time between two looks at the source."""
 
 MOST_WAITING: Final = 20
-"""So many messages frames wait for a page. Then the oldest is dropped."""
+"""So many messages frames, and so many packets of voice, wait for a page. Then the oldest is dropped."""
+
+_MOST_ALIKE: Final[dict[type, int]] = {MessagesFrame: MOST_WAITING, TextsFrame: 1, CapacityFrame: 1}
+"""The kinds of frames that a slow page may miss, because later ones replace them."""
 
 MOST_BYTES: Final = 1 << 16
 """Longest text from a page."""
@@ -69,15 +88,21 @@ class OpenPage:
         """Whether it knows what it must know to begin with."""
         self._connection = connection
         self._waiting: deque[tuple[ConsoleFrame, bytes]] = deque()
+        self._voice: deque[bytes] = deque(maxlen=MOST_WAITING)
         self._filled = asyncio.Event()
 
     def put(self, frames: Texts) -> None:
         """Send frames as soon as the page has taken those before."""
         for frame in frames:
-            skippable = [entry for entry in self._waiting if isinstance(entry[0], MessagesFrame)]
-            if isinstance(frame[0], MessagesFrame) and len(skippable) >= MOST_WAITING:
-                self._waiting.remove(skippable[0])
+            alike = [entry for entry in self._waiting if type(entry[0]) is type(frame[0])]
+            if len(alike) >= _MOST_ALIKE.get(type(frame[0]), math.inf):
+                self._waiting.remove(alike[0])
             self._waiting.append(frame)
+        self._filled.set()
+
+    def play(self, packet: bytes) -> None:
+        """Send a packet of voice before all frames that wait."""
+        self._voice.append(packet)
         self._filled.set()
 
     async def send(self) -> None:
@@ -85,8 +110,11 @@ class OpenPage:
         while True:
             await self._filled.wait()
             self._filled.clear()
-            while self._waiting:
-                await self._connection.send(self._waiting.popleft()[1], text=True)
+            while self._voice or self._waiting:
+                if self._voice:
+                    await self._connection.send(self._voice.popleft())
+                else:
+                    await self._connection.send(self._waiting.popleft()[1], text=True)
 
 
 class ConsoleServer:
@@ -96,10 +124,22 @@ class ConsoleServer:
         source: is shown.
         door: where the server listens.
         protection: encrypts what is said; None: nobody else can listen.
+        talk: joins the pages to an end of the chain; None: they cannot talk.
+        folders: hold the page's files. The first folder that has a file counts.
     """
 
-    def __init__(self, source: Source, door: Door, protection: ssl.SSLContext | None = None) -> None:
+    def __init__(
+        self,
+        source: Source,
+        door: Door,
+        protection: ssl.SSLContext | None = None,
+        *,
+        talk: Talk | None = None,
+        folders: Sequence[Path] = (PAGE,),
+    ) -> None:
         self._source, self._door, self._protection = source, door, protection
+        self._talk, self._folders = talk, folders
+        self._shown: tuple[Source | Talk, ...] = (source,) if talk is None else (source, talk)
         self._worker = ThreadPoolExecutor(1, "console source")
         self._pages: list[OpenPage] = []
 
@@ -108,6 +148,8 @@ class ConsoleServer:
         quiet = logging.getLogger("sightline.console")
         quiet.addHandler(logging.NullHandler())
         quiet.propagate = False
+        if self._talk is not None:
+            self._talk.play = partial(self._hear_voice, asyncio.get_running_loop())
         try:
             async with serve(
                 self._accompany, sock=listener, process_request=self._answer, compression=None, max_size=MOST_BYTES,
@@ -130,16 +172,28 @@ class ConsoleServer:
 
     async def _look(self) -> None:
         """Tell all pages what is new, and new pages all that they must know."""
-        news = await self._with_source(lambda: _written(self._source.look()))
+        news = await self._with_source(lambda: _written([frame for one in self._shown for frame in one.look()]))
         newcomers = [page for page in self._pages if not page.greeted]
         for page in self._pages:
             if page.greeted:
                 page.put(news)
         if newcomers:
-            greeting = await self._with_source(lambda: _written(self._source.greeting()))
+            greeting = await self._with_source(
+                lambda: _written([frame for one in self._shown for frame in one.greeting()])
+            )
             for page in newcomers:
                 page.put(greeting)
                 page.greeted = True
+
+    def _hear_voice(self, loop: asyncio.AbstractEventLoop, packet: bytes) -> None:
+        """Pass a packet on to all pages. Any thread."""
+
+        def play() -> None:
+            for page in self._pages:
+                page.play(packet)
+
+        with contextlib.suppress(RuntimeError):  # the loop has ended
+            loop.call_soon_threadsafe(play)
 
     def _answer(self, connection: ServerConnection, request: Request) -> Response | None:
         """Answer a request for a file; None lets a page connect."""
@@ -148,9 +202,9 @@ class ConsoleServer:
             return connection.respond(HTTPStatus.FORBIDDEN, "Open the address that sightline has printed.\n")
         if name == FEED:
             return None
-        file = (PAGE / (name or "index.html")).resolve()
-        kind = TYPES.get(file.suffix)
-        if kind is None or not file.is_relative_to(PAGE) or not file.is_file():
+        places = (((folder / (name or "index.html")).resolve(), folder) for folder in self._folders)
+        file = next((place for place, folder in places if place.is_relative_to(folder) and place.is_file()), None)
+        if file is None or (kind := TYPES.get(file.suffix)) is None:
             return connection.respond(HTTPStatus.NOT_FOUND, "There is no such file.\n")
         content = file.read_bytes()
         headers = Headers(SAFE | {"Content-Type": f"{kind}; charset=utf-8", "Content-Length": str(len(content))})
@@ -162,15 +216,18 @@ class ConsoleServer:
         sending = asyncio.create_task(page.send())
         self._pages.append(page)
         try:
-            async for text in connection:
-                await self._take(page, text)
+            async for message in connection:
+                if isinstance(message, str):
+                    await self._take(page, message)
+                elif self._talk is not None:
+                    self._talk.speak(page, message)
         except ConnectionClosed:
             pass
         finally:
             sending.cancel()
             self._pages.remove(page)
 
-    async def _take(self, page: OpenPage, text: str | bytes) -> None:
+    async def _take(self, page: OpenPage, text: str) -> None:
         """Pass on what a page asks."""
         loop = asyncio.get_running_loop()
 
@@ -178,21 +235,26 @@ class ConsoleServer:
             loop.call_soon_threadsafe(page.put, _written([answer]))
 
         try:
-            wish = msgspec.json.decode(text, type=Ask | Play)
+            wish = msgspec.json.decode(text, type=Ask | Play | Write | Acknowledge)
         except msgspec.DecodeError as problem:
             reply(AnswerFrame(id=_number(text), accepted=False, text=f"invalid request: {problem}"))
             return
         if isinstance(wish, Play):
             await self._with_source(lambda: self._source.play(wish))
-        else:
+        elif isinstance(wish, Ask):
             await self._with_source(lambda: self._source.ask(wish, reply))
+        elif self._talk is None:
+            reply(AnswerFrame(id=wish.id, accepted=False, text="this page is not linked to a running chain"))
+        else:
+            self._talk.write(wish)
+            page.put(_written([*self._talk.greeting(), AnswerFrame(id=wish.id, accepted=True, text="")]))
 
 
 class _Numbered(msgspec.Struct):
     id: int = 0
 
 
-def _number(text: str | bytes) -> int:
+def _number(text: str) -> int:
     """Number of a malformed ask, so that the page knows which one was refused."""
     try:
         return msgspec.json.decode(text, type=_Numbered).id

@@ -6,11 +6,16 @@ import asyncio
 import signal
 import socket
 import ssl
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING
 
 from launcher.console.door import Door
-from launcher.console.server import ConsoleServer
+from launcher.console.server import PAGE, ConsoleServer
 from launcher.console.source import Source
+
+if TYPE_CHECKING:
+    from launcher.console.talk import Talk
 
 
 def serve_until_told(
@@ -21,6 +26,8 @@ def serve_until_told(
     protection: ssl.SSLContext | None = None,
     enough: Callable[[], bool] = lambda: False,
     farewell: str = "",
+    talk: Talk | None = None,
+    folders: Sequence[Path] = (PAGE,),
 ) -> None:
     """Show a source until a signal ends this process.
 
@@ -31,6 +38,8 @@ def serve_until_told(
         protection: encrypts what is said.
         enough: ends it, too; asked once a second.
         farewell: tells the pages why it ended; empty: they try to connect again.
+        talk: joins the pages to an end of the chain.
+        folders: hold the page's files.
     """
 
     async def run() -> None:
@@ -44,7 +53,7 @@ def serve_until_told(
             ended.set()
 
         watching = asyncio.create_task(watch())
-        await ConsoleServer(source, door, protection).run(listener, ended, farewell)
+        await ConsoleServer(source, door, protection, talk=talk, folders=folders).run(listener, ended, farewell)
         watching.cancel()
 
     asyncio.run(run())

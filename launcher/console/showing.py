@@ -2,18 +2,29 @@
 
 from __future__ import annotations
 
+import ssl
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from launcher.console.browser import open_browser
-from launcher.console.door import LOOPBACK, open_door
+from launcher.console.door import LOOPBACK, Door, open_door
 from launcher.console.serving import serve_until_told
 from launcher.console.source import Source
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import tell
 
+if TYPE_CHECKING:
+    from launcher.console.talk import Talk
+
 
 def show(
-    source: Source, *, host: str = LOOPBACK, port: int | None = None, note: Path | None = None, browser: bool = True
+    source: Source,
+    *,
+    host: str = LOOPBACK,
+    port: int | None = None,
+    note: Path | None = None,
+    browser: bool = True,
+    talk: Talk | None = None,
 ) -> None:
     """Print the address of a page that shows a source, and serve it until Ctrl-C.
 
@@ -23,6 +34,7 @@ def show(
         port: to listen on; None: a free one.
         note: file that keeps the address (:func:`~launcher.console.door.open_door`).
         browser: whether to open the page where there is a display.
+        talk: joins the page to the base station.
 
     Raises:
         ScenarioFault: the port is taken, or the address is none of this machine.
@@ -32,12 +44,28 @@ def show(
     except ScenarioFault:
         source.close()
         raise
-    protection = None
-    if door.exposed:
-        from protocol.credentials.web_certificate import protect_page  # its library takes a while to load
-
-        protection, fingerprint = protect_page(door.host)
-        tell(f"Browsers warn about the console's certificate. Continue if its fingerprint (SHA-256) is {fingerprint}")
+    protection, fingerprint = protect(door)
+    tell_fingerprint(fingerprint)
     with listener:
         open_browser(door.address, wanted=browser)
-        serve_until_told(source, door, listener, protection=protection)
+        serve_until_told(source, door, listener, protection=protection, talk=talk)
+
+
+def protect(door: Door, keep: Path | None = None) -> tuple[ssl.SSLContext | None, str]:
+    """What encrypts a door that other machines can reach, and its fingerprint; None and an empty text on loopback.
+
+    Args:
+        door: where the server listens.
+        keep: as for :func:`~protocol.credentials.web_certificate.protect_page`.
+    """
+    if not door.exposed:
+        return None, ""
+    from protocol.credentials.web_certificate import protect_page  # its library takes a while to load
+
+    return protect_page(door.host, keep)
+
+
+def tell_fingerprint(fingerprint: str) -> None:
+    """Print how to recognise the page's certificate, if it has one."""
+    if fingerprint:
+        tell(f"Browsers warn about the page's certificate. Continue if its fingerprint (SHA-256) is {fingerprint}")

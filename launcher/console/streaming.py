@@ -42,7 +42,7 @@ def stream(folder: RunFolder, port: int, is_enough: Callable[[], bool]) -> None:
     feed, records, inbox = Feed([entry.name for entry in mission.roster]), LiveRecords(mission), Inbox[None]()
     bus = ZenohBus.open(
         mission.team, "live_viewer" if not mission.keys else LAUNCHER, None, mission.endpoints, inbox.put,
-        operator=True, kinds=KINDS - {"map"}, identity=identity_of(mission, LAUNCHER, clock.unix_s),
+        operator=True, kinds=KINDS - {"map", "advice"}, identity=identity_of(mission, LAUNCHER, clock.unix_s),
     )  # fmt: skip
     try:
         while not is_enough():

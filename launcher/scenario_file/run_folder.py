@@ -14,6 +14,7 @@
 ``links``          what the links lose on purpose (:mod:`protocol.buses.link_faults`)
 ``control``        socket for ``sightline fault``, while the run lasts
 ``console``        address of the console, if one was asked for (:mod:`launcher.console`)
+``device/``        address and certificate of the person's page (:mod:`launcher.device`)
 ``run.rrd``        the recordings in one file
 ``metrics.json``   the shares and counts
 ``report.html``    one page with the figures and pictures of the run
@@ -76,6 +77,11 @@ class RunFolder:
     def console(self) -> Path:
         """Address of the operator's screen. Whoever reads it may give orders."""
         return self.path / "console"
+
+    @property
+    def device(self) -> Path:
+        """Folder with the address and the certificate of the person's page. Its reader may speak as the person."""
+        return self.path / "device"
 
     def owns(self, recording: Path) -> bool:
         """Whether this is the folder of a run, and the file its merged recording."""

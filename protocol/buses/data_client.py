@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from contextlib import suppress
+from functools import partial
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
 import msgspec
@@ -35,21 +36,28 @@ class DataClient:
         deliver: is called from a thread of the client with each message from the other end, each receipt of the peer,
             and its capacity once a second.
         identity: signs the messages, and gives them its name as their sender; None: they bear the peer's name.
+        channels: those whose messages and receipts it receives; ``*`` stands for all.
 
     Raises:
         BusUnavailable: the endpoint is malformed.
     """
 
     def __init__(
-        self, team: str, peer: str, endpoint: str, deliver: Callable[[Tidings], None], identity: Identity | None = None
+        self,
+        team: str,
+        peer: str,
+        endpoint: str,
+        deliver: Callable[[Tidings], None],
+        identity: Identity | None = None,
+        channels: Collection[str] = ("*",),
     ) -> None:
         self.sender = peer if identity is None else identity.name
         self._team, self._peer, self._identity = team, peer, identity
         self._session = open_session(None, [endpoint], identity)
         for expression, read in (
-            (keys.data_key(team, "*", "*"), _read_datum),
-            (keys.receipt_key(team, "*", "*"), lambda sample: _read_json(sample, Receipt)),
-            (keys.capacity_key(team, peer), lambda sample: _read_json(sample, Capacity)),
+            *((keys.data_key(team, "*", channel), _read_datum) for channel in channels),
+            *((keys.receipt_key(team, "*", channel), partial(_read_json, Receipt)) for channel in channels),
+            (keys.capacity_key(team, peer), partial(_read_json, Capacity)),
         ):
             ring: Any = zenoh.handlers.RingChannel(1024)
             subscriber = self._session.declare_subscriber(expression, ring, allowed_origin=zenoh.Locality.REMOTE)
@@ -85,7 +93,7 @@ def _read_datum(sample: Any) -> Datum | None:
     return None if named is None else Datum(*named, sample.payload.to_bytes(), str(sample.encoding))
 
 
-def _read_json(sample: Any, form: type[Receipt | Capacity]) -> Receipt | Capacity | None:
+def _read_json(form: type[Receipt | Capacity], sample: Any) -> Receipt | Capacity | None:
     try:
         return msgspec.json.decode(sample.payload.to_bytes(), type=form)
     except msgspec.DecodeError:

@@ -6,8 +6,10 @@ opens the page compares the fingerprint.
 
 from __future__ import annotations
 
+import os
 import ssl
 import tempfile
+from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from ipaddress import ip_address
 from pathlib import Path
@@ -23,10 +25,36 @@ from protocol.credentials.certificates import CLOCKS_APART
 VALID = timedelta(days=30)
 
 
-def protect_page(address: str) -> tuple[ssl.SSLContext, str]:
-    """Settings of a server that listens on an IP address, and the SHA-256 fingerprint of its new certificate."""
+def protect_page(address: str, keep: Path | None = None) -> tuple[ssl.SSLContext, str]:
+    """Settings of a server that listens on an IP address, and the SHA-256 fingerprint of its certificate.
+
+    Args:
+        address: of the server.
+        keep: file that keeps certificate and key for the next server at this address; None: both are new.
+
+    Raises:
+        OSError: that file cannot be written.
+    """
+    if keep is None:
+        with tempfile.TemporaryDirectory(prefix="sightline-") as folder:
+            return protect_page(address, Path(folder) / "page.pem")
+    with suppress(OSError, ValueError):  # missing or damaged
+        return _load(keep)
+    with os.fdopen(os.open(keep, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as file:
+        file.write(_make(address))
+    return _load(keep)
+
+
+def _load(file: Path) -> tuple[ssl.SSLContext, str]:
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(file)
+    return context, x509.load_pem_x509_certificate(file.read_bytes()).fingerprint(hashes.SHA256()).hex(":").upper()
+
+
+def _make(address: str) -> bytes:
+    """A new key and its certificate, as PEM."""
     key = ec.generate_private_key(ec.SECP256R1())
-    name, now = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "sightline console")]), datetime.now(UTC)
+    name, now = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "sightline")]), datetime.now(UTC)
     certificate = (
         x509.CertificateBuilder()
         .subject_name(name)
@@ -38,10 +66,4 @@ def protect_page(address: str) -> tuple[ssl.SSLContext, str]:
         .add_extension(x509.SubjectAlternativeName([x509.IPAddress(ip_address(address))]), critical=False)
         .sign(key, hashes.SHA256())
     )
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    with tempfile.TemporaryDirectory(prefix="sightline-") as folder:  # only its owner can enter
-        file = Path(folder) / "page.pem"
-        key_pem = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
-        file.write_bytes(key_pem + certificate.public_bytes(Encoding.PEM))
-        context.load_cert_chain(file)
-    return context, certificate.fingerprint(hashes.SHA256()).hex(":").upper()
+    return key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()) + certificate.public_bytes(Encoding.PEM)

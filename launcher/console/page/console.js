@@ -5,20 +5,24 @@ import { askFirst } from "./confirmation.js";
 import { Feed } from "./feed.js";
 import { History } from "./history.js";
 import { listen } from "./keys.js";
+import { showCapacity, showLinks } from "./links.js";
+import { part } from "./lists.js";
 import { Chart } from "./map/chart.js";
 import { personOf } from "./map/scene.js";
+import { MaydayBanner } from "./mayday.js";
 import { Menu } from "./menu.js";
 import { note } from "./notes.js";
 import { showAlarms, showFacts, showInstructions, showPeers } from "./panel.js";
 import { setPlaying, showPlayer } from "./player.js";
 import { showRoute } from "./route.js";
 import { Strip } from "./strip.js";
+import { Talk } from "./talk/talk.js";
 import { Team } from "./team.js";
 import { judge, judgeUnheard } from "./verdict.js";
 import { clock, lasting } from "./words.js";
 
 /** @import {Choice} from "./choices.js" */
-/** @import {Askable, Frame, Mission, MissionFrame, Moment, Peer, Playing, Point, Source} from "./types.js" */
+/** @import {Askable, Frame, Mission, MissionFrame, Moment, Peer, Playing, Point, Source, TextLine} from "./types.js" */
 
 /** Time between two looks at words and lists; the map is quicker. */
 const WORDS_MS = 250;
@@ -30,14 +34,17 @@ const PERSON_TRAIL_S = 45;
 const ROBOT_TRAIL_S = 12;
 const STRIP_S = 300;
 
-/** @param {string} id */
-const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+/** @param {TextLine} line */
+const sender = (line) => (line.sender === "agent" ? "the person" : line.sender);
 
 export class OperatorConsole {
   feed = new Feed(
     (frame) => this.take(frame),
     (connected) => this.setConnected(connected),
+    (packet) => this.talk.speaker.play(packet),
   );
+  talk = new Talk(this.feed, { near: "the base station", far: "the person’s device", sender });
+  mayday = new MaydayBanner(this.talk, sender);
   menu = new Menu(part("menu"), (choice) => this.choose(choice));
   chart = new Chart(part("map"), (place, peer, at) => this.tap(place, peer, at));
   strip = new Strip(/** @type {HTMLCanvasElement} */ (part("strip")), (time_s) => this.lookAt(time_s));
@@ -89,12 +96,17 @@ export class OperatorConsole {
   /** @param {boolean} connected */
   setConnected(connected) {
     this.connected = connected;
+    if (connected) this.talk.resend();
     this.write();
   }
 
   /** @param {Frame} frame */
   take(frame) {
     if (frame.kind === "mission") return this.start(frame);
+    if (frame.kind === "texts" || frame.kind === "capacity") {
+      this.talk.take(frame);
+      return this.write(); // the timers of a hidden page are slow, and a mayday must not wait for them
+    }
     if (frame.kind === "map") return this.chart.setMap(frame.map);
     if (frame.kind === "playing") {
       this.playing = frame;
@@ -129,6 +141,7 @@ export class OperatorConsole {
       this.history = new History();
       this.latest = null;
     }
+    if (!this.latest || source !== "live") this.talk.reset();
     [this.mission, this.source, this.may, this.playing] = [mission, source, orders, null];
     [this.team, this.past, this.ended] = [new Team(mission), null, ""];
     this.chart.radius_m = mission.robot_radius_m;
@@ -151,8 +164,10 @@ export class OperatorConsole {
   /** Bring words and lists up to date. */
   write() {
     const { standing, title, detail, remedy = "" } = this.verdict();
-    document.title = `${title} · ${this.mission?.team ?? "Sightline"}`; // is seen while another page is in front
+    const headline = this.mayday.show() ? "MAYDAY" : title;
+    document.title = `${headline} · ${this.mission?.team ?? "Sightline"}`; // is seen while another page is in front
     if (document.hidden) return;
+    this.writeTalk();
     document.body.dataset.standing = standing;
     part("title").textContent = title;
     part("detail").textContent = detail;
@@ -176,6 +191,7 @@ export class OperatorConsole {
     /** @type {HTMLButtonElement} */ (part("go-on")).disabled = given.every((order) => order.robot !== null);
     showFacts(part("facts"), shown, this.ledFor(shown));
     showAlarms(part("alarms"), shown);
+    showLinks(part("links"), shown);
     showInstructions(part("standing"), shown.chain?.instructions ?? [], (robot) => {
       this.choose({
         ...GO_ON,
@@ -191,6 +207,15 @@ export class OperatorConsole {
       ? { from_s: 0, to_s: playing.duration_s }
       : { from_s: Math.max(this.history.span?.from_s ?? 0, latest.time_s - STRIP_S), to_s: latest.time_s };
     this.strip.draw(this.history, span, shown.time_s, this.chart.colours);
+  }
+
+  /** Simulations and recordings have messages to read, and no way to answer. */
+  writeTalk() {
+    const { talk } = this;
+    part("talk").hidden = !talk.chain && !talk.lines.length;
+    part("answering").hidden = !talk.chain;
+    talk.show();
+    showCapacity(talk);
   }
 
   verdict() {

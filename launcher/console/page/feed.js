@@ -6,6 +6,12 @@
 const AGAIN_MS = 500;
 const PATIENT_MS = 5000;
 
+/** A try that takes longer is given up: the system's own repetitions become ever rarer. */
+const CONNECTS_MS = 10000;
+
+/** Voice is dropped while so much waits to be sent: about 0.4 s of it. */
+const WAITING_BYTES = 1000;
+
 export class Feed {
   /** @type {WebSocket | null} */
   #socket = null;
@@ -17,10 +23,16 @@ export class Feed {
   /**
    * @param {(frame: Frame) => void} take is called with each frame but answers
    * @param {(connected: boolean) => void} changed is called when the connection comes or goes
+   * @param {(packet: ArrayBuffer) => void} hear is called with each packet of voice
    */
-  constructor(take, changed) {
+  constructor(take, changed, hear) {
+    this.hear = hear;
     this.take = take;
     this.changed = changed;
+  }
+
+  get isOpen() {
+    return this.#socket?.readyState === WebSocket.OPEN;
   }
 
   connect() {
@@ -32,16 +44,22 @@ export class Feed {
       this.#again_ms = AGAIN_MS;
       this.changed(true);
     };
-    socket.onmessage = (event) => this.#hear(JSON.parse(event.data));
-    socket.onclose = () => {
-      this.#socket = null;
-      for (const id of [...this.#open.keys()]) {
-        this.#answer({ kind: "answer", id, accepted: false, text: "the connection broke before an answer came" });
-      }
-      this.changed(false);
-      setTimeout(() => this.connect(), this.#again_ms);
-      this.#again_ms = Math.min(PATIENT_MS, 1.5 * this.#again_ms);
-    };
+    socket.binaryType = "arraybuffer";
+    socket.onmessage = ({ data }) => (typeof data === "string" ? this.#read(JSON.parse(data)) : this.hear(data));
+    socket.onclose = () => this.hangUp();
+    setTimeout(() => socket === this.#socket && !this.isOpen && this.hangUp(), CONNECTS_MS);
+  }
+
+  /** Give the connection up without waiting for the other side, and make a new one. */
+  hangUp() {
+    const socket = this.#socket;
+    if (!socket) return;
+    this.#socket = socket.onmessage = socket.onclose = null;
+    socket.close();
+    for (const id of [...this.#open.keys()]) this.#giveUp(id, "the connection broke before an answer came");
+    this.changed(false);
+    setTimeout(() => this.connect(), this.#again_ms);
+    this.#again_ms = Math.min(PATIENT_MS, 1.5 * this.#again_ms);
   }
 
   /**
@@ -50,13 +68,25 @@ export class Feed {
    * @returns {Promise<Answer>}
    */
   ask(wish) {
+    return this.request({ kind: "ask", ...wish });
+  }
+
+  /**
+   * Send something that the server answers.
+   * @param {object} message
+   * @returns {Promise<Answer>}
+   */
+  request(message) {
     const id = ++this.#asked;
     return new Promise((resolve) => {
       this.#open.set(id, resolve);
-      if (!this.#send({ kind: "ask", id, ...wish })) {
-        this.#answer({ kind: "answer", id, accepted: false, text: "there is no connection to the console" });
-      }
+      if (!this.#send({ ...message, id })) this.#giveUp(id, "there is no connection to the console");
     });
+  }
+
+  /** @param {ArrayBuffer} packet of voice */
+  speak(packet) {
+    if (this.#socket && this.isOpen && this.#socket.bufferedAmount < WAITING_BYTES) this.#socket.send(packet);
   }
 
   /** @param {Play} how to go on with a simulation or recording */
@@ -72,9 +102,14 @@ export class Feed {
   }
 
   /** @param {Frame} frame */
-  #hear(frame) {
+  #read(frame) {
     if (frame.kind === "answer") this.#answer(frame);
     else this.take(frame);
+  }
+
+  /** @param {number} id @param {string} text */
+  #giveUp(id, text) {
+    this.#answer({ kind: "answer", id, accepted: false, text, unanswered: true });
   }
 
   /** @param {Answer} answer */

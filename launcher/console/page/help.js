@@ -27,7 +27,7 @@ const SIGNS = [
     "robot without contact, or not localised",
     (context, colours) => drawRobot(context, [32, 16], { ...robot, there: false, mode: null }, colours),
   ],
-  ["link with line of sight", (context, colours) => drawLink(context, [8, 16], [56, 16], "sees", colours)],
+  ["link that holds", (context, colours) => drawLink(context, [8, 16], [56, 16], "sees", colours)],
   [
     "changing link; other links keep contact",
     (context, colours) => drawLink(context, [8, 16], [56, 16], "changing", colours),

@@ -59,7 +59,7 @@ export function listen(page) {
     const covered = document.querySelector("dialog[open]") || page.menu.isOpen;
     if (event.ctrlKey || event.metaKey || event.altKey || covered) return;
     const focus = /** @type {HTMLElement} */ (document.activeElement ?? document.body);
-    const own = focus.matches("select") || (focus.matches("button") && [" ", "Enter"].includes(event.key));
+    const own = focus.matches("select, input") || (focus.matches("button") && [" ", "Enter"].includes(event.key));
     const name = event.key.length === 1 ? event.key.toLowerCase() : event.key;
     const entry = own ? null : keys.find((one) => one.keys.includes(name));
     if (!entry) return;

@@ -1,45 +1,11 @@
 /** The lists beside the map. */
 
+import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
 import { subject } from "./verdict.js";
-import { instruction, lasting, MODES, sentence, shortened, within } from "./words.js";
+import { ADVICE, instruction, lasting, MODES, sentence, shortened, within } from "./words.js";
 
 /** @import {Alarm, Instruction, Moment, Peer} from "./types.js" */
-
-/**
- * Bring a list up to date, and leave alone what stays: whoever reads or touches it is not disturbed.
- * @template Item
- * @param {HTMLElement} list
- * @param {Item[]} items
- * @param {(item: Item) => string} key
- * @param {(entry: HTMLElement, item: Item) => void} write
- */
-function keep(list, items, key, write) {
-  const old = new Map([...list.children].map((entry) => [/** @type {HTMLElement} */ (entry).dataset.key, entry]));
-  const entries = items.map((item) => {
-    const entry = /** @type {HTMLElement} */ (old.get(key(item)) ?? document.createElement("li"));
-    entry.dataset.key = key(item);
-    write(entry, item);
-    return entry;
-  });
-  if (entries.length !== list.children.length || entries.some((entry, i) => entry !== list.children[i])) {
-    list.replaceChildren(...entries);
-  }
-}
-
-/**
- * Write texts into the parts of an entry, which is made the first time.
- * @param {HTMLElement} entry
- * @param {[keyof HTMLElementTagNameMap, string][]} parts
- */
-function fill(entry, parts) {
-  if (entry.children.length !== parts.length) {
-    entry.replaceChildren(...parts.map(([tag]) => document.createElement(tag)));
-  }
-  parts.forEach(([, text], i) => {
-    if (entry.children[i].textContent !== text) entry.children[i].textContent = text;
-  });
-}
 
 /**
  * Let a long name go on in the next line after `_`.
@@ -50,11 +16,26 @@ function breakable(name) {
 }
 
 /**
+ * @param {Moment["advice"]} advice
+ * @returns {[string, string]} the advice, and whether the person is known to have it
+ */
+function describeAdvice(advice) {
+  if (!advice) return ["none", "nobody reports any"];
+  const { what, for_s, text } = advice.body;
+  const title = ADVICE[what];
+  const more = for_s === null ? text.replace(`${title}.`, "").trim() : `For about ${Math.max(1, Math.round(for_s))} s.`;
+  return [
+    title,
+    advice.onDevice ? more || "on the person’s device" : `${more} Sent by the leader; not confirmed.`.trim(),
+  ];
+}
+
+/**
  * @param {HTMLElement} list
  * @param {Moment} moment
  * @param {number} led_s for how long the present leader has led
  */
-export function showFacts(list, { chain, estimate, within_m, peers, relays }, led_s) {
+export function showFacts(list, { chain, estimate, within_m, peers, relays, advice }, led_s) {
   const robots = [...peers.values()].filter((peer) => peer.role === "robot");
   const there = robots.filter(isThere);
   const used = there.filter((robot) => relays.has(robot.name)).length;
@@ -68,6 +49,7 @@ export function showFacts(list, { chain, estimate, within_m, peers, relays }, le
   /** @type {[string, string, string][]} */
   const facts = [
     ["The person’s position", size, heard],
+    ["Advice to the person", ...describeAdvice(advice)],
     ["Leader", breakable(leader ?? "none"), led],
     ["Robots", `${there.length} of ${robots.length} available`, roles],
   ];
@@ -104,7 +86,7 @@ export function showAlarms(list, { alarms, over, chain, peers }) {
     ({ alarm, kind }) => `${kind} ${alarm ? subject(alarm) : ""}`,
     (entry, { alarm, kind }) => {
       entry.className = kind;
-      if (!alarm) fill(entry, [["span", well ? "Nothing is wrong." : "No alarm yet."]]);
+      if (!alarm) fill(entry, [["span", well ? "The team has no alarm." : "No alarm yet."]]);
       else if (kind)
         fill(entry, [
           ["strong", sentence(alarm.text)],

@@ -1,10 +1,10 @@
 /** The chain in the page's head, as on a line's sign: base station, robots, person. */
 
+import { linkHolds, linkKind } from "./links.js";
 import { shortened } from "./words.js";
 
+/** @import {LinkKind} from "./links.js" */
 /** @import {Moment} from "./types.js" */
-
-/** @typedef {"sees" | "gap" | "changing" | "unsure"} LinkKind */
 
 /**
  * Stops from the base station on, each with the link that leads to it.
@@ -15,16 +15,15 @@ export function stops({ chain, peers }) {
   const base = [...peers.values()].find((peer) => peer.role === "base_station")?.name;
   const person = [...peers.values()].find((peer) => peer.role === "tracked_agent")?.name;
   if (!chain || !base || !person) return [];
-  const blind = chain.holds ? "changing" : "gap";
-  const kind = (/** @type {boolean | null} */ sees) => (sees === null ? "unsure" : sees ? "sees" : blind);
   /** @type {ReturnType<typeof stops>} */
   const found = [{ name: base, role: "base", link: null }];
-  for (const { ends, sees } of chain.links) {
+  for (const link of chain.links) {
+    const { ends } = link;
     const name = ends[0] === found[found.length - 1].name ? ends[1] : ends[0];
-    found.push({ name, role: name === person ? "person" : "robot", link: kind(sees) });
+    found.push({ name, role: name === person ? "person" : "robot", link: linkKind(linkHolds(link), chain) });
   }
   if (found[found.length - 1].name !== person) {
-    found.push({ name: person, role: "person", link: chain.links.length ? blind : kind(chain.holds) });
+    found.push({ name: person, role: "person", link: linkKind(chain.links.length ? false : chain.holds, chain) });
   }
   return found;
 }

@@ -2,7 +2,7 @@
 
 import { distance_m } from "./words.js";
 
-/** @import {Alarms, Chain, Deployment, Envelope, Estimate, Mission, MessagesFrame, Moment, Peer, Point} from "./types.js" */
+/** @import {Advice, Alarms, Chain, Deployment, Envelope, Estimate, Mission, MessagesFrame, Moment, Peer, Point} from "./types.js" */
 
 /** Somebody who speaks for the team with an earlier epoch counts only after such a silence. */
 const SILENCE_S = 2;
@@ -29,6 +29,8 @@ export class Team {
   #estimate = null;
   /** @type {{body: Alarms, time_s: number} | null} */
   #alarms = null;
+  /** @type {Map<boolean, {body: Advice, time_s: number}>} the latest of the person's peer (true), and of a leader */
+  #advice = new Map();
   /** @type {Deployment | null} */
   #deployment = null;
   /** @type {Point | null} */
@@ -60,7 +62,10 @@ export class Team {
 
   /** @param {MessagesFrame} frame */
   take(frame) {
-    if (frame.time_s < this.#time_s) this.#chain = this.#estimate = this.#alarms = this.#deployment = null; // wound back
+    if (frame.time_s < this.#time_s) {
+      this.#chain = this.#estimate = this.#alarms = this.#deployment = null; // wound back
+      this.#advice.clear();
+    }
     this.#time_s = frame.time_s;
     for (const envelope of frame.messages) this.#hear(envelope);
   }
@@ -85,7 +90,17 @@ export class Team {
       alarms: this.#alarms?.body.alarms ?? [],
       over: this.#alarms?.body.over ?? [],
       truth: this.#truth,
+      advice: this.#adviceInForce(),
     };
+  }
+
+  /** On several hosts the person's peer may be out of the console's reach. Then the leader's word is all there is. */
+  #adviceInForce() {
+    for (const onDevice of [true, false]) {
+      const said = this.#advice.get(onDevice);
+      if (said && this.#time_s < said.time_s + said.body.valid_for_s) return { body: said.body, onDevice };
+    }
+    return null;
   }
 
   /** The last word on where the person is, as old as it is by now. @returns {Estimate | null} */
@@ -126,6 +141,8 @@ export class Team {
       if (this.#speaks(body, this.#chain)) this.#chain = { body, time_s: this.#time_s };
     } else if (body.kind === "estimate") {
       if (this.#speaks(body, this.#estimate)) this.#estimate = { body, time_s: this.#time_s };
+    } else if (body.kind === "advice") {
+      this.#advice.set(peer.role === "tracked_agent", { body, time_s: this.#time_s });
     } else if (body.kind === "alarm") {
       if (this.#speaks(body, this.#alarms)) this.#alarms = { body, time_s: this.#time_s };
     }

@@ -69,9 +69,14 @@ export interface Estimate {
   age_s: number | null;
 }
 
+export type Evidence = "heard" | "ranged" | "driver" | "map";
+
 export interface ChainLink {
   ends: [string, string];
   sees: boolean | null;
+  holds: boolean | null;
+  rests_on: Evidence;
+  delivery: number | null;
   since_s: number;
 }
 
@@ -80,6 +85,7 @@ export interface Chain {
   epoch: number;
   leader: string | null;
   holds: boolean | null;
+  rests_on: "measurements" | "map";
   since_s: number;
   links: ChainLink[];
   instructions: Instruction[];
@@ -103,7 +109,17 @@ export interface Alarms {
   over: Alarm[];
 }
 
-export type Body = Heartbeat | State | Intent | Deployment | Estimate | Chain | Alarms;
+export interface Advice {
+  kind: "advice";
+  epoch: number;
+  what: "go" | "slow" | "wait" | "back";
+  for_s: number | null;
+  way: Point[];
+  valid_for_s: number;
+  text: string;
+}
+
+export type Body = Heartbeat | State | Intent | Deployment | Estimate | Chain | Alarms | Advice;
 
 export interface Envelope {
   sender: string;
@@ -139,9 +155,36 @@ export interface Answer {
   id: number;
   accepted: boolean;
   text: string;
+  /** Whether the page has made this answer up, because there is no connection. */
+  unanswered?: boolean;
 }
 
+export type TextState = "sending" | "waiting" | "delivered" | "refused" | "received";
+
+export interface TextLine {
+  id: string;
+  sender: string;
+  channel: string;
+  text: string;
+  /** Mission time; null: the server does not have the text yet. */
+  at_s: number | null;
+  state: TextState;
+  reason: string;
+  acknowledgement: TextState | null;
+}
+
+export interface CapacityFrame {
+  kind: "capacity";
+  capacity: { route: string[]; round_trip_s: number | null; at_least_bit_s: number } | null;
+  voice_refusal: string;
+}
+
+export type Sending =
+  { kind: "write"; channel: "text" | "mayday"; text: string } | { kind: "acknowledge"; at_s: number };
+
 export type Frame =
+  | CapacityFrame
+  | { kind: "texts"; lines: TextLine[] }
   | MissionFrame
   | MessagesFrame
   | Playing
@@ -195,6 +238,8 @@ export interface Moment {
   alarms: Alarm[];
   over: Alarm[];
   truth: Point | null;
+  /** The advice in force, and whether the person's own peer reports it; null: none is known. */
+  advice: { body: Advice; onDevice: boolean } | null;
 }
 
 export type Standing = "held" | "shaky" | "broken" | "unsure";

@@ -1,10 +1,14 @@
 /** Is the person safe? One sentence, and what it rests on. */
 
+import { linkHolds } from "./links.js";
 import { clock, lasting, sentence } from "./words.js";
 
-/** @import {Alarm, Chain, Moment, Peer, Standing} from "./types.js" */
+/** @import {Alarm, Chain, Evidence, Moment, Peer, Standing} from "./types.js" */
 
 /** @typedef {{standing: Standing, title: string, detail: string, remedy?: string}} Verdict */
+
+/** @type {Record<Evidence, string>} what a broken link lacks, as far as is known */
+const MISSING = { map: "No line of sight", heard: "No radio contact", driver: "No radio contact", ranged: "No ranges" };
 
 /**
  * @param {Moment | null} moment
@@ -30,9 +34,10 @@ export function judge(moment, steady_s) {
     const remedy = sentence(unheard.remedy);
     return { standing: "broken", title: "No signal from the person", detail: sentence(unheard.text), remedy };
   }
+  const basis = chain.rests_on === "map" ? ", by the map" : "";
   if (chain.holds) {
     const detail = `Linked to the base station ${over(moment, chain)}, without a break for ${since}.`;
-    return { standing: "held", title: "The person is in contact", detail };
+    return { standing: "held", title: `The person is in contact${basis}`, detail };
   }
   if (chain.holds === null) {
     return {
@@ -45,8 +50,8 @@ export function judge(moment, steady_s) {
   const detail = `${whereBroken(moment, chain)}, for ${since}.${held ? " An operator has ordered the robots to hold." : ""}`;
   const alarm = moment.alarms.find(({ cause }) => cause === "chain_broken");
   return alarm
-    ? { standing: "broken", title: "Contact is broken", detail, remedy: sentence(alarm.remedy) }
-    : { standing: "shaky", title: "Contact is interrupted", detail };
+    ? { standing: "broken", title: `Contact is broken${basis}`, detail, remedy: sentence(alarm.remedy) }
+    : { standing: "shaky", title: `Contact is interrupted${basis}`, detail };
 }
 
 /**
@@ -73,7 +78,7 @@ function counted(many, what) {
  * @param {Chain} chain
  */
 function over({ peers, routers }, { links }) {
-  const whole = links.every((link) => link.sees) && links.at(-1)?.ends.some((end) => isPerson(peers.get(end)));
+  const whole = links.every(linkHolds) && links.at(-1)?.ends.some((end) => isPerson(peers.get(end)));
   if (!whole) return "via other links than planned";
   const members = new Set(links.flatMap(({ ends }) => ends));
   const standing = [...members].filter((name) => routers.has(name)).length;
@@ -93,9 +98,10 @@ function isPerson(peer) {
 function whereBroken({ peers }, chain) {
   const base = [...peers.values()].find((peer) => peer.role === "base_station");
   if (base && !base.up) return "The base station is unreachable";
-  const gap = chain.links.find((link) => link.sees === false);
-  const ends = gap?.ends.map((end) => (isPerson(peers.get(end)) ? "the person" : end));
-  return ends ? `No line of sight between ${ends[0]} and ${ends[1]}` : "No robot has the person in sight";
+  const gap = chain.links.find((link) => linkHolds(link) === false);
+  if (!gap) return "No link reaches the person";
+  const ends = gap.ends.map((end) => (isPerson(peers.get(end)) ? "the person" : end));
+  return `${MISSING[gap.rests_on]} between ${ends[0]} and ${ends[1]}`;
 }
 
 /**

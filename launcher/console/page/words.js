@@ -1,6 +1,6 @@
 /** Numbers, places and names in words. */
 
-/** @import {Instruction, Mode, Point} from "./types.js" */
+/** @import {Advice, Instruction, Mode, Point} from "./types.js" */
 
 /** @type {Record<Mode, string>} */
 export const MODES = {
@@ -11,6 +11,9 @@ export const MODES = {
   waiting: "waiting",
   yielding: "yielding",
 };
+
+/** @type {Record<Advice["what"], string>} */
+export const ADVICE = { go: "Go on", slow: "Slow down", wait: "Wait here", back: "Go back" };
 
 /**
  * Mission time as on a clock.

@@ -1,5 +1,6 @@
 /** Draws the team on the map. */
 
+import { linkHolds, linkKind } from "../links.js";
 import { distance_m, lasting, MODES, shortened, within } from "../words.js";
 import { placeSigns } from "./apart.js";
 import { outlined } from "./floor.js";
@@ -153,11 +154,10 @@ function drawWay(context, view, colours, peer, place) {
  * @param {(name: string) => Point | null} screen
  */
 function drawChain(context, colours, { chain }, screen) {
-  for (const { ends, sees } of chain?.links ?? []) {
-    const [from, to] = ends.map(screen);
-    if (!from || !to) continue;
-    const blind = chain?.holds ? "changing" : "gap";
-    drawLink(context, from, to, sees === null ? "unsure" : sees ? "sees" : blind, colours);
+  if (!chain) return;
+  for (const link of chain.links) {
+    const [from, to] = link.ends.map(screen);
+    if (from && to) drawLink(context, from, to, linkKind(linkHolds(link), chain), colours);
   }
 }
 

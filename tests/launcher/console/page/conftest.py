@@ -21,6 +21,9 @@ CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser") or shuti
 ALONE = ("--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-quic")
 """The browser speaks with nobody but the console."""
 
+MICROPHONE = ("--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream")
+"""The browser's own microphone for tests beeps twice a second, and pages may use it."""
+
 PATIENCE_MS = 45_000.0
 
 
@@ -28,7 +31,8 @@ PATIENCE_MS = 45_000.0
 def browser() -> Iterator[Browser]:
     if CHROMIUM is None:
         pytest.skip("there is no Chromium: on Debian, apt-get install chromium")
-    with sync_playwright() as driver, driver.chromium.launch(executable_path=CHROMIUM, args=ALONE) as chromium:
+    options = (*ALONE, *MICROPHONE)
+    with sync_playwright() as driver, driver.chromium.launch(executable_path=CHROMIUM, args=options) as chromium:
         yield chromium
 
 

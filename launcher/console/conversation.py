@@ -1,0 +1,122 @@
+"""The texts between person and base station, as one end knows them. A pure core; times are mission time, seconds.
+
+The peer at this end keeps the texts and their states. This core adds what the peer does not have: texts that it has
+not taken yet, and texts that it has refused.
+
+An operator acknowledges a mayday with a text on the channel ``mayday`` that names it by its time
+(:func:`acknowledgement_of`). So an acknowledgement that a break has delayed never counts for a later mayday.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Sequence
+from typing import Final
+
+from msgspec import structs
+
+from launcher.console.frames import TextLine
+from protocol.carrying.channels import MAYDAY, TEXT
+from protocol.carrying.notices import PastText, Receipt, digest_of
+
+SHOWN_CHANNELS: Final = (TEXT, MAYDAY)
+
+MOST_LINES: Final = 200
+"""Beyond this number the oldest texts are forgotten, and maydays last."""
+
+AGAIN_S: Final = 2.0
+"""A text is put again if the peer answers, and still does not have it after so long."""
+
+_ACKNOWLEDGED: Final = "Acknowledged: mayday at "
+
+
+class Conversation:
+    """The texts of one end, in the order in which they became known there.
+
+    Args:
+        sender: the name under which this end's pages send.
+    """
+
+    def __init__(self, sender: str) -> None:
+        self._sender = sender
+        self._lines: dict[str, TextLine] = {}
+        self._put_s: dict[str, float] = {}
+        """Id of a line that the peer does not have → when it was put last; minus infinity: never."""
+        self._ids: dict[tuple[str, str, float], str] = {}
+        """Sender, channel and time of each text that the peer has told last → id of its line."""
+
+    @property
+    def lines(self) -> tuple[TextLine, ...]:
+        """What pages show."""
+        return fold_acknowledgements(self._lines.values())
+
+    @property
+    def is_sending(self) -> bool:
+        """Whether there are texts that the peer has neither taken nor refused."""
+        return bool(self._put_s)
+
+    def write(self, token: str, channel: str, text: str, now_s: float) -> None:
+        """Take a page's text. A page that repeats it under the same token sends it only once."""
+        if token not in self._lines:
+            self._put_s[token] = -math.inf
+            self._add(TextLine(id=token, sender=self._sender, channel=channel, text=text, at_s=now_s, state="sending"))
+
+    def hear(self, receipt: Receipt) -> None:
+        """Note a refusal. The peer tells all other states with its texts."""
+        if receipt.state == "refused" and (line := self._find_put(receipt.sender, receipt.channel, receipt.digest)):
+            del self._put_s[line.id]
+            self._lines[line.id] = structs.replace(line, state="refused", reason=receipt.reason)
+
+    def learn(self, past: Sequence[PastText], now_s: float) -> list[TextLine]:
+        """Take in the texts that the peer has just told. Return the lines that are to be put now."""
+        known, self._ids = self._ids, {}
+        for text in past:
+            if text.channel not in SHOWN_CHANNELS:
+                continue
+            key = text.sender, text.channel, text.at_s
+            is_new, name = key not in known, known.get(key, f"{text.sender}/{text.channel}/{text.at_s!r}")
+            if is_new and text.state != "received":
+                own = self._find_put(text.sender, text.channel, digest_of(text.text.encode()))
+                if own is not None:
+                    name = own.id
+                    del self._put_s[name]
+            self._ids[key] = name
+            if is_new or name in self._lines:
+                self._add(TextLine(id=name, **structs.asdict(text)))
+        due = [name for name, put_s in self._put_s.items() if now_s >= put_s + AGAIN_S]
+        self._put_s |= dict.fromkeys(due, now_s)
+        return [self._lines[name] for name in due]
+
+    def _find_put(self, sender: str, channel: str, digest: str) -> TextLine | None:
+        """The oldest line with this content that has been put, and that the peer is not known to have."""
+        put = (self._lines[name] for name, put_s in self._put_s.items() if put_s > -math.inf)
+        wanted = sender, channel, digest
+        return next((one for one in put if (one.sender, one.channel, digest_of(one.text.encode())) == wanted), None)
+
+    def _add(self, line: TextLine) -> None:
+        self._lines[line.id] = line
+        if len(self._lines) > MOST_LINES:
+            settled = [one for one in self._lines.values() if one.id not in self._put_s]
+            if settled:
+                del self._lines[min(settled, key=lambda one: one.channel == MAYDAY).id]
+
+
+def acknowledgement_of(mayday_at_s: float) -> str:
+    """The text that acknowledges the mayday which its first peer took at this mission time."""
+    return f"{_ACKNOWLEDGED}{mayday_at_s:.1f} s"
+
+
+def fold_acknowledgements(lines: Iterable[TextLine]) -> tuple[TextLine, ...]:
+    """The lines without acknowledgements; each mayday has the state of its acknowledgement instead."""
+    shown, answers = list[TextLine](), dict[str, TextLine]()
+    for line in lines:
+        if line.channel != MAYDAY or not line.text.startswith(_ACKNOWLEDGED):
+            shown.append(line)
+        elif line.state != "refused":
+            answers[line.text] = line
+        else:  # the operator must see why
+            shown.append(line)
+    for row, line in enumerate(shown):
+        if line.channel == MAYDAY and (answer := answers.get(acknowledgement_of(line.at_s))):
+            shown[row] = structs.replace(line, acknowledgement=answer.state)
+    return tuple(shown)

@@ -1,0 +1,65 @@
+/** The links of the chain: whether each holds, on what that rests, and what they carry together. */
+
+import { fill, keep, part, setText } from "./lists.js";
+import { sentence, shortened } from "./words.js";
+
+/** @import {Talk} from "./talk/talk.js" */
+/** @import {Chain, ChainLink, Evidence, Moment} from "./types.js" */
+
+/** @typedef {"sees" | "gap" | "changing" | "unsure"} LinkKind */
+
+/** @type {Record<Evidence, string>} */
+const EVIDENCE = { heard: "by radio", ranged: "by ranges", driver: "by its driver", map: "by the map" };
+
+/**
+ * Whether a link holds; null: unknown. A recording may have `sees` alone.
+ * @param {ChainLink} link
+ */
+export function linkHolds({ holds, sees, rests_on = "map" }) {
+  return holds ?? (rests_on === "map" ? sees : null);
+}
+
+/**
+ * How a link is drawn.
+ * @param {boolean | null} holds
+ * @param {Chain} chain
+ * @returns {LinkKind}
+ */
+export function linkKind(holds, chain) {
+  return holds === null ? "unsure" : holds ? "sees" : chain.holds ? "changing" : "gap";
+}
+
+/**
+ * @param {HTMLElement} list
+ * @param {Moment} moment
+ */
+export function showLinks(list, { chain, peers }) {
+  const called = (/** @type {string} */ end) =>
+    peers.get(end)?.role === "tracked_agent" ? "person" : shortened(end, 9);
+  keep(
+    list,
+    chain?.links ?? [],
+    ({ ends }) => ends.join(" "),
+    (entry, link) => {
+      const [holds, delivery] = [linkHolds(link), link.delivery ?? null];
+      const share = holds && delivery !== null ? `${Math.floor(100 * delivery + 1e-6)} %` : "holds";
+      entry.className = chain ? linkKind(holds, chain) : "";
+      entry.title = delivery === null ? "" : "Share of the recent messages or ranges that got through";
+      fill(entry, [
+        ["b", link.ends.map(called).join(" – ")],
+        ["span", holds === null ? "unknown" : `${holds ? share : "broken"}, ${EVIDENCE[link.rests_on ?? "map"]}`],
+      ]);
+    },
+  );
+}
+
+/** Say what the chain carries at present. @param {Talk} talk */
+export function showCapacity({ chain, obstacle }) {
+  const capacity = chain?.capacity;
+  if (!capacity || obstacle) return setText(part("capacity"), chain ? `No data gets through: ${obstacle}.` : "");
+  const { at_least_bit_s: bit_s, round_trip_s, route } = capacity;
+  const rate = bit_s < 1e6 ? `${Math.floor(bit_s / 1e3)} kbit/s` : `${Math.floor(bit_s / 1e5) / 10} Mbit/s`;
+  const hops = route.length > 2 ? `over ${route.length - 1} links` : "directly";
+  const trip = `${Math.ceil(1000 * (round_trip_s ?? 0))}\u00a0ms`;
+  setText(part("capacity"), sentence(`the chain carries at least ${rate}, ${hops}; a round trip takes ${trip}`));
+}

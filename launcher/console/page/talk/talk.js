@@ -1,0 +1,167 @@
+/** Messages and push-to-talk, the same at both ends of the chain. The page has the elements that are named here. */
+
+import { fill, keep, part, setText } from "../lists.js";
+import { clock, sentence } from "../words.js";
+import { whileHeld } from "./held.js";
+import { Microphone } from "./microphone.js";
+import { isMuted, signal } from "./sound.js";
+import { Speaker } from "./speaker.js";
+
+/** @import {Feed} from "../feed.js" */
+/** @import {CapacityFrame, Frame, Sending, TextLine, TextState} from "../types.js" */
+/** @import {Tune} from "./sound.js" */
+
+/**
+ * @typedef {object} Ends how a page calls the two ends of the chain
+ * @property {string} near
+ * @property {string} far
+ * @property {(line: TextLine) => string} sender
+ */
+
+/** @type {Tune} */
+const ARRIVED = [
+  [1320, 0.09],
+  [1760, 0.14],
+];
+
+export class Talk {
+  /** @type {CapacityFrame | null} null: the server has offered no talk */
+  chain = null;
+  speaker = new Speaker();
+  /** @type {TextLine[] | null} null: the server has told none yet */
+  #told = null;
+  /** @type {Map<string, {sending: Sending, refusal: string}>} what the server has not taken, by token */
+  #unsent = new Map();
+  /** Where the list stood when it last showed its end. */
+  #end_px = 0;
+  #feed;
+  #ends;
+  #microphone;
+
+  /** @param {Feed} feed @param {Ends} ends */
+  constructor(feed, ends) {
+    this.#feed = feed;
+    this.#ends = ends;
+    this.#microphone = new Microphone((packet) => feed.speak(packet));
+    whileHeld(
+      part("speak"),
+      () => this.#microphone.press().then(() => this.show()),
+      () => this.#microphone.release(),
+    );
+    part("compose").onsubmit = (event) => {
+      event.preventDefault();
+      const field = /** @type {HTMLInputElement} */ (part("text"));
+      if (field.value.trim()) this.write("text", field.value.trim().toWellFormed());
+      field.value = "";
+    };
+  }
+
+  /** The server's texts, and behind them those that it does not have. @returns {TextLine[]} */
+  get lines() {
+    const lines = [...(this.#told ?? [])];
+    for (const [id, { sending, refusal }] of this.#unsent) {
+      if (sending.kind !== "write" || lines.some((line) => line.id === id)) continue;
+      const [{ channel, text }, state] = [sending, /** @type {TextState} */ (refusal ? "refused" : "sending")];
+      lines.push({ id, sender: "", channel, text, at_s: null, state, reason: refusal, acknowledgement: null });
+    }
+    return lines;
+  }
+
+  /** Why nothing gets to the other end at present; empty if something does. */
+  get obstacle() {
+    const capacity = this.#feed.isOpen ? this.chain?.capacity : null;
+    if (!capacity) return `${this.#ends.near} does not answer`;
+    return capacity.route.length ? "" : `${this.#ends.far} does not answer`;
+  }
+
+  /** @param {Frame} frame */
+  take(frame) {
+    if (frame.kind === "capacity") this.chain = frame;
+    if (frame.kind !== "texts") return;
+    const before = this.#told && new Set(this.#told.map(({ id }) => id));
+    this.#told = frame.lines;
+    if (before && frame.lines.some(({ id, state }) => state === "received" && !before.has(id))) signal(ARRIVED);
+    this.show();
+  }
+
+  /** Forget the texts of another mission. */
+  reset() {
+    this.#told = this.chain = null;
+  }
+
+  /** @param {"text" | "mayday"} channel @param {string} text */
+  write(channel, text) {
+    this.send({ kind: "write", channel, text });
+  }
+
+  /** Send something now, or as soon as there is a connection. @param {Sending} sending */
+  send(sending) {
+    const token = crypto.randomUUID();
+    this.#unsent.set(token, { sending, refusal: "" });
+    this.#offer(token, sending);
+    this.show();
+  }
+
+  /** Send what has waited for a connection. */
+  resend() {
+    for (const [token, { sending, refusal }] of this.#unsent) if (!refusal) this.#offer(token, sending);
+  }
+
+  /** Bring the elements up to date. */
+  show() {
+    const log = part("lines");
+    const last = log.lastElementChild;
+    const readsOlder = log.scrollTop + 4 < Math.min(this.#end_px, log.scrollHeight - log.clientHeight);
+    keep(
+      log,
+      this.lines,
+      ({ id }) => id,
+      (entry, line) => {
+        entry.className = `${line.state} ${line.channel}`;
+        fill(entry, [
+          ["span", line.text],
+          ["small", this.#describe(line)],
+        ]);
+      },
+    );
+    if (!readsOlder || log.lastElementChild !== last) {
+      log.scrollTop = log.scrollHeight;
+      this.#end_px = log.scrollTop;
+    }
+    const [speaks, hears] = [this.#microphone.isSending, this.speaker.isHearing];
+    const unheard = this.obstacle && (speaks || part("speak").matches(".held"));
+    part("speak").dataset.state = unheard ? "unheard" : speaks ? "speaking" : hears ? "hearing" : "";
+    setText(
+      part("speak"),
+      unheard ? "Nobody hears you" : speaks ? "Speak now" : hears ? "Receiving voice" : "Hold to talk",
+    );
+    const fault = this.speaker.fault || this.chain?.voice_refusal;
+    const blocked = this.obstacle && `${sentence(this.obstacle)} Messages wait; voice is lost.`;
+    setText(part("talk-fault"), this.#microphone.fault || blocked || (fault ? sentence(fault) : ""));
+    part("muted").hidden = !this.chain || !isMuted();
+  }
+
+  /** @param {string} token @param {Sending} sending */
+  async #offer(token, sending) {
+    const { accepted, text, unanswered } = await this.#feed.request({ ...sending, token });
+    if (accepted) this.#unsent.delete(token);
+    else if (!unanswered) this.#unsent.set(token, { sending, refusal: text });
+  }
+
+  /** @param {TextLine} line */
+  #describe(line) {
+    const { at_s, state, reason, channel, acknowledgement } = line;
+    const states = {
+      sending: `not sent yet: waiting for ${this.#ends.near}`,
+      waiting: "waiting for the chain",
+      delivered: "✓ delivered",
+      refused: `✕ refused: ${reason}`,
+      received: this.#ends.sender(line),
+    };
+    /** @type {Partial<Record<TextState, string>>} */
+    const answers = { sending: "acknowledgement not sent yet", waiting: "acknowledgement waits for the chain" };
+    const answer = acknowledgement && (answers[acknowledgement] ?? "acknowledged");
+    const words = [at_s === null ? "" : clock(at_s), channel === "mayday" ? "mayday" : "", states[state], answer];
+    return words.filter((word) => word).join(" · ");
+  }
+}

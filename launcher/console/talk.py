@@ -1,0 +1,133 @@
+"""Joins pages to one end of the chain: texts, maydays and voice, and what the chain can carry."""
+
+from __future__ import annotations
+
+import math
+import threading
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Final
+
+from agents.mission import RosterEntry
+from launcher.console.conversation import SHOWN_CHANNELS, Conversation, acknowledgement_of
+from launcher.console.frames import Acknowledge, CapacityFrame, ConsoleFrame, TextsFrame, Write
+from protocol.buses.data_client import DataClient, Tidings
+from protocol.carrying.channels import MAYDAY, VOICE
+from protocol.carrying.notices import Capacity, Receipt
+
+if TYPE_CHECKING:
+    from protocol.credentials.identity import Identity
+
+ASK_S: Final = 2.0
+HURRY_S: Final = 0.25
+"""Time between two queries for the peer's texts; the second while texts wait for the peer, or it does not answer.
+Each arrival and each receipt causes a query at once."""
+
+STANDS_S: Final = 3.0
+"""The peer repeats its capacity, and a refusal of voice, once a second. Pages are not told older ones."""
+
+PAUSE_S: Final = 0.3
+"""A speaker who is silent for so long leaves the turn to others."""
+
+
+class SpeakersTurn:
+    """Lets one speaker through at a time, because a decoder cannot take the packets of two."""
+
+    def __init__(self) -> None:
+        self._speaker: object = None
+        self._until_s = -math.inf
+
+    def take(self, speaker: object, now_s: float) -> bool:
+        """Whether a packet of this speaker passes now."""
+        if speaker != self._speaker and now_s < self._until_s:
+            return False
+        self._speaker, self._until_s = speaker, now_s + PAUSE_S
+        return True
+
+
+class Talk:
+    """The link of a server's pages to the base station or to the person's peer. Any thread may call it.
+
+    Args:
+        team: its name.
+        peer: the end of the chain.
+        now_s: mission time.
+        identity: as whom to send in a team that has keys.
+    """
+
+    def __init__(self, team: str, peer: RosterEntry, now_s: Callable[[], float], identity: Identity | None) -> None:
+        self.play: Callable[[bytes], None] = lambda _: None
+        """Is called from another thread with each packet of voice that arrives."""
+        self._now_s = now_s
+        self._lock, self._changed, self._open = threading.Lock(), threading.Event(), True
+        self._conversation = Conversation(peer.name if identity is None else identity.name)
+        self._speaking, self._hearing = SpeakersTurn(), SpeakersTurn()
+        self._capacity: tuple[Capacity | None, float] = None, -math.inf
+        self._refusal = "", -math.inf
+        self._told: list[ConsoleFrame] = []
+        self._client = DataClient(team, peer.name, peer.endpoint, self._hear, identity, (*SHOWN_CHANNELS, VOICE))
+        threading.Thread(target=self._follow_texts, name="talk", daemon=True).start()
+
+    def greeting(self) -> list[ConsoleFrame]:
+        """What a page must know to begin with."""
+        with self._lock:
+            lines = self._conversation.lines
+        (capacity, capacity_s), (refusal, refusal_s) = self._capacity, self._refusal
+        since_s = self._now_s() - STANDS_S
+        return [
+            TextsFrame(lines=lines),
+            CapacityFrame(
+                capacity=capacity if capacity_s > since_s else None,
+                voice_refusal=refusal if refusal_s > since_s else "",
+            ),
+        ]
+
+    def look(self) -> list[ConsoleFrame]:
+        """What has changed since the last look."""
+        before, self._told = self._told, self.greeting()
+        return [frame for frame in self._told if frame not in before]
+
+    def write(self, wish: Write | Acknowledge) -> None:
+        """Send a page's text, or its acknowledgement of a mayday. It waits here while the peer is down."""
+        channel, text = (
+            (wish.channel, wish.text) if isinstance(wish, Write) else (MAYDAY, acknowledgement_of(wish.at_s))
+        )
+        with self._lock:
+            self._conversation.write(wish.token, channel, text, self._now_s())
+        self._changed.set()
+
+    def speak(self, page: object, packet: bytes) -> None:
+        """Send a packet of a page's voice, unless another page is speaking. Never waits."""
+        if self._speaking.take(page, self._now_s()):
+            self._client.put(VOICE, packet)
+
+    def close(self) -> None:
+        """Leave."""
+        self._open = False
+        self._changed.set()
+        self._client.close()
+
+    def _hear(self, tidings: Tidings) -> None:
+        now_s = self._now_s()
+        if isinstance(tidings, Capacity):
+            self._capacity = tidings, now_s
+        elif tidings.channel != VOICE:
+            if isinstance(tidings, Receipt):
+                with self._lock:
+                    self._conversation.hear(tidings)
+            self._changed.set()
+        elif isinstance(tidings, Receipt):
+            self._refusal = tidings.reason, now_s
+        elif self._hearing.take(tidings.sender, now_s):
+            self.play(tidings.payload)
+
+    def _follow_texts(self) -> None:
+        """Ask the peer for its texts, and put those that it lacks, until the end."""
+        while self._open:
+            self._changed.clear()
+            past = self._client.past_texts()
+            with self._lock:
+                due = [] if past is None else self._conversation.learn(past, self._now_s())
+                hurries = past is None or self._conversation.is_sending
+            for line in due:
+                self._client.put(line.channel, line.text.encode())
+            self._changed.wait(HURRY_S if hurries else ASK_S)

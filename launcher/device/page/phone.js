@@ -1,0 +1,87 @@
+/** The person's page: puts its parts together. It shows an advice only for as long as that is valid. */
+
+import { showAdvice } from "./advice.js";
+import { Feed } from "./feed.js";
+import { part } from "./lists.js";
+import { MaydayButton } from "./mayday_button.js";
+import { Talk } from "./talk/talk.js";
+
+/** @import {Advice, Frame} from "./types.js" */
+
+const SHOW_MS = 200;
+
+/** The server speaks at least once a second. A browser may need minutes to notice that a connection is dead. */
+const SILENT_MS = 4000;
+
+class Phone {
+  feed = new Feed(
+    (frame) => this.take(frame),
+    (connected) => this.setConnected(connected),
+    (packet) => this.talk.speaker.play(packet),
+  );
+  talk = new Talk(this.feed, {
+    near: "your radio",
+    far: "the base station",
+    sender: ({ sender }) => (["base", "launcher"].includes(sender) ? "base station" : sender),
+  });
+  mayday = new MaydayButton(this.talk);
+  /** @type {Advice | null} */
+  advice = null;
+  /** When the advice came, by both clocks: one stands while a phone sleeps, and the other can be set. */
+  advised = { steady_ms: 0, wall_ms: 0 };
+  heard_ms = performance.now();
+  ended = "";
+
+  begin() {
+    this.feed.connect();
+    setInterval(() => this.show(), SHOW_MS);
+    for (const button of part("phrases").querySelectorAll("button")) {
+      button.onclick = () => this.talk.write("text", button.textContent);
+    }
+    document.addEventListener("visibilitychange", () => this.show());
+    for (const chance of ["visibilitychange", "pointerup"]) document.addEventListener(chance, keepAwake);
+    keepAwake();
+  }
+
+  /** @param {boolean} connected */
+  setConnected(connected) {
+    this.heard_ms = performance.now();
+    if (connected) this.talk.resend();
+    else this.advice = null;
+    this.show();
+  }
+
+  /** @param {Frame} frame */
+  take(frame) {
+    this.heard_ms = performance.now();
+    this.talk.take(frame);
+    if (frame.kind === "ended") [this.ended, this.advice] = [frame.text, null];
+    if (frame.kind === "messages") {
+      const body = frame.messages[0]?.body;
+      this.advice = body?.kind === "advice" ? body : null;
+      this.advised = { steady_ms: performance.now(), wall_ms: Date.now() };
+      if (this.advice) this.ended = "";
+    }
+    this.show();
+  }
+
+  show() {
+    if (this.feed.isOpen && performance.now() > this.heard_ms + SILENT_MS) return this.feed.hangUp();
+    const age_ms = Math.max(performance.now() - this.advised.steady_ms, Date.now() - this.advised.wall_ms);
+    const advice = this.advice && age_ms < 1000 * this.advice.valid_for_s ? this.advice : null;
+    const why = this.feed.isOpen ? "Your radio is silent." : "This phone cannot reach your radio.";
+    showAdvice(advice, `${this.ended || why} Do not go on.`);
+    this.talk.show();
+    this.mayday.show();
+  }
+}
+
+/** @type {WakeLockSentinel | undefined} */
+let awake;
+
+/** Keep the screen on. Browsers give the lock up whenever the page is hidden, and some grant it only after a touch. */
+async function keepAwake() {
+  if (!awake || awake.released) awake = await navigator.wakeLock?.request("screen").catch(() => undefined);
+}
+
+new Phone().begin();

@@ -1,0 +1,71 @@
+/** The way back, in words and as a drawing. A phone has no heading on the map, so the first stretch points upward. */
+
+import { distance_m } from "./words.js";
+
+/** @import {Point} from "./types.js" */
+
+/** A smaller bend is no turn, and a shorter stretch is not told. */
+const TURN_RAD = Math.PI / 5;
+const STRETCH_M = 0.5;
+
+/** More stretches cannot be read at a glance. */
+const MOST_TOLD = 3;
+
+/**
+ * @param {Point[]} way metres, in the frame of the map
+ * @returns {Point[]} its corners, at least a stretch apart
+ */
+function corners(way) {
+  const kept = way.slice(0, 1);
+  for (const point of way) if (distance_m(point, kept[kept.length - 1]) >= STRETCH_M) kept.push(point);
+  return kept;
+}
+
+/** @param {Point} from @param {Point} to */
+function heading_rad(from, to) {
+  return Math.atan2(to[1] - from[1], to[0] - from[0]);
+}
+
+/**
+ * Such as "4 m, then left 3 m."; empty if the way is not known.
+ * @param {Point[]} way
+ */
+export function describeWay(way) {
+  const points = corners(way);
+  /** @type {{turn: string, length_m: number, heading_rad: number}[]} */
+  const stretches = [];
+  for (let i = 1; i < points.length; i++) {
+    const [length_m, heading] = [distance_m(points[i - 1], points[i]), heading_rad(points[i - 1], points[i])];
+    const last = stretches.at(-1);
+    const bend = last ? Math.atan2(Math.sin(heading - last.heading_rad), Math.cos(heading - last.heading_rad)) : 0;
+    if (last && Math.abs(bend) < TURN_RAD) last.length_m += length_m;
+    else stretches.push({ turn: last ? (bend > 0 ? "left " : "right ") : "", length_m, heading_rad: heading });
+  }
+  if (!stretches.length) return "";
+  const told = stretches.slice(0, MOST_TOLD).map(({ turn, length_m }) => `${turn}${Math.round(length_m)}\u00a0m`);
+  return `About ${told.join(", then ")}${stretches.length > MOST_TOLD ? ", and on." : "."}`;
+}
+
+/**
+ * @param {Element} drawing of 100 by 100 units, with a line and two circles
+ * @param {Point[]} way
+ */
+export function drawWay(drawing, way) {
+  const points = corners(way);
+  drawing.classList.toggle("known", points.length > 1);
+  if (points.length < 2) return;
+  const ahead = heading_rad(points[0], points[1]);
+  const [cos, sin] = [Math.cos(ahead), Math.sin(ahead)];
+  const turned = points.map(([x, y]) => [x * sin - y * cos, -(x * cos + y * sin)]); // to the right, and down
+  const spans = [0, 1]
+    .map((axis) => turned.map((point) => point[axis]))
+    .map((all) => [Math.min(...all), Math.max(...all)]);
+  const scale = 80 / Math.max(...spans.map(([least, most]) => most - least));
+  const drawn = turned.map((point) =>
+    spans.map(([least, most], axis) => 50 + scale * (point[axis] - (least + most) / 2)),
+  );
+  const [line, from, to] = drawing.children;
+  line.setAttribute("points", drawn.join(" "));
+  from.setAttribute("transform", `translate(${drawn[0]})`);
+  to.setAttribute("transform", `translate(${drawn.at(-1)})`);
+}
