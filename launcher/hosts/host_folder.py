@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 import shutil
 import time
 from collections.abc import Mapping, Sequence
@@ -133,8 +134,9 @@ def digest_mission(mission: Mission, environment: Environment) -> str:
     """Stands for all that the hosts of a run must agree on: the mission without what each run sets, and the map."""
     drivers = {robot: msgspec.structs.replace(choice, folder="") for robot, choice in mission.drivers.items()}
     policy = mission.policy and msgspec.structs.replace(mission.policy, folder="")
+    radio = dataclasses.replace(mission.radio)  # msgspec does not write a field of a dataclass that its file lacked
     common = msgspec.structs.replace(
-        mission, epoch_unix_s=0.0, duration_s=None, drivers=drivers, policy=policy, keys=""
+        mission, epoch_unix_s=0.0, duration_s=None, drivers=drivers, policy=policy, radio=radio, keys=""
     )
     common = msgspec.json.decode(msgspec.json.encode(common), type=Mission)  # as a file would say it
     with TemporaryDirectory(prefix="sightline-") as place:

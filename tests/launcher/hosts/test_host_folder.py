@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 import sys
 from pathlib import Path
 
+import msgspec
 import pytest
 
 from agents.drivers.loading import load
@@ -134,6 +136,14 @@ def test_a_host_gets_the_private_keys_of_its_own_peers_alone(tmp_path: Path) -> 
     with pytest.raises(ScenarioFault, match=r"robot1 was revoked; on the main host.* run `sightline prepare` again"):
         check_keys(there, ["robot1"])
     assert digest_mission(there, ROOM) == digest_mission(mission, ROOM)
+
+
+def test_a_folder_that_lacks_newer_keys_is_for_the_same_mission(tmp_path: Path) -> None:
+    mission = make_mission((1, 1), (2, 1), [(3, 1)])
+    written = json.loads(msgspec.json.encode(mission))
+    del written["radio"]["max_link_m"], written["channels"]
+    (tmp_path / "mission.json").write_text(json.dumps(written))
+    assert digest_mission(read_host_folder(tmp_path), ROOM) == digest_mission(mission, ROOM)
 
 
 def test_a_folder_of_something_else_is_named(tmp_path: Path) -> None:
