@@ -47,7 +47,8 @@ def pass_on(
     if not mission.is_relayed:
         return None
     passes_on = mission.entry(name).role != "tracked_agent"
-    flood = Flood(mission.team, name, incarnation, now(), passes_on=passes_on, seals=seals)
+    is_pair = len(mission.processes) == 2
+    flood = Flood(mission.team, name, incarnation, now(), passes_on=passes_on, is_pair=is_pair, seals=seals)
     return RelayingBus(
         below, flood, team=mission.team, name=name, kinds=kinds, deliver=deliver, now=now,
         note=lambda last_hops: record(now(), Hearing(last_hops=last_hops)), decode=decode,

@@ -65,6 +65,7 @@ class Flood:
         team, name, incarnation: of this peer.
         now_s: the present time.
         passes_on: whether it passes on what others say. The agent's device does not: its owner owes the team nothing.
+        is_pair: whether the team has only two peers, so that nobody lacks what the other one says.
         budget_bytes_s: what it may send in a second, on average.
         seals: of a team with keys.
     """
@@ -77,6 +78,7 @@ class Flood:
         now_s: float,
         *,
         passes_on: bool = True,
+        is_pair: bool = False,
         budget_bytes_s: float = BUDGET_BYTES_S,
         seals: Seals | None = None,
     ) -> None:
@@ -85,7 +87,7 @@ class Flood:
         self.passes_on = passes_on
         self._name, self._incarnation = name, incarnation
         self._alive = Address(team, name, ALIVE).key
-        self._beats = 0
+        self._is_pair, self._beats = is_pair, 0
         self._seals = seals
         self._seen, self._presence, self._last_hops = SeenParcels(), HeardPeers(), LastHops()
         self._neighbours, self._frames = NeighbourTable(), 0
@@ -172,6 +174,8 @@ class Flood:
 
     def _is_needed(self, handling: Handling, speaker: str, now_s: float) -> bool:
         """Whether somebody may lack a parcel that a neighbour has brought, unless this peer passes it on."""
+        if self._is_pair:
+            return False
         to = handling.to
         if to and to not in self._neighbours:
             to = self._last_hops.latest(to, now_s - FRESH_S)

@@ -44,7 +44,12 @@ class Team:
         self.now_s, self.frames = 0.0, 0
         self.tell = tell
         """Whether they tell each other whom they hear."""
-        self.floods = [Flood("team", f"robot{peer}", 0, 0.0, passes_on=peer not in silent) for peer in range(size)]
+        self.passed_on = 0
+        """Parcels that somebody else than their origin has sent."""
+        self.floods = [
+            Flood("team", f"robot{peer}", 0, 0.0, passes_on=peer not in silent, is_pair=size == 2)
+            for peer in range(size)
+        ]
         self.heard: list[list[Parcel]] = [[] for _ in range(size)]
         self.seen: list[list[PeerAppeared | PeerVanished]] = [[] for _ in range(size)]
 
@@ -57,6 +62,7 @@ class Team:
                 frames.append((peer, decode_frame(encode_frame(frame if self.tell else replace(frame, hears=())))))
         self.frames += len(frames)
         for sender, frame in frames:
+            self.passed_on += sum(handling_of(parcel.key).origin != f"robot{sender}" for parcel in frame.parcels)
             for hearer, flood in enumerate(self.floods):
                 if frozenset((sender, hearer)) in links and hearer != sender:
                     self.take(hearer, flood.hear(f"robot{sender}", frame, self.now_s))
@@ -128,15 +134,22 @@ def test_who_knows_its_neighbours_leaves_out_nobody(graphs: tuple[int, list[Link
             assert [parcel.key for parcel in team.heard[other]].count(key(peer)) == 1
 
 
-def test_in_a_hall_nobody_repeats_what_all_hear() -> None:
-    size = 12
-    team, hall = Team(size), {frozenset(pair) for pair in combinations(range(size), 2)}
-    while team.now_s < 1.5:
+@pytest.mark.parametrize("size", [2, 3, 4, 12])
+def test_in_a_hall_nobody_repeats_what_all_hear(size: int) -> None:
+    """Peers speak at random, to all or to one, and so seldom that keep-alives are needed."""
+    team, hall, chance = Team(size), {frozenset(pair) for pair in combinations(range(size), 2)}, Random(size)
+    while team.now_s < 2.0:
         team.step(hall)
-    before = team.frames
-    while team.now_s < 2.5:
+    before, said = team.passed_on, 0
+    while team.now_s < 12.0:
+        for peer, flood in enumerate(team.floods):
+            if chance.random() < 2.0 * ROUND_S:
+                said += 1
+                to_one = key(peer, "vote", f"robot{(peer + 1) % size}")
+                flood.say(chance.choice([key(peer), to_one]), text(said), team.now_s)
         team.step(hall)
-    assert team.frames - before <= size * (1.0 / BEAT_S + 1)
+    assert said > 10
+    assert team.passed_on == before
 
 
 def test_a_word_is_passed_on_to_who_misses_some() -> None:
