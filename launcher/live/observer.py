@@ -29,6 +29,9 @@ from protocol.messages import (
 SILENT_AFTER_S = 2.0
 """A peer that is silent for longer counts as down, even if its token is there."""
 
+UNLINKED_S = 1.0
+"""On several hosts a peer whose token has gone may still be heard over others. It is down once it is silent so long."""
+
 REPORT_LASTS_S = 4.0
 """The chain is reported twice a second, and an election takes a second or two. An older report may be false by now."""
 
@@ -229,7 +232,8 @@ class TeamView:
 
     def _peer(self, name: str, now_s: float) -> PeerStatus:
         known = self._known[name]
-        up = known.spoke and known.token and now_s - known.heard_at_s < SILENT_AFTER_S
+        silent_s = now_s - known.heard_at_s
+        up = silent_s < SILENT_AFTER_S if known.token else bool(self.mission.meeting) and silent_s < UNLINKED_S
         mode = known.mode if up or not known.spoke else "lost"
         return PeerStatus(name, up, mode, known.position, known.obeying)
 

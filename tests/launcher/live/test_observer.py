@@ -9,7 +9,7 @@ from msgspec import structs
 from rich.console import Console
 
 from agents.mission import Mission
-from launcher.live.observer import REPORT_LASTS_S, SILENT_AFTER_S, TeamView
+from launcher.live.observer import REPORT_LASTS_S, SILENT_AFTER_S, UNLINKED_S, TeamView
 from launcher.live.status import describe, draw
 from protocol.buses.bus import PeerAppeared, PeerVanished, Received
 from protocol.election import LEASE_S
@@ -74,7 +74,9 @@ def view(mission: Mission) -> TeamView:
 
 
 def chain(holds: bool | None, since_s: float, epoch: int = 1) -> ChainReport:
-    return ChainReport(epoch=epoch, leader=None, holds=holds, since_s=since_s, links=(), text="")
+    return ChainReport(
+        epoch=epoch, leader=None, holds=holds, rests_on="measurements", since_s=since_s, links=(), text=""
+    )
 
 
 def test_the_line_begins_with_contact_and_since_when(view: TeamView, mission: Mission) -> None:
@@ -94,6 +96,16 @@ def test_the_line_begins_with_contact_and_since_when(view: TeamView, mission: Mi
     assert begins(13.0, chain(True, 6.0, epoch=2), "robot1") == "IN CONTACT since 13.0 s"
     view.handle(PeerVanished("base"), 13.1)
     assert describe(view.status(13.2), mission, 13.2).startswith("NO CONTACT since 13.2 s · now 13.2 s")
+
+
+def test_a_peer_of_another_host_is_up_while_it_is_heard_over_others(mission: Mission) -> None:
+    view = TeamView(structs.replace(mission, meeting="tcp/10.0.0.1:17451"))
+    view.handle(said("robot1", state((1.0, 2.0)), 1), 1.0)
+    assert view.status(1.1).up == 1, "it has never been in range of the launcher"
+    view.handle(PeerAppeared("robot1"), 1.1)
+    view.handle(PeerVanished("robot1"), 1.2)
+    assert view.status(1.3).up == 1, "it may have driven round a corner"
+    assert view.status(1.0 + UNLINKED_S).up == 0
 
 
 def test_a_robot_that_does_not_know_where_it_is_is_named(view: TeamView, mission: Mission) -> None:
