@@ -147,7 +147,7 @@ class VoterFactory:
         advisor = Advisor(
             mission, links, allegiance, orders, reports, tracker, self._breaks, robot, lambda: situation.holds
         )
-        requests = RequestMaker(mission, self._world, tracker, link_watch, advisor.as_intended)
+        requests = RequestMaker(mission, self._world, tracker, link_watch)
         leadership = Leadership(
             mission, allegiance, tree, orders, reports, requests, self.planners, auctioneer, robot, now_s
         )

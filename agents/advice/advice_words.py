@@ -15,6 +15,7 @@ REACTS_S: Final = 0.7
 WORDS: Final[dict[Counsel, str]] = {"go": "Go on.", "slow": "Slow down.", "wait": "Wait here.", "back": "Go back."}
 
 OUT_OF_CONTACT: Final = "Out of contact. Go back the way you came."
+INTERRUPTED: Final = "Wait here. Contact is interrupted."
 UNLED: Final = "Wait here. The team gives no advice at present."
 AT_THE_END: Final = "Wait here, or turn back. The robots cannot follow any farther."
 

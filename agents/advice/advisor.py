@@ -1,22 +1,23 @@
 """Tells the person in time to slow down or wait: a part of every voter, idle while another one leads.
 
-It advises the fastest pace that adds next to no break (:mod:`agents.advice.breaks_ahead`). A stricter advice is given
-at once, and a milder one only when the last has stood for a moment. A person who has stopped because of an advice still
-wants to go on. So the planner is told the course that they had, and sends the robots ahead.
+A stricter advice is given at once, and a milder one only when the last has stood for a moment. Nobody is kept waiting
+for robots that do not come, unless the team can follow no farther.
 """
 
 from __future__ import annotations
 
 import math
 from collections import deque
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from typing import Final, Protocol
 
 import numpy as np
 
-from agents.advice.advice_words import AT_THE_END, PACES, REACTS_S, WORDS, Counsel, describe_wait
-from agents.advice.breaks_ahead import BreaksAhead, Prospect, Stride
+from agents.advice.advice_words import AT_THE_END, PACES, REACTS_S, WORDS, describe_wait
+from agents.advice.breaks_ahead import BreaksAhead, MemberCourse, Prospect
+from agents.advice.given_advice import GivenAdvice
+from agents.advice.pace_choice import ChosenPace, choose_pace, choose_return
 from agents.mission import Mission
 from agents.rhythm import Rhythm
 from agents.role import Compute, Effect, Event, JobDone, Publish, Woken
@@ -40,21 +41,23 @@ CALM_S: Final = 1.0
 LAG_S = 0.2
 """What estimate, job and message add to the time in which a person reacts."""
 
-STRIDE_S = 0.4
-SETS_OFF_S = 0.8
-"""An advice that is kept can be taken back after the first time; a milder one after the second."""
-
-BEARABLE_S = 0.1
-"""A pace is advised if the expected break is at most so much longer than with waiting."""
-
-HOLDS_S = 0.5
+HOLDS_S = 0.7
 """No milder advice follows within this time."""
 
 IDLE_S = 1.5
-"""Waiting is of no use when no robot has moved for so long."""
+"""The robots count as standing when none has moved for so long."""
 
-WALKING: Final = 0.6
+CRAWLS: Final = 0.15
+"""Who is slower than this share of their speed counts as standing."""
+
+WALKS: Final = 0.6
 """Share of their speed from which on a person's course counts."""
+
+STRIDES: Final = 0.8
+"""Share of their speed from which on a person has not been slowed down."""
+
+SETTLED_S: Final = 2.0
+"""After so long the estimate shows whether the person has followed an advice."""
 
 
 class LatestTarget(Protocol):
@@ -65,7 +68,7 @@ class LatestTarget(Protocol):
 
 
 class Advisor:
-    """See the module.
+    """See the module. It needs no wake-ups of its own: every body wakes its mind often.
 
     Args:
         mission: roster and speeds.
@@ -75,6 +78,8 @@ class Advisor:
         reports: latest reports of the others.
         tracker: follows the person.
         breaks: foresees breaks.
+        body: this peer's own body, if it is a robot.
+        holds: says whether the chain holds; None: unknown.
     """
 
     hears = frozenset[str]()
@@ -94,112 +99,112 @@ class Advisor:
     ) -> None:
         self._mission, self._links, self._allegiance, self._orders = mission, links, allegiance, orders
         self._reports, self._tracker, self._breaks, self._body, self._holds = reports, tracker, breaks, body, holds
-        self._looking = Rhythm(LOOK_S, 0.0)
+        self._looking, self._given = Rhythm(LOOK_S, 0.0), GivenAdvice()
         self._asked: Prospect | None = None
         """What the job under way was given."""
-        self._counsel: Counsel = "go"
-        self._given: deque[tuple[float, Counsel]] = deque([(-math.inf, "go")], maxlen=16)
-        """When each of the last changes was advised."""
-        self._said_s = self._moved_s = self._broken_s = -math.inf
+        self._seen: deque[tuple[float, Mapping[str, State]]] = deque(maxlen=3)
+        """The robots' reports at the last looks."""
+        self._said_s = self._moved_s = self._linked_s = -math.inf
+        self._is_calm = False
         self._course: Point | None = None
-        """The person's velocity when they last walked."""
+        """The person's direction when they last walked. They still want to go there when an advice has stopped them."""
         self._linked_at: Point | None = None
         """Where the person last was while the chain held."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Have the breaks foreseen when that is due, and advise when that is done."""
+        """Have the advice chosen when that is due, and give it when that is done."""
         if isinstance(event, JobDone) and event.job == ADVISING:
             prospect, self._asked = self._asked, None
-            if prospect is not None and not event.failure and self._allegiance.leads(now_s):
-                breaks_s, way = event.result
-                return self._advise(prospect, breaks_s, way, now_s)
+            if prospect is not None and not event.failure:
+                return self._advise(event.result, prospect, now_s)
         elif self._allegiance.term is not None and isinstance(event, Woken) and self._looking.due(now_s):
             return self._look(now_s) if self._asked is None else ()
         return ()
 
-    def as_intended(self, person: Target, now_s: float) -> Target:
-        """The person with the course that they had, if they are slower because of an advice."""
-        track, course = person.track, self._course
-        if track is None or course is None or self._least_pace(now_s - 2.0) == 1.0:
-            return person
-        speed_m_s, velocity = self._mission.agent_speed_m_s, track.velocities.mean(axis=0)
-        if math.hypot(*velocity) >= 0.8 * speed_m_s and velocity @ course > 0.0:
-            return person
-        velocities = np.tile(np.array(course) * speed_m_s / math.hypot(*course), (len(track.places), 1))
-        return replace(person, track=replace(track, velocities=velocities))
-
     def _look(self, now_s: float) -> Iterable[Effect]:
-        person, members = self._tracker.latest(now_s), self._members()
-        if person is None or not members:
-            return ()
-        speed_m_s, pace, age_s = self._mission.agent_speed_m_s, 0.0, 0.0
-        if self._holds() is False:
-            self._broken_s = now_s
-        if person.track is not None:
-            x, y = person.track.velocities.mean(axis=0).tolist()
-            pace, age_s = math.hypot(x, y) / speed_m_s, now_s - person.track.time_s
-            if pace >= WALKING and now_s > self._broken_s + 2.0:
-                self._course = x, y
-        elif (intent := self._reports.intent()) is not None:
-            pace = math.hypot(*intent.velocity) / speed_m_s
-        if self._holds():
-            self._linked_at = _place_of(person)
-        if any(member.velocity != (0.0, 0.0) for member in members):
+        base, person = self._mission.base_station, self._tracker.latest(now_s)
+        if person is None or (self._allegiance.name != base.name and self._reports.state(base.name) is None):
+            return ()  # the person's device then says to wait
+        members, pace = [MemberCourse((base.start,)), *self._courses(now_s)], self._measure_pace(person)
+        if any(member.speed_m_s for member in members):
             self._moved_s = now_s
-        is_calm = pace < 0.2 and now_s > self._moved_s + IDLE_S and self._counsel != "wait"
-        if is_calm and now_s < self._said_s + CALM_S - 0.5 * LOOK_S:
+        self._is_calm = pace < CRAWLS and now_s > self._moved_s + IDLE_S and self._given.counsel == "go"
+        if self._is_calm and now_s < self._said_s + CALM_S - 0.5 * LOOK_S:
             return ()
-        kept = PACES[self._counsel]
-        allowed = self._greatest_pace(now_s - REACTS_S)
-        self._asked = Prospect(
-            person=self.as_intended(person, now_s),
-            walked_m=min(age_s, 1.0) * pace * speed_m_s,
-            pace=max(allowed, pace if pace >= WALKING else 0.0),
-            reacts_s=REACTS_S + LAG_S,
-            strides=[Stride(one, STRIDE_S if one <= kept else SETS_OFF_S) for one in (1.0, PACES["slow"], 0.0)],
-            members=members,
-            links=replace(self._links, routers=tuple(known_routers(self._mission, self._orders.latest).items())),
-        )
-        self._is_calm = is_calm
-        back_to = self._linked_at if self._holds() is False and not person.ranged_by else None
-        return (Compute(ADVISING, _foresee, (self._breaks, self._asked, back_to)),)
+        self._asked = prospect = self._prospect(person, pace, members, now_s)
+        if self._holds() is not False:
+            self._linked_at, self._linked_s = prospect.position, now_s
+            return (Compute(ADVISING, choose_pace, (self._breaks, prospect, self._given.counsel)),)
+        # To go back is of no use to a person whom a robot sees, or before the robots have had their turn.
+        is_astray = not person.ranged_by and now_s > self._linked_s + IDLE_S
+        return (Compute(ADVISING, choose_return, (self._breaks, prospect, self._linked_at if is_astray else None)),)
 
-    def _advise(self, prospect: Prospect, breaks_s: list[float], way: tuple[Point, ...], now_s: float) -> list[Effect]:
-        going_s, slow_s, waiting_s = breaks_s
-        counsel: Counsel = "wait"
-        if self._holds() is False:
-            counsel = "back" if way and waiting_s > 2.0 else "wait"
-        elif going_s <= waiting_s + BEARABLE_S:
-            counsel = "go"
-        elif slow_s <= waiting_s + BEARABLE_S or (now_s > self._moved_s + IDLE_S and self._can_follow()):
-            counsel = "slow"
-        if PACES[counsel] > PACES[self._counsel] and now_s < self._given[-1][0] + HOLDS_S:
-            counsel = self._counsel
-        if counsel != self._counsel:
-            self._counsel = counsel
-            self._given.append((now_s, counsel))
-        for_s, text = None, WORDS[counsel]
-        if counsel == "wait" and not self._can_follow():
-            text = AT_THE_END
-        elif counsel == "wait" and (driving_s := self._driving_s(prospect)):
-            for_s, text = round(driving_s, 1), describe_wait(driving_s)
-        self._said_s, term = now_s, self._allegiance.term
-        advice = Advice(
-            epoch=0 if term is None else term.epoch, what=counsel, for_s=for_s,
-            way=way[:64] if counsel == "back" else (), valid_for_s=2.2 * CALM_S if self._is_calm else 0.8, text=text,
+    def _courses(self, now_s: float) -> list[MemberCourse]:
+        """How the robots move. Their speeds are means over the last looks, as they stop and go behind a person."""
+        states = {robot.name: state for robot in self._mission.robots if (state := self._state_of(robot.name))}
+        self._seen.append((now_s, states))
+        (before_s, before), courses = self._seen[0], []
+        for name, state in states.items():
+            speed_m_s = math.hypot(*state.velocity)
+            if name in before and 0.0 < now_s - before_s < CALM_S:
+                speed_m_s = math.dist(state.position, before[name].position) / (now_s - before_s)
+            drives = len(state.path) > 1 and speed_m_s > CRAWLS * self._mission.robot_speed_m_s
+            courses.append(MemberCourse(state.path, speed_m_s) if drives else MemberCourse((state.position,)))
+        return courses
+
+    def _state_of(self, robot: str) -> State | None:
+        own = self._body if robot == self._allegiance.name else None
+        return self._reports.state(robot) if own is None else own.state
+
+    def _measure_pace(self, person: Target) -> float:
+        """The share of their speed at which the person is seen to walk. Notes their course."""
+        speed_m_s = self._mission.agent_speed_m_s
+        if person.track is None:
+            intent = self._reports.intent()
+            return 0.0 if intent is None else math.hypot(*intent.velocity) / speed_m_s
+        x, y = person.track.velocities.mean(axis=0).tolist()
+        if (measured_m_s := math.hypot(x, y)) >= WALKS * speed_m_s and self._holds():
+            self._course = x / measured_m_s, y / measured_m_s
+        return measured_m_s / speed_m_s
+
+    def _prospect(self, person: Target, pace: float, members: list[MemberCourse], now_s: float) -> Prospect:
+        given, speed_m_s, track, walked_m = self._given, self._mission.agent_speed_m_s, person.track, 0.0
+        lately = given.mean_pace(now_s - SETTLED_S, now_s)
+        if track is not None and now_s > track.time_s + 0.01:
+            advised = given.mean_pace(track.time_s - REACTS_S, now_s - REACTS_S)
+            walked_m = min(now_s - track.time_s, CALM_S) * min(pace, advised) * speed_m_s
+        if track is not None and self._course is not None and lately < 1.0 and pace < STRIDES:
+            velocities = np.tile(speed_m_s * np.array(self._course), (len(track.places), 1))
+            person = replace(person, track=replace(track, velocities=velocities))
+        ignores = pace >= STRIDES and lately <= PACES["slow"] and now_s > given.since_s + SETTLED_S
+        links, routers = self._links, tuple(known_routers(self._mission, self._orders.latest).items())
+        self._links = links if routers == links.routers else replace(links, routers=routers)
+        return Prospect(
+            person=person, walked_m=walked_m, pace=1.0 if ignores else given.mean_pace(now_s - REACTS_S, now_s),
+            reacts_s=REACTS_S + LAG_S, members=members, links=self._links,
         )  # fmt: skip
-        return [Publish(advice)]
 
-    def _members(self) -> list[State]:
-        """The reports of the base station and of the robots that are heard; empty if the base station is not."""
-        base, name = self._mission.base_station, self._allegiance.name
-        if name != base.name and self._reports.state(base.name) is None:
-            return []
-        states = (
-            self._body.state if robot.name == name and self._body is not None else self._reports.state(robot.name)
-            for robot in self._mission.robots
-        )
-        return [State(position=base.start, velocity=(0.0, 0.0), mode="arrived"), *filter(None, states)]
+    def _advise(self, chosen: ChosenPace, prospect: Prospect, now_s: float) -> Iterable[Effect]:
+        term, counsel, given = self._allegiance.term, chosen.counsel, self._given
+        if term is None or not self._allegiance.leads(now_s):
+            return ()
+        can_follow = self._can_follow()
+        if counsel == "wait" and can_follow and self._holds() is not False and now_s > self._moved_s + IDLE_S:
+            counsel = "slow"
+        if PACES[counsel] > PACES[given.counsel] and now_s < given.since_s + HOLDS_S:
+            counsel = "wait" if given.counsel == "back" else given.counsel
+        given.give(counsel, now_s)
+        for_s, text = None, WORDS[counsel]
+        driving_s = [length(np.array(one.path)) / one.speed_m_s for one in prospect.members if one.speed_m_s]
+        if counsel == "wait" and not can_follow:
+            text = AT_THE_END
+        elif counsel == "wait" and driving_s:
+            for_s = round(float(np.median(driving_s)), 1)
+            text = describe_wait(for_s)
+        self._said_s, way = now_s, chosen.way[:64] if counsel == "back" else ()
+        valid_for_s = 2.2 * CALM_S if self._is_calm else 3.2 * LOOK_S  # one or two may be lost
+        advice = Advice(epoch=term.epoch, what=counsel, for_s=for_s, way=way, valid_for_s=valid_for_s, text=text)
+        return (Publish(advice),)
 
     def _can_follow(self) -> bool:
         """Whether the team has robots enough, and no operator holds them."""
@@ -208,36 +213,3 @@ class Advisor:
             return True
         is_held = any(one.robot is None and one.what in ("hold", "meet") for one in order.instructions)
         return not is_held and order.relays_needed <= len(order.placements)
-
-    def _driving_s(self, prospect: Prospect) -> float:
-        """How long the robots that drive need for the rest of their paths, on average; 0 if none drives."""
-        ways_m = [length(np.array(member.path)) for member in prospect.members if len(member.path) > 1]
-        return float(np.mean(ways_m)) / self._mission.robot_speed_m_s if ways_m else 0.0
-
-    def _paces_since(self, time_s: float) -> list[float]:
-        """The paces that were advised from a time on."""
-        paces = []
-        for given_s, counsel in reversed(self._given):
-            paces.append(PACES[counsel])
-            if given_s <= time_s:
-                break
-        return paces
-
-    def _least_pace(self, since_s: float) -> float:
-        return min(self._paces_since(since_s))
-
-    def _greatest_pace(self, since_s: float) -> float:
-        return max(self._paces_since(since_s))
-
-
-def _foresee(breaks: BreaksAhead, prospect: Prospect, back_to: Point | None) -> tuple[list[float], tuple[Point, ...]]:
-    """The expected breaks, and the path back to a position."""
-    way = () if back_to is None else breaks.way_back(_place_of(prospect.person), back_to)
-    return breaks.expect_s(prospect), way
-
-
-def _place_of(person: Target) -> Point:
-    if person.track is None:
-        return person.announced_path[0]
-    x, y = np.median(person.track.places, axis=0).tolist()
-    return x, y

@@ -1,14 +1,14 @@
 """Foresees how long contact would be broken if the person walked on for a moment, and then stood.
 
 An advice can be taken back a moment later. So it is enough that the person stays in contact until they can have
-stopped, and where they then stand. The paths are those of the forecast, and the robots drive as they report. This is
-the thesis' governed agent (4.4.2), for a person who reacts late and announces nothing.
+stopped, and where they then stand. The person's paths are those of the forecast, and the robots drive on as they have
+just done. This is the thesis' governed agent, for a person who reacts late and announces nothing.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import cached_property
 from typing import Final, NamedTuple
 
@@ -22,9 +22,9 @@ from planning.environment.certain_sight import pulled_inside
 from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
 from planning.paths.polyline import walk
-from protocol.messages import Point, State
+from protocol.messages import Point
 
-MOMENTS_S: Final = np.array([0.3, 0.6, 0.9, 1.2, 1.5, 1.9, 2.4, 3.0, 4.0])
+MOMENTS_S: Final = np.array([0.4, 0.8, 1.2, 1.6, 2.2, 3.0, 4.0])
 """The times ahead at which links are judged."""
 
 STEP_M: Final = 0.1
@@ -39,6 +39,14 @@ class Stride(NamedTuple):
     for_s: float
 
 
+class MemberCourse(NamedTuple):
+    """How the base station or a robot moves."""
+
+    path: Sequence[Point]
+    """From where it is; only that position if it stands."""
+    speed_m_s: float = 0.0
+
+
 @dataclass(frozen=True, eq=False, kw_only=True)
 class Prospect:
     """What the leader knows when it advises. Metres, map frame."""
@@ -50,10 +58,17 @@ class Prospect:
     pace: float
     """Share of their speed at which they go on until they react."""
     reacts_s: float
-    strides: Sequence[Stride]
-    members: Sequence[State]
+    members: Sequence[MemberCourse]
     """The base station first, then the robots that are heard."""
     links: LinkModel
+
+    @property
+    def position(self) -> Point:
+        """Where the person most likely is."""
+        if self.person.track is None:
+            return self.person.announced_path[0]
+        x, y = np.median(self.person.track.places, axis=0).tolist()
+        return x, y
 
 
 class BreaksAhead:
@@ -66,24 +81,25 @@ class BreaksAhead:
     def __init__(self, roadmap: Roadmap) -> None:
         self._roadmap, self._mission = roadmap, roadmap.mission
 
-    def expect_s(self, prospect: Prospect) -> list[float]:
-        """The expected seconds without contact, for each stride. O(t k (k + s p)) lines of sight.
+    def expect_s(self, prospect: Prospect, strides: Sequence[Stride], head_start_s: float = 0.0) -> list[float]:
+        """The expected seconds without contact for each stride, if the robots drive for some time before.
 
-        There are t moments, k members, s strides and p paths.
+        Complexity: O(t k (k + s p)) lines of sight, for t moments, k members, s strides and p paths.
         """
         speed_m_s, links, reacts_s = self._mission.agent_speed_m_s, prospect.links, prospect.reacts_s
         before_s = prospect.pace * np.minimum(MOMENTS_S, reacts_s)
-        after_s = np.array([one.pace * np.clip(MOMENTS_S - reacts_s, 0.0, one.for_s) for one in prospect.strides])
+        after_s = np.array([one.pace * np.clip(MOMENTS_S - reacts_s, 0.0, one.for_s) for one in strides])
         steps = np.rint((prospect.walked_m + speed_m_s * (before_s + after_s)) / STEP_M).astype(np.int64)
         paths, chances = self._paths(prospect.person, STEP_M * np.arange(steps.max() + 1))
-        tracks = np.array([self._track(member) for member in prospect.members])
+        tracks = np.array(
+            [walk(np.array(one.path), one.speed_m_s * (head_start_s + MOMENTS_S)) for one in prospect.members]
+        )
         tracks = pulled_inside(links.sight, tracks.reshape(-1, 2)).reshape(tracks.shape)
         hidden = np.empty(steps.shape)
         for moment in range(len(MOMENTS_S)):
             members = tracks[:, moment]
             labels = np.asarray(component_labels(links.add_routers(links.matrix(members), members, members)))
-            places = paths[:, steps[:, moment]].reshape(-1, 2)
-            seen = links.linked(members[labels == labels[0]], places).any(axis=0)
+            seen = links.linked(members[labels == labels[0]], paths[:, steps[:, moment]].reshape(-1, 2)).any(axis=0)
             hidden[:, moment] = chances @ ~seen.reshape(len(paths), -1)
         return [float(seconds) for seconds in hidden @ np.diff(MOMENTS_S, prepend=0.0)]
 
@@ -102,16 +118,5 @@ class BreaksAhead:
         """The positions (p, m, 2) at m distances along each likely path, and the chances (p,) of the paths."""
         if person.track is None:
             return walk(np.array(person.announced_path), along_m)[None], np.ones(1)
-        speed_m_s, track = self._mission.agent_speed_m_s, person.track
-        forecast = self._forecaster.of_track(replace(track), along_m / speed_m_s)
+        forecast = self._forecaster.of_track(person.track, along_m / self._mission.agent_speed_m_s)
         return forecast.places, forecast.chances
-
-    def _track(self, member: State) -> Floats:
-        """Where a member will be at the moments, (t, 2). One that stands at present may be waiting for others."""
-        speed_m_s = float(np.hypot(*member.velocity))
-        if len(member.path) < 2 or not speed_m_s:
-            return np.tile(member.position, (len(MOMENTS_S), 1))
-        return walk(np.array(member.path), ROBOT * speed_m_s * MOMENTS_S)
-
-
-ROBOT = 0.7

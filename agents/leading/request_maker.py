@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Protocol
 
@@ -41,18 +41,10 @@ class RequestMaker:
         world: the floor as the team believes it to be.
         tracker: follows the person.
         link_watch: knows which links and routers were measured to carry nothing.
-        as_intended: returns a target at a time with the course that it would have without advice.
     """
 
-    def __init__(
-        self,
-        mission: Mission,
-        world: World,
-        tracker: Tracker,
-        link_watch: LinkWatch,
-        as_intended: Callable[[Target, float], Target] = lambda target, _: target,
-    ) -> None:
-        self.tracker, self._as_intended = tracker, as_intended
+    def __init__(self, mission: Mission, world: World, tracker: Tracker, link_watch: LinkWatch) -> None:
+        self.tracker = tracker
         self._world, self._link_watch = world, link_watch
         self._robots = {robot.name: mission.robot_traits for robot in mission.robots}
         self._links = planned_links(mission, world.sight(mission.margin_m))
@@ -68,7 +60,6 @@ class RequestMaker:
         )
         if links != self._links:  # an equal model is kept, with the tables that it has built
             self._links = links
-        target = self._as_intended(target, now_s)
         return PlanRequest(
             world=self._world, links=self._links, targets=(target,), robots=self._robots, onset=onset, time_s=now_s
         )

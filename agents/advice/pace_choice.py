@@ -1,0 +1,63 @@
+"""Chooses the advice from the breaks that are foreseen. These are pure functions, which the leader runs as a job.
+
+The person may walk at the fastest pace that leads to next to no break. If even a slow one leads to a break, they wait,
+as long as that is of use. It is not when a robot is right behind them and no other is on its way: robots keep their
+distance from a person who stands, and follow through a door only when the person has passed it.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final, NamedTuple
+
+from agents.advice.advice_words import PACES, Counsel
+from agents.advice.breaks_ahead import BreaksAhead, Prospect, Stride
+from protocol.messages import Point
+
+GOES_ON_S = 0.4
+SETS_OFF_S = 0.8
+"""How long the person walks until an advice can be taken back: one that is kept, and a milder one."""
+
+BEARABLE_S = 0.1
+SLOW_S = 0.2
+"""Greatest expected break at which the person may go on, and at which they may walk slowly."""
+
+HEAD_START_S = 2.5
+"""Waiting is of use if a wait of so long halves the break …"""
+
+NEAR_M = 2.2
+"""… or if no robot that sees the person is so near yet."""
+
+MENDED_S: Final = 2.0
+"""A person out of contact is sent back if the robots would leave them so for longer."""
+
+
+class ChosenPace(NamedTuple):
+    """What the person should do."""
+
+    counsel: Counsel
+    way: tuple[Point, ...] = ()
+    """The path back."""
+
+
+def choose_pace(breaks: BreaksAhead, prospect: Prospect, before: Counsel) -> ChosenPace:
+    """The advice for a person who is in contact, given the one that stands."""
+    going, slow = (Stride(pace, GOES_ON_S if pace <= PACES[before] else SETS_OFF_S) for pace in (1.0, PACES["slow"]))
+    going_s, slow_s = breaks.expect_s(prospect, (going, slow))
+    if going_s <= BEARABLE_S:
+        return ChosenPace("go")
+    if slow_s <= SLOW_S:
+        return ChosenPace("slow")
+    position = prospect.position
+    near = [one.path[0] for one in prospect.members[1:] if math.dist(one.path[0], position) <= NEAR_M]
+    is_followed = any(prospect.links.direct(robot, position) for robot in near)
+    if is_followed and breaks.expect_s(prospect, (slow,), HEAD_START_S)[0] > 0.5 * slow_s:
+        return ChosenPace("slow")
+    return ChosenPace("wait")
+
+
+def choose_return(breaks: BreaksAhead, prospect: Prospect, linked_at: Point | None) -> ChosenPace:
+    """The advice for a person who is out of contact and still hears the leader, given where they last had contact."""
+    if linked_at is None or breaks.expect_s(prospect, (Stride(0.0, 0.0),))[0] <= MENDED_S:
+        return ChosenPace("wait")
+    return ChosenPace("back", breaks.way_back(prospect.position, linked_at))
