@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 import pytest
 
 from agents.composition import Casting
-from agents.mission import Mission, Scripted
+from agents.mission import Mission, Remark, Scripted
 from agents.records import AnyRecord
 from launcher.console.feed import KINDS, Feed
 from launcher.scenario_file.fault_timetable import Kill, Timetable
@@ -37,7 +37,7 @@ def overheard() -> Overheard:
     """The agent walks through a room; robot1 is killed for good at 5 s."""
     mission = make_mission(
         (1.0, 1.0), (3.0, 2.0), [(2.0, 1.0)], epoch_unix_s=9e8,
-        behaviour=Scripted(goals=((5.0, 3.0),), start_after_s=0.5),
+        behaviour=Scripted(goals=((5.0, 3.0),), start_after_s=0.5), says=(Remark(at_s=3.0, text="a <b>door</b>"),),
     )  # fmt: skip
     overheard = Overheard(mission, Feed([entry.name for entry in mission.roster]))
     team = SimulatedTeam(

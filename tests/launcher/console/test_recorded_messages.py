@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from agents.records import Told
 from launcher.console.recorded_messages import make_reel
-from protocol.messages import ChainReport, DeploymentOrder, Envelope, Intent, State
+from protocol.messages import Advice, ChainReport, DeploymentOrder, Envelope, Intent, State
 from tests.launcher.console.conftest import Overheard
 
 
@@ -43,3 +43,16 @@ def test_a_recording_gives_back_what_was_said(overheard: Overheard) -> None:
     assert isinstance(remade, ChainReport)
     assert (remade.holds, remade.leader, len(remade.links)) == (chain.holds, chain.leader, len(chain.links))
     assert remade.since_s < chain.since_s + 1.0
+
+
+def test_a_recording_has_the_advice_and_each_text_from_its_arrival_on(overheard: Overheard) -> None:
+    reel = make_reel(overheard.records, overheard.mission)
+    heard = overheard.feed.latest["agent", "advice", 0].body
+    made = by_kind(reel.latest(len(reel.moments)))["agent", "advice"].body
+    assert isinstance(heard, Advice)
+    assert isinstance(made, Advice)
+    assert (made.what, made.text) == (heard.what, heard.text)
+    assert reel.texts(2.9) == ()
+    assert [(line.sender, line.text, line.state) for line in reel.texts(4.0)] == [
+        ("agent", "a <b>door</b>", "received")
+    ]

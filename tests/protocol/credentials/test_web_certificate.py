@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import ssl
+from pathlib import Path
 
 from protocol.credentials.web_certificate import protect_page
 
@@ -29,3 +30,12 @@ def test_the_page_is_encrypted_for_its_address_and_known_by_its_fingerprint() ->
     assert hashlib.sha256(certificate).hexdigest() == fingerprint.replace(":", "").lower()
     strict = ssl.create_default_context(cadata=certificate)  # checks the address, too
     assert greet(strict) == certificate
+
+
+def test_a_kept_certificate_serves_again_and_a_damaged_one_is_replaced(tmp_path: Path) -> None:
+    file = tmp_path / "page.pem"
+    _, fingerprint = protect_page("192.0.2.7", file)
+    assert file.stat().st_mode & 0o777 == 0o600
+    assert protect_page("192.0.2.7", file)[1] == fingerprint
+    file.write_bytes(file.read_bytes()[:300])
+    assert protect_page("192.0.2.7", file)[1] != fingerprint

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import shutil
 import threading
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -13,7 +13,7 @@ import pytest
 from playwright.sync_api import Browser, Page, sync_playwright
 
 from launcher.console.door import Door, open_door
-from launcher.console.server import ConsoleServer
+from launcher.console.server import PAGE, ConsoleServer
 from launcher.console.source import Source
 
 CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser") or shutil.which("google-chrome")
@@ -49,11 +49,11 @@ def page(browser: Browser) -> Iterator[Page]:
 
 
 @contextmanager
-def serving(source: Source, note: Path) -> Iterator[Door]:
+def serving(source: Source, note: Path, folders: Sequence[Path] = (PAGE,)) -> Iterator[Door]:
     """The console of a source. It keeps its address in a note."""
     door, listener = open_door(note=note)
     loop, ended = asyncio.new_event_loop(), asyncio.Event()
-    server = ConsoleServer(source, door)
+    server = ConsoleServer(source, door, folders=folders)
     thread = threading.Thread(target=lambda: loop.run_until_complete(server.run(listener, ended, "")))
     thread.start()
     try:

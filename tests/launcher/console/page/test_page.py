@@ -63,8 +63,11 @@ def test_an_operator_sees_the_mission_and_the_team_obeys(page: Page, tmp_path: P
     with serving(simulation(), tmp_path / "address") as door:
         page.goto(door.address)
         facts, notes, source = page.locator("#facts"), page.locator("#notes li"), page.locator("#source")
-        expect(page.locator("#title")).to_have_text("The person is in contact")  # a robot has gone round the wall
+        expect(page.locator("#title")).to_have_text(
+            "The person is in contact, by the map"
+        )  # a robot has gone round the wall
         expect(page.locator("#route li")).to_have_count(3)
+        expect(facts).to_contain_text("Advice to the personGo onon the person’s device")
 
         page.keyboard.press(" ")
         expect(source).to_have_text("Simulation, paused")
@@ -135,7 +138,7 @@ def test_a_broken_chain_is_told_once_and_the_map_can_be_seen_as_it_was(page: Pag
     with serving(Broken(), tmp_path / "address") as door:
         page.goto(door.address)
         title, alarms, hint = page.locator("#title"), page.locator("#alarms li"), page.locator("#hint")
-        expect(title).to_have_text("Contact is broken")
+        expect(title).to_have_text("Contact is broken, by the map")
         expect(page.locator("#detail")).to_contain_text("between base and the person, for 8 s")
         expect(alarms).to_have_count(1)
         expect(alarms).to_contain_text("Broken for 8 s <b>here</b>")  # markup is a text like any other
@@ -145,7 +148,7 @@ def test_a_broken_chain_is_told_once_and_the_map_can_be_seen_as_it_was(page: Pag
         strip.click(position={"x": 120, "y": 20})
         expect(hint).to_contain_text("The map as it was at 0:0")
         expect(alarms).to_have_text("No alarm yet.")  # yet robots are not heard
-        expect(title).to_have_text("Contact is broken")  # that is about now, whatever the map shows
+        expect(title).to_have_text("Contact is broken, by the map")  # that is about now, whatever the map shows
         page.keyboard.press("Escape")
         expect(hint).to_be_hidden()
         expect(alarms).to_contain_text("Wait.")
@@ -281,8 +284,34 @@ def test_the_page_comes_back_with_its_server(page: Page, tmp_path: Path) -> None
     title = page.locator("#title")
     with serving(Broken(), tmp_path / "address") as door:
         page.goto(door.address)
-        expect(title).to_have_text("Contact is broken")
+        expect(title).to_have_text("Contact is broken, by the map")
     expect(title).to_have_text("No connection")
     with serving(simulation(), tmp_path / "address"):
         expect(page.locator("#source")).to_have_text("Simulation")
-        expect(title).to_have_text("The person is in contact")
+        expect(title).to_have_text("The person is in contact, by the map")
+
+
+MEASURED = """async () => {
+    const part = (file) => import(new URL(file, document.baseURI).href);
+    const [{ judge }, { showLinks }] = await Promise.all(["verdict.js", "links.js"].map(part));
+    const peers = new Map([["base", { role: "base_station", up: true }], ["ann", { role: "tracked_agent" }]]);
+    const told = (holds, sees, rests_on, delivery) => {
+        const links = [{ ends: ["base", "ann"], sees, holds, rests_on, delivery }];
+        const chain = { holds, rests_on: "measurements", links, instructions: [] };
+        const list = document.createElement("ul");
+        showLinks(list, { chain, peers });
+        const { title, detail } = judge({ peers, routers: new Map(), alarms: [], chain }, 7);
+        return [title, detail, list.querySelector("span").textContent];
+    };
+    return [told(true, false, "heard", 0.987), told(false, true, "ranged", 0), told(null, true, "heard", null)];
+}"""
+
+
+def test_a_measured_link_counts_by_its_measurement_and_not_by_the_map(page: Page, tmp_path: Path) -> None:
+    with serving(Broken(), tmp_path / "address") as door:
+        page.goto(door.address)
+        through_a_wall, behind_a_door, unknown = page.evaluate(MEASURED)
+    assert through_a_wall[::2] == ["The person is in contact", "98 %, by radio"]
+    assert "directly" in through_a_wall[1]
+    assert behind_a_door[1:] == ["No ranges between base and the person, for 7 s.", "broken, by ranges"]
+    assert unknown[::2] == ["Contact is uncertain", "unknown"]

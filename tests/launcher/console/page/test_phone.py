@@ -1,0 +1,174 @@
+"""The person's page in a real browser: alone, and with a console at the other end of a live chain."""
+
+from __future__ import annotations
+
+import re
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser, Page, expect
+from typer.testing import CliRunner
+
+from launcher.cli import app
+from launcher.console.frames import ConsoleFrame, MessagesFrame
+from launcher.device.phone_page import FOLDERS
+from protocol.messages import Advice, Envelope
+from tests.launcher.console.page.conftest import PATIENCE_MS, serving
+from tests.launcher.console.page.test_page import HALL, Broken
+
+expect.set_options(timeout=PATIENCE_MS)
+
+pytestmark = pytest.mark.timeout(240)
+
+SPY = """
+window.heard = { packets: 0, loudest: 0, tones: 0, vibrations: 0 };
+const [play, sound] = [AudioBufferSourceNode.prototype.start, OscillatorNode.prototype.start];
+AudioBufferSourceNode.prototype.start = function (at) {
+    heard.packets++;
+    heard.loudest = Math.max(heard.loudest, ...this.buffer.getChannelData(0));
+    play.call(this, at);
+};
+OscillatorNode.prototype.start = function (at) { heard.tones++; sound.call(this, at); };
+navigator.vibrate = () => heard.vibrations++;
+"""
+"""Notes what a page gives to the loudspeaker and to the motor."""
+
+
+def wait_until(page: Page, condition: str) -> None:
+    """Playwright's own wait evaluates text in the page, which the page forbids."""
+    for _ in range(int(PATIENCE_MS / 50)):
+        if page.evaluate(f"() => {condition}"):
+            return
+        page.wait_for_timeout(50)
+    raise AssertionError(f"never: {condition}")
+
+
+class Advising(Broken):
+    """A server that repeats an advice, or hangs."""
+
+    advice: Advice | None = None
+
+    def greeting(self) -> list[ConsoleFrame]:
+        if self.advice is None:
+            return []
+        envelope = Envelope(sender="agent", incarnation=0, sequence=0, sent_at_s=0.0, body=self.advice)
+        return [MessagesFrame(time_s=0.0, messages=(envelope,))]
+
+    look = greeting
+
+
+def test_the_phone_signals_each_advice_and_drops_one_that_is_not_repeated(page: Page, tmp_path: Path) -> None:
+    peer, title, detail = Advising(), page.locator("#title"), page.locator("#detail")
+    page.add_init_script(SPY + "delete window.AudioEncoder;")
+    with serving(peer, tmp_path / "address", FOLDERS) as door:
+        page.goto(door.address)
+        page.locator("#speak").click()
+        expect(page.locator("#talk-fault")).to_contain_text("This browser has no Opus")
+        wait_until(page, "document.getElementById('muted').hidden")
+
+        peer.advice = Advice(epoch=1, what="wait", for_s=4.2, valid_for_s=1.0, text="Wait here for about 4 s.")
+        expect(page.locator("header")).to_contain_text(re.compile(r"Wait here\s+for about 4 s"))
+        wait_until(page, "heard.tones > 0 && heard.vibrations > 0")
+        west_then_south = ((9.0, 5.0), (7.0, 5.1), (5.0, 5.0), (5.0, 2.0))
+        peer.advice = Advice(epoch=1, what="back", way=west_then_south, valid_for_s=1.0, text="Go back. <b>")
+        expect(detail).to_have_text("<b> About 4 m, then left 3 m.")
+        start, *_, corner, end = page.locator("#way polyline").evaluate("line => [...line.points].map(p => [p.x, p.y])")
+        assert corner[1] < start[1] and end[0] < corner[0]  # up, and then to the left
+
+        peer.advice = Advice(epoch=1, what="go", valid_for_s=1.0, text="Go on.")
+        expect(title).to_have_text("Go on")
+        peer.advice = None
+        expect(title).to_have_text("No advice")
+        expect(detail).to_contain_text("Do not go on.")
+
+
+SCENARIO = """
+map = "hall.json"
+duration_s = 200
+[base]
+position = [1.0, 1.0]
+[agent]
+start = [8.5, 1.0]
+behaviour = "goals"
+[robots]
+starts = [[5.2, 5.0]]
+[radio]
+model = "sight"
+[network]
+keys = "keys"
+"""
+"""A wall stands between person and base station, and the robot sees both."""
+
+
+@contextmanager
+def serving_command(folder: Path, label: str, *words: str) -> Iterator[str]:
+    """Run ``sightline`` until the block ends; the address that it prints under a label."""
+    command = [sys.executable, "-m", "launcher.cli", *words]
+    with subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, text=True) as process:
+        try:
+            assert process.stdout is not None
+            yield next(line.split()[1] for line in process.stdout if line.startswith(label))
+        finally:
+            process.kill()  # its peers and companions end with it
+
+
+@pytest.mark.processes
+def test_text_mayday_and_voice_pass_between_phone_and_console_over_a_live_chain(
+    browser: Browser, page: Page, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for name in ("DISPLAY", "WAYLAND_DISPLAY"):
+        monkeypatch.delenv(name, raising=False)
+    HALL.save(tmp_path / "hall.json")
+    (tmp_path / "hall.toml").write_text(SCENARIO)
+    assert CliRunner().invoke(app, ["keys", "init", str(tmp_path / "hall.toml")]).exit_code == 0
+    with ExitStack() as stack:
+        console, phone = page, stack.enter_context(browser.new_page(viewport={"width": 390, "height": 760}))
+        packets: list[bytes | str] = []
+        console.on("websocket", lambda socket: socket.on("framereceived", lambda frame: packets.append(frame)))
+        phone.on("pageerror", lambda fault: pytest.fail(str(fault)))
+        addresses = [
+            stack.enter_context(serving_command(tmp_path, "Console", "run", "hall.toml", "--console")),
+            stack.enter_context(serving_command(tmp_path, "Device", "device")),
+        ]
+        for one, address in zip((console, phone), addresses, strict=True):
+            one.add_init_script(SPY)
+            one.goto(address, timeout=PATIENCE_MS)
+        expect(console.locator("#capacity")).to_contain_text("over 2 links")
+
+        phone.locator("#mayday").click()  # by accident
+        phone.get_by_role("button", name="I am OK").click()
+        console.locator("#text").press_sequentially("ho <b>")  # H and O are also keys of the console
+        console.keyboard.press("Enter")
+        expect(console.locator("#lines .received")).to_have_text(re.compile("^I am OK.*the person$"))
+        expect(phone.locator("#lines .received span")).to_have_text("ho <b>")
+        for one in (console, phone):
+            expect(one.locator("#lines .delivered")).to_have_count(1)
+        expect(console.locator("#notes li")).to_have_count(0)
+
+        for speaker, hearer in ((phone, console), (console, phone)):
+            speaker.locator("#speak").hover()
+            speaker.mouse.down()
+            wait_until(hearer, "heard.packets >= 25 && heard.loudest > 0.05")
+            speaker.mouse.up()
+        # RFC 6716, 3.1: the first byte of a packet gives the length of a frame, stereo, and the number of frames.
+        of_20_ms = {1, 5, 9, 13, 15, 19, 23, 27, 31}
+        assert {packet[0] for packet in packets if isinstance(packet, bytes)} <= {kind << 3 for kind in of_20_ms}
+
+        expect(console.locator("#mayday")).to_be_hidden()
+        tones = console.evaluate("heard.tones")
+        phone.locator("#mayday").hover()
+        phone.mouse.down()
+        expect(phone.locator("#call")).to_contain_text("Mayday delivered")
+        phone.mouse.up()
+        wait_until(console, f"heard.tones >= {tones} + 4")
+        console.reload()
+        expect(console).to_have_title(re.compile("^MAYDAY"))
+        expect(console.locator("#mayday-title")).to_have_text(re.compile(r"^Mayday from the person at [\d:]+$"))
+        console.get_by_role("button", name="Acknowledge").click()
+        expect(console.locator("#mayday")).to_be_hidden()
+        expect(phone.locator("#call")).to_contain_text("An operator has acknowledged")
+        expect(console.locator("#links")).to_contain_text("%, by radio")
