@@ -58,7 +58,7 @@ export function showCapacity({ chain, obstacle }) {
   const capacity = chain?.capacity;
   if (!capacity || obstacle) return setText(part("capacity"), chain ? `No data gets through: ${obstacle}.` : "");
   const { at_least_bit_s: bit_s, round_trip_s, route } = capacity;
-  const rate = bit_s < 1e6 ? `${Math.floor(bit_s / 1e3)} kbit/s` : `${Math.floor(bit_s / 1e5) / 10} Mbit/s`;
+  const rate = bit_s < 1e6 ? `${Math.floor(bit_s / 1e3)}\u00a0kbit/s` : `${Math.floor(bit_s / 1e5) / 10}\u00a0Mbit/s`;
   const hops = route.length > 2 ? `over ${route.length - 1} links` : "directly";
   const trip = `${Math.ceil(1000 * (round_trip_s ?? 0))}\u00a0ms`;
   setText(part("capacity"), sentence(`the chain carries at least ${rate}, ${hops}; a round trip takes ${trip}`));

@@ -51,7 +51,7 @@ export class MaydayButton {
     const states = {
       sending: "Mayday not sent yet: your radio does not answer. Trying again.",
       waiting: "Mayday not delivered yet. It goes as soon as you are in contact.",
-      delivered: "Mayday delivered. No operator has acknowledged it yet.",
+      delivered: "Mayday delivered. No acknowledgement has come yet.",
       refused: `Mayday refused: ${call.reason}.`,
       received: "",
     };

@@ -30,7 +30,7 @@ export class Talk {
   speaker = new Speaker();
   /** @type {TextLine[] | null} null: the server has told none yet */
   #told = null;
-  /** @type {Map<string, {sending: Sending, refusal: string}>} what the server has not taken, by token */
+  /** @type {Map<string, {sending: Sending, refusal: string}>} what the peer is not known to have, by token */
   #unsent = new Map();
   /** Where the list stood when it last showed its end. */
   #end_px = 0;
@@ -80,6 +80,8 @@ export class Talk {
     if (frame.kind !== "texts") return;
     const before = this.#told && new Set(this.#told.map(({ id }) => id));
     this.#told = frame.lines;
+    // A server that ends forgets the texts that its peer has not taken. The page then gives them to the next one.
+    for (const { id, state } of frame.lines) if (state !== "sending") this.#unsent.delete(id);
     if (before && frame.lines.some(({ id, state }) => state === "received" && !before.has(id))) signal(ARRIVED);
     this.show();
   }
@@ -144,8 +146,8 @@ export class Talk {
   /** @param {string} token @param {Sending} sending */
   async #offer(token, sending) {
     const { accepted, text, unanswered } = await this.#feed.request({ ...sending, token });
-    if (accepted) this.#unsent.delete(token);
-    else if (!unanswered) this.#unsent.set(token, { sending, refusal: text });
+    if (accepted && sending.kind === "acknowledge") this.#unsent.delete(token);
+    if (!accepted && !unanswered) this.#unsent.set(token, { sending, refusal: text });
   }
 
   /** @param {TextLine} line */
