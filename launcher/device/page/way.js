@@ -39,7 +39,8 @@ export function describeWay(way) {
     const last = stretches.at(-1);
     const bend = last ? Math.atan2(Math.sin(heading - last.heading_rad), Math.cos(heading - last.heading_rad)) : 0;
     if (last && Math.abs(bend) < TURN_RAD) last.length_m += length_m;
-    else stretches.push({ turn: last ? (bend > 0 ? "left " : "right ") : "", length_m, heading_rad: heading });
+    else
+      stretches.push({ turn: last ? (bend > 0 ? "left\u00a0" : "right\u00a0") : "", length_m, heading_rad: heading });
   }
   if (!stretches.length) return "";
   const told = stretches.slice(0, MOST_TOLD).map(({ turn, length_m }) => `${turn}${Math.round(length_m)}\u00a0m`);

@@ -58,7 +58,11 @@ export class Talk {
 
   /** The server's texts, and behind them those that it does not have. @returns {TextLine[]} */
   get lines() {
-    const lines = [...(this.#told ?? [])];
+    const unsent = [...this.#unsent.values()].filter(({ refusal }) => !refusal).map(({ sending }) => sending);
+    const lines = (this.#told ?? []).map((line) => {
+      const answered = unsent.some((sending) => sending.kind === "acknowledge" && sending.at_s === line.at_s);
+      return answered ? { ...line, acknowledgement: line.acknowledgement ?? "sending" } : line;
+    });
     for (const [id, { sending, refusal }] of this.#unsent) {
       if (sending.kind !== "write" || lines.some((line) => line.id === id)) continue;
       const [{ channel, text }, state] = [sending, /** @type {TextState} */ (refusal ? "refused" : "sending")];
