@@ -3,6 +3,9 @@
 An open port proves little. A firewall may let one direction pass, and a link may carry small packets and lose large
 ones; two hosts then look connected and exchange nothing. So each peer's place asks all others, and only a long answer
 counts.
+
+Each place listens with one session and dials with another. A session that dials a host out of range takes seconds to
+close, and the peer needs the port at once.
 """
 
 from __future__ import annotations
@@ -45,18 +48,21 @@ class Sounding:
         self._heard_s: dict[tuple[str, str], float] = {}
         self._ends, self._asks = threading.Event(), threading.Event()
         self._asks.set()
-        self._buses: dict[str, QuestionBus] = {}
+        self._listeners: list[tuple[str, QuestionBus]] = []
+        self._diallers: list[tuple[str, QuestionBus]] = []
         try:
             for name in names:
-                bus = self._buses[name] = QuestionBus(
-                    mission.entry(name).endpoint, mission.endpoints, identity_of(mission, name, time.time)
-                )
-                bus.answer(echo_key(mission.team, name), lambda said, _: said)
+                own, identity = mission.entry(name).endpoint, identity_of(mission, name, time.time)
+                self._listeners.append((name, QuestionBus(own, [], identity)))
+                # Of two peers, the one whose endpoint comes first dials (protocol.buses.zenoh_settings).
+                if dialled := [place for other in others if (place := mission.entry(other).endpoint) > own]:
+                    self._diallers.append((name, QuestionBus(None, dialled, identity)))
         except ValueError:
             self.close()
             raise
-        for name in names:
-            threading.Thread(target=self._ask, args=(mission.team, name), name="sounding", daemon=True).start()
+        for name, bus in (*self._listeners, *self._diallers):
+            bus.answer(echo_key(mission.team, name), lambda said, _: said)
+            threading.Thread(target=self._ask, args=(bus, mission.team, name), name="sounding", daemon=True).start()
 
     def unheard(self) -> tuple[tuple[str, str], ...]:
         """Pairs of a peer here and one of another host that has not answered it of late."""
@@ -74,12 +80,14 @@ class Sounding:
         """Free the ports."""
         self._ends.set()
         self._asks.set()
-        for bus in self._buses.values():
+        for _, bus in self._diallers:
+            bus.close(within_s=0.0)
+        for _, bus in self._listeners:
             bus.close()
 
-    def _ask(self, team: str, name: str) -> None:
+    def _ask(self, bus: QuestionBus, team: str, name: str) -> None:
         while not self._ends.is_set():
-            for key, answer in self._buses[name].ask(echo_key(team, "*"), LONG, _ANSWER_WITHIN_S).items():
+            for key, answer in bus.ask(echo_key(team, "*"), LONG, _ANSWER_WITHIN_S).items():
                 if answer == LONG:
                     self._heard_s[name, key.rpartition("/")[2]] = time.monotonic()
             self._ends.wait(_PERIOD_S)

@@ -7,7 +7,9 @@ The signatures stay valid when somebody else passes a question on, and brings th
 
 from __future__ import annotations
 
+import atexit
 import threading
+import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
@@ -15,7 +17,7 @@ from typing import TYPE_CHECKING, Any, Final, TypeAlias
 import msgspec
 import zenoh
 
-from protocol.buses.zenoh_settings import open_session
+from protocol.buses.zenoh_settings import REMOTE_ANSWERS_MS, open_session
 from protocol.credentials.holders import Speaker
 
 if TYPE_CHECKING:
@@ -56,6 +58,7 @@ class QuestionBus:
         self._session = open_session(listen, connect, identity)
         self._identity = identity
         self._listening: list[Any] = []
+        self._workers: set[threading.Thread] = set()
 
     def answer(self, key: str, answer: Responder, *, waits: bool = False) -> Callable[[], None]:
         """Answer all questions under a key from now on. Return a function that ends this.
@@ -80,7 +83,7 @@ class QuestionBus:
                 if not room.acquire(blocking=False):
                     question.drop()
                 elif waits:
-                    threading.Thread(target=answer_one, args=(question,), name="an answer", daemon=True).start()
+                    self._spawn(answer_one, question)
                 else:
                     answer_one(question)
 
@@ -88,7 +91,7 @@ class QuestionBus:
             self._listening.remove(questions)
             questions.undeclare()
 
-        threading.Thread(target=answer_all, name="answers", daemon=True).start()
+        self._spawn(answer_all)
         return withdraw
 
     def ask(self, key: str, question: bytes, within_s: float, of: str = "") -> dict[str, bytes]:
@@ -126,16 +129,31 @@ class QuestionBus:
             return True
         return self._identity.speaker(answer.key, question + answer.content, answer.seal) == Speaker(of)
 
-    def close(self) -> None:
-        """Leave. Returns within a second."""
+    def close(self, within_s: float = CLOSED_WITHIN_S) -> None:
+        """Leave, and wait at most so long for that. zenoh frees the port only when no dial is pending."""
         closing = threading.Thread(target=self._close, name="questions end", daemon=True)
         closing.start()
-        closing.join(CLOSED_WITHIN_S)
+        # A thread that returns from zenoh while the interpreter ends would abort the process.
+        atexit.register(closing.join, 1e-3 * REMOTE_ANSWERS_MS + CLOSED_WITHIN_S)
+        closing.join(within_s)
 
     def _close(self) -> None:
         for listening in self._listening:
             listening.undeclare()
         self._session.close()
+        while self._workers:
+            time.sleep(0.005)
+
+    def _spawn(self, work: Callable[..., None], *arguments: Any) -> None:
+        def run() -> None:
+            try:
+                work(*arguments)
+            finally:
+                self._workers.discard(worker)
+
+        worker = threading.Thread(target=run, name="answers", daemon=True)
+        self._workers.add(worker)
+        worker.start()
 
     def _reply(self, question: Any, key: str, answer: Responder) -> None:
         with question, suppress(zenoh.ZError):  # loses this answer only
