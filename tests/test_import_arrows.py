@@ -86,8 +86,8 @@ MAY_USE = {
     "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
     "launcher/hosts": "launcher launcher/scenario_file agents agents/drivers agents/policies agents/ros2"
     " planning/environment protocol/buses protocol/credentials protocol/messages",
-    "launcher/live": "launcher launcher/scenario_file launcher/hosts agents agents/* planning/environment"
-    " planning/radio protocol protocol/*",
+    "launcher/live": "launcher launcher/scenario_file launcher/hosts launcher/device agents agents/*"
+    " planning/environment planning/radio protocol protocol/*",
     "launcher/console": "launcher launcher/live launcher/review launcher/scenario_file launcher/simulation agents"
     " agents/recording agents/situation"
     " planning/environment protocol protocol/*",

@@ -37,31 +37,32 @@ def parcel_key(team: str, meeting: str) -> str:
     return f"host/v1/{team}/piece/{meeting}"
 
 
-def files_to_send(run: Path) -> list[Path]:
-    """What a host has recorded, in the folder of its run."""
-    return [file for folder, pattern in FOLDERS.items() for file in sorted((run / folder).glob(pattern))]
+def files_to_send(run: Path, peers: Sequence[str]) -> list[Path]:
+    """What a host has recorded of these peers, in the folder of its run."""
+    files = (file for folder, pattern in FOLDERS.items() for file in sorted((run / folder).glob(pattern)))
+    return [file for file in files if _belongs_to(file.relative_to(run).as_posix(), peers)]
 
 
-def send(ask: Callable[[bytes, float], bytes | None], run: Path) -> bool:
+def send(ask: Callable[[bytes, float], bytes | None], run: Path, peers: Sequence[str]) -> bool:
     """Send everything. Return whether it has arrived.
 
     Args:
         ask: sends a piece to the launcher of the run, and returns its answer, or None after so many seconds at most.
         run: folder of the run here.
+        peers: names of those that have run here.
     """
-    return all(_send_piece(ask, piece) for file in files_to_send(run) for piece in _pieces(run, file))
+    return all(_send_piece(ask, piece) for file in files_to_send(run, peers) for piece in _pieces(run, file))
 
 
 def take_into(run: Path, peers: Sequence[str]) -> Callable[[bytes], bytes | None]:
     """What takes pieces into the folder of a run. Only files of these peers and their launchers are taken."""
-    names = {name for peer in peers for name in (peer, f"launcher_{peer}")}
 
     def take(said: bytes) -> bytes | None:
         try:
             piece = msgspec.msgpack.decode(said, type=Piece)
         except msgspec.DecodeError:
             return None
-        if _FILE.fullmatch(piece.file) is None or Path(piece.file).name.partition(".")[0] not in names:
+        if not _belongs_to(piece.file, peers):
             return None
         file = run / piece.file
         file.parent.mkdir(exist_ok=True)
@@ -72,6 +73,14 @@ def take_into(run: Path, peers: Sequence[str]) -> Callable[[bytes], bytes | None
         return b"taken"
 
     return take
+
+
+def _belongs_to(file: str, peers: Sequence[str]) -> bool:
+    """Whether a file, relative to the folder of a run, is of these peers, of their launcher, or of their page."""
+    names = {name for peer in peers for name in (peer, f"launcher_{peer}")}
+    if "agent" in peers:
+        names.add("device")
+    return _FILE.fullmatch(file) is not None and Path(file).name.partition(".")[0] in names
 
 
 def _pieces(run: Path, file: Path) -> Iterator[Piece]:

@@ -28,6 +28,7 @@ from agents.mission import Mission
 from agents.mission_clock import since_start_s
 from agents.plug_ins import UnfitPlugIn
 from agents.runtime import import_all
+from launcher.device.beside import serve_device
 from launcher.hosts.clock_match import ClockMatch
 from launcher.hosts.host_folder import check_keys, digest_mission, find_host_folder, read_host_folder
 from launcher.hosts.host_messages import (
@@ -49,6 +50,7 @@ from launcher.kernels import load, warm_up
 from launcher.live.fork_server import ForkServer
 from launcher.live.guest_team import GuestTeam
 from launcher.scenario_file.preparation import kernel_parts, rehearse_planning
+from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, tell
 from planning.environment import Environment
@@ -111,6 +113,8 @@ class _Guest:
         self._host = address_of(mission.meeting)[0]
         self._said = ""
         self._delivered = False
+        self._beside = contextlib.ExitStack()
+        """What accompanies the peers."""
 
     async def take_part(self, forks: ForkServer, casting: Casting) -> int:
         """Wait for the run, take part in it, and return the exit status."""
@@ -144,10 +148,12 @@ class _Guest:
             if self._team is not None:
                 self._tell("Stopping ...")
                 await self._meanwhile(asyncio.ensure_future(self._team.stop()))
+                await self._meanwhile(loop.run_in_executor(None, self._beside.close))
                 self._tell(
                     f"The recordings of this host are in {self._team.folder}{await self._deliver(self._team.folder)}."
                 )
-                await self._stay_for_others(stop)
+                if self._delivered:
+                    await self._stay_for_others(stop)
             for open_one in (self._sounding, self._uplink):
                 if open_one is not None:
                     open_one.close()
@@ -159,10 +165,10 @@ class _Guest:
         if word is None or word.begins is None:  # or it is another run's
             return ""
         ask = partial(self._uplink.ask, parcel_key(self._mission.team, word.meeting))
-        sending = asyncio.get_running_loop().run_in_executor(None, send, ask, folder)
+        sending = asyncio.get_running_loop().run_in_executor(None, send, ask, folder, self._names)
         await self._meanwhile(sending)
-        self._delivered = True
-        return f", and at {self._host}" if sending.result() else f"; it could not be sent to {self._host}"
+        self._delivered = sending.result()
+        return f", and at {self._host}" if self._delivered else f"; it could not be sent to {self._host}"
 
     async def _stay_for_others(self, stop: asyncio.Event) -> None:
         """Report the delivery. After a run, stay while other hosts send their recordings, perhaps over this one."""
@@ -207,6 +213,8 @@ class _Guest:
             )
             self._team.launch()
             self._tell(f"The run has begun, with {' and '.join(self._names)} here, for {self._team.folder}.")
+            if self._mission.tracked_agent.name in self._names:
+                self._beside.enter_context(serve_device(RunFolder(self._team.folder)))
         elif word.missing:
             self._tell(f"{self._host} is reachable, and waits for {', '.join(word.missing)}.")
         return False

@@ -14,7 +14,7 @@ class Wire:
     """Stands in for the bus: answers are lost now and then."""
 
     def __init__(self, run: Path) -> None:
-        self.take, self.asked = take_into(run, ["robot1"]), []
+        self.take, self.asked = take_into(run, ["robot1", "agent"]), []
 
     def ask(self, question: bytes, _: float) -> bytes | None:
         self.asked.append(question)
@@ -28,14 +28,16 @@ def test_files_arrive_as_they_are(tmp_path: Path) -> None:
         "recordings/robot1.0.rrd": bytes(range(256)) * 500,
         "recordings/launcher_robot1.0.rrd": b"",
         "logs/robot1.log": b"up\n",
+        "logs/device.log": b"",
     }
     for name, content in contents.items():
         (there / name).parent.mkdir(parents=True, exist_ok=True)
         (there / name).write_bytes(content)
     (there / "bodies").write_bytes(b"is not sent")
+    (there / "logs" / "console.log").write_bytes(b"is not sent")
     here.mkdir()
     wire = Wire(here)
-    assert send(wire.ask, there)
+    assert send(wire.ask, there, ["robot1", "agent"])
     for late in wire.asked[:2]:  # they took another route, and come again
         wire.take(late)
     assert {file.relative_to(here).as_posix(): file.read_bytes() for file in here.rglob("*.*")} == contents
