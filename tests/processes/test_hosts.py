@@ -147,7 +147,8 @@ def test_a_team_on_four_hosts_in_a_row_gets_over_a_cut(
     assert receipts() == [*((digest, "accepted") for digest in digests), (digest_of(b"unsigned"), "refused")]
     log = tmp_path / "robot2" / "runs" / "trial-robot2" / "logs" / "robot2.log"
     wait_for(lambda: "leader lease expired" in log.read_text(), "robot2 to miss its leader")
-    wait_for(lambda: "2/4 up" in said() and "the host of agent is unreachable" in said(), "the launcher to miss them")
+    wait_for(lambda: "2/4 up" in said().partition("4/4 up")[2], "the launcher to miss two peers")
+    wait_for(lambda: all(f"the host of {peer} is unreachable" in said() for peer in ("robot2", "agent")), "warnings")
     assert not heard("at_base", "/data/")
 
     network.link(2, holds=True)
