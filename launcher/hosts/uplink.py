@@ -75,10 +75,10 @@ class Uplink:
 
     def ask(self, key: str, question: bytes, within_s: float) -> bytes | None:
         """Ask the launcher of the run, and return its answer; None if no authentic one comes in time. Any thread."""
-        route = self._choice.route
-        answers = self._carry(Errand(question=self._bus.sign(key, question), over=route, within_s=within_s))
+        route, asked = self._choice.route, self._bus.sign(key, question)
+        answers = self._carry(Errand(question=asked, over=route, within_s=within_s))
         said = next(
-            (one.content for one in answers if one.key == key and self._bus.is_answer(one, question, LAUNCHER)), None
+            (one.content for one in answers if one.key == key and self._bus.is_answer(one, asked, LAUNCHER)), None
         )
         self._choice.note(route, time.monotonic(), answered=said is not None)
         return said

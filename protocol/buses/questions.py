@@ -100,8 +100,9 @@ class QuestionBus:
         Returns as soon as all have answered, or ``within_s`` is over; those who have not are missing. In a team with
         keys only the answer of ``of`` counts, unless that is empty.
         """
-        answers = self.ask_signed(self.sign(key, question), within_s)
-        return {answer.key: answer.content for answer in answers if not of or self.is_answer(answer, question, of)}
+        asked = self.sign(key, question)
+        answers = self.ask_signed(asked, within_s)
+        return {answer.key: answer.content for answer in answers if not of or self.is_answer(answer, asked, of)}
 
     def sign(self, key: str, question: bytes) -> SignedWords:
         """A question of this process, which anybody can pass on."""
@@ -123,11 +124,11 @@ class QuestionBus:
             return [_words(reply.ok) for reply in replies if reply.ok is not None]
         return []
 
-    def is_answer(self, answer: SignedWords, question: bytes, of: str) -> bool:
+    def is_answer(self, answer: SignedWords, question: SignedWords, of: str) -> bool:
         """Whether ``of`` has given this answer to this question. Always true in a team without keys."""
         if self._identity is None:
             return True
-        return self._identity.speaker(answer.key, question + answer.content, answer.seal) == Speaker(of)
+        return self._identity.speaker(answer.key, _exchange(question, answer.content), answer.seal) == Speaker(of)
 
     def close(self, within_s: float = CLOSED_WITHIN_S) -> None:
         """Leave, and wait at most so long for that. zenoh frees the port only when no dial is pending."""
@@ -160,7 +161,16 @@ class QuestionBus:
             asked, identity = _words(question), self._identity
             speaker = Speaker() if identity is None else identity.speaker(asked.key, asked.content, asked.seal)
             if (said := answer(asked.content, speaker)) is not None:
-                question.reply(key, said, attachment=self.sign(key, asked.content + said).seal)
+                question.reply(key, said, attachment=self.sign(key, _exchange(asked, said)).seal)
+
+
+def _exchange(question: SignedWords, answer: bytes) -> bytes:
+    """What the signature of an answer is over.
+
+    That includes the question's key and seal. Else whoever passes a question on could spoil these, and bring back an
+    authentic refusal.
+    """
+    return msgspec.msgpack.encode((question, answer))
 
 
 def _words(said: Any) -> SignedWords:

@@ -102,11 +102,14 @@ def test_a_host_in_between_cannot_speak_for_either_end(diamond: Diamond, monkeyp
         question = changed(errand.question, b'"runs":false', b'"runs":true')
         return carry(msgspec.structs.replace(errand, question=question))
 
+    def provoke_refusal(errand: Errand) -> list:
+        return carry(msgspec.structs.replace(errand, question=msgspec.structs.replace(errand.question, seal=None)))
+
     def alter_answer(errand: Errand) -> list:
         carried.append(errand)
         return [changed(answer, b'"over":false', b'"over":true') for answer in carry(errand)]
 
-    for alter in (alter_question, alter_answer):
+    for alter in (alter_question, provoke_refusal, alter_answer):
         with monkeypatch.context() as patch:
             patch.setattr(relay, "_carry", alter)
             assert diamond.ask("robot3", diamond.report("robot3")) is None
