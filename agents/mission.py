@@ -84,6 +84,17 @@ class Remark(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     text: Annotated[str, msgspec.Meta(min_length=1, max_length=500)]
 
 
+class GeographicAnchor(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """Where the map lies on the globe, in WGS 84."""
+
+    latitude_deg: Annotated[float, msgspec.Meta(ge=-89, le=89)]
+    longitude_deg: Annotated[float, msgspec.Meta(ge=-180, le=180)]
+    position: Point = (0.0, 0.0)
+    """The position on the map that lies there."""
+    bearing_deg: Annotated[float, msgspec.Meta(ge=-360, le=360)] = 0.0
+    """Where the map's y axis points, clockwise from true north."""
+
+
 class SimulatedFaults(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """What the built-in radio does besides its noise, whatever the team is told."""
 
@@ -252,6 +263,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     heeds: bool = False
     """Whether the simulated person follows the advice (:mod:`agents.bodies.heeding`)."""
     says: tuple[Remark, ...] = ()
+    anchor: GeographicAnchor | None = None
     channels: dict[str, ChannelKind] = {}
     """The channels for users' data besides the built-in ones (:mod:`protocol.carrying.channels`)."""
     drivers: dict[str, DriverChoice] = {}

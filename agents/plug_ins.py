@@ -8,7 +8,10 @@ from dataclasses import dataclass
 from importlib import import_module
 from typing import Any, Final
 
-EXTRAS: Final[Mapping[str, str]] = {"cyclonedds": "pip install 'cyclonedds>=11.0.1'"}
+EXTRAS: Final[Mapping[str, str]] = {
+    "cyclonedds": "pip install 'cyclonedds>=11.0.1'",
+    "pytak": "pip install 'pytak>=7.6'",
+}
 """Modules that only some need, and the command that installs them."""
 
 

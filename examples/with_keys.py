@@ -30,9 +30,10 @@ class SignedSession:
     def __getattr__(self, name: str) -> object:
         return getattr(self._session, name)
 
-    def put(self, key: str, payload: str, **options: object) -> None:
+    def put(self, key: str, payload: str | bytes, **options: object) -> None:
         """Say something as the holder of the key."""
-        self._session.put(key, payload, attachment=identity.seal(key, payload.encode()), **options)
+        content = payload.encode() if isinstance(payload, str) else payload
+        self._session.put(key, payload, attachment=identity.seal(key, content), **options)
 
 
 def open_signed(config: zenoh.Config) -> SignedSession:

@@ -25,6 +25,7 @@ from launcher.commands import (
     rviz,
     simulate,
     study,
+    tak,
 )
 from launcher.usage import PlainGroup
 
@@ -56,6 +57,7 @@ app.command()(console.console)
 app.command()(device.device)
 app.command()(review.review)
 app.command()(rviz.rviz)
+app.command()(tak.tak)
 app.add_typer(keys.app, name="keys")
 app.add_typer(study.app, name="study")
 

@@ -93,6 +93,7 @@ MAY_USE = {
     " planning/environment protocol protocol/*",
     "launcher/device": "launcher launcher/console launcher/hosts launcher/scenario_file agents protocol/buses"
     " protocol/credentials protocol/messages",
+    "launcher/tak": "launcher launcher/live launcher/scenario_file agents planning/map_files protocol/*",
     "launcher/trace": "agents planning/environment planning/radio protocol/messages protocol/tree",
     "launcher/simulation": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment"
     " planning/radio protocol protocol/*",
@@ -131,6 +132,7 @@ GATES = {
     "rerun": ["agents/recording/", "launcher/review/recordings.py"],
     "rerun_bindings": ["agents/recording/"],
     "cyclonedds": ["agents/ros2/"],
+    "pytak": ["launcher/tak/feed.py"],
     "cryptography": ["protocol/credentials/"],
 }
 """Sockets, recordings and keys have one door each: only these may import the library."""

@@ -288,6 +288,7 @@ def make_mission(
         agent_device=agent.device,
         heeds=agent.heeds,
         says=agent.says,
+        anchor=scenario.anchor,
         channels=channels_of(scenario.channels),
         ranging=_ranging(scenario, is_built_in=not drivers),
         radio=radio_model(scenario.radio),

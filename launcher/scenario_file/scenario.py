@@ -18,7 +18,7 @@ from msgspec import Meta
 
 import maps
 from agents.drivers.limits import OFF_M
-from agents.mission import FORESIGHT, Remark
+from agents.mission import FORESIGHT, GeographicAnchor, Remark
 from launcher.scenario_file.channels_table import misdeclared
 from launcher.scenario_file.fault_timetable import Duration, Fault, FaultyTimetable, timetable_of
 from launcher.scenario_file.network_table import Network, misplaced
@@ -121,6 +121,8 @@ class Scenario(_Table, frozen=True, kw_only=True):
     ranging: Ranging = Ranging()
     radio: Radio = Radio()
     network: Network = Network()
+    anchor: GeographicAnchor | None = None
+    """``[anchor]``: where the map lies on the globe."""
     channels: dict[str, Any] = {}
     """``[channels]``: name → kind of each further channel for users' data."""
     faults: tuple[Fault, ...] = ()
@@ -175,6 +177,8 @@ BASE = "base"
 
 _EXAMPLES = {
     "map": 'map = "office"',
+    "anchor.latitude_deg": "latitude_deg = 39.9522",
+    "anchor.longitude_deg": "longitude_deg = -75.1904",
     "base": "[base] with position = [2.0, 3.0]",
     "base.position": "position = [2.0, 3.0]",
     "agent": "[agent] with start = [3.0, 3.0]",
@@ -376,7 +380,8 @@ def _table_at(place: str) -> type[msgspec.Struct]:
     """The struct of the table at a place."""
     table: type[msgspec.Struct] = Scenario
     for key in filter(None, place.split(".")):
-        table = OwnTable if _ROBOT.match(key) else Remark if key.startswith("says[") else get_type_hints(table)[key]
+        inner = {"says": Remark, "anchor": GeographicAnchor}.get(key.partition("[")[0])
+        table = OwnTable if _ROBOT.match(key) else inner or get_type_hints(table)[key]
     return table
 
 

@@ -131,17 +131,20 @@ def find_conversion(system: str, points: Floats) -> Conversion | None:
     return None
 
 
+def metres_per_radian(latitude_deg: float) -> tuple[float, float]:
+    """Metres on WGS 84 for a radian of longitude, and for one of latitude."""
+    sine = math.sin(math.radians(latitude_deg))
+    curvature = 1.0 - _SQUARED_ECCENTRICITY * sine * sine
+    across_m = _EQUATOR_M / math.sqrt(curvature)
+    return across_m * math.cos(math.radians(latitude_deg)), across_m * (1.0 - _SQUARED_ECCENTRICITY) / curvature
+
+
 def _flatten(degrees: Floats, longitude: float, latitude: float) -> Floats:
     """Metres east and north (n, 2) of an origin, of points (n, 2) in degrees of longitude and latitude.
 
     On the plane that touches WGS 84 there; within 1 km, lengths are right to 2 in 10,000 up to 60° of latitude.
     """
-    sine = math.sin(math.radians(latitude))
-    curvature = 1.0 - _SQUARED_ECCENTRICITY * sine * sine
-    across_m = _EQUATOR_M / math.sqrt(curvature)
-    along_m = across_m * (1.0 - _SQUARED_ECCENTRICITY) / curvature
-    metres_per_radian = np.array([across_m * math.cos(math.radians(latitude)), along_m])
-    flat: Floats = np.radians(degrees - (longitude, latitude)) * metres_per_radian
+    flat: Floats = np.radians(degrees - (longitude, latitude)) * metres_per_radian(latitude)
     return flat
 
 

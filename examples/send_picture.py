@@ -1,0 +1,29 @@
+"""Send a picture from the person to the base station, over the chain. This needs zenoh only.
+
+    python examples/send_picture.py runs/latest/mission.json photo.jpg
+
+The scenario needs `pictures = "bulk"` in `[channels]`. At the base station, subscribe to `<team>/data/*/pictures`.
+"""
+
+import hashlib
+import json
+import sys
+from pathlib import Path
+
+import zenoh
+
+mission, picture = json.loads(Path(sys.argv[1]).read_bytes()), Path(sys.argv[2]).read_bytes()
+team, sender = mission["team"], sys.argv[3] if len(sys.argv) > 3 else "agent"  # with keys: the name of yours
+config = zenoh.Config()
+config.insert_json5("scouting/multicast/enabled", "false")
+config.insert_json5("connect/endpoints", json.dumps([p["endpoint"] for p in mission["roster"] if p["name"] == "agent"]))
+with zenoh.open(config) as session:
+    receipts = session.declare_subscriber(f"{team}/receipt/{sender}/pictures")
+    session.declare_subscriber(f"{team}/capacity/agent").recv()  # the person's peer is there
+    session.put(f"{team}/data/{sender}/pictures", picture, congestion_control=zenoh.CongestionControl.BLOCK)
+    for sample in receipts:
+        receipt = json.loads(sample.payload.to_bytes())
+        if receipt["digest"] == hashlib.sha256(picture).hexdigest()[:16]:
+            print(receipt["state"], receipt["reason"], flush=True)
+            if receipt["state"] != "accepted":
+                sys.exit(receipt["state"] != "delivered")

@@ -1,0 +1,33 @@
+"""``tak`` shows a running mission on the map of the Team Awareness Kit."""
+
+from __future__ import annotations
+
+import contextlib
+import threading
+from typing import Annotated
+
+import typer
+
+from launcher.terminal import plainly
+
+
+def tak(
+    to: Annotated[
+        str,
+        typer.Option(
+            metavar="ADDRESS", help="A TAK server or device: tcp://HOST:PORT, udp://HOST:PORT or tls://HOST:PORT."
+        ),
+    ],
+    run: Annotated[str | None, typer.Argument(help="Folder or name of the run; the latest if not given.")] = None,
+) -> None:
+    """Send the person, the robots and the chain of a running mission to TAK, as Cursor on Target."""
+    with plainly():
+        from launcher.scenario_file.run_folder import RunFolder
+        from launcher.scenario_file.scenario import ScenarioFault
+        from launcher.tak.feed import feed_tak
+
+        folder = RunFolder.find(run)
+        if folder.recording.is_file():
+            raise ScenarioFault(f"{folder.path} is over, and TAK shows only a running mission; start one first")
+        with contextlib.suppress(KeyboardInterrupt):
+            feed_tak(folder, to, threading.Event())

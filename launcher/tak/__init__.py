@@ -1,0 +1,4 @@
+"""How does a mission get onto the map that rescue teams have open?
+
+:mod:`launcher.tak.events` words the team's status as Cursor on Target, and :mod:`launcher.tak.feed` sends that to TAK.
+"""

@@ -1,0 +1,90 @@
+"""The status of a team as Cursor on Target: an event for the person, for each peer that is up, and for the chain.
+
+Source: M. Kristan et al., "Cursor-on-Target message router user's guide", MITRE, 2009.
+"""
+
+from __future__ import annotations
+
+import math
+from datetime import UTC, datetime
+from typing import Final
+from xml.etree.ElementTree import Element, SubElement, tostring
+
+from agents.mission import GeographicAnchor, Mission
+from launcher.live.observer import Status
+from planning.map_files.reference_systems import metres_per_radian
+from protocol.messages import Point
+
+STALE_S: Final = 5.0
+"""TAK greys out what has not been repeated for so long."""
+
+UNKNOWN: Final = "9999999.0"
+"""Stands for a height or an error that is not known."""
+
+TYPES: Final = {"tracked_agent": "a-f-G-U-C", "base_station": "a-f-G-I", "robot": "a-f-G-E-V"}
+"""Friendly, on the ground: a unit, an installation, a vehicle."""
+
+_CONTACT: Final = {True: ("IN CONTACT", 0x00A040), False: ("NO CONTACT", 0xE02020), None: ("CONTACT UNKNOWN", 0xE0A000)}
+
+
+def to_degrees(anchor: GeographicAnchor, position: Point) -> tuple[float, float]:
+    """Latitude and longitude of a position in the map frame. Within 1 km of the anchor it is right to 0.2 m."""
+    x, y = position[0] - anchor.position[0], position[1] - anchor.position[1]
+    cosine, sine = math.cos(math.radians(anchor.bearing_deg)), math.sin(math.radians(anchor.bearing_deg))
+    east_m, north_m = metres_per_radian(anchor.latitude_deg)
+    longitude_deg = anchor.longitude_deg + math.degrees((x * cosine + y * sine) / east_m)
+    return anchor.latitude_deg + math.degrees((y * cosine - x * sine) / north_m), (
+        longitude_deg + 180.0
+    ) % 360.0 - 180.0
+
+
+def describe_status(status: Status, mission: Mission, anchor: GeographicAnchor, unix_s: float) -> list[bytes]:
+    """The events of one moment, each an XML document. Whose position is not known has none, and goes stale in TAK."""
+    places = {peer.name: peer.position for peer in status.peers if peer.up and peer.position is not None}
+    errors_m = {robot.name: mission.pose_error_m for robot in mission.robots}
+    person, contact = mission.tracked_agent.name, status.contact
+    if status.whereabouts is not None:
+        places[person], errors_m[person] = status.whereabouts.center, status.whereabouts.radius_m
+    words, colour = _CONTACT[None if contact is None else contact.holds]
+    words += ", by the map" if contact is not None and contact.by_map else ""
+    events = []
+    for name, place in places.items():
+        label = f"{mission.team} person: {words}" if name == person else f"{mission.team} {name}"
+        kind, error_m = TYPES[mission.entry(name).role], errors_m.get(name, 0.0)
+        events.append(
+            _event(f"sightline.{mission.team}.{name}", kind, label, to_degrees(anchor, place), error_m, unix_s)
+        )
+    if status.deployment is not None and status.deployment.edges:
+        places |= {router.name: router.position for router in status.deployment.routers}
+        members = dict.fromkeys(end for ends in status.deployment.edges for end in ends)
+        if members.keys() <= places.keys():
+            line = [to_degrees(anchor, places[name]) for name in members]
+            label = f"{mission.team} chain: {words}"
+            events.append(
+                _line(_event(f"sightline.{mission.team}.chain", "u-d-f", label, line[0], None, unix_s), line, colour)
+            )
+    return [tostring(event, encoding="UTF-8", xml_declaration=True) for event in events]
+
+
+def _event(
+    uid: str, kind: str, label: str, degrees: tuple[float, float], error_m: float | None, unix_s: float
+) -> Element:
+    now, stale = (
+        datetime.fromtimestamp(time_s, UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
+        for time_s in (unix_s, unix_s + STALE_S)
+    )
+    event = Element("event", version="2.0", uid=uid, type=kind, how="m-f", time=now, start=now, stale=stale)
+    error = UNKNOWN if error_m is None else f"{math.ceil(10.0 * error_m) / 10.0:.1f}"  # rounded up, to stay a bound
+    SubElement(event, "point", lat=f"{degrees[0]:.7f}", lon=f"{degrees[1]:.7f}", hae=UNKNOWN, ce=error, le=UNKNOWN)
+    SubElement(SubElement(event, "detail"), "contact", callsign=label)
+    return event
+
+
+def _line(event: Element, line: list[tuple[float, float]], colour: int) -> Element:
+    """The event as a drawn line of a colour, 0xRRGGBB."""
+    detail = event[-1]
+    for latitude_deg, longitude_deg in line:
+        SubElement(detail, "link", point=f"{latitude_deg:.7f},{longitude_deg:.7f}")
+    SubElement(detail, "strokeColor", value=str(colour - 0x1000000))  # opaque, as a signed number of 32 bits
+    SubElement(detail, "strokeWeight", value="3.0")
+    return event
