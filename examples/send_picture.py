@@ -1,7 +1,6 @@
 """Send a picture from the person to the base station, over the chain. This needs zenoh only.
 
     python examples/send_picture.py runs/latest/mission.json photo.jpg
-
 The scenario needs `pictures = "bulk"` in `[channels]`. At the base station, subscribe to `<team>/data/*/pictures`.
 """
 
@@ -19,7 +18,8 @@ config.insert_json5("scouting/multicast/enabled", "false")
 config.insert_json5("connect/endpoints", json.dumps([p["endpoint"] for p in mission["roster"] if p["name"] == "agent"]))
 with zenoh.open(config) as session:
     receipts = session.declare_subscriber(f"{team}/receipt/{sender}/pictures")
-    session.declare_subscriber(f"{team}/capacity/agent").recv()  # the person's peer is there
+    capacity = session.declare_subscriber(f"{team}/capacity/agent")
+    capacity.recv()  # the person's peer is there
     session.put(f"{team}/data/{sender}/pictures", picture, congestion_control=zenoh.CongestionControl.BLOCK)
     for sample in receipts:
         receipt = json.loads(sample.payload.to_bytes())

@@ -7,6 +7,7 @@ import os
 import re
 import secrets
 import threading
+import warnings
 from collections.abc import Awaitable, Callable
 from configparser import ConfigParser
 from contextlib import suppress
@@ -111,7 +112,8 @@ class _TakLink:
     @classmethod
     async def open(cls, address: str) -> _TakLink:
         try:
-            import pytak
+            with warnings.catch_warnings(action="ignore"):  # of parts that are not used here
+                import pytak
         except ModuleNotFoundError as problem:
             raise ScenarioFault(f"this needs the module pytak; {EXTRAS['pytak']}") from problem
         settings = {name: value for name, value in os.environ.items() if name.startswith("PYTAK_TLS_")}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from tests.figures.table import MissingInput
 from tests.places import SHARED
 
 Point = tuple[float, float]
@@ -43,3 +44,10 @@ count = 6
 speed_m_s = 1.5
 radius_m = 0.17
 {"" if ideal else field}"""
+
+
+def on_floor12() -> str:
+    """Field conditions on `FLOOR12`."""
+    if not FLOOR12.exists():
+        raise MissingInput("SIGHTLINE_DATA has no maps/floors/floor12.json")
+    return field_conditions(FLOOR12, (2.0, 6.0), (5.0, 6.0))
