@@ -54,7 +54,10 @@ class SimulatedFilm:
         while self.reel.ends_s + MOMENT_S < time_s + 1e-6 and time.monotonic() < begun_s + PATIENCE_S:
             ends_s = round(self.reel.ends_s + MOMENT_S, 3)
             self._requests.repeat(ends_s)
+            known = len(self._team.carried)
             self._team.time.run_until(ends_s)
+            for arrived_s, peer, text in self._team.carried[known:]:
+                self.reel.add_text(arrived_s, text, at_base=peer == self.mission.base_station.name)
             agent = self._team.peers.get(self.mission.tracked_agent.name)
             place = None if agent is None else agent.place
             self.reel.add(Instant(ends_s, self._feed.take(), self._feed.up, place))

@@ -12,7 +12,7 @@ from msgspec import structs
 
 from agents.composition import Casting
 from agents.mission import Mission
-from agents.records import AnyRecord
+from agents.records import AnyRecord, Carried
 from launcher.scenario_file.fault_timetable import Timetable
 from launcher.simulation.fault_injection import FaultInjection
 from launcher.simulation.simulated_peer import SimulatedPeer, holds_lease
@@ -59,8 +59,16 @@ class SimulatedTeam:
     ) -> None:
         self.time = time = VirtualTime()
         self.network = SimulatedNetwork(time, mission.seed, loss=loss)
+        self.carried: list[tuple[float, str, Carried]] = []
+        """The users' messages that have arrived so far, each with its true time and the peer that has it."""
+
+        def note(time_s: float, peer: str, what: AnyRecord) -> None:
+            if type(what) is Carried:
+                self.carried.append((time_s, peer, what))
+            record(time_s, peer, what)
+
         self.peers = {
-            entry.name: SimulatedPeer(time, self.network, casting, mission, entry.name, record, watch)
+            entry.name: SimulatedPeer(time, self.network, casting, mission, entry.name, note, watch)
             for entry in mission.processes
         }
         for peer in self.peers.values():

@@ -13,6 +13,7 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import InvalidStatus
 
 from agents.composition import Casting
+from agents.mission import Remark
 from launcher.console.door import Door, open_door
 from launcher.console.frames import EndedFrame, MessagesFrame
 from launcher.console.player import Player
@@ -29,7 +30,9 @@ PATIENCE_S = 45.0
 
 def serve(trial: Callable[[Door], Awaitable[None]]) -> None:
     """Run a trial beside the console of a simulated team."""
-    mission = make_mission((1.0, 1.0), (3.0, 2.0), [(2.0, 1.0), (1.0, 2.0)], keys="secret/folder")
+    mission = make_mission(
+        (1.0, 1.0), (3.0, 2.0), [(2.0, 1.0), (1.0, 2.0)], keys="secret/folder", says=(Remark(at_s=1.0, text="hello"),)
+    )
     team = SimulatedTeam(mission, Casting(mission, ROOM), lambda *_: None)
     player = Player(SimulatedFilm(mission, ROOM, team, 600.0))
 
@@ -69,6 +72,8 @@ def test_a_page_sees_the_mission_and_the_team_obeys_it() -> None:
             assert "secret" not in json.dumps(first)
             assert (await hear(page, lambda frame: frame["kind"] == "map"))["map"]["name"] == ROOM.name
             await page.send('{"kind": "play", "speed": 10}')
+            (line,) = (await hear(page, lambda frame: frame["kind"] == "texts"))["lines"]
+            assert (line["sender"], line["text"], line["state"]) == ("agent", "hello", "received")
 
             answer = await ask(page, 7, order={"what": "go", "robot": "robot1", "place": [5.0, 3.0]})
             assert answer == {"kind": "answer", "id": 7, "accepted": True, "text": "robot1 goes to 5.0, 3.0"}
