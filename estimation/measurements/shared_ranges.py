@@ -46,6 +46,9 @@ _TAIL_S = 10.0
 _MARK_EVERY = 16
 """Ranges between two kept states. A late range costs a replay from the last state before it."""
 
+_MOST_MARKS = 16
+"""Most states that are kept."""
+
 
 class Replayed(Protocol):
     """A set that ranges are replayed into, such as RangeFilter or TightSet; it must depend on these calls alone."""
@@ -270,7 +273,7 @@ class SharedRanges(Generic[StateT]):
         if key is None:
             return -math.inf, deepcopy(state)
         if key != (self._marks[-1][0] if self._marks else self._base[0]):
-            self._marks.append((key, deepcopy(state)))  # most late ranges belong just behind this place
+            self._mark(key, state)  # most late ranges belong just behind this place
         return key[0], deepcopy(state)
 
     def base(self) -> LogBase[StateT] | None:
@@ -370,6 +373,12 @@ class SharedRanges(Generic[StateT]):
             last, state = self._marks[-1] if self._marks else self._base
             self._now = last, deepcopy(state)
 
+    def _mark(self, key: RangeKey, state: StateT) -> None:
+        """Keep a copy of the state to replay from. Old copies are thinned out, as few ranges come that late."""
+        self._marks.append((key, deepcopy(state)))
+        if len(self._marks) > _MOST_MARKS:
+            del self._marks[: _MOST_MARKS // 2 : 2]
+
     def _replay(self, before_s: float = math.inf, most: int | None = None) -> tuple[RangeKey | None, StateT]:
         """Bring the current state up to a time, or to the end of the log, by at most so many ranges."""
         key, state = self._now
@@ -384,7 +393,7 @@ class SharedRanges(Generic[StateT]):
             key = self._step(key, state, record)
             since += 1
             if since >= _MARK_EVERY:
-                self._marks.append((key, deepcopy(state)))
+                self._mark(key, state)
                 since = 0
         self._now = key, state
         return self._now

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from weakref import WeakSet
+
 import numpy as np
 import pytest
 
@@ -255,3 +257,33 @@ def test_fingerprints_tell_logs_apart_and_survive_folding():
     other = SharedRanges("bob", ("ann", "bob"), RangeFilter)
     other.receive(reversed(ranges_of("cid", range(20))))
     assert [other.fingerprint(time_s) for time_s in range(21)] == before
+
+
+class Tally:
+    """A state that knows which ranges it has taken, and how many states there are."""
+
+    alive = WeakSet()
+
+    def __init__(self, taken=()):
+        self.taken = list(taken)
+        self.alive.add(self)
+
+    def __deepcopy__(self, _):
+        return Tally(self.taken)
+
+    def measure(self, _anchor, range_m, _bound_m):
+        self.taken.append(range_m)
+
+    def predict(self, _distance_m):
+        pass
+
+
+def test_a_set_that_is_read_after_every_range_keeps_few_copies_and_takes_a_late_range_in_its_place():
+    ranges = SharedRanges("a", ["a", "b"], Tally)
+    for number in range(200):
+        ranges.record(float(number), (0.0, 0.0), float(number), 0.1)
+        ranges.follow(np.inf, 1)
+        ranges.followed()
+    assert len(Tally.alive) < 20
+    ranges.receive([TimedRange("b", 0, 20.5, (0.0, 0.0), 20.5, 0.1)])
+    assert ranges.state_at(200.0).taken == sorted([*range(200), 20.5])
