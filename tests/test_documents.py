@@ -183,6 +183,7 @@ def _all_options() -> frozenset[str]:
 def _tables() -> dict[str, type[msgspec.Struct]]:
     """Tables of a scenario by their names."""
     types = get_type_hints(Scenario)
+    types["anchor"] = get_args(types["anchor"])[0]  # it may be left out
     return {name: kind for name, kind in types.items() if isinstance(kind, type) and issubclass(kind, msgspec.Struct)}
 
 
@@ -192,7 +193,8 @@ def _scenario_keys() -> dict[str, frozenset[str]]:
     keys = {name: frozenset(table.__struct_fields__) for name, table in _tables().items()}
     keys["robots"] |= {f"robot{number}" for number in range(1, MOST_ROBOTS + 1)}
     faults = frozenset[str]({"kind"}).union(*(kind.__struct_fields__ for kind in get_args(Fault)))
-    return keys | {"": frozenset(Scenario.__struct_fields__), "faults": faults}
+    channels = frozenset({"pictures"})  # users choose these names, and the manual has chosen this one
+    return keys | {"": frozenset(Scenario.__struct_fields__), "faults": faults, "channels": channels}
 
 
 def _misread_toml(text: str) -> str:

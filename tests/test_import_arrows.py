@@ -48,7 +48,7 @@ MAY_USE = {
     "protocol/credentials": "protocol protocol/messages",
     "protocol/carrying": "protocol protocol/messages",
     "protocol/buses": "protocol protocol/messages protocol/credentials protocol/carrying",
-    "protocol/relaying": "protocol protocol/messages protocol/buses",
+    "protocol/relaying": "protocol protocol/messages protocol/buses protocol/credentials",
     "protocol/election": "protocol protocol/messages protocol/buses",
     "protocol/tree": "protocol protocol/messages",
     # Beside its folders, agents has what a peer is made of: mission, role, mind, records, shell, runtime, composition.
@@ -86,7 +86,7 @@ MAY_USE = {
     "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
     "launcher/hosts": "launcher launcher/scenario_file agents agents/drivers agents/policies agents/ros2"
     " planning/environment protocol/buses protocol/credentials protocol/messages",
-    "launcher/live": "launcher launcher/scenario_file launcher/hosts launcher/device agents agents/*"
+    "launcher/live": "launcher launcher/scenario_file launcher/hosts agents agents/*"
     " planning/environment planning/radio protocol protocol/*",
     "launcher/console": "launcher launcher/live launcher/review launcher/scenario_file launcher/simulation agents"
     " agents/recording agents/situation"

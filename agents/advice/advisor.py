@@ -15,7 +15,7 @@ from typing import Final, Protocol
 import numpy as np
 
 from agents.advice.advice_words import AT_THE_END, PACES, REACTS_S, WORDS, describe_wait
-from agents.advice.breaks_ahead import BreaksAhead, MemberCourse, Prospect
+from agents.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
 from agents.advice.given_advice import GivenAdvice
 from agents.advice.pace_choice import ChosenPace, choose_pace, choose_return
 from agents.mission import Mission
@@ -100,7 +100,7 @@ class Advisor:
         self._mission, self._links, self._allegiance, self._orders = mission, links, allegiance, orders
         self._reports, self._tracker, self._breaks, self._body, self._holds = reports, tracker, breaks, body, holds
         self._looking, self._given = Rhythm(LOOK_S, 0.0), GivenAdvice()
-        self._asked: Prospect | None = None
+        self._asked: AdviceRequest | None = None
         """What the job under way was given."""
         self._seen: deque[tuple[float, Mapping[str, State]]] = deque(maxlen=3)
         """The robots' reports at the last looks."""
@@ -114,9 +114,9 @@ class Advisor:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Have the advice chosen when that is due, and give it when that is done."""
         if isinstance(event, JobDone) and event.job == ADVISING:
-            prospect, self._asked = self._asked, None
-            if prospect is not None and not event.failure:
-                return self._advise(event.result, prospect, now_s)
+            request, self._asked = self._asked, None
+            if request is not None and not event.failure:
+                return self._advise(event.result, request, now_s)
         elif self._allegiance.term is not None and isinstance(event, Woken) and self._looking.due(now_s):
             return self._look(now_s) if self._asked is None else ()
         return ()
@@ -131,13 +131,13 @@ class Advisor:
         self._is_calm = pace < CRAWLS and now_s > self._moved_s + IDLE_S and self._given.counsel == "go"
         if self._is_calm and now_s < self._said_s + CALM_S - 0.5 * LOOK_S:
             return ()
-        self._asked = prospect = self._prospect(person, pace, members, now_s)
+        self._asked = request = self._request(person, pace, members, now_s)
         if self._holds() is not False:
-            self._linked_at, self._linked_s = prospect.position, now_s
-            return (Compute(ADVISING, choose_pace, (self._breaks, prospect, self._given.counsel)),)
+            self._linked_at, self._linked_s = request.position, now_s
+            return (Compute(ADVISING, choose_pace, (self._breaks, request, self._given.counsel)),)
         # To go back is of no use to a person whom a robot sees, or before the robots have had their turn.
         is_astray = not person.ranged_by and now_s > self._linked_s + IDLE_S
-        return (Compute(ADVISING, choose_return, (self._breaks, prospect, self._linked_at if is_astray else None)),)
+        return (Compute(ADVISING, choose_return, (self._breaks, request, self._linked_at if is_astray else None)),)
 
     def _courses(self, now_s: float) -> list[MemberCourse]:
         """How the robots move. Their speeds are means over the last looks, as they stop and go behind a person."""
@@ -167,7 +167,7 @@ class Advisor:
             self._course = x / measured_m_s, y / measured_m_s
         return measured_m_s / speed_m_s
 
-    def _prospect(self, person: Target, pace: float, members: list[MemberCourse], now_s: float) -> Prospect:
+    def _request(self, person: Target, pace: float, members: list[MemberCourse], now_s: float) -> AdviceRequest:
         given, speed_m_s, track, walked_m = self._given, self._mission.agent_speed_m_s, person.track, 0.0
         lately = given.mean_pace(now_s - SETTLED_S, now_s)
         if track is not None and now_s > track.time_s + 0.01:
@@ -179,12 +179,12 @@ class Advisor:
         ignores = pace >= STRIDES and lately <= PACES["slow"] and now_s > given.since_s + SETTLED_S
         links, routers = self._links, tuple(known_routers(self._mission, self._orders.latest).items())
         self._links = links if routers == links.routers else replace(links, routers=routers)
-        return Prospect(
+        return AdviceRequest(
             person=person, walked_m=walked_m, pace=1.0 if ignores else given.mean_pace(now_s - REACTS_S, now_s),
             reacts_s=REACTS_S + LAG_S, members=members, links=self._links,
         )  # fmt: skip
 
-    def _advise(self, chosen: ChosenPace, prospect: Prospect, now_s: float) -> Iterable[Effect]:
+    def _advise(self, chosen: ChosenPace, request: AdviceRequest, now_s: float) -> Iterable[Effect]:
         term, counsel, given = self._allegiance.term, chosen.counsel, self._given
         if term is None or not self._allegiance.leads(now_s):
             return ()
@@ -195,7 +195,7 @@ class Advisor:
             counsel = "wait" if given.counsel == "back" else given.counsel
         given.give(counsel, now_s)
         for_s, text = None, WORDS[counsel]
-        driving_s = [length(np.array(one.path)) / one.speed_m_s for one in prospect.members if one.speed_m_s]
+        driving_s = [length(np.array(one.path)) / one.speed_m_s for one in request.members if one.speed_m_s]
         if counsel == "wait" and not can_follow:
             text = AT_THE_END
         elif counsel == "wait" and driving_s:

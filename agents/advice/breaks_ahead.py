@@ -48,7 +48,7 @@ class MemberCourse(NamedTuple):
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
-class Prospect:
+class AdviceRequest:
     """What the leader knows when it advises. Metres, map frame."""
 
     person: Target
@@ -81,18 +81,18 @@ class BreaksAhead:
     def __init__(self, roadmap: Roadmap) -> None:
         self._roadmap, self._mission = roadmap, roadmap.mission
 
-    def expect_s(self, prospect: Prospect, strides: Sequence[Stride], head_start_s: float = 0.0) -> list[float]:
+    def expect_s(self, request: AdviceRequest, strides: Sequence[Stride], head_start_s: float = 0.0) -> list[float]:
         """The expected seconds without contact for each stride, if the robots drive for some time before.
 
         Complexity: O(t k (k + s p)) lines of sight, for t moments, k members, s strides and p paths.
         """
-        speed_m_s, links, reacts_s = self._mission.agent_speed_m_s, prospect.links, prospect.reacts_s
-        before_s = prospect.pace * np.minimum(MOMENTS_S, reacts_s)
+        speed_m_s, links, reacts_s = self._mission.agent_speed_m_s, request.links, request.reacts_s
+        before_s = request.pace * np.minimum(MOMENTS_S, reacts_s)
         after_s = np.array([one.pace * np.clip(MOMENTS_S - reacts_s, 0.0, one.for_s) for one in strides])
-        steps = np.rint((prospect.walked_m + speed_m_s * (before_s + after_s)) / STEP_M).astype(np.int64)
-        paths, chances = self._paths(prospect.person, STEP_M * np.arange(steps.max() + 1))
+        steps = np.rint((request.walked_m + speed_m_s * (before_s + after_s)) / STEP_M).astype(np.int64)
+        paths, chances = self._paths(request.person, STEP_M * np.arange(steps.max() + 1))
         tracks = np.array(
-            [walk(np.array(one.path), one.speed_m_s * (head_start_s + MOMENTS_S)) for one in prospect.members]
+            [walk(np.array(one.path), one.speed_m_s * (head_start_s + MOMENTS_S)) for one in request.members]
         )
         tracks = pulled_inside(links.sight, tracks.reshape(-1, 2)).reshape(tracks.shape)
         hidden = np.empty(steps.shape)

@@ -11,7 +11,7 @@ import math
 from typing import Final, NamedTuple
 
 from agents.advice.advice_words import PACES, Counsel
-from agents.advice.breaks_ahead import BreaksAhead, Prospect, Stride
+from agents.advice.breaks_ahead import AdviceRequest, BreaksAhead, Stride
 from protocol.messages import Point
 
 GOES_ON_S = 0.4
@@ -40,24 +40,24 @@ class ChosenPace(NamedTuple):
     """The path back."""
 
 
-def choose_pace(breaks: BreaksAhead, prospect: Prospect, before: Counsel) -> ChosenPace:
+def choose_pace(breaks: BreaksAhead, request: AdviceRequest, before: Counsel) -> ChosenPace:
     """The advice for a person who is in contact, given the one that stands."""
     going, slow = (Stride(pace, GOES_ON_S if pace <= PACES[before] else SETS_OFF_S) for pace in (1.0, PACES["slow"]))
-    going_s, slow_s = breaks.expect_s(prospect, (going, slow))
+    going_s, slow_s = breaks.expect_s(request, (going, slow))
     if going_s <= BEARABLE_S:
         return ChosenPace("go")
     if slow_s <= SLOW_S:
         return ChosenPace("slow")
-    position = prospect.position
-    near = [one.path[0] for one in prospect.members[1:] if math.dist(one.path[0], position) <= NEAR_M]
-    is_followed = any(prospect.links.direct(robot, position) for robot in near)
-    if is_followed and breaks.expect_s(prospect, (slow,), HEAD_START_S)[0] > 0.5 * slow_s:
+    position = request.position
+    near = [one.path[0] for one in request.members[1:] if math.dist(one.path[0], position) <= NEAR_M]
+    is_followed = any(request.links.direct(robot, position) for robot in near)
+    if is_followed and breaks.expect_s(request, (slow,), HEAD_START_S)[0] > 0.5 * slow_s:
         return ChosenPace("slow")
     return ChosenPace("wait")
 
 
-def choose_return(breaks: BreaksAhead, prospect: Prospect, linked_at: Point | None) -> ChosenPace:
+def choose_return(breaks: BreaksAhead, request: AdviceRequest, linked_at: Point | None) -> ChosenPace:
     """The advice for a person who is out of contact and still hears the leader, given where they last had contact."""
-    if linked_at is None or breaks.expect_s(prospect, (Stride(0.0, 0.0),))[0] <= MENDED_S:
+    if linked_at is None or breaks.expect_s(request, (Stride(0.0, 0.0),))[0] <= MENDED_S:
         return ChosenPace("wait")
-    return ChosenPace("back", breaks.way_back(prospect.position, linked_at))
+    return ChosenPace("back", breaks.way_back(request.position, linked_at))

@@ -53,6 +53,7 @@ def join(
 ) -> None:
     """Run some peers of a team on this host. Waits for `sightline run` on the main host, and ends with that run."""
     with plainly():
+        from launcher.device.beside import serve_device
         from launcher.live.join import join_team
 
-        raise typer.Exit(join_team(folder, tuple(dict.fromkeys(peers)), out))
+        raise typer.Exit(join_team(folder, tuple(dict.fromkeys(peers)), out, serve_device))

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import contextlib
 import shutil
 import sys
-from functools import partial
+from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Literal
 
@@ -18,6 +19,7 @@ from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, read_
 if TYPE_CHECKING:
     from launcher.live.run import RunOutcome
     from launcher.review.report import Metrics
+    from launcher.scenario_file.run_folder import RunFolder
 
 DEMO = "rescue"
 
@@ -129,13 +131,20 @@ def _run(
         read = read_with_map(file)
     from launcher.live.run import run as run_team
 
-    if console or live:
-        from launcher.console.beside import show_beside
+    @contextlib.contextmanager
+    def beside(folder: RunFolder) -> Iterator[None]:
+        with contextlib.ExitStack() as stack:  # most runs need neither, and do not wait for their imports
+            if console or live:
+                from launcher.console.beside import show_beside
 
-        beside = partial(show_beside, console=console, live=live)
-        outcome = run_team(file, read, name, duration_s, out, chaos, beside)
-    else:
-        outcome = run_team(file, read, name, duration_s, out, chaos)
+                stack.enter_context(show_beside(folder, console=console, live=live))
+            if read[0].agent.device:
+                from launcher.device.beside import serve_device
+
+                stack.enter_context(serve_device(folder))
+            yield
+
+    outcome = run_team(file, read, name, duration_s, out, chaos, beside)
     failures = _conclude(outcome, verbose=verbose).failures
     print_failures(failures, verbose=verbose)
     if failures:

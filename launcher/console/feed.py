@@ -84,21 +84,25 @@ class PeersUp:
     """Which peers of a running team are up: those that are linked to this program, and those whose messages arrive.
 
     On several hosts a program sees the tokens of nearby peers only, and these pass on the messages of the others.
+
+    Args:
+        grace_s: for how long a peer counts as up after its token has gone, as it may only have driven out of reach.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, grace_s: float = 0.0) -> None:
+        self._grace_s = grace_s
         self._heard_s: dict[str, float] = {}
 
     def note(self, event: BusEvent, message: Envelope | None, now_s: float) -> None:
         """Take in an event, and what :meth:`Feed.hear` has made of it."""
         if message is not None:
             self._heard_s[message.sender] = now_s
-        elif isinstance(event, PeerVanished):
-            self._heard_s.pop(event.peer, None)
+        elif isinstance(event, PeerVanished) and event.peer in self._heard_s:
+            self._heard_s[event.peer] = min(self._heard_s[event.peer], now_s + self._grace_s - STANDS_FOR_S)
 
     def at(self, now_s: float, linked: frozenset[str]) -> frozenset[str]:
         """Who is up at a mission time, given whose tokens are there."""
-        return linked | {name for name, heard_s in self._heard_s.items() if now_s < heard_s + STANDS_FOR_S}
+        return linked | {name for name, heard_s in self._heard_s.items() if now_s - STANDS_FOR_S < heard_s}
 
 
 class Past:

@@ -36,6 +36,7 @@ from launcher.console.requests import Requests
 from launcher.console.source import Reply
 from launcher.console.talk import Talk
 from launcher.live.fault_order import FaultOrder, give_order
+from launcher.live.observer import UNLINKED_S
 from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault
 from protocol.buses.inbox import Inbox
@@ -86,7 +87,7 @@ class LiveTeam:
         """Whether the team hears only those whom it knows."""
         self._mission, self._now_s, self._cause = mission, now_s, cause
         self._feed, self._past = Feed([entry.name for entry in mission.roster]), Past()
-        self._up = PeersUp()
+        self._up = PeersUp(UNLINKED_S if mission.meeting else 0.0)
         self._told_map, self._told_up = False, frozenset[str]()
         self._gone_s: float | None = None
         """Since when nobody has been up, if pages have not been told; None: somebody is, or they have."""

@@ -13,11 +13,11 @@ import math
 import secrets
 import signal
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import partial
 from importlib.metadata import version
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeAlias
 
 import msgspec
 from rich.console import Console
@@ -28,7 +28,6 @@ from agents.mission import Mission
 from agents.mission_clock import since_start_s
 from agents.plug_ins import UnfitPlugIn
 from agents.runtime import import_all
-from launcher.device.beside import serve_device
 from launcher.hosts.clock_match import ClockMatch
 from launcher.hosts.host_folder import check_keys, digest_mission, find_host_folder, read_host_folder
 from launcher.hosts.host_messages import (
@@ -59,8 +58,16 @@ LATE_S = 10.0
 """Who hears nothing of the end of a run waits so long beyond its duration."""
 
 
-def join_team(folder: Path, names: Sequence[str], console: Console) -> int:
+Beside: TypeAlias = Callable[[RunFolder], contextlib.AbstractContextManager[None]]
+"""Accompanies the peers of a run from their start to their end."""
+
+
+def join_team(
+    folder: Path, names: Sequence[str], console: Console, beside: Beside = lambda _: contextlib.nullcontext()
+) -> int:
     """Run these peers of a prepared folder until the run is over, or a signal comes. Return the exit status.
+
+    ``beside`` accompanies the person's peer, if that is among them.
 
     Raises:
         ScenarioFault: the folder, a name or a driver does not fit.
@@ -87,7 +94,7 @@ def join_team(folder: Path, names: Sequence[str], console: Console) -> int:
         load(parts)
     forks = ForkServer(casting)  # before there are threads
     try:
-        return asyncio.run(_Guest(home, mission, casting.environment, names, console).take_part(forks, casting))
+        return asyncio.run(_Guest(home, mission, casting.environment, names, console, beside).take_part(forks, casting))
     finally:
         forks.close()
 
@@ -96,9 +103,15 @@ class _Guest:
     """The launcher that joins."""
 
     def __init__(
-        self, home: Path, mission: Mission, environment: Environment, names: Sequence[str], console: Console
+        self,
+        home: Path,
+        mission: Mission,
+        environment: Environment,
+        names: Sequence[str],
+        console: Console,
+        beside: Beside,
     ) -> None:
-        self._home = home
+        self._home, self._accompany = home, beside
         self._mission = mission
         self._names = names
         self._console = console
@@ -214,7 +227,7 @@ class _Guest:
             self._team.launch()
             self._tell(f"The run has begun, with {' and '.join(self._names)} here, for {self._team.folder}.")
             if self._mission.tracked_agent.name in self._names:
-                self._beside.enter_context(serve_device(RunFolder(self._team.folder)))
+                self._beside.enter_context(self._accompany(RunFolder(self._team.folder)))
         elif word.missing:
             self._tell(f"{self._host} is reachable, and waits for {', '.join(word.missing)}.")
         return False

@@ -22,7 +22,6 @@ from agents.mission_clock import MissionClock
 from agents.records import Mishap
 from agents.runtime import import_all
 from agents.team_identity import identity_of
-from launcher.device.beside import serve_device
 from launcher.hosts.meeting import Meeting
 from launcher.hosts.places import elsewhere
 from launcher.kernels import load
@@ -149,7 +148,7 @@ def run(
     replacements = Replacements(mission, preparation.ground, peers, bodies.get)
     running = RunningTeam(mission, clock, view, supervisor, links, bodies, journal, replacements, peers, meeting)
     try:
-        with beside(folder), serve_device(folder):
+        with beside(folder):
             asyncio.run(_accompany(running, faults, outcome, stop, console))
     finally:
         if radio is not None and not radio.stop():

@@ -22,7 +22,14 @@ from launcher.review.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.log_events import describe_first, find_events
 from launcher.review.report_estimate import EstimateFigures, failures_of, measure_estimates
 from launcher.review.report_lateness import LatenessFigures, measure_lateness
-from launcher.review.report_person import ArrivedMessage, WaitingFigures, list_messages, measure_waiting
+from launcher.review.report_person import (
+    ArrivedMessage,
+    ReportedContact,
+    WaitingFigures,
+    list_messages,
+    measure_reports,
+    measure_waiting,
+)
 from launcher.review.report_trees import SettledProposal, settled_proposals
 from launcher.review.true_links import TrueLinks
 from launcher.review.two_ways import outlives
@@ -143,6 +150,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """The others."""
     wall_contacts: tuple[WallContact, ...] | None = None
     """Robots that walls of the true floor stopped. None: the scenario names no true floor."""
+    reported: ReportedContact | None = None
+    """None where the true links are known: with a simulated person on one machine."""
     waiting: WaitingFigures | None = None
     """None unless the person is simulated, and heeds."""
     messages: tuple[ArrivedMessage, ...] = ()
@@ -255,6 +264,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         robot_drove=told_apart.robot_drove if trace.agent_known else None,
         agent_walked=told_apart.agent_walked if trace.agent_known else None,
         wall_contacts=find_wall_contacts(trace),
+        reported=measure_reports(trace),
         waiting=measure_waiting(trace),
         messages=list_messages(trace),
         estimate=estimate,

@@ -1,8 +1,11 @@
-"""What the chain did for the person: what the advice cost, and which messages arrived."""
+"""What the chain did for the person: the contact that was reported, the cost of advice, the messages that arrived."""
 
 from __future__ import annotations
 
 from collections import defaultdict
+from itertools import dropwhile
+from statistics import fmean
+from typing import Final
 
 import msgspec
 
@@ -10,6 +13,19 @@ from agents.advice.advice_words import PACES
 from launcher.trace.mission_trace import MissionTrace
 from launcher.wording import counted
 from protocol.carrying.channels import MAYDAY
+
+LASTS_S: Final = 2.0
+"""A report that has not been repeated for so long vouches for no contact."""
+
+
+class ReportedContact(msgspec.Struct, frozen=True, kw_only=True):
+    """What the team itself has reported, from its first report of contact on."""
+
+    share: float
+    """Of the time in contact."""
+    by_map: float
+    """Share of the time in which it reported contact by the map alone."""
+    longest_break_s: float
 
 
 class WaitingFigures(msgspec.Struct, frozen=True, kw_only=True):
@@ -40,6 +56,24 @@ class ArrivedMessage(msgspec.Struct, frozen=True, kw_only=True):
     took_s: float
 
 
+def measure_reports(trace: MissionTrace) -> ReportedContact | None:
+    """None where the true links are known: with a simulated person on one machine."""
+    if trace.agent_known and not trace.has_hosts:
+        return None
+    reports = list(dropwhile(lambda report: not report[1].holds, trace.chains))
+    if not reports or reports[0][0] >= trace.duration_s:
+        return ReportedContact(share=0.0, by_map=0.0, longest_break_s=trace.duration_s)
+    held_s = by_map_s = longest_s = 0.0
+    last_s, ends_s = reports[0][0], [*(time_s for time_s, _ in reports[1:]), trace.duration_s]
+    for (from_s, chain), until_s in zip(reports, ends_s, strict=True):
+        if chain.holds:
+            longest_s, last_s = max(longest_s, from_s - last_s), min(until_s, from_s + LASTS_S)
+            held_s += last_s - from_s
+            by_map_s += (last_s - from_s) * (chain.rests_on == "map")
+    seconds, longest_s = trace.duration_s - reports[0][0], max(longest_s, trace.duration_s - last_s)
+    return ReportedContact(share=held_s / seconds, by_map=by_map_s / seconds, longest_break_s=longest_s)
+
+
 def measure_waiting(trace: MissionTrace) -> WaitingFigures | None:
     """None unless the person is simulated, and heeds."""
     if not trace.heeded:
@@ -65,12 +99,22 @@ def list_messages(trace: MissionTrace) -> tuple[ArrivedMessage, ...]:
     )
 
 
+def describe_reports(missions: list[ReportedContact]) -> str:
+    """What the team has reported in some missions, on average."""
+    share, by_map = fmean(one.share for one in missions), fmean(one.by_map for one in missions)
+    if not share:
+        return "the team never reported contact"
+    unmeasured = f" ({100.0 * by_map:.1f} % by the map alone)" if by_map else ""
+    longest_s = max(one.longest_break_s for one in missions)
+    breaks = f", with a longest break of {longest_s:.1f} s" if longest_s else ""
+    return f"the team reported contact {100.0 * share:.1f} % of the time{unmeasured}{breaks}"
+
+
 def describe_waiting(missions: list[WaitingFigures]) -> str:
     """What the advice cost in some missions, on average."""
-    count = len(missions)
-    waits, lost_s = sum(one.waits for one in missions) / count, sum(one.lost_s for one in missions) / count
-    stops = counted(missions[0].waits, "time") if count == 1 else f"{waits:.1f} times a mission"
-    pace = sum(one.pace for one in missions) / count
+    waits, lost_s = fmean(one.waits for one in missions), fmean(one.lost_s for one in missions)
+    stops = counted(missions[0].waits, "time") if len(missions) == 1 else f"{waits:.1f} times a mission"
+    pace = fmean(one.pace for one in missions)
     return f"the person waited {stops}; advice cost {lost_s:.1f} s, and left {100.0 * pace:.0f} % of the pace"
 
 

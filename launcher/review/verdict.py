@@ -9,7 +9,7 @@ from typing import Final, TypeAlias
 from launcher.review.chain_breaks import describe_cause
 from launcher.review.figures_in_words import OVERLOADED_S
 from launcher.review.report import Metrics, Shares
-from launcher.review.report_person import describe_messages, describe_waiting
+from launcher.review.report_person import describe_messages, describe_reports, describe_waiting
 from launcher.wording import counted
 
 MeasuredMissions: TypeAlias = Mapping[int, Metrics]
@@ -19,7 +19,7 @@ _UNKNOWN: Final = "unknown, because the true position of a real person is not kn
 
 
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
-    """At most ten lines, each a heading and a text. The first gives the share of the time in contact."""
+    """At most eleven lines, each a heading and a text. The first gives the share of the time in contact."""
     return [*_contact(missions), *_person(missions), *_leader(missions), *_troubles(missions)]
 
 
@@ -76,7 +76,9 @@ def _breaks(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
 
 
 def _person(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
-    """A line on what advice cost, if the person heeds, and one on the messages that arrived."""
+    """Lines on the team's own reports, on what advice cost, and on the messages, where there is something to say."""
+    if reports := [metrics.reported for metrics in missions.values() if metrics.reported is not None]:
+        yield "Reported", describe_reports(reports)
     if waiting := [metrics.waiting for metrics in missions.values() if metrics.waiting is not None]:
         yield "Advice", describe_waiting(waiting)
     if messages := [message for metrics in missions.values() for message in metrics.messages]:

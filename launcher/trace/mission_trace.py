@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Literal
 
 import numpy as np
@@ -22,6 +22,7 @@ from agents.records import (
     LogLine,
     Ordered,
     Planned,
+    Told,
     TopologyChange,
     Track,
 )
@@ -29,7 +30,7 @@ from launcher.trace.leader_terms import LeaderTerms, find_leader_terms
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
-from protocol.messages import RoleName
+from protocol.messages import ChainReport, RoleName
 
 
 @dataclass(frozen=True, eq=False)
@@ -93,6 +94,10 @@ class MissionTrace:
     """What a simulated person who heeds did, with every change."""
     carried: tuple[tuple[float, str, Carried], ...] = ()
     """Users' messages, each when it arrived, and where."""
+    chains: tuple[tuple[float, ChainReport], ...] = ()
+    """What the team has reported of its contact."""
+    has_hosts: bool = False
+    """Whether the peers ran on several hosts, whose radios no model knows."""
 
     @classmethod
     def of(
@@ -149,9 +154,15 @@ class MissionTrace:
             advised=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Advised)),
             heeded=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Heeded)),
             carried=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Carried)),
+            chains=tuple(
+                (time_s, record.body)
+                for time_s, _, record in ordered
+                if isinstance(record, Told) and isinstance(record.body, ChainReport)
+            ),
+            has_hosts=bool(mission.meeting),
             redundancy=mission.redundancy,
             true_floor=true_floor,
-            radio=mission.radio,
+            radio=replace(mission.radio, shadowing_db=0.0) if mission.meeting else mission.radio,
             seed=mission.seed,
             is_live=bool(mission.dials),
             routers=tuple(

@@ -24,9 +24,9 @@ from protocol.carrying.packets import (
     Datum,
     Echo,
     Packet,
-    Piece,
     Probe,
     Sound,
+    StreamPiece,
     decode_packet,
     encode_packet,
 )
@@ -169,7 +169,7 @@ class Carrier:
                 if is_next and abs(now_s - datum.taken_s) <= channels.VOICE_LATE_S:
                     self._sounded_s[origin, datum.channel] = datum.taken_s
                     return [Arrival(datum, "voice", len(packet.passed))]
-            case Piece():
+            case StreamPiece():
                 return list(self._take_piece(packet, cargo, now_s))
             case Acknowledgement() if origin == self._to:
                 return [*self._take_answer(cargo, len(packet.passed), now_s), *self._send(now_s)]
@@ -250,7 +250,7 @@ class Carrier:
                 self._outflows[channel] = self._outflows.pop(channel)  # the others come first next time
                 yield from self._start(self._to, piece, now_s, is_bulk=True)
 
-    def _take_piece(self, packet: Packet, piece: Piece, now_s: float) -> Iterator[CarrierEffect]:
+    def _take_piece(self, packet: Packet, piece: StreamPiece, now_s: float) -> Iterator[CarrierEffect]:
         origin, channel = packet.passed[0], piece.datum.channel
         kind, source = self._kinds.get(channel), f"{origin}/{channel}"
         inflow = self._inflows.get(source)

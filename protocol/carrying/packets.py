@@ -17,7 +17,7 @@ PIECE_BYTES: Final = 8_000
 
 _CHECKSUM_BYTES: Final = 4
 
-Moment: TypeAlias = Annotated[float, msgspec.Meta(ge=-1e9, le=1e10)]
+MissionTime: TypeAlias = Annotated[float, msgspec.Meta(ge=-1e9, le=1e10)]
 """Mission time, seconds."""
 
 
@@ -29,11 +29,11 @@ class Datum(msgspec.Struct, frozen=True, array_like=True):
     payload: bytes
     encoding: str = ""
     """zenoh's name for the format of the payload, as the sender gave it."""
-    taken_s: Moment = 0.0
+    taken_s: MissionTime = 0.0
     """When its first peer took it."""
 
 
-class Piece(msgspec.Struct, frozen=True, array_like=True, tag=0):
+class StreamPiece(msgspec.Struct, frozen=True, array_like=True, tag=0):
     """A part of a stream, which is repeated until it is acknowledged (:mod:`protocol.carrying.streams`)."""
 
     stream: Count
@@ -55,7 +55,7 @@ class Acknowledgement(msgspec.Struct, frozen=True, array_like=True, tag=1):
     """All pieces with lower numbers …"""
     beyond: Annotated[tuple[Count, ...], msgspec.Meta(max_length=1024)]
     """… and these."""
-    answers_s: Moment
+    answers_s: MissionTime
     """When the packet that it answers was sent."""
 
 
@@ -74,12 +74,12 @@ class Probe(msgspec.Struct, frozen=True, array_like=True, tag=3):
 class Echo(msgspec.Struct, frozen=True, array_like=True, tag=4):
     """The answer to a :class:`Probe`."""
 
-    answers_s: Moment
+    answers_s: MissionTime
     route: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)]
     """The peers that the probe has passed, with both ends."""
 
 
-Cargo: TypeAlias = Piece | Acknowledgement | Sound | Probe | Echo
+Cargo: TypeAlias = StreamPiece | Acknowledgement | Sound | Probe | Echo
 
 
 class Packet(msgspec.Struct, frozen=True, array_like=True):
@@ -88,7 +88,7 @@ class Packet(msgspec.Struct, frozen=True, array_like=True):
     passed: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=63)]
     """The peers that have sent it so far, its origin first. It visits none of them again."""
     to: Name
-    sent_s: Moment
+    sent_s: MissionTime
     is_bulk: bool
     """Whether it gives way to all other messages."""
     cargo: Cargo

@@ -14,7 +14,7 @@ from typing import Final
 import msgspec
 from msgspec import structs
 
-from protocol.carrying.packets import PIECE_BYTES, Acknowledgement, Datum, Piece
+from protocol.carrying.packets import PIECE_BYTES, Acknowledgement, Datum, StreamPiece
 
 AHEAD: Final = 256
 """No piece is sent, or kept, that is more than so many beyond the first one that is missing."""
@@ -53,7 +53,7 @@ class Outflow(msgspec.Struct):
         """Length of the packets that are under way."""
         return sum(length for _, length in self.flying.values())
 
-    def next_piece(self, now_s: float) -> Piece | None:
+    def next_piece(self, now_s: float) -> StreamPiece | None:
         """The first piece that has neither arrived nor is under way; from now on it is under way."""
         start = self.first
         for datum in self.waiting:
@@ -63,7 +63,7 @@ class Outflow(msgspec.Struct):
                     offset = (number - start) * PIECE_BYTES
                     part = structs.replace(datum, payload=datum.payload[offset : offset + PIECE_BYTES])
                     self.flying[number] = now_s, len(part.payload) + HEAD_BYTES
-                    return Piece(self.stream, number, self.first, number == end - 1, part)
+                    return StreamPiece(self.stream, number, self.first, number == end - 1, part)
             if (start := end) >= self.below + AHEAD:
                 break
         return None
@@ -96,11 +96,11 @@ class Inflow(msgspec.Struct):
     stream: int
     below: int
     """Number of the first piece that is missing."""
-    early: dict[int, Piece] = {}
+    early: dict[int, StreamPiece] = {}
     parts: list[bytes] = []
     """The beginning of the next message."""
 
-    def take(self, piece: Piece, longest_bytes: int) -> Iterator[Datum]:
+    def take(self, piece: StreamPiece, longest_bytes: int) -> Iterator[Datum]:
         """Take in a piece of this stream, and yield the messages that it completes, unless they are too long."""
         if self.below <= piece.number < self.below + AHEAD:
             self.early[piece.number] = piece

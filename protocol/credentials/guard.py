@@ -14,13 +14,10 @@ from cryptography.exceptions import InvalidSignature
 
 from protocol import keys
 from protocol.credentials.certificates import Certified, recognise
-from protocol.credentials.holders import REPLAYED, Doubt, Speaker
+from protocol.credentials.holders import FRESH_S, REPLAYED, TOO_OLD, Doubt, Speaker
 from protocol.credentials.seal import Seal, SealedVote, decode_seal, signed_content
 from protocol.credentials.shared_keys import SharedKeys
 from protocol.messages import Authority, Name, Term
-
-FRESH_S: Final = 10.0
-"""A message may be so old, and so may the votes for the sender of an order. Clocks must agree to that."""
 
 MOST_KEYS: Final = 4096
 """Most keys and certificates remembered at a time."""
@@ -106,7 +103,7 @@ class Guard:
         if not self._is_tagged(known, key, payload, seal) and not _is_signed(known, key, payload, seal):
             return ALTERED
         if abs(now_s - 1e-6 * seal.signed_us) > FRESH_S:
-            return f"it was signed more than {FRESH_S:g} s ago, or by a clock that is wrong"
+            return TOO_OLD
         if not asked:
             if seal.signed_us <= self._signed_us.get(key, -1):
                 return REPLAYED

@@ -16,6 +16,11 @@ Doubt: TypeAlias = str
 
 REPLAYED: Final = "it was replayed"
 
+FRESH_S: Final = 10.0
+"""A message may be so old, and so may the votes for the sender of an order. Clocks must agree to that."""
+
+TOO_OLD: Final = f"it was signed more than {FRESH_S:g} s ago, or by a clock that is wrong"
+
 LAUNCHER: Final = "launcher"
 """The operator as which ``sightline run`` and ``sightline goal`` speak."""
 

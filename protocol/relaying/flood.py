@@ -26,6 +26,7 @@ import msgspec
 from msgspec import structs
 
 from protocol.buses.bus import PeerAppeared, PeerVanished, Refused
+from protocol.credentials.holders import TOO_OLD
 from protocol.keys import ALIVE, Address
 from protocol.messages import STANDS_FOR_S
 from protocol.relaying.last_hops import LastHops
@@ -156,7 +157,8 @@ class Flood:
             return []
         name = handling.series, parcel.incarnation, parcel.sequence
         if self._seals is not None and not self._seen.has(*name) and (doubt := self._doubt(parcel, self._seals)):
-            return [Refused(parcel.key, doubt)]
+            # Newcomers are told the map however old it is, so an old seal on it is nobody's fault.
+            return [] if handling.lasts and doubt == TOO_OLD else [Refused(parcel.key, doubt)]
         if not self._seen.is_new(*name):
             return []
         news: list[News] = []

@@ -31,7 +31,8 @@ TITLES = (
     "bulk, Mbit/s", "leaders lost", "aim",
 )  # fmt: skip
 
-WALLS = [[[4 * k - 0.2, 0 if k % 2 else 2], [4 * k + 0.2, 0 if k % 2 else 2], [4 * k + 0.2, 8 if k % 2 else 10], [4 * k - 0.2, 8 if k % 2 else 10]] for k in range(1, 6)]  # fmt: skip
+LOWER = [corner for x in (4, 12, 20) for corner in ((x - 0.2, 0), (x - 0.2, 8), (x + 0.2, 8), (x + 0.2, 0))]
+UPPER = [corner for x in (16, 8) for corner in ((x + 0.2, 10), (x + 0.2, 2), (x - 0.2, 2), (x - 0.2, 10))]
 """Five walls that reach in from both sides by turns, so that a chain needs a relay at the end of each."""
 
 SCENARIO = """\
@@ -55,9 +56,7 @@ pictures = "bulk"
 
 
 def measure(size: Size, folder: Path) -> Table:
-    lower = [corner for wall in WALLS[0::2] for corner in (wall[0], wall[3], wall[2], wall[1])]
-    upper = [corner for wall in WALLS[3::-2] for corner in (wall[2], wall[1], wall[0], wall[3])]
-    (folder / "winding.json").write_text(json.dumps({"outer": [[0, 0], *lower, [24, 0], [24, 10], *upper, [0, 10]]}))
+    (folder / "winding.json").write_text(json.dumps({"outer": [[0, 0], *LOWER, [24, 0], [24, 10], *UPPER, [0, 10]]}))
     rows, window_s = [], size.seconds(40.0)
     walk = f"goals = [[10.0, 5.0], [22.0, 1.0]]\nstart_after_s = {BEGINS_S}"
     for name, behaviour, goals in (("stands", "goals", ""), ("walks", "script", walk)):
@@ -72,7 +71,8 @@ def measure(size: Size, folder: Path) -> Table:
         rows.append((
             name, " to ".join(map(str, dict.fromkeys((links[0], links[-1])))),
             str(sum(one != other for one, other in pairwise(routes))), percent(share),
-            f"{median_ms:.0f} ({slow_ms:.0f})", f"{1e-6 * bit_s:.1f}", str(lost), judged("60 ms, 98 %, 2 Mbit/s", met=met),
+            f"{median_ms:.0f} ({slow_ms:.0f})", f"{1e-6 * bit_s:.1f}", str(lost),
+            judged("60 ms, 98 %, 2 Mbit/s", met=met),
         ))  # fmt: skip
     return Table(TITLES, rows, [f"One run each, measured for {window_s:g} s."])
 

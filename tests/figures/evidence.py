@@ -38,7 +38,8 @@ def measure(size: Size, folder: Path) -> Table:
         alarm_s = max((time_s for claims in found for time_s in claims.alarms_s), default=0.0)
         rows.append((
             name, str(sum(len(claims.breaks_s) for claims in found)), f"{false_s:.2f}", f"{alarm_s:.2f}",
-            f"{sum(claims.denied_s for claims in found):.1f}", judged("1 s, 2.5 s", met=false_s <= 1 and alarm_s <= 2.5),
+            f"{sum(claims.denied_s for claims in found):.1f}",
+            judged("1 s, 2.5 s", met=false_s <= 1 and alarm_s <= 2.5),
         ))  # fmt: skip
     return Table(TITLES, rows, [f"Missions in each row: {size.count(2)} of {duration_s:g} s."])
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from typing import ClassVar
 from weakref import WeakSet
 
 import numpy as np
@@ -262,7 +263,7 @@ def test_fingerprints_tell_logs_apart_and_survive_folding():
 class Tally:
     """A state that knows which ranges it has taken, and how many states there are."""
 
-    alive = WeakSet()
+    alive: ClassVar = WeakSet()
 
     def __init__(self, taken=()):
         self.taken = list(taken)

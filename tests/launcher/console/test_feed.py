@@ -27,3 +27,7 @@ def test_a_peer_is_up_while_it_is_linked_or_its_messages_arrive() -> None:
     assert after(PeerVanished("robot1"), 0.1) == {"base", "robot2"}
     assert after(beat("robot1", 2), 0.5) == {"base", "robot1", "robot2"}  # it has only driven out of reach
     assert after(beat("robot2", 1), 2.2) == {"base", "robot1"}  # an echo of an old message is no sign of life
+    up = PeersUp(grace_s=1.0)
+    after(beat("robot1", 3), 3.0)
+    assert "robot1" in after(PeerVanished("robot1"), 3.1)
+    assert "robot1" not in up.at(4.2, feed.up)

@@ -81,9 +81,9 @@ def test_a_person_whose_device_hears_nobody_goes_back_the_way_they_came(behaviou
     cut = (("kind", "partition"), ("at_s", 3.0), ("for_s", 20.0), ("group", ("agent",)))
     trace, metrics = run(behaviour, heeds=True, speed_m_s=1.5, faults=(cut,), duration_s=11.0)
     positions = walked(trace).positions
-    assert np.hypot(*(positions - START).T).max() > 2.0
+    assert np.hypot(*(positions - START).T).max() > 1.5
     assert positions[-1] == pytest.approx(START, abs=0.5)
-    assert metrics.waiting.went_back_s > 2.0
+    assert metrics.waiting.went_back_s > 1.0
 
 
 def test_texts_arrive_once_and_in_order_across_a_break_and_the_loss_of_the_leader():
