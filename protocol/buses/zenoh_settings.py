@@ -135,7 +135,7 @@ def _settings(listen: str | None, others: Sequence[str]) -> dict[str, Any]:
         "scouting/gossip/enabled": False,
         "transport/link/tx/lease": LEASE_MS,
         "transport/link/tx/keep_alive": 4,
-        "transport/link/rx/max_message_size": 4 * LONGEST_BYTES["bulk"],  # so that a peer can refuse in words
+        "transport/link/rx/max_message_size": 2 * LONGEST_BYTES["bulk"],  # so that a peer can refuse in words
         "transport/shared_memory/enabled": False,
     }
 

@@ -19,6 +19,7 @@ import zenoh
 from protocol.buses import zenoh_bus
 from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.buses.zenoh_bus import BusUnavailable, ZenohBus, free_endpoints
+from protocol.carrying.channels import LONGEST_BYTES
 from protocol.messages import MAXIMUM_PAYLOAD_BYTES, Envelope, Heartbeat, decode, encode
 from tests.places import ROOT
 
@@ -338,7 +339,7 @@ def test_payloads_that_are_too_long_are_not_delivered(stack: ExitStack) -> None:
     listener, ear = join(stack, "r1", endpoints, 1)
     ear.wait_for(PeerAppeared("r0"))
     key = f"{TEAM}/v1/r0/ranges"
-    for length in (MAXIMUM_PAYLOAD_BYTES + 1, 4 * MAXIMUM_PAYLOAD_BYTES):
+    for length in (MAXIMUM_PAYLOAD_BYTES + 1, 3 * LONGEST_BYTES["bulk"]):
         bus.publish(key, bytes(length))
     deadline = time.monotonic() + PATIENCE_S
     while Received(key, b"short") not in ear.heard and time.monotonic() < deadline:

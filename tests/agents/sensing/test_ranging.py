@@ -194,7 +194,7 @@ def test_a_mind_of_an_agent_that_does_not_announce_says_only_ranges_and_that_it_
     request = RangeRequest(position=(4.5, 4.5), correlation="1")
     life.hear(heard(request, "robot3"))
     life.live_until(5.0)
-    assert {kind_of(body) for _, body in life.said} == {"heartbeat", "range_reply"}
+    assert {kind_of(body) for _, body in life.said} == {"advice", "heartbeat", "range_reply"}
     assert [time_s for time_s, body in life.said if isinstance(body, RangeReply)] == [2.0], "answered at once"
     tracks = [record for record in life.records if hasattr(record, "position")]
     assert len(tracks) > 40, "its place goes into the recording"

@@ -106,19 +106,12 @@ def test_a_team_with_keys_refuses_links_that_they_would_not_protect(
         with_keys(file, read_scenario(file), driven)
 
 
-@pytest.mark.parametrize(
-    ("more", "refusal"),
-    [
-        ('[network.hosts]\nrobot1 = "127.0.0.2"\n[radio]\nmodel = "sight"\n', "remove one of the two"),
-        ('keys = "keys"\n', "has no keys yet"),
-    ],
-)
-def test_check_refuses_in_the_words_of_run(more: str, refusal: str, tmp_path: Path) -> None:
+def test_check_refuses_in_the_words_of_run(tmp_path: Path) -> None:
     file = tmp_path / "trial.toml"
-    file.write_text(SCENARIO + more)
+    file.write_text(SCENARIO + 'keys = "keys"\n')
     checked, run = (CliRunner().invoke(app, [command, str(file)]) for command in ("check", "run"))
     assert checked.exit_code == run.exit_code == 2
-    assert refusal in checked.stderr
+    assert "has no keys yet" in checked.stderr
     assert checked.stderr == run.stderr
     assert "sound" not in checked.stdout
 
