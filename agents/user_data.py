@@ -57,7 +57,7 @@ def carry_data(
         others=[entry.name for entry in mission.roster if entry.name != name],
         is_end=mission.entry(name).role != "robot", now=now, identity=identity,
         keep=lambda content: _keep(file, content), note=lambda arrival: record(now(), describe_arrival(arrival, now())),
-        passes=(lambda _: True) if links is None else links.passes,
+        passes=(lambda _: True) if links is None else links.passes, has_restarted=incarnation > 0,
     )  # fmt: skip
 
 

@@ -1,25 +1,27 @@
 """Send a picture from the person to the base station, over the chain. This needs zenoh only.
 
-    python examples/send_picture.py runs/latest/mission.json photo.jpg
-The scenario needs `pictures = "bulk"` in `[channels]`. At the base station, subscribe to `<team>/data/*/pictures`.
+python examples/send_picture.py runs/latest/mission.json photo.jpg [SENDER]
 """
 
 import hashlib
 import json
 import sys
+import time
 from pathlib import Path
 
 import zenoh
 
 mission, picture = json.loads(Path(sys.argv[1]).read_bytes()), Path(sys.argv[2]).read_bytes()
 team, sender = mission["team"], sys.argv[3] if len(sys.argv) > 3 else "agent"  # with keys: the name of yours
-config = zenoh.Config()
-config.insert_json5("scouting/multicast/enabled", "false")
+config = zenoh.Config.from_json5('{mode: "peer", listen: {endpoints: []}, scouting: {multicast: {enabled: false}}}')
 config.insert_json5("connect/endpoints", json.dumps([p["endpoint"] for p in mission["roster"] if p["name"] == "agent"]))
 with zenoh.open(config) as session:
     receipts = session.declare_subscriber(f"{team}/receipt/{sender}/pictures")
-    capacity = session.declare_subscriber(f"{team}/capacity/agent")
-    capacity.recv()  # the person's peer is there
+    patience_s = time.monotonic() + 10.0
+    while not list(session.get(f"{team}/texts/agent")):  # a put before the link is up would be lost
+        if time.monotonic() > patience_s:
+            sys.exit("The person's peer does not answer: check that the mission runs, and whether it needs keys.")
+        time.sleep(0.1)
     session.put(f"{team}/data/{sender}/pictures", picture, congestion_control=zenoh.CongestionControl.BLOCK)
     for sample in receipts:
         receipt = json.loads(sample.payload.to_bytes())

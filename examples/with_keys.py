@@ -42,6 +42,7 @@ def open_signed(config: zenoh.Config) -> SignedSession:
         config.insert_json5(place, json.dumps(value))
     endpoints = config.get_json("connect/endpoints").replace("tcp/", "tls/")
     config.insert_json5("connect/endpoints", endpoints)
+    config.insert_json5("listen/endpoints", "[]")
     return SignedSession(open_plain(config))
 
 

@@ -6,6 +6,8 @@ from typing import Final, Literal, TypeAlias
 
 Counsel: TypeAlias = Literal["go", "slow", "wait", "back"]
 
+BY_STRICTNESS: Final[tuple[Counsel, ...]] = ("go", "slow", "wait", "back")
+
 PACES: Final[dict[Counsel, float]] = {"go": 1.0, "slow": 0.5, "wait": 0.0, "back": 0.0}
 """The share of their speed at which a person who heeds gets on."""
 
@@ -15,7 +17,8 @@ REACTS_S: Final = 0.7
 WORDS: Final[dict[Counsel, str]] = {"go": "Go on.", "slow": "Slow down.", "wait": "Wait here.", "back": "Go back."}
 
 OUT_OF_CONTACT: Final = "Out of contact. Go back the way you came."
-INTERRUPTED: Final = "Wait here. Contact is interrupted."
+RISKY: Final = "Slow down. Contact may break here."
+NO_BASE: Final = "Wait here. The robots have no contact with the base station."
 UNLED: Final = "Wait here. The team gives no advice at present."
 AT_THE_END: Final = "Wait here, or turn back. The robots cannot follow any farther."
 

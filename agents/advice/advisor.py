@@ -14,7 +14,7 @@ from typing import Final, Protocol
 
 import numpy as np
 
-from agents.advice.advice_words import AT_THE_END, PACES, REACTS_S, WORDS, describe_wait
+from agents.advice.advice_words import AT_THE_END, BY_STRICTNESS, PACES, REACTS_S, RISKY, WORDS, describe_wait
 from agents.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
 from agents.advice.given_advice import GivenAdvice
 from agents.advice.pace_choice import ChosenPace, choose_pace, choose_return
@@ -38,13 +38,13 @@ LOOK_S: Final = 0.25
 CALM_S: Final = 1.0
 """Time between two looks while anybody moves, and while all stand."""
 
-LAG_S = 0.2
+LAG_S: Final = 0.2
 """What estimate, job and message add to the time in which a person reacts."""
 
-HOLDS_S = 0.7
+HOLDS_S: Final = 0.7
 """No milder advice follows within this time."""
 
-IDLE_S = 1.5
+IDLE_S: Final = 1.5
 """The robots count as standing when none has moved for so long."""
 
 CRAWLS: Final = 0.15
@@ -104,7 +104,7 @@ class Advisor:
         """What the job under way was given."""
         self._seen: deque[tuple[float, Mapping[str, State]]] = deque(maxlen=3)
         """The robots' reports at the last looks."""
-        self._said_s = self._moved_s = self._linked_s = -math.inf
+        self._calm_until_s = self._moved_s = self._linked_s = -math.inf
         self._is_calm = False
         self._course: Point | None = None
         """The person's direction when they last walked. They still want to go there when an advice has stopped them."""
@@ -124,12 +124,12 @@ class Advisor:
     def _look(self, now_s: float) -> Iterable[Effect]:
         base, person = self._mission.base_station, self._tracker.latest(now_s)
         if person is None or (self._allegiance.name != base.name and self._reports.state(base.name) is None):
-            return ()  # the person's device then says to wait
+            return ()  # the person's device then says to wait, and why
         members, pace = [MemberCourse((base.start,)), *self._courses(now_s)], self._measure_pace(person)
         if any(member.speed_m_s for member in members):
             self._moved_s = now_s
         self._is_calm = pace < CRAWLS and now_s > self._moved_s + IDLE_S and self._given.counsel == "go"
-        if self._is_calm and now_s < self._said_s + CALM_S - 0.5 * LOOK_S:
+        if self._is_calm and now_s < self._calm_until_s:
             return ()
         self._asked = request = self._request(person, pace, members, now_s)
         if self._holds() is not False:
@@ -189,20 +189,24 @@ class Advisor:
         if term is None or not self._allegiance.leads(now_s):
             return ()
         can_follow = self._can_follow()
-        if counsel == "wait" and can_follow and self._holds() is not False and now_s > self._moved_s + IDLE_S:
-            counsel = "slow"
-        if PACES[counsel] > PACES[given.counsel] and now_s < given.since_s + HOLDS_S:
-            counsel = "wait" if given.counsel == "back" else given.counsel
+        is_risky = chosen.is_risky
+        if counsel == "wait" and self._holds() is not False and now_s > self._moved_s + IDLE_S:
+            order = self._orders.latest  # nobody comes; a spare might if the person moved on
+            can_follow = can_follow and (order is None or any(one.spare for one in order.placements))
+            counsel, is_risky = "slow" if can_follow else "wait", True
+        if BY_STRICTNESS.index(counsel) < BY_STRICTNESS.index(given.counsel) and now_s < given.since_s + HOLDS_S:
+            counsel = given.counsel
         given.give(counsel, now_s)
-        for_s, text = None, WORDS[counsel]
+        for_s, text = None, RISKY if counsel == "slow" and is_risky else WORDS[counsel]
         driving_s = [length(np.array(one.path)) / one.speed_m_s for one in request.members if one.speed_m_s]
         if counsel == "wait" and not can_follow:
             text = AT_THE_END
         elif counsel == "wait" and driving_s:
             for_s = round(float(np.median(driving_s)), 1)
             text = describe_wait(for_s)
-        self._said_s, way = now_s, chosen.way[:64] if counsel == "back" else ()
-        valid_for_s = 2.2 * CALM_S if self._is_calm else 3.2 * LOOK_S  # one or two may be lost
+        self._calm_until_s = now_s + CALM_S - 0.5 * LOOK_S if self._is_calm else -math.inf
+        way = chosen.way[:64] if counsel == "back" else ()
+        valid_for_s = 2.4 * CALM_S if self._is_calm else 4.4 * LOOK_S  # some may be lost
         advice = Advice(epoch=term.epoch, what=counsel, for_s=for_s, way=way, valid_for_s=valid_for_s, text=text)
         return (Publish(advice),)
 

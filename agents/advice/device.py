@@ -11,7 +11,7 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.advice.advice_words import INTERRUPTED, OUT_OF_CONTACT, UNLED
+from agents.advice.advice_words import NO_BASE, OUT_OF_CONTACT, UNLED
 from agents.mission import Mission
 from agents.records import Advised
 from agents.role import Effect, Event, Heard, Publish, Record
@@ -20,15 +20,11 @@ from protocol.messages import Advice, Heartbeat
 SILENT_S: Final = 0.7
 """A device that has heard nobody for so long is out of contact. Peers speak at least twice a second."""
 
-FOUND_S = 1.3
-"""It tells the person to wait for so long before it sends them back. Most breaks are over by then, and robots have to
-stop for a person who comes towards them."""
-
 TELLS_S: Final = 0.5
 """Time between two repetitions for programs."""
 
 _ALONE: Final = Advice(epoch=0, what="back", valid_for_s=3.0 * TELLS_S, text=OUT_OF_CONTACT)
-_SILENT: Final = Advice(epoch=0, what="wait", valid_for_s=3.0 * TELLS_S, text=INTERRUPTED)
+_NO_BASE: Final = Advice(epoch=0, what="wait", valid_for_s=3.0 * TELLS_S, text=NO_BASE)
 _UNLED: Final = Advice(epoch=0, what="wait", valid_for_s=3.0 * TELLS_S, text=UNLED)
 
 
@@ -48,6 +44,8 @@ class Device:
         self._silent_s = max(SILENT_S, 1.4 / max(mission.control_hz, mission.heartbeat_hz))
         self._beats = not mission.agent_simulated
         """Whether it shows that this peer is alive. A simulated person does so itself."""
+        self._base, self._base_s = mission.base_station.name, now_s
+        """The base station, and when it was last heard."""
         self._given: Advice | None = None
         self._void_s, self._heard_s, self._tells_s = -math.inf, now_s, now_s
         self.next_s = now_s
@@ -57,21 +55,21 @@ class Device:
         """Note who is heard; say the advice when it changes, and repeat it."""
         if isinstance(event, Heard):
             self._heard_s, body = now_s, event.envelope.body
+            if event.envelope.sender == self._base:
+                self._base_s = now_s
             if isinstance(body, Advice) and (
                 self._given is None or body.epoch >= self._given.epoch or now_s >= self._void_s
             ):
                 self._given, self._void_s = body, now_s + body.valid_for_s
         before, silent_s = self.advice, self._heard_s + self._silent_s
-        if now_s >= silent_s + FOUND_S:
+        if now_s >= silent_s:
             self.advice, ends_s = _ALONE, math.inf
-        elif now_s >= silent_s:
-            self.advice, ends_s = _SILENT, silent_s + FOUND_S
         elif self._given is None or now_s >= self._void_s:
-            self.advice, ends_s = _UNLED, silent_s
+            self.advice, ends_s = _NO_BASE if now_s > self._base_s + 2.0 * self._silent_s else _UNLED, silent_s
         else:
             self.advice, ends_s = self._given, min(silent_s, self._void_s)
         effects: list[Effect] = []
-        if self.advice.what != before.what or (self.advice.epoch == 0) != (before.epoch == 0):
+        if self.advice.what != before.what or (self.advice is not before and 0 in (self.advice.epoch, before.epoch)):
             effects.append(Record(Advised(what=self.advice.what, text=self.advice.text, is_own=not self.advice.epoch)))
         if effects or now_s >= self._tells_s:
             self._tells_s = now_s + TELLS_S

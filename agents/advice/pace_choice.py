@@ -14,18 +14,18 @@ from agents.advice.advice_words import PACES, Counsel
 from agents.advice.breaks_ahead import AdviceRequest, BreaksAhead, Stride
 from protocol.messages import Point
 
-GOES_ON_S = 0.4
-SETS_OFF_S = 0.8
+GOES_ON_S: Final = 0.4
+SETS_OFF_S: Final = 0.8
 """How long the person walks until an advice can be taken back: one that is kept, and a milder one."""
 
-BEARABLE_S = 0.1
-SLOW_S = 0.2
+BEARABLE_S: Final = 0.1
+SLOW_S: Final = 0.2
 """Greatest expected break at which the person may go on, and at which they may walk slowly."""
 
-HEAD_START_S = 2.5
+HEAD_START_S: Final = 2.5
 """Waiting is of use if a wait of so long halves the break …"""
 
-NEAR_M = 2.2
+NEAR_M: Final = 2.2
 """… or if no robot that sees the person is so near yet."""
 
 MENDED_S: Final = 2.0
@@ -38,6 +38,8 @@ class ChosenPace(NamedTuple):
     counsel: Counsel
     way: tuple[Point, ...] = ()
     """The path back."""
+    is_risky: bool = False
+    """Whether a break is foreseen at this pace, and waiting would not prevent it."""
 
 
 def choose_pace(breaks: BreaksAhead, request: AdviceRequest, before: Counsel) -> ChosenPace:
@@ -52,7 +54,7 @@ def choose_pace(breaks: BreaksAhead, request: AdviceRequest, before: Counsel) ->
     near = [one.path[0] for one in request.members[1:] if math.dist(one.path[0], position) <= NEAR_M]
     is_followed = any(request.links.direct(robot, position) for robot in near)
     if is_followed and breaks.expect_s(request, (slow,), HEAD_START_S)[0] > 0.5 * slow_s:
-        return ChosenPace("slow")
+        return ChosenPace("slow", is_risky=True)
     return ChosenPace("wait")
 
 

@@ -57,6 +57,9 @@ MISSED: Final = 1.3
 GONE_S: Final = 3.0
 """An agent that a robot has not seen for so long may as well be on its way back."""
 
+SENT_BACK_S: Final = 1.0
+"""The same for one who follows a device. They turn back 1.4 s after losing contact, and a robot needs time to brake."""
+
 JUST_LOST_S: Final = 1.5
 """Ways that a robot has so soon after it lost the agent were planned before the leader knew."""
 
@@ -90,6 +93,7 @@ class RightOfWay:
         self._standoff = Standoff(mission, environment, self._reach)
         self.waits = False
         """Whether it has just kept the robot from moving."""
+        self._gone_s = SENT_BACK_S if mission.heeds or mission.agent_device else GONE_S
         self._saw_s = -math.inf
         """When this robot last saw the agent."""
 
@@ -166,7 +170,7 @@ class RightOfWay:
         """
         speed_m_s = math.hypot(*leg.velocity)
         share = min(1.0, self._creep_m_s / speed_m_s)
-        if self._stands_at_once or now_s < self._saw_s + GONE_S:
+        if self._stands_at_once or now_s < self._saw_s + self._gone_s:
             return share
         if self._overlooks(_slowed(leg, position, share, step_s), position, step_s, now_s, walks_s=self._looks_every_s):
             return share

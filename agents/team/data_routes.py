@@ -10,6 +10,7 @@ from agents.mission import Mission
 from agents.records import Carried
 from agents.role import Effect, Event, Heard
 from agents.team.team_links import TeamLinks
+from protocol.buses.bus import PeerAppeared, PeerVanished
 from protocol.carrying.carrier import Arrival, Carrier
 from protocol.carrying.routes import KnownLinks
 from protocol.messages import ChainReport, NamedEdge
@@ -33,13 +34,19 @@ class DataRoutes:
         self.hears = frozenset({"chain"} if planned is None and mission.is_relayed else ())
         self._mission, self._name, self._team_links = mission, name, team_links
         self._peers = frozenset(entry.name for entry in mission.processes)
+        self._linked = frozenset[str]()
+        """The peers whose tokens are there. Replaced whole, so that other threads may read it."""
         self._reported: tuple[NamedEdge, ...] = ()
         self._planned = planned or (lambda: self._reported)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - an old plan is still the best guess
-        """Note the planned links."""
+        """Note the planned links, and who is there."""
         if isinstance(event, Heard) and isinstance(chain := event.envelope.body, ChainReport):
             self._reported = tuple(link.ends for link in chain.links)
+        elif isinstance(event, PeerAppeared):
+            self._linked |= {event.peer}
+        elif isinstance(event, PeerVanished):
+            self._linked -= {event.peer}
         return ()
 
     def carrier(self, incarnation: int, kept: bytes) -> Carrier:
@@ -49,10 +56,11 @@ class DataRoutes:
         is_end = self._name in (base, person)
         return Carrier(self._name, incarnation, to, self._mission.channels, self._links, probes=is_end, kept=kept)
 
-    def _links(self) -> KnownLinks | None:
+    def _links(self) -> KnownLinks:
         """What is known now. Any thread."""
-        if not self._mission.is_relayed:
-            return None
+        if not self._mission.is_relayed:  # nobody measures links then, and only a fault cuts one
+            robots = {robot.name: dict.fromkeys(self._peers, 1.0) for robot in self._mission.robots}
+            return KnownLinks(robots | {self._name: {peer: float(peer in self._linked) for peer in self._peers}})
         # Members hear each other over routers as if these were not there.
         members = [end for ends in self._planned() for end in ends if end in self._peers]
         return KnownLinks(self._team_links.delivery(), [ends for ends in pairwise(members) if ends[0] != ends[1]])

@@ -353,6 +353,8 @@ def _explain(message: str, table: str) -> str:
     if missing := re.fullmatch(r"Object missing required field `(.*)`", what):
         key = f"{place}.{missing[1]}" if place else missing[1]
         return f"{key} is missing; add {_EXAMPLES[key.partition('[')[0]]}"
+    if place.endswith("].text") and "length" in what:
+        return f"{place} is empty or too long; write 1 to 500 characters"
     if wrong := misfit(what):
         return f"{place} {wrong}{'' if 'out of range' in wrong else _like(place)}"
     if length := re.fullmatch(r"Expected `array` of length 2, got (\d+)", what):
@@ -380,8 +382,8 @@ def _table_at(place: str) -> type[msgspec.Struct]:
     """The struct of the table at a place."""
     table: type[msgspec.Struct] = Scenario
     for key in filter(None, place.split(".")):
-        inner = {"says": Remark, "anchor": GeographicAnchor}.get(key.partition("[")[0])
-        table = OwnTable if _ROBOT.match(key) else inner or get_type_hints(table)[key]
+        kinds = get_type_hints(table) | {"says": Remark, "anchor": GeographicAnchor}
+        table = OwnTable if _ROBOT.match(key) else kinds[key.partition("[")[0]]
     return table
 
 

@@ -65,8 +65,9 @@ def feed_tak(folder: RunFolder, address: str, ended: threading.Event) -> None:
     async def events() -> list[bytes]:
         for _ in range(LOOKS):
             await asyncio.sleep(SENDS_S / LOOKS)
-            for event in filter(None, inbox.wait(0.0)):
-                view.handle(event, clock.now_s())
+            for event in inbox.wait(0.0):
+                if event is not None:
+                    view.handle(event, clock.now_s())
         return describe_status(view.status(clock.now_s()), mission, anchor, clock.unix_s())
 
     try:

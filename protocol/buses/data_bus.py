@@ -7,10 +7,12 @@ team's messages, and bulk has the lowest.
 from __future__ import annotations
 
 import threading
+import time
 import traceback
 from collections.abc import Callable, Collection
 from contextlib import suppress
-from queue import Full, Queue
+from functools import partial
+from queue import SimpleQueue
 from typing import TYPE_CHECKING, Any, Final
 
 import msgspec
@@ -18,6 +20,7 @@ import zenoh
 
 from protocol import keys
 from protocol.carrying.carrier import Arrival, Carrier, CarrierEffect, Handover, KeepTexts
+from protocol.carrying.channels import MAYDAY
 from protocol.carrying.notices import Capacity, Receipt, digest_of
 
 if TYPE_CHECKING:
@@ -27,7 +30,13 @@ CARRIED: Final = b"carried"
 """Attachment of a message that has come over the chain. No peer takes such a message in again."""
 
 MOST_WAITING: Final = 4096
-"""Most messages that wait to be read, and most that wait for a program that does not read."""
+"""Most messages that wait to be read."""
+
+REDIAL_S: Final = 4.5
+"""Programs with zenoh's usual settings dial a peer that has restarted at least so often."""
+
+_PRIORITIES: Final = {MAYDAY: zenoh.Priority.DATA, "text": zenoh.Priority.DATA_LOW, "bulk": zenoh.Priority.BACKGROUND}
+"""What programs must not miss is published in three lanes, so that a call for help waits behind no picture."""
 
 
 class DataBus:
@@ -44,6 +53,7 @@ class DataBus:
         keep: puts the texts on the disk.
         note: is told of each arrival that is no voice.
         passes: says whether a packet of this neighbour gets through the faults that are simulated.
+        has_restarted: whether programs have yet to find this process. Messages and receipts wait for them then.
     """
 
     def __init__(
@@ -60,33 +70,38 @@ class DataBus:
         keep: Callable[[bytes], None],
         note: Callable[[Arrival], None],
         passes: Callable[[str], bool] = lambda _: True,
+        has_restarted: bool = False,
     ) -> None:
         self._session, self._team, self._name, self._carrier = session, team, name, carrier
         self._others, self._now, self._identity = frozenset(others), now, identity
         self._keep, self._note, self._passes = keep, note, passes
         self._turn = threading.Condition()
         """Held while the carrier is called and its effects are carried out, so that they stay in order."""
-        self._reliable: Queue[tuple[str, bytes, str, bytes | None]] = Queue(MOST_WAITING)
-        packets = keys.Address(team, "*", keys.CARRY, to=name).key
-        remote = zenoh.Locality.REMOTE
+        self._lanes: dict[str, SimpleQueue[tuple[str, bytes, str, bytes | None]]] = {}
+        for lane, priority in _PRIORITIES.items():
+            self._lanes[lane] = SimpleQueue()
+            _spawn(self._publish_reliably, self._lanes[lane], priority, REDIAL_S * has_restarted)
+        senders, remote = "*" if is_end else name, zenoh.Locality.REMOTE
         for expression, handle in (
-            (packets, self._hear),
-            (keys.data_key(team, "*" if is_end else name, "**"), self._take),
+            (keys.Address(team, "*", keys.CARRY, to=name).key, self._hear),
+            (keys.data_key(team, senders, MAYDAY), partial(self._take, maydays=True)),
+            (keys.data_key(team, senders, "**"), partial(self._take, maydays=False)),
         ):
             ring: Any = zenoh.handlers.RingChannel(MOST_WAITING)
             _spawn(_read, session.declare_subscriber(expression, ring, allowed_origin=remote), handle)
         _spawn(_read, session.declare_queryable(keys.texts_key(team, name), zenoh.handlers.RingChannel(16)), self._tell)
         _spawn(self._keep_time)
-        _spawn(self._publish_reliably)
 
     def put(self, channel: str, payload: bytes) -> None:
         """Send a message of the peer itself."""
         self._call(lambda now_s: self._carrier.put(self._name, channel, payload, "", now_s))
 
-    def _take(self, sample: Any) -> None:
-        """Take what a program has put."""
+    def _take(self, sample: Any, *, maydays: bool) -> None:
+        """Take what a program has put, if it is this reader's. Maydays have their own, so no flood delays them."""
         key, attachment = str(sample.key_expr), _attachment(sample)
         _, _, sender, channel = (*key.split("/", 3), "")[:4]
+        if (channel == MAYDAY) is not maydays:
+            return
         if sample.kind != zenoh.SampleKind.PUT or attachment == CARRIED or sender in self._others:
             return
         payload, encoding = sample.payload.to_bytes(), str(sample.encoding)
@@ -121,10 +136,10 @@ class DataBus:
                 self._turn.notify()
 
     def _keep_time(self) -> None:
-        with self._turn, suppress(zenoh.ZError):
+        with self._turn:
             while not self._session.is_closed():
                 self._turn.wait(min(max(self._carrier.next_s - self._now(), 0.0), 10.0))
-                self._call(self._carrier.wake)
+                _attempt(self._call, self._carrier.wake)
 
     def _carry_out(self, effect: CarrierEffect) -> None:
         match effect:
@@ -138,12 +153,15 @@ class DataBus:
                     self._put_now(key, datum.payload, datum.encoding, CARRIED)
                 else:
                     self._note(effect)
-                    self._put_later(key, datum.payload, datum.encoding, CARRIED)
+                    self._lanes[MAYDAY if datum.channel == MAYDAY else kind].put(
+                        (key, datum.payload, datum.encoding, CARRIED)
+                    )
             case KeepTexts(content):
                 self._keep(content)
             case Receipt():
                 key = keys.receipt_key(self._team, effect.sender or "_", effect.channel.strip("/") or "_")
-                self._put_later(key, msgspec.json.encode(effect), "application/json", None)
+                lane = MAYDAY if effect.channel == MAYDAY else "text"
+                self._lanes[lane].put((key, msgspec.json.encode(effect), "application/json", None))
             case Capacity():
                 key = keys.capacity_key(self._team, self._name)
                 self._put_now(key, msgspec.json.encode(effect), "application/json", None)
@@ -157,18 +175,17 @@ class DataBus:
             priority=zenoh.Priority.BACKGROUND if is_bulk else zenoh.Priority.DATA_LOW,
         )  # fmt: skip
 
-    def _put_later(self, key: str, payload: bytes, encoding: str, attachment: bytes | None) -> None:
-        with suppress(Full):  # a program hangs, and zenoh is about to close its link
-            self._reliable.put_nowait((key, payload, encoding, attachment))
-
-    def _publish_reliably(self) -> None:
-        """Publish what programs must not miss. That waits for a slow program, so it has a thread of its own."""
+    def _publish_reliably(
+        self, lane: SimpleQueue[tuple[str, bytes, str, bytes | None]], priority: Any, after_s: float
+    ) -> None:
+        """Publish what waits in a lane. A program that hangs holds that up for 5 s, until zenoh closes its link."""
+        time.sleep(after_s)
         while not self._session.is_closed():
-            key, payload, encoding, attachment = self._reliable.get()
+            key, payload, encoding, attachment = lane.get()
             with suppress(zenoh.ZError):
                 self._session.put(
                     key, payload, encoding=encoding or None, attachment=attachment,
-                    congestion_control=zenoh.CongestionControl.BLOCK, priority=zenoh.Priority.BACKGROUND,
+                    congestion_control=zenoh.CongestionControl.BLOCK, priority=priority,
                 )  # fmt: skip
 
 
@@ -184,10 +201,14 @@ def _read(source: Any, handle: Callable[[Any], None]) -> None:
     """Handle what arrives, until the session is closed."""
     with suppress(zenoh.ZError):
         while True:
-            item = source.recv()
-            try:
-                handle(item)
-            except zenoh.ZError:
-                continue
-            except Exception:  # loses this item only
-                traceback.print_exc()
+            _attempt(handle, source.recv())
+
+
+def _attempt(handle: Callable[[Any], None], item: Any) -> None:
+    """Handle one item. If that fails, only this item is lost."""
+    try:
+        handle(item)
+    except zenoh.ZError:  # a key that cannot be published, or the session is closing
+        pass
+    except Exception:
+        traceback.print_exc()

@@ -47,8 +47,8 @@ OVERTAKEN_S: Final = 0.02
 TEXT_WINDOW_BYTES: Final = PIECE_BYTES
 """Length of the texts of one channel that may be under way."""
 
-PAST_TEXTS: Final = 200
-"""Number of texts that a peer can tell a program which comes later."""
+PAST_TEXTS: Final = 100
+"""Number of texts of each channel that a peer can tell a program which comes later. So no flood hides a mayday."""
 
 
 class Handover(NamedTuple):
@@ -81,7 +81,8 @@ class _Texts(msgspec.Struct):
     """What survives a restart."""
 
     outflows: dict[str, Outflow] = {}
-    inflows: dict[str, Inflow] = {}
+    arrived: dict[str, tuple[int, int]] = {}
+    """Origin and channel, also of bulk → stream and number of the piece that begins the next message."""
     past: list[PastText] = []
 
 
@@ -92,7 +93,7 @@ class Carrier:
         name, incarnation: of this peer.
         to: the peer that it sends to; None: there is none, as the person carries no device.
         declared: the channels besides the built-in ones.
-        links: returns what this peer knows of the links; None if all peers reach each other.
+        links: returns what this peer knows of the links.
         probes: whether it measures the capacity, as the two ends do.
         kept: the content of the last :class:`KeepTexts` of the process before; empty or damaged: it begins anew.
     """
@@ -103,7 +104,7 @@ class Carrier:
         incarnation: int,
         to: str | None,
         declared: Mapping[str, ChannelKind],
-        links: Callable[[], KnownLinks | None],
+        links: Callable[[], KnownLinks],
         *,
         probes: bool = False,
         kept: bytes = b"",
@@ -114,7 +115,8 @@ class Carrier:
             self._texts = msgspec.msgpack.decode(kept, type=_Texts)
         except msgspec.DecodeError:
             self._texts = _Texts()
-        self._outflows, self._inflows = dict(self._texts.outflows), dict(self._texts.inflows)
+        self._outflows = dict(self._texts.outflows)
+        self._inflows = {source: Inflow(*reached) for source, reached in self._texts.arrived.items()}
         """By channel, and by ``origin/channel``."""
         self._pacer = Pacer()
         self._sends_s = -math.inf if self._outflows else math.inf
@@ -259,9 +261,9 @@ class Carrier:
         if inflow is None or piece.stream > inflow.stream or piece.first > inflow.below:
             inflow = self._inflows[source] = Inflow(piece.stream, piece.first)
         arrived = list(inflow.take(piece, LONGEST_BYTES[kind]))
-        if kind == "text" and arrived:
-            self._texts.inflows[source] = inflow
-            for datum in arrived:
+        if arrived:
+            self._texts.arrived[source] = inflow.stream, inflow.below - len(inflow.parts)
+            for datum in arrived if kind == "text" else ():
                 self._remember(datum, "received")
             yield self._keep()
         yield from (Arrival(datum, kind, len(packet.passed)) for datum in arrived)
@@ -303,7 +305,9 @@ class Carrier:
         text = datum.payload.decode(errors="replace")
         past = self._texts.past
         past.append(PastText(sender=datum.sender, channel=datum.channel, text=text, at_s=datum.taken_s, state=state))
-        del past[:-PAST_TEXTS]
+        rows = [row for row, other in enumerate(past) if other.channel == datum.channel]
+        if len(rows) > PAST_TEXTS:
+            del past[rows[0]]
 
     def _keep(self) -> KeepTexts:
         return KeepTexts(msgspec.msgpack.encode(self._texts))

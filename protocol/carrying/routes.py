@@ -26,18 +26,18 @@ class KnownLinks(NamedTuple):
     planned: Collection[NamedEdge] = ()
 
 
-def next_hop(links: KnownLinks | None, here: str, to: str, passed: Collection[str] = ()) -> str | None:
+def next_hop(links: KnownLinks, here: str, to: str, passed: Collection[str] = ()) -> str | None:
     """The first peer on the cheapest path; None if there is no path. O(n² log n) for n peers.
 
     A link costs the expected number of transmissions (D. De Couto et al., MobiCom 2003, doi:10.1145/938985.939000).
 
     Args:
-        links: None if all peers reach each other.
+        links: as this peer knows them.
         here: this peer.
         to: where the packet is going.
         passed: peers that it must not visit again.
     """
-    if links is None or (links.delivery.get(here, {}).get(to) and _is_full_mesh(links.delivery)):
+    if links.delivery.get(here, {}).get(to) and _is_full_mesh(links.delivery):
         return to
     planned, settled = {frozenset(ends) for ends in links.planned}, set(passed) - {here}
     waiting: list[tuple[float, str, str]] = [(0.0, here, "")]

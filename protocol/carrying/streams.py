@@ -1,7 +1,7 @@
 """Messages of one channel arrive once and in order: the two ends of a stream of numbered pieces.
 
 The sender keeps a message until all its pieces are acknowledged. It repeats a piece when one that was sent later has
-arrived (as RFC 8985 does), or when no answer comes. Both ends are plain data, so that a peer can keep those of texts on
+arrived (as RFC 8985 does), or when no answer comes. The sender's end is plain data, so that a peer can keep texts on
 its disk. Times are mission time, seconds.
 """
 

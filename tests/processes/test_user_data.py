@@ -93,6 +93,11 @@ def test_texts_a_picture_and_tak(run, tmp_path):
         assert at_base.recv().payload.to_bytes() == picture.read_bytes()
         assert at_base.try_recv() is None, "nothing comes twice"
 
+        kill = [*SIGHTLINE, "fault", str(run.folder), "kill", "base", "--for", "1"]
+        subprocess.run(kill, env=environment_of(ROOT), check=True, capture_output=True)
+        person.put("talk/data/ada/mayday", "Help!")
+        assert at_base.recv().payload.to_string() == "Help!", "the program has had time to dial again"
+
     with socket.create_server(("127.0.0.1", 0)) as listener:
         command = [*SIGHTLINE, "tak", str(run.folder), "--to", f"tcp://127.0.0.1:{listener.getsockname()[1]}"]
         with subprocess.Popen(command, env=environment_of(ROOT), stdout=subprocess.DEVNULL) as tak:

@@ -48,7 +48,7 @@ def test_who_ignores_the_advice_loses_contact_and_has_been_warned():
     )
     at_s, alone = next((at_s, one) for at_s, one in trace.advised if one.what == "back")
     assert (alone.is_own, alone.text) == (True, "Out of contact. Go back the way you came.")
-    assert at_s - lost.at_s == pytest.approx(2.0, abs=0.3)
+    assert at_s - lost.at_s == pytest.approx(0.7, abs=0.3)
     assert metrics.waiting is None
 
 
@@ -94,3 +94,22 @@ def test_texts_arrive_once_and_in_order_across_a_break_and_the_loss_of_the_leade
     assert [(one.sender, one.to, one.text) for one in metrics.messages] == [("agent", "base", one.text) for one in says]
     assert max(one.took_s for one in metrics.messages) > 6.0
     assert metrics.messages[-1].links >= 2
+
+
+def test_a_person_who_hears_robots_but_no_base_station_is_told_so():
+    cut = (("kind", "partition"), ("at_s", 2.0), ("for_s", 9.0), ("group", ("base",)))
+    trace, _ = run("script", heeds=True, faults=(cut,), duration_s=5.5)
+    assert trace.advised[-1][1].text == "Wait here. The robots have no contact with the base station."
+
+
+def test_with_the_ideal_radio_a_text_goes_round_a_link_that_is_cut():
+    cut = (
+        ("kind", "cut"),
+        ("at_s", 0.0),
+        ("for_s", 9.0),
+        ("speakers", ("base", "agent")),
+        ("hearers", ("base", "agent")),
+    )
+    says = (Remark(at_s=1.0, text="hello"),)
+    _, metrics = run("script", heeds=False, radio="ideal", says=says, faults=(cut,), duration_s=2.0)
+    assert [(one.text, one.links) for one in metrics.messages] == [("hello", 2)]

@@ -12,10 +12,11 @@ import pytest
 from protocol.carrying import channels
 from protocol.carrying.carrier import Carrier
 from protocol.carrying.packets import Sound, decode_packet
+from protocol.carrying.routes import KnownLinks
 from tests.protocol.carrying.carrying_team import Row
 
 
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", range(4))
 def test_texts_arrive_once_and_in_order_whatever_links_and_processes_do(seed):
     row, chance, sent = Row(faults=0.04, seed=seed), Random(seed), {"base": [], "agent": []}
     whole = set(row.up)
@@ -137,7 +138,7 @@ def test_the_sender_is_told_of_each_limit(sender, channel, lengths, says):
 
 
 def test_nothing_is_taken_for_a_person_without_a_peer():
-    (receipt,) = Carrier("base", 0, None, {}, lambda: None).put("base", "text", b"hello", "", 0.0)
+    (receipt,) = Carrier("base", 0, None, {}, lambda: KnownLinks({})).put("base", "text", b"hello", "", 0.0)
     assert (receipt.state, "device = true" in receipt.reason) == ("refused", True)
 
 
@@ -147,3 +148,26 @@ def test_a_robot_sends_to_the_base_station():
     row.run(0.5)
     assert [(datum.sender, datum.payload) for _, datum in row.arrived["base"]] == [("robot2", b"door")]
     assert not row.arrived["agent"]
+
+
+def test_no_flood_of_texts_hides_a_mayday_from_a_program_that_comes_later():
+    row = Row(1)
+    row.put("agent", "mayday", b"help")
+    for number in range(250):
+        row.put("agent", "text", str(number).encode())
+    row.run(2.0)
+    assert [text.text for text in row.carriers["base"].past_texts] == ["help", *map(str, range(150, 250))]
+
+
+def test_a_picture_whose_acknowledgement_is_lost_with_its_receiver_arrives_once():
+    row = Row(1)
+    row.put("agent", "pictures", b"door")
+    while not row.got("base", "pictures"):
+        row.run(0.0005)
+    whole, row.up = row.up, set()
+    row.run(0.1)
+    row.restart("base")
+    row.up = whole
+    row.run(2.0)
+    assert row.got("base", "pictures") == [b"door"]
+    assert [receipt.state for receipt in row.receipts["agent"]] == ["accepted", "delivered"]

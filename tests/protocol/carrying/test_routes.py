@@ -44,4 +44,3 @@ def test_where_all_hear_each_other_nothing_is_relayed():
     for one in names[:2]:
         delivery[one]["robot2"] = 1.0
     assert next_hop(KnownLinks(delivery, planned), "base", "agent") == "agent"
-    assert next_hop(None, "base", "agent") == "agent"
