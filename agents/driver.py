@@ -15,7 +15,9 @@ from random import Random
 from typing import Final, Protocol, runtime_checkable
 
 from agents.drivers.localisation import Localisation
+from agents.drivers.simulated_scanner import SimulatedScanner
 from agents.records import Mishap
+from planning.arrays import Floats
 from planning.environment import Environment
 from protocol.messages import Point
 
@@ -52,6 +54,19 @@ class Pose:
     """Counter-clockwise from the x axis; None: not known."""
     error_m: float = 0.0
     """Greatest distance between this place and where the body truly is."""
+
+
+@dataclass(frozen=True, slots=True)
+class Scan:
+    """One sweep of a laser scanner, at the height at which things stop the robot."""
+
+    pose: Pose
+    """Where the scanner was when it measured, with its heading."""
+    first_rad: float
+    step_rad: float
+    """Direction of the first ray, counter-clockwise from that heading, and the angle from each ray to the next."""
+    ranges_m: Sequence[float]
+    """The distance along each ray. Infinity, NaN or 0 where the ray hit nothing."""
 
 
 class Driver(Protocol):
@@ -91,6 +106,10 @@ class Driver(Protocol):
         Once a peer has been named, its link counts as broken whenever it is left out.
         """
         return {}
+
+    def laser_scan(self) -> Scan | None:
+        """The newest scan, if there is a new one. After the first, the robot drives only while scans keep coming."""
+        return None
 
     def blocked(self) -> str:
         """What keeps the body from going on, in a few words; empty if nothing does."""
@@ -165,6 +184,14 @@ class MeasuringDriver(Protocol):
         """The last valid answer of :meth:`Driver.link_qualities`."""
 
 
+@runtime_checkable
+class ScanningDriver(Protocol):
+    """A body that may have a scanner."""
+
+    def hits(self) -> Floats | None:
+        """Where the rays of a new scan have ended, (n, 2) metres in the map frame; None: there is no new scan."""
+
+
 class DiscDriver:
     """A disc without inertia that turns on the spot and never leaves its environment.
 
@@ -175,6 +202,7 @@ class DiscDriver:
         localisation: tells its mind where it is; None: exactly.
         slip: greatest share of a command's way that is lost, 0 to 1.
         seed: decides on the slip.
+        scanner: None if it has none.
     """
 
     def __init__(
@@ -186,7 +214,9 @@ class DiscDriver:
         *,
         slip: float = 0.0,
         seed: str = "",
+        scanner: SimulatedScanner | None = None,
     ) -> None:
+        self._scanner = scanner
         self._localisation = localisation
         self._slip, self._chance = slip, Random(seed)
         self.pace = 1.0
@@ -228,6 +258,10 @@ class DiscDriver:
     def ranges(self) -> Sequence[Ranged]:
         """Nothing: the agent's process plays the built-in radio, over the bus (:mod:`agents.sensing.ranging`)."""
         return ()
+
+    def hits(self) -> Floats | None:
+        """As :meth:`ScanningDriver.hits`."""
+        return None if self._scanner is None else self._scanner.hits(self._position, self.pose, self._now_s)
 
     def drive(self, velocity: Point, for_s: float) -> None:
         """Replace the command, from the time of the last :meth:`advance` on."""

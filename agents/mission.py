@@ -251,6 +251,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Kind of the built-in robots: :class:`agents.driver.DiscDriver`, or :mod:`agents.drivers.differential`."""
     slip: float = 0.0
     """Greatest share of their way that the built-in robots' wheels lose."""
+    scanner: bool = False
+    """Whether the built-in robots have laser scanners (:mod:`agents.drivers.simulated_scanner`)."""
     braking_s: float = 0.0
     """Longest time that a robot drives on, along its way, when it is to stand; 0: none."""
     braking_m: float = 0.0

@@ -15,6 +15,7 @@ import msgspec
 
 from agents.driver import Ranged
 from agents.records import AnyRecord
+from planning.arrays import Floats
 from protocol.buses.bus import PeerAppeared, PeerVanished
 from protocol.core import Persist, Written
 from protocol.keys import Address
@@ -22,7 +23,7 @@ from protocol.messages import AnyBody, Envelope, Point
 
 __all__ = [
     "RETRY_S", "Compute", "Drive", "DropNode", "Effect", "Event", "Heard", "JobDone", "Persist", "Publish", "Ranged",
-    "Record", "Role", "SendData", "WakeAt", "Woken", "Written",
+    "Record", "Role", "Scanned", "SendData", "WakeAt", "Woken", "Written",
 ]  # fmt: skip
 
 
@@ -44,6 +45,13 @@ class Woken(msgspec.Struct, frozen=True):
     """What the driver says of its radio's links (:meth:`agents.driver.Driver.link_qualities`); None: nothing."""
 
 
+class Scanned(msgspec.Struct, frozen=True):
+    """The body's scanner has made a scan."""
+
+    hits: Floats
+    """Where its rays have ended, (n, 2) metres in the map frame."""
+
+
 class Heard(msgspec.Struct, frozen=True):
     """A well-formed message arrived, and its key names its sender."""
 
@@ -60,7 +68,7 @@ class JobDone(msgspec.Struct, frozen=True):
     failure: str = ""
 
 
-Event: TypeAlias = Woken | Ranged | Heard | JobDone | Written | PeerAppeared | PeerVanished
+Event: TypeAlias = Woken | Ranged | Scanned | Heard | JobDone | Written | PeerAppeared | PeerVanished
 """``Written`` reports the outcome of a ``Persist``; both come from :mod:`protocol.core`."""
 
 

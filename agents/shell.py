@@ -19,7 +19,7 @@ from typing import Final, Literal, TypeAlias, TypeVar
 
 from msgspec import structs
 
-from agents.driver import FallibleDriver, MeasuringDriver, RobotDriver, WayDriver
+from agents.driver import FallibleDriver, MeasuringDriver, RobotDriver, ScanningDriver, WayDriver
 from agents.records import AnyRecord, JobFailure, LogLine, Told, Track
 from agents.rhythm import EARLY_S
 from agents.role import (
@@ -36,6 +36,7 @@ from agents.role import (
     Ranged,
     Record,
     Role,
+    Scanned,
     SendData,
     WakeAt,
     Woken,
@@ -163,6 +164,7 @@ class PeerShell:
         self._follows = driver if isinstance(driver, WayDriver) else None
         self._fallible = driver if isinstance(driver, FallibleDriver) else None
         self._measuring = driver if isinstance(driver, MeasuringDriver) else None
+        self._scanning = driver if isinstance(driver, ScanningDriver) else None
         self._delivery, self._send_data = delivery, send_data
         self._bus = bus
         self._name = name
@@ -232,6 +234,8 @@ class PeerShell:
         woken = self._look(now_s)
         for ranged in self._driver.ranges():
             self._tell(ranged, now_s)
+        if self._scanning is not None and (hits := self._scanning.hits()) is not None:
+            self._tell(Scanned(hits), now_s)
         self._tell(woken, now_s)
         if self.wake_at_s == math.inf:
             self.wake_at_s = now_s + RETRY_S
@@ -391,5 +395,7 @@ def _describe(event: Event) -> str:
             return f"the arrival or departure of {peer}"
         case Ranged():
             return "a range"
+        case Scanned():
+            return "a scan"
         case Woken():
             return "a timer"

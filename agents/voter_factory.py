@@ -13,6 +13,7 @@ from agents.bodies.robot import Robot
 from agents.driver import CLEARANCE_M
 from agents.driving.certificate_judge import certificate_judge, certified_precedences
 from agents.driving.right_of_way import RightOfWay
+from agents.driving.scan_guard import ScanGuard
 from agents.leading.leadership import Leadership
 from agents.leading.request_maker import RequestMaker
 from agents.mind import Part
@@ -131,8 +132,9 @@ class VoterFactory:
             radio = None if estimate is None else SilentRadio(mission, name, self.sight, estimate, reports.heard_at)
             right_of_way = RightOfWay(mission, floor, estimate or place, radio)
             robot = body = Robot(
-                mission, name, self.judge, self._precedences, allegiance, orders, reports, right_of_way, now_s
-            )
+                mission, name, self.judge, self._precedences, allegiance, orders, reports, right_of_way, now_s,
+                ScanGuard(mission, floor),
+            )  # fmt: skip
             if mission.nodes:
                 knowing.append(NodeDropper(name, orders))
         else:

@@ -29,6 +29,7 @@ from agents.driving.inertia import Inertia
 from agents.driving.path_follower import STANDING, Leg
 from agents.driving.retreat import Terms
 from agents.driving.right_of_way import RightOfWay
+from agents.driving.scan_guard import ScanGuard
 from agents.driving.stage_follower import StageFollower
 from agents.driving.stop_rule import StopRule
 from agents.driving.team_progress import Precedences
@@ -37,7 +38,7 @@ from agents.driving.way_back import WAY_BACK, WayBack
 from agents.mission import Mission
 from agents.records import LogLine
 from agents.rhythm import EARLY_S
-from agents.role import Compute, Effect, Event, Heard, JobDone, Record, Woken
+from agents.role import Compute, Effect, Event, Heard, JobDone, Record, Scanned, Woken
 from agents.team.allegiance import AT_ONCE_S, Allegiance
 from agents.team.self_report import SelfReport
 from agents.team.standing_orders import StandingOrders, task_of
@@ -84,6 +85,7 @@ class Robot:
         others: their reported places.
         right_of_way: of the agent.
         now_s: the present time.
+        scan_guard: stops it for what its scanner sees; None: it ignores scans.
     """
 
     hears = frozenset({"state"})
@@ -99,13 +101,14 @@ class Robot:
         others: Others,
         right_of_way: RightOfWay,
         now_s: float,
+        scan_guard: ScanGuard | None = None,
     ) -> None:
         self.state: State | None = None
         """Its present state, as last reported or ready to be."""
         self._name = name
         self._judge = judge
         self._allegiance, self._standing, self._others = allegiance, orders, others
-        self._right_of_way = right_of_way
+        self._right_of_way, self._scan_guard, self._warned_s = right_of_way, scan_guard, -math.inf
         self._starts = {robot.name: robot.start for robot in mission.robots if robot.name != name}
         self._apart_m = 2.0 * mission.clear_radius_m
         tolerance = BodyTolerance.of(mission)
@@ -173,6 +176,8 @@ class Robot:
                     stands = self._mode in ("yielding", "arrived")
                     if self._follower.may_go_on if stands else self._slows_down():
                         self._wake_s = now_s
+            case Scanned(hits) if self._scan_guard is not None:
+                self._scan_guard.see(hits, now_s)
             case JobDone(job=name) if name == CERTIFICATE:
                 self._take_verdict(event)
                 self._wake_s = now_s
@@ -224,8 +229,10 @@ class Robot:
             position, now_s, held_up=held_up, stands=stands and self._inertia.stands(now_s), outdated=outdated
         )
         place = self._follower.locate(position)
+        # It still reports the velocity that it wants. So the leader finds it stuck, and plans around it.
+        safe = self._guard(self._leg, position, now_s)
         drive, drives_s = self._inertia.command(
-            self._leg, position, drives_s, now_s, self._follower.upcoming if self._mode == "yielding" else None
+            safe, position, drives_s, now_s, self._follower.upcoming if self._mode == "yielding" else None
         )
         self._effects.append(drive)
         self.state = State(
@@ -250,6 +257,21 @@ class Robot:
             self._wake_s = min(self._wake_s, now_s + drives_s)
         effects, self._effects = self._effects, []
         return effects
+
+    def _guard(self, leg: Leg, position: Point, now_s: float) -> Leg:
+        """As much of a leg as leads into nothing that the scanner sees. Logs why, when that is nothing."""
+        guard = self._scan_guard
+        if guard is None:
+            return leg
+        safe = guard.grant(leg, position, now_s)
+        if guard.is_blind or guard.obstacle is not None:
+            if now_s > self._warned_s + LONG_S:
+                seen = (
+                    "" if guard.obstacle is None else f"the map lacks an obstacle at {describe_place(guard.obstacle)}"
+                )
+                self._log("warning", f"{self._name} stops, because {seen or 'its scanner is silent'}")
+            self._warned_s = now_s
+        return safe
 
     def _stay(self, now_s: float, position: Point) -> list[Effect]:
         """Stand, as nobody knows where the body is, and say so. What it follows stays as it is."""

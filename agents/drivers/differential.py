@@ -15,7 +15,9 @@ from typing import Final
 from agents.driver import Ranged, last_visible
 from agents.drivers.limits import GAIN_M_S2, LATENCY, TICK_S
 from agents.drivers.localisation import Localisation
+from agents.drivers.simulated_scanner import SimulatedScanner
 from agents.drivers.steering import REST, Wheels, foresee, steer
+from planning.arrays import Floats
 from planning.environment import Environment
 from protocol.messages import Point
 
@@ -43,6 +45,7 @@ class DifferentialDriver:
         localisation: tells it where it is; None: exactly.
         slip: greatest share of a wheel's way that is lost, 0 to 1.
         seed: decides on the slip.
+        scanner: None if it has none.
     """
 
     def __init__(
@@ -54,7 +57,9 @@ class DifferentialDriver:
         *,
         slip: float = 0.0,
         seed: str = "",
+        scanner: SimulatedScanner | None = None,
     ) -> None:
+        self._scanner = scanner
         self.pace = 1.0
         """Share of what the controller wants that the wheels really do."""
         self._place = self._known = position
@@ -101,6 +106,10 @@ class DifferentialDriver:
     def ranges(self) -> Sequence[Ranged]:
         """Nothing: the agent's process plays the built-in radio, over the bus."""
         return ()
+
+    def hits(self) -> Floats | None:
+        """As :meth:`agents.driver.ScanningDriver.hits`."""
+        return None if self._scanner is None else self._scanner.hits(self._place, self.pose, self._now_s)
 
     def drive(self, velocity: Point, for_s: float) -> None:
         """Drive to where this command leads from its pose, and stand there; without a velocity, brake."""

@@ -11,6 +11,7 @@ hangs, cannot be built, or does not say where the body is   *lost*: others keep 
 says a place that cannot be, or jumps                       lost, until its place has been steady for a while
 fails to drive or stop, or says that the body is blocked    stuck, if it does not get on
 says ranges that cannot be                                  having no radio
+says scans that cannot be, or no more                       stuck, once it has given a scan
 ==========================================================  ===================================================
 """
 
@@ -26,12 +27,14 @@ from typing import Any, Final, cast
 from agents.driver import ClockedDriver, Driver, Ranged, patience_s
 from agents.drivers.call_thread import CallThread
 from agents.drivers.checked_answers import RangeCheckpoint, Wrong, checked_obstacle, checked_qualities, said
+from agents.drivers.checked_scans import checked_hits
 from agents.drivers.loading import follows_clock
 from agents.drivers.pose_checkpoint import PoseCheckpoint
 from agents.drivers.troubles import Troubles
 from agents.mission import Mission
 from agents.records import Mishap
 from agents.wording import describe_place
+from planning.arrays import Floats
 from protocol.messages import Point
 
 LOOKS_S: Final = 0.05
@@ -55,6 +58,7 @@ class _Look:
     ranges: Any
     blocked: Any
     link_qualities: Any
+    laser_scan: Any
 
 
 class GuardedDriver:
@@ -84,6 +88,7 @@ class GuardedDriver:
         self._patience_s, self._virtual = patience_s(mission.control_hz), False
         self._poses, self._ranges = PoseCheckpoint(mission), RangeCheckpoint(mission, name)
         self._measured: list[Ranged] = []
+        self._hits: Floats | None = None
         self._near_m = mission.robot_radius_m + mission.margin_m
         self._built_s = -math.inf
         """When it was last tried to build the driver."""
@@ -134,6 +139,11 @@ class GuardedDriver:
         measured, self._measured = self._measured, []
         return measured
 
+    def hits(self) -> Floats | None:
+        """Where the rays of the newest scan that can be have ended; None if there is none since the last call."""
+        hits, self._hits = self._hits, None
+        return hits
+
     def mishaps(self) -> Sequence[Mishap]:
         """What went wrong since the last call, and what is over."""
         return self._troubles.take()
@@ -171,7 +181,7 @@ class GuardedDriver:
         if self._clocked is not None:
             self._does = "advance"
             self._clocked.advance(now_s)
-        return _Look(*(self._try(method) for method in ("pose", "ranges", "blocked", "link_qualities")))
+        return _Look(*(self._try(method) for method in ("pose", "ranges", "blocked", "link_qualities", "laser_scan")))
 
     def _try(self, method: str) -> Any:
         ask = getattr(self._driver, method, None)
@@ -218,9 +228,18 @@ class GuardedDriver:
             ranges, wrong = self._ranges.check(seen.ranges, self.place, at_s)
             self._measured += ranges
             self._troubles.judge("ranges", f"{wrong}; such ranges are ignored" if wrong else "", now_s)
+            self._take_scan(seen.laser_scan)
         self._troubles.judge("blocked", checked_obstacle(seen.blocked), now_s)
         self.link_qualities, wrong = checked_qualities(seen.link_qualities, self._others)
         self._troubles.judge("links", f"{wrong}; the answer is ignored" if wrong else "", now_s)
+
+    def _take_scan(self, answer: Any) -> None:
+        hits = checked_hits(answer, self.place)
+        if isinstance(hits, Wrong):
+            self._troubles.judge("scans", f"{hits}; such scans are ignored", self._now_s)
+        elif hits is not None:
+            self._hits = hits
+            self._troubles.judge("scans", "", self._now_s)
 
     def _take_pose(self, answer: Any, at_s: float) -> None:
         begins = self._poses.known_s == -math.inf

@@ -1,7 +1,7 @@
 """A driver for bodies that are moved by another program, in any language: both speak JSON over zenoh.
 
-The program dials the driver and says ``pose``, ``range`` and ``link``; the driver says ``waypoints`` and ``stop``
-(:mod:`protocol.messages.bodies`). While the program is silent, nobody knows where the body is.
+The program dials the driver and says ``pose``, ``range``, ``link`` and ``scan``; the driver says ``waypoints`` and
+``stop`` (:mod:`protocol.messages.bodies`). While the program is silent, nobody knows where the body is.
 """
 
 from __future__ import annotations
@@ -15,10 +15,20 @@ from typing import Any, Final
 
 import msgspec
 
-from agents.driver import Driver, Pose, Ranged
+from agents.driver import Driver, Pose, Ranged, Scan
 from protocol.buses.zenoh_settings import open_session
 from protocol.credentials.holders import is_exposed
-from protocol.messages import BodyLink, BodyMessage, BodyPose, BodyRange, BodyStop, BodyWaypoints, Point, body_key
+from protocol.messages import (
+    BodyLink,
+    BodyMessage,
+    BodyPose,
+    BodyRange,
+    BodyScan,
+    BodyStop,
+    BodyWaypoints,
+    Point,
+    body_key,
+)
 
 SILENT_S: Final = 0.5
 """Older poses and link qualities say nothing about the present."""
@@ -50,6 +60,7 @@ class ZenohDriver(Driver):
         self._name, self._number = name, time.time_ns() // 1_000_000  # greater than all of the process before
         self._pose: tuple[BodyPose, float] | None = None
         self._ranges: deque[BodyRange] = deque(maxlen=MOST_RANGES)
+        self._scans: deque[BodyScan] = deque(maxlen=1)
         self._links: dict[str, tuple[float, float]] = {}
         """Peer → the quality of the link to it, and when that was said."""
         self._wrong: dict[str, str] = {}
@@ -65,6 +76,7 @@ class ZenohDriver(Driver):
             self._session.declare_subscriber(body_key(name, "pose"), self._hear_pose),
             self._session.declare_subscriber(body_key(name, "range"), self._hear_range),
             self._session.declare_subscriber(body_key(name, "link"), self._hear_link),
+            self._session.declare_subscriber(body_key(name, "scan"), self._hear_scan),
         ]
 
     def pose(self) -> Pose:
@@ -106,6 +118,20 @@ class ZenohDriver(Driver):
         since_s = time.monotonic() - SILENT_S
         return {peer: share for peer, (share, said_s) in self._links.items() if said_s >= since_s}
 
+    def laser_scan(self) -> Scan | None:
+        """The newest scan that has been said since the last call.
+
+        Raises:
+            ValueError: the program has said a scan that is none.
+        """
+        if wrong := self._wrong.pop("scan", ""):
+            raise ValueError(wrong)
+        if not self._scans:
+            return None
+        said = self._scans.pop()
+        ranges_m = [range_m or 0.0 for range_m in said.ranges_m]
+        return Scan(Pose(said.x_m, said.y_m, said.heading_rad), said.first_rad, said.step_rad, ranges_m)
+
     def drive(self, way: Sequence[Point], speed_m_s: float, valid_for_s: float) -> None:
         """Say ``waypoints``."""
         self._number += 1
@@ -141,6 +167,10 @@ class ZenohDriver(Driver):
         measured = self._read(sample, "range", BodyRange)
         if measured is not None:
             self._ranges.append(measured)
+
+    def _hear_scan(self, sample: Any) -> None:
+        if (scan := self._read(sample, "scan", BodyScan)) is not None:
+            self._scans.append(scan)
 
     def _hear_link(self, sample: Any) -> None:
         link, now_s = self._read(sample, "link", BodyLink), time.monotonic()

@@ -74,6 +74,14 @@ def straight_to(place: Point, position: Point, speed_m_s: float, *then: Point) -
     return Leg(velocity, distance_m / speed_m_s, (place, *then) if then else ())
 
 
+def slowed(leg: Leg, position: Point, share: float, for_s: float) -> Leg:
+    """A part of a leg, driven at a share of its speed. A body with inertia still knows where the leg ends."""
+    (x, y), (u, v) = position, leg.velocity
+    way = leg.way or ((x + u * leg.lasts_s, y + v * leg.lasts_s),)
+    lasts_s = min(for_s, leg.lasts_s / share)
+    return msgspec.structs.replace(leg, velocity=(share * u, share * v), lasts_s=lasts_s, way=way, at_most_s=for_s)
+
+
 def passed(start: Point, ahead: Sequence[Point], position: Point, within_m: float) -> int:
     """How many waypoints a body with inertia has passed: it is at them, or nearer to the way behind.
 

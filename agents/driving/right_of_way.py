@@ -30,12 +30,11 @@ from typing import Final
 
 import numpy as np
 import shapely
-from msgspec import structs
 
 from agents.driving.agent_reach import OUTWARDS, AgentReach, ahead
 from agents.driving.agent_source import AgentRadio, AgentSource
 from agents.driving.braking import Braking
-from agents.driving.path_follower import STANDING, Leg
+from agents.driving.path_follower import STANDING, Leg, slowed
 from agents.driving.standoff import Standoff
 from agents.driving.turning_round import approach_m
 from agents.mission import Mission
@@ -127,13 +126,13 @@ class RightOfWay:
         share = self._following_m_s(math.hypot(*leg.velocity), position, step_s, now_s) / math.hypot(*leg.velocity)
         faster = (one for one in SLOWER if one > share)
         share = next(
-            (one for one in faster if self._is_free(_slowed(leg, position, one, step_s), position, step_s, now_s)),
+            (one for one in faster if self._is_free(slowed(leg, position, one, step_s), position, step_s, now_s)),
             share,
         )
         if self._silence_counts and share < 1.0:
             share = self._unseen_share(leg, position, step_s, now_s, share)
         if share > 0.0:
-            return _slowed(leg, position, share, step_s)
+            return slowed(leg, position, share, step_s)
         self.waits = True
         return STANDING
 
@@ -158,7 +157,7 @@ class RightOfWay:
             least = max(least, self._creep_share(leg, position, step_s, now_s))
         if has_left or sees is False:
             for share in SLOWER[:1] if self._stands_at_once else SLOWER:
-                if share > least and self._overlooks(_slowed(leg, position, share, step_s), position, step_s, now_s):
+                if share > least and self._overlooks(slowed(leg, position, share, step_s), position, step_s, now_s):
                     return share
         return least
 
@@ -172,7 +171,7 @@ class RightOfWay:
         share = min(1.0, self._creep_m_s / speed_m_s)
         if self._stands_at_once or now_s < self._saw_s + self._gone_s:
             return share
-        if self._overlooks(_slowed(leg, position, share, step_s), position, step_s, now_s, walks_s=self._looks_every_s):
+        if self._overlooks(slowed(leg, position, share, step_s), position, step_s, now_s, walks_s=self._looks_every_s):
             return share
         return min(share, self._braking.speed_within(CREEP_M, self._looks_every_s) / speed_m_s)
 
@@ -254,11 +253,3 @@ def _pieces(leg: Leg, position: Point, for_s: float) -> Iterator[tuple[Point, Po
             for_s -= takes_s
             if for_s <= 0.0:
                 return
-
-
-def _slowed(leg: Leg, position: Point, share: float, for_s: float) -> Leg:
-    """A part of a leg, driven at a share of its speed. A body with inertia still knows where the leg ends."""
-    (x, y), (u, v) = position, leg.velocity
-    way = leg.way or ((x + u * leg.lasts_s, y + v * leg.lasts_s),)
-    lasts_s = min(for_s, leg.lasts_s / share)
-    return structs.replace(leg, velocity=(share * u, share * v), lasts_s=lasts_s, way=way, at_most_s=for_s)

@@ -14,6 +14,7 @@ from agents.bodies.tracked_agent import TrackedAgent
 from agents.driver import CLEARANCE_M, DiscDriver
 from agents.drivers.differential import DifferentialDriver
 from agents.drivers.localisation import Localisation
+from agents.drivers.simulated_scanner import SimulatedScanner
 from agents.ground_truth.person_ranges import PersonRanges
 from agents.ground_truth.teammate_answers import TeammateAnswers
 from agents.ground_truth.teammate_ranges import TeammateRanges
@@ -59,7 +60,11 @@ class GroundTruth:
             )
         kind = DifferentialDriver if mission.body == "differential" else DiscDriver
         room = self.room(mission.robot_radius_m, entry.start)
-        return kind(entry.start, mission.robot_speed_m_s, room, localisation, slip=mission.slip, seed=f"{seed}/slip")
+        scanner = SimulatedScanner(self.floor, f"{seed}/scanner") if mission.scanner else None
+        return kind(
+            entry.start, mission.robot_speed_m_s, room, localisation, slip=mission.slip, seed=f"{seed}/slip",
+            scanner=scanner,
+        )  # fmt: skip
 
     def person(
         self, mission: Mission, now_s: float, advised: Callable[[], Counsel] | None = None, *, is_first: bool = True

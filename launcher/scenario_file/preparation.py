@@ -300,6 +300,7 @@ def make_mission(
         nodes=scenario.robots.nodes,
         body=scenario.body,
         slip=scenario.robots.slip,
+        scanner=scenario.robots.scanner,
         braking_s=brakes_s,
         braking_m=brakes_m,
         drivers=drivers,

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from agents.composition import PeerBody
     from agents.driver import Ranged
     from agents.records import Mishap
+    from planning.arrays import Floats
     from protocol.buses.simulated_bus import VirtualTime
     from protocol.messages import Point
 
@@ -106,6 +107,10 @@ class TrueBody:
     def ranges(self) -> Sequence[Ranged]:
         """Ranges that its radio has measured."""
         return self._body.ranges()
+
+    def hits(self) -> Floats | None:
+        """Where the rays of a new scan have ended; None: there is none."""
+        return self._body.hits()
 
     def drive(self, velocity: Point, for_s: float) -> None:
         """Drive at a velocity for some seconds of the mind's clock."""

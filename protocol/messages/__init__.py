@@ -6,10 +6,12 @@ bodies of one subject. This package exports everything.
 
 from protocol.messages.bodies import (
     BODY_MESSAGES,
+    MOST_RAYS,
     BodyLink,
     BodyMessage,
     BodyPose,
     BodyRange,
+    BodyScan,
     BodyStop,
     BodyWaypoints,
     body_key,
@@ -115,6 +117,7 @@ __all__ = [
     "BODY_MESSAGES",
     "LASTING_KINDS",
     "MAXIMUM_PAYLOAD_BYTES",
+    "MOST_RAYS",
     "OPERATORS_KINDS",
     "PERIODIC_KINDS",
     "SCHEMA_VERSION",
@@ -132,6 +135,7 @@ __all__ = [
     "BodyMessage",
     "BodyPose",
     "BodyRange",
+    "BodyScan",
     "BodyStop",
     "BodyWaypoints",
     "ChainLink",

@@ -5,11 +5,14 @@ They are never sent to the team, and have no envelope: the key names the robot a
 
 from __future__ import annotations
 
-from typing import Annotated, TypeAlias
+from typing import Annotated, Final, TypeAlias
 
 import msgspec
 
 from protocol.messages.wire_types import Coordinate, Count, Extent, Name, Point, Seconds, Share, Text
+
+MOST_RAYS: Final = 10000
+"""Of one scan."""
 
 
 class BodyPose(msgspec.Struct, frozen=True, kw_only=True):
@@ -44,6 +47,21 @@ class BodyLink(msgspec.Struct, frozen=True, kw_only=True):
     """The share of packets that get through at present."""
 
 
+class BodyScan(msgspec.Struct, frozen=True, kw_only=True):
+    """One sweep of a laser scanner. Optional. After the first, the robot drives only while two come each second."""
+
+    x_m: Coordinate
+    y_m: Coordinate
+    heading_rad: float
+    """The scanner's pose when it measured."""
+    first_rad: float
+    """The direction of the first ray, counter-clockwise from that heading."""
+    step_rad: float
+    """The angle from each ray to the next."""
+    ranges_m: Annotated[tuple[float | None, ...], msgspec.Meta(min_length=1, max_length=10000)]
+    """The distance along each ray; null or 0 where the ray hit nothing."""
+
+
 class BodyWaypoints(msgspec.Struct, frozen=True, kw_only=True):
     """A path to follow, which replaces the previous one. Sent about ten times a second while the robot is to drive."""
 
@@ -65,12 +83,13 @@ class BodyStop(msgspec.Struct, frozen=True, kw_only=True):
     """Counted together with ``number`` of ``waypoints``."""
 
 
-BodyMessage: TypeAlias = BodyPose | BodyRange | BodyLink | BodyWaypoints | BodyStop
+BodyMessage: TypeAlias = BodyPose | BodyRange | BodyLink | BodyScan | BodyWaypoints | BodyStop
 
 BODY_MESSAGES: dict[str, type[BodyMessage]] = {
     "pose": BodyPose,
     "range": BodyRange,
     "link": BodyLink,
+    "scan": BodyScan,
     "waypoints": BodyWaypoints,
     "stop": BodyStop,
 }

@@ -17,6 +17,7 @@ from protocol.messages import (
     BodyMessage,
     BodyPose,
     BodyRange,
+    BodyScan,
     BodyStop,
     BodyWaypoints,
     ChainLink,
@@ -291,6 +292,7 @@ BODY_EXAMPLES: Final[dict[str, BodyMessage]] = {
     "pose": BodyPose(x_m=4.0, y_m=2.5, heading_rad=1.57, error_m=0.05),
     "range": BodyRange(range_m=3.71, bound_m=0.2),
     "link": BodyLink(to="robot2", delivery=0.96),
+    "scan": BodyScan(x_m=4.0, y_m=2.5, heading_rad=1.57, first_rad=-0.02, step_rad=0.02, ranges_m=(2.41, 2.4, None)),
     "waypoints": BodyWaypoints(number=311, way=((6.5, 2.5), (7.0, 3.0)), speed_m_s=0.6, valid_for_s=0.5),
     "stop": BodyStop(number=312),
 }

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ast
 import contextlib
+import json
 import subprocess
 import sys
 import time
@@ -12,9 +13,11 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from agents.driver import Pose
+from agents.drivers.guarded import GuardedDriver
 from agents.drivers.zenoh_driver import ZenohDriver
 from protocol.buses.zenoh_bus import free_endpoints
 from protocol.buses.zenoh_settings import open_session
+from tests.missions import make_mission
 from tests.places import ROOT
 
 pytestmark = pytest.mark.processes
@@ -116,3 +119,24 @@ def test_the_example_needs_nothing_but_zenoh_and_the_standard_library() -> None:
     imported = {alias.name for node in ast.walk(tree) if isinstance(node, ast.Import) for alias in node.names}
     imported |= {node.module or "" for node in ast.walk(tree) if isinstance(node, ast.ImportFrom)}
     assert {name.split(".")[0] for name in imported} - sys.stdlib_module_names == {"zenoh"}
+
+
+def test_scans_and_link_qualities_reach_the_peer_checked(driver: tuple[ZenohDriver, str]) -> None:
+    robot, endpoint = driver
+    body = GuardedDriver(make_mission((0.0, 0.0), (5.0, 0.0), [(9.0, 9.0), (1.0, 2.0)]), "robot2", lambda: robot)
+    scan = {"x_m": 1, "y_m": 2, "heading_rad": 0, "first_rad": 0, "step_rad": 1, "ranges_m": [3, None]}
+    hits, troubles = [], []
+    with open_session(None, [endpoint]) as session:
+
+        def look(to: str) -> None:
+            for kind, said in (("pose", {"x_m": 1, "y_m": 2}), ("scan", scan), ("link", {"to": to, "delivery": 0.8})):
+                session.put(f"body/v1/robot2/{kind}", json.dumps(said))
+            body.advance(time.monotonic())
+            hits.extend([] if (new := body.hits()) is None else new.tolist())
+            troubles.extend(mishap.text for mishap in body.mishaps())
+
+        wait_for(lambda: look("base") or (hits and body.link_qualities == {"base": 0.8}))
+        assert hits[0] == [4.0, 2.0]
+        scan["step_rad"] = 90
+        wait_for(lambda: look("base") or any("give angles in radians" in text for text in troubles))
+        wait_for(lambda: look("robot9") or any("named 'robot9', which is not" in text for text in troubles))
