@@ -19,6 +19,7 @@ WORDS: Final[dict[Counsel, str]] = {"go": "Go on.", "slow": "Slow down.", "wait"
 OUT_OF_CONTACT: Final = "Out of contact. Go back the way you came."
 RISKY: Final = "Slow down. Contact may break here."
 NO_BASE: Final = "Wait here. The robots have no contact with the base station."
+INTERRUPTED: Final = "Wait here. Contact is interrupted."
 UNLED: Final = "Wait here. The team gives no advice at present."
 AT_THE_END: Final = "Wait here, or turn back. The robots cannot follow any farther."
 

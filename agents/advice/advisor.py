@@ -17,6 +17,7 @@ import numpy as np
 from agents.advice.advice_words import AT_THE_END, BY_STRICTNESS, PACES, REACTS_S, RISKY, WORDS, describe_wait
 from agents.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
 from agents.advice.given_advice import GivenAdvice
+from agents.advice.lost_place import LostPlace
 from agents.advice.pace_choice import ChosenPace, choose_pace, choose_return
 from agents.mission import Mission
 from agents.rhythm import Rhythm
@@ -104,12 +105,11 @@ class Advisor:
         """What the job under way was given."""
         self._seen: deque[tuple[float, Mapping[str, State]]] = deque(maxlen=3)
         """The robots' reports at the last looks."""
-        self._calm_until_s = self._moved_s = self._linked_s = -math.inf
+        self._calm_until_s = self._moved_s = -math.inf
         self._is_calm = False
         self._course: Point | None = None
         """The person's direction when they last walked. They still want to go there when an advice has stopped them."""
-        self._linked_at: Point | None = None
-        """Where the person last was while the chain held."""
+        self._lost = LostPlace()
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Have the advice chosen when that is due, and give it when that is done."""
@@ -132,12 +132,15 @@ class Advisor:
         if self._is_calm and now_s < self._calm_until_s:
             return ()
         self._asked = request = self._request(person, pace, members, now_s)
-        if self._holds() is not False:
-            self._linked_at, self._linked_s = request.position, now_s
-            return (Compute(ADVISING, choose_pace, (self._breaks, request, self._given.counsel)),)
+        lost, in_contact = self._lost, self._holds() is not False
+        lost.note(
+            request.position, now_s, in_contact=in_contact, is_seen=bool(person.ranged_by) or person.track is None
+        )
+        if in_contact:
+            return (Compute(ADVISING, choose_pace, (self._breaks, request, self._given.counsel, lost.place)),)
         # To go back is of no use to a person whom a robot sees, or before the robots have had their turn.
-        is_astray = not person.ranged_by and now_s > self._linked_s + IDLE_S
-        return (Compute(ADVISING, choose_return, (self._breaks, request, self._linked_at if is_astray else None)),)
+        is_astray = not person.ranged_by and now_s > lost.linked_s + IDLE_S
+        return (Compute(ADVISING, choose_return, (self._breaks, request, lost.linked_at if is_astray else None)),)
 
     def _courses(self, now_s: float) -> list[MemberCourse]:
         """How the robots move. Their speeds are means over the last looks, as they stop and go behind a person."""
@@ -181,7 +184,8 @@ class Advisor:
         self._links = links if routers == links.routers else replace(links, routers=routers)
         return AdviceRequest(
             person=person, walked_m=walked_m, pace=1.0 if ignores else given.mean_pace(now_s - REACTS_S, now_s),
-            reacts_s=REACTS_S + LAG_S, members=members, links=self._links,
+            reacts_s=REACTS_S + LAG_S, robot_speed_m_s=self._mission.robot_speed_m_s, members=members,
+            links=self._links,
         )  # fmt: skip
 
     def _advise(self, chosen: ChosenPace, request: AdviceRequest, now_s: float) -> Iterable[Effect]:

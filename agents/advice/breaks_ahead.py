@@ -58,6 +58,7 @@ class AdviceRequest:
     pace: float
     """Share of their speed at which they go on until they react."""
     reacts_s: float
+    robot_speed_m_s: float
     members: Sequence[MemberCourse]
     """The base station first, then the robots that are heard."""
     links: LinkModel

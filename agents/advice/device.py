@@ -11,7 +11,7 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.advice.advice_words import NO_BASE, OUT_OF_CONTACT, UNLED
+from agents.advice.advice_words import INTERRUPTED, NO_BASE, OUT_OF_CONTACT, UNLED
 from agents.mission import Mission
 from agents.records import Advised
 from agents.role import Effect, Event, Heard, Publish, Record
@@ -20,10 +20,15 @@ from protocol.messages import Advice, Heartbeat
 SILENT_S: Final = 0.7
 """A device that has heard nobody for so long is out of contact. Peers speak at least twice a second."""
 
+FOUND_S: Final = 1.3
+"""It tells the person to wait for so long before it sends them back. A robot that follows closely finds them in that
+time, and they would meet it at the corner."""
+
 TELLS_S: Final = 0.5
 """Time between two repetitions for programs."""
 
 _ALONE: Final = Advice(epoch=0, what="back", valid_for_s=3.0 * TELLS_S, text=OUT_OF_CONTACT)
+_SILENT: Final = Advice(epoch=0, what="wait", valid_for_s=3.0 * TELLS_S, text=INTERRUPTED)
 _NO_BASE: Final = Advice(epoch=0, what="wait", valid_for_s=3.0 * TELLS_S, text=NO_BASE)
 _UNLED: Final = Advice(epoch=0, what="wait", valid_for_s=3.0 * TELLS_S, text=UNLED)
 
@@ -62,8 +67,10 @@ class Device:
             ):
                 self._given, self._void_s = body, now_s + body.valid_for_s
         before, silent_s = self.advice, self._heard_s + self._silent_s
-        if now_s >= silent_s:
+        if now_s >= silent_s + FOUND_S:
             self.advice, ends_s = _ALONE, math.inf
+        elif now_s >= silent_s:
+            self.advice, ends_s = _SILENT, silent_s + FOUND_S
         elif self._given is None or now_s >= self._void_s:
             self.advice, ends_s = _NO_BASE if now_s > self._base_s + 2.0 * self._silent_s else _UNLED, silent_s
         else:

@@ -56,8 +56,8 @@ MISSED: Final = 1.3
 GONE_S: Final = 3.0
 """An agent that a robot has not seen for so long may as well be on its way back."""
 
-SENT_BACK_S: Final = 1.0
-"""The same for one who follows a device. They turn back 1.4 s after losing contact, and a robot needs time to brake."""
+SENT_BACK_S: Final = 2.2
+"""The same for one who follows a device. They turn back 2.7 s after losing contact, and a robot needs time to brake."""
 
 JUST_LOST_S: Final = 1.5
 """Ways that a robot has so soon after it lost the agent were planned before the leader knew."""

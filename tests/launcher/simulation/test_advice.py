@@ -48,7 +48,7 @@ def test_who_ignores_the_advice_loses_contact_and_has_been_warned():
     )
     at_s, alone = next((at_s, one) for at_s, one in trace.advised if one.what == "back")
     assert (alone.is_own, alone.text) == (True, "Out of contact. Go back the way you came.")
-    assert at_s - lost.at_s == pytest.approx(0.7, abs=0.3)
+    assert at_s - lost.at_s == pytest.approx(2.0, abs=0.3)
     assert metrics.waiting is None
 
 
