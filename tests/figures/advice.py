@@ -26,16 +26,18 @@ TITLES = (
     "aim",
 )
 
-ROWS = ((1.5, False, 6), (1.5, True, 6), (0.4, False, 2), (0.4, True, 2))
-"""Speed of the robots, whether the person heeds, and the usual number of missions."""
+ROWS = ((1.5, False), (1.5, True), (0.4, False), (0.4, True))
+"""Speed of the robots, and whether the person heeds."""
+
+MISSIONS = 6
 
 
 def measure(size: Size, folder: Path) -> Table:
     duration_s, rows, failures = size.seconds(90.0), [], []
-    for speed_m_s, heeds, missions in ROWS:
+    for speed_m_s, heeds in ROWS:
         text = on_floor12().replace("speed_m_s = 1.5", f"speed_m_s = {speed_m_s}")
         (folder / "scenario.toml").write_text(text.replace("[robots]", f"heeds = {str(heeds).lower()}\n[robots]"))
-        found = run_missions(folder / "scenario.toml", size.count(missions), duration_s)
+        found = run_missions(folder / "scenario.toml", size.count(MISSIONS), duration_s)
         contacts = [counted_shares(metrics)[0].chain_connected for metrics in found]
         longest_s = max((one.lasted_s for metrics in found for one in metrics.chain_breaks), default=0.0)
         pace = mean(1.0 if metrics.waiting is None else metrics.waiting.pace for metrics in found)
