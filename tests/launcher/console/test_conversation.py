@@ -6,6 +6,9 @@ from launcher.console.conversation import AGAIN_S, MOST_LINES, Conversation, ack
 from launcher.console.talk import SpeakersTurn
 from protocol.carrying.carrier import Carrier, CarrierEffect, Handover
 from protocol.carrying.notices import Receipt
+from protocol.carrying.routes import KnownLinks
+
+LINKS = KnownLinks({"agent": {"base": 1.0}, "base": {"agent": 1.0}})
 
 
 class Ends:
@@ -14,7 +17,7 @@ class Ends:
     def __init__(self) -> None:
         self.now_s, self.linked, self.loses_puts = 1.0, True, False
         self.peers = {
-            name: Carrier(name, 0, to, {}, lambda: None) for name, to in (("agent", "base"), ("base", "agent"))
+            name: Carrier(name, 0, to, {}, lambda: LINKS) for name, to in (("agent", "base"), ("base", "agent"))
         }
         self.pages = {name: Conversation(name) for name in self.peers}
         self._tokens = 0
