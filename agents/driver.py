@@ -15,9 +15,9 @@ from random import Random
 from typing import Final, Protocol, runtime_checkable
 
 from agents.drivers.localisation import Localisation
+from agents.drivers.scanned import Scanned
 from agents.drivers.simulated_scanner import SimulatedScanner
 from agents.records import Mishap
-from planning.arrays import Floats
 from planning.environment import Environment
 from protocol.messages import Point
 
@@ -185,11 +185,15 @@ class MeasuringDriver(Protocol):
 
 
 @runtime_checkable
-class ScanningDriver(Protocol):
-    """A body that may have a scanner."""
+class SensingDriver(Protocol):
+    """A body that may have a scanner and a bumper."""
 
-    def hits(self) -> Floats | None:
-        """Where the rays of a new scan have ended, (n, 2) metres in the map frame; None: there is no new scan."""
+    @property
+    def is_blocked(self) -> bool:
+        """Whether something has just kept it from going on."""
+
+    def scan(self) -> Scanned | None:
+        """The newest scan; None if there is none since the last call."""
 
 
 class DiscDriver:
@@ -217,6 +221,8 @@ class DiscDriver:
         scanner: SimulatedScanner | None = None,
     ) -> None:
         self._scanner = scanner
+        self.is_blocked = False
+        """Whether a wall has stopped its last step."""
         self._localisation = localisation
         self._slip, self._chance = slip, Random(seed)
         self.pace = 1.0
@@ -230,19 +236,25 @@ class DiscDriver:
 
     def advance(self, now_s: float) -> None:
         """Integrate the command until ``now_s``; stop at the border of the free space. O(walls)."""
-        self._position = self.place_at(now_s)
+        wanted, self._position = self._wanted_at(now_s), self.place_at(now_s)
+        if now_s > self._now_s:
+            self.is_blocked = wanted != self._position
         self._now_s = max(now_s, self._now_s)
 
     def place_at(self, time_s: float) -> Point:
         """Predict its place at a time, now or later, under the present command. Changes nothing."""
+        wanted = self._wanted_at(time_s)
+        if wanted == self._position or self._free is None or self._free.line_of_sight(self._position, wanted):
+            return wanted
+        return last_visible(self._free, self._position, wanted)
+
+    def _wanted_at(self, time_s: float) -> Point:
+        """Where the present command leads by a time if no wall is in the way."""
         moves_s = self.pace * (min(time_s, self._drives_until_s) - self._now_s)
         if moves_s <= 0.0 or self._velocity == (0.0, 0.0):
             return self._position
         (x, y), (u, v) = self._position, self._velocity
-        wanted = (x + u * moves_s, y + v * moves_s)
-        if self._free is None or self._free.line_of_sight(self._position, wanted):
-            return wanted
-        return last_visible(self._free, self._position, wanted)
+        return x + u * moves_s, y + v * moves_s
 
     def pose(self) -> Point:
         """Where it takes its centre to be, at the time of the last :meth:`advance`."""
@@ -259,9 +271,9 @@ class DiscDriver:
         """Nothing: the agent's process plays the built-in radio, over the bus (:mod:`agents.sensing.ranging`)."""
         return ()
 
-    def hits(self) -> Floats | None:
-        """As :meth:`ScanningDriver.hits`."""
-        return None if self._scanner is None else self._scanner.hits(self._position, self.pose, self._now_s)
+    def scan(self) -> Scanned | None:
+        """As :meth:`SensingDriver.scan`."""
+        return None if self._scanner is None else self._scanner.scan(self._position, self.pose, self._now_s)
 
     def drive(self, velocity: Point, for_s: float) -> None:
         """Replace the command, from the time of the last :meth:`advance` on."""

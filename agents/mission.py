@@ -13,6 +13,7 @@ from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
 
+from agents.bodies.manners import Manners
 from planning.radio.radio_model import RadioModel
 from protocol.carrying.channels import ChannelKind
 from protocol.election.roster import Roster
@@ -252,7 +253,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     slip: float = 0.0
     """Greatest share of their way that the built-in robots' wheels lose."""
     scanner: bool = False
-    """Whether the built-in robots have laser scanners (:mod:`agents.drivers.simulated_scanner`)."""
+    """Whether all robots have laser scanners. Built-in ones get :mod:`agents.drivers.simulated_scanner`."""
     braking_s: float = 0.0
     """Longest time that a robot drives on, along its way, when it is to stand; 0: none."""
     braking_m: float = 0.0
@@ -264,6 +265,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Whether a real person carries a peer, which takes advice and data."""
     heeds: bool = False
     """Whether the simulated person follows the advice (:mod:`agents.bodies.heeding`)."""
+    manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
     anchor: GeographicAnchor | None = None
     channels: dict[str, ChannelKind] = {}

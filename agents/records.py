@@ -17,6 +17,7 @@ from protocol.messages import (
     DeploymentOrder,
     EstimateReport,
     GoalReply,
+    MapCorrections,
     Mode,
     NamedEdge,
     OrderedMotion,
@@ -227,7 +228,7 @@ class Hearing(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
 class Told(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="told"):
     """The recording peer has told operators how the mission stands, or has answered one."""
 
-    body: ChainReport | EstimateReport | AlarmReport | OrderReply | GoalReply
+    body: ChainReport | EstimateReport | AlarmReport | OrderReply | GoalReply | MapCorrections
 
 
 class Advised(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="advised"):

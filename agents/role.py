@@ -14,8 +14,8 @@ from typing import Any, Final, Protocol, TypeAlias
 import msgspec
 
 from agents.driver import Ranged
+from agents.drivers.scanned import Scanned
 from agents.records import AnyRecord
-from planning.arrays import Floats
 from protocol.buses.bus import PeerAppeared, PeerVanished
 from protocol.core import Persist, Written
 from protocol.keys import Address
@@ -43,13 +43,8 @@ class Woken(msgspec.Struct, frozen=True):
     """Neighbour whose link holds → the share of its messages that arrive; None: radio reaches everybody."""
     link_qualities: Mapping[str, float] | None = None
     """What the driver says of its radio's links (:meth:`agents.driver.Driver.link_qualities`); None: nothing."""
-
-
-class Scanned(msgspec.Struct, frozen=True):
-    """The body's scanner has made a scan."""
-
-    hits: Floats
-    """Where its rays have ended, (n, 2) metres in the map frame."""
+    blocked: bool = False
+    """Whether something keeps the body from going on, as a bumper would tell."""
 
 
 class Heard(msgspec.Struct, frozen=True):

@@ -19,7 +19,7 @@ from typing import Final, Literal, TypeAlias, TypeVar
 
 from msgspec import structs
 
-from agents.driver import FallibleDriver, MeasuringDriver, RobotDriver, ScanningDriver, WayDriver
+from agents.driver import FallibleDriver, MeasuringDriver, RobotDriver, SensingDriver, WayDriver
 from agents.records import AnyRecord, JobFailure, LogLine, Told, Track
 from agents.rhythm import EARLY_S
 from agents.role import (
@@ -53,6 +53,7 @@ from protocol.messages import (
     EstimateReport,
     GoalReply,
     MalformedMessage,
+    MapCorrections,
     OrderReply,
     Point,
     RangeRequest,
@@ -73,7 +74,7 @@ MAXIMUM_KEYS: Final = 1024
 TELLS_S: Final = 1.0
 """How often a peer says whom it hears straight."""
 
-OPERATORS_HEAR: Final = (ChainReport, EstimateReport, AlarmReport, OrderReply, GoalReply)
+OPERATORS_HEAR: Final = (ChainReport, EstimateReport, AlarmReport, OrderReply, GoalReply, MapCorrections)
 """Messages that go into the recording as they are."""
 
 Placed = TypeVar("Placed", Track, RangeRequest)
@@ -164,7 +165,7 @@ class PeerShell:
         self._follows = driver if isinstance(driver, WayDriver) else None
         self._fallible = driver if isinstance(driver, FallibleDriver) else None
         self._measuring = driver if isinstance(driver, MeasuringDriver) else None
-        self._scanning = driver if isinstance(driver, ScanningDriver) else None
+        self._sensing = driver if isinstance(driver, SensingDriver) else None
         self._delivery, self._send_data = delivery, send_data
         self._bus = bus
         self._name = name
@@ -234,8 +235,8 @@ class PeerShell:
         woken = self._look(now_s)
         for ranged in self._driver.ranges():
             self._tell(ranged, now_s)
-        if self._scanning is not None and (hits := self._scanning.hits()) is not None:
-            self._tell(Scanned(hits), now_s)
+        if self._sensing is not None and (scan := self._sensing.scan()) is not None:
+            self._tell(scan, now_s)
         self._tell(woken, now_s)
         if self.wake_at_s == math.inf:
             self.wake_at_s = now_s + RETRY_S
@@ -243,12 +244,13 @@ class PeerShell:
     def _look(self, now_s: float) -> Woken:
         """Bring the body up to date, and see where it is."""
         self._driver.advance(now_s)
+        blocked = self._sensing is not None and self._sensing.is_blocked
         if self._fallible is None:
-            return Woken(self._driver.pose(), False, self._hears(), self._delivery())
+            return Woken(self._driver.pose(), False, self._hears(), self._delivery(), None, blocked)
         for mishap in self._fallible.mishaps():
             self._record(now_s, mishap)
         qualities = None if self._measuring is None else self._measuring.link_qualities
-        return Woken(self._driver.pose(), self._fallible.lost, self._hears(), self._delivery(), qualities)
+        return Woken(self._driver.pose(), self._fallible.lost, self._hears(), self._delivery(), qualities, blocked)
 
     def _listen(self, key: str) -> Address | None:
         """The address of a new key, if its messages are for this peer."""

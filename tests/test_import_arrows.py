@@ -29,6 +29,7 @@ MAY_USE = {
     "planning/trees": "planning",
     "planning/links": "planning planning/environment",
     "planning/world": "planning planning/environment planning/placements",
+    "planning/mapping": "planning planning/environment",
     "planning/placements": "planning planning/environment planning/cells planning/links planning/paths planning/trees",
     "planning/radio": "planning planning/environment planning/placements",
     "planning/lookouts": "planning planning/environment planning/paths planning/placements",
@@ -79,6 +80,8 @@ MAY_USE = {
     " planning/links planning/paths planning/world protocol protocol/*",
     "agents/situation": "agents agents/sensing agents/team agents/tree planning/environment protocol/messages"
     " planning/links protocol/election protocol/relaying",
+    "agents/mapping": "agents agents/advice agents/drivers agents/driving agents/policies agents/sensing"
+    " agents/targets agents/team planning/* protocol/messages",
     "agents/recording": "agents agents/driving planning/environment protocol/carrying protocol/messages",
     # Beside its folders, launcher has the command line, the Python API, and how it words things.
     "launcher": "maps launcher launcher/commands launcher/scenario_file launcher/review launcher/simulation"

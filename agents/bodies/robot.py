@@ -176,8 +176,8 @@ class Robot:
                     stands = self._mode in ("yielding", "arrived")
                     if self._follower.may_go_on if stands else self._slows_down():
                         self._wake_s = now_s
-            case Scanned(hits) if self._scan_guard is not None:
-                self._scan_guard.see(hits, now_s)
+            case Scanned() if self._scan_guard is not None:
+                self._scan_guard.see(event.hits, now_s)
             case JobDone(job=name) if name == CERTIFICATE:
                 self._take_verdict(event)
                 self._wake_s = now_s

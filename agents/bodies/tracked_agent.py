@@ -123,6 +123,15 @@ class TrackedAgent:
             case _:
                 return ()
 
+    def use_floor(self, free: Environment, routes: Routes, passing: Passing, position: Point, now_s: float) -> None:
+        """Go on from a position on a floor that has changed. The other arguments are as for the class."""
+        goal = self._follower.target
+        self._free, self._passing = free, passing
+        self._follower = PathFollower(routes, self._mission.agent_speed_m_s)
+        self._trail = WayCome(routes, self._mission.agent_speed_m_s)
+        if self._mode == "moving" and goal is not None:
+            self._go(position, goal, now_s)
+
     def _answer(self, operator: str, goal: Goal) -> Sequence[Effect]:
         asked = (operator, goal.correlation)
         known = self._answers.get(asked)

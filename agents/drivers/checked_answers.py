@@ -16,6 +16,9 @@ FARTHEST_M: Final = 1e7
 LONGEST_M: Final = 1e4
 """No range is longer; likewise."""
 
+BLOCKED: Final = "the robot is blocked"
+"""Begins the sentence about an obstacle."""
+
 BESIDE_M: Final = 2.0
 """A radio is nearer to its body than this."""
 
@@ -64,7 +67,7 @@ def checked_obstacle(answer: Any) -> str:
     if not isinstance(answer, str | bool | None):
         return f"blocked() returned {_kind(answer)} instead of a string"
     text = "" if isinstance(answer, bool) else " ".join((answer or "").split())[:200]
-    return f"the robot is blocked{text and ': '}{text}" if answer else ""
+    return f"{BLOCKED}{text and ': '}{text}" if answer else ""
 
 
 def checked_qualities(answer: Any, peers: Collection[str]) -> tuple[dict[str, float], str]:

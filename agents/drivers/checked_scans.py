@@ -1,4 +1,4 @@
-"""A driver's scans, checked, as positions in the map frame."""
+"""A driver's scans, checked, in the map frame."""
 
 from __future__ import annotations
 
@@ -9,15 +9,15 @@ import numpy as np
 
 from agents.driver import Pose, Scan
 from agents.drivers.checked_answers import BESIDE_M, Wrong
-from planning.arrays import Floats
+from agents.drivers.scanned import Scanned
 from protocol.messages import MOST_RAYS, Point
 
 FARTHEST_M: Final = 100.0
 """Hits that are farther away are left out."""
 
 
-def checked_hits(answer: Any, place: Point) -> Floats | Wrong | None:
-    """Where the rays of a scan have ended, (n, 2) metres; None if there is no scan; or why the answer is none.
+def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
+    """The scan in the map frame; None if there is no scan; or why the answer is none.
 
     Args:
         answer: of :meth:`agents.driver.Driver.laser_scan`; an empty tuple if the driver lacks that method.
@@ -45,6 +45,5 @@ def checked_hits(answer: Any, place: Point) -> Floats | Wrong | None:
         return Wrong("laser_scan() returned rays that span more than a full turn; give angles in radians")
     if not math.dist(origin, place) <= BESIDE_M:
         return Wrong(f"laser_scan() returned a scan taken at ({origin[0]:.1f}, {origin[1]:.1f}) m, far from the robot")
-    rows = np.flatnonzero((ranges_m > 0.0) & (ranges_m <= FARTHEST_M))
-    angles = first_rad + step_rad * rows
-    return np.asarray(origin + ranges_m[rows, None] * np.column_stack([np.cos(angles), np.sin(angles)]))
+    hit = (ranges_m > 0.0) & (ranges_m <= FARTHEST_M)
+    return Scanned(origin, first_rad + step_rad * np.arange(len(ranges_m)), np.where(hit, ranges_m, np.inf))

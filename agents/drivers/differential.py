@@ -15,9 +15,9 @@ from typing import Final
 from agents.driver import Ranged, last_visible
 from agents.drivers.limits import GAIN_M_S2, LATENCY, TICK_S
 from agents.drivers.localisation import Localisation
+from agents.drivers.scanned import Scanned
 from agents.drivers.simulated_scanner import SimulatedScanner
 from agents.drivers.steering import REST, Wheels, foresee, steer
-from planning.arrays import Floats
 from planning.environment import Environment
 from protocol.messages import Point
 
@@ -27,6 +27,9 @@ AXLE_M: Final = 0.3
 SLIP_S: Final = 0.5
 """Time for which wheels slip alike."""
 
+
+BUMPED_S: Final = 0.15
+"""For so long its bumper tells of a contact."""
 
 STEADY: Final = 0.15
 """Share of each tick's pose in the controller's own estimate of its place; the rest is dead reckoning."""
@@ -60,6 +63,7 @@ class DifferentialDriver:
         scanner: SimulatedScanner | None = None,
     ) -> None:
         self._scanner = scanner
+        self._bumped_s = -math.inf
         self.pace = 1.0
         """Share of what the controller wants that the wheels really do."""
         self._place = self._known = position
@@ -103,13 +107,18 @@ class DifferentialDriver:
         """Where it takes its centre to be."""
         return self._place if self._localisation is None else self._localisation.pose(self._place, self._now_s)
 
+    @property
+    def is_blocked(self) -> bool:
+        """Whether a wall has just stopped it."""
+        return self._now_s <= self._bumped_s + BUMPED_S
+
     def ranges(self) -> Sequence[Ranged]:
         """Nothing: the agent's process plays the built-in radio, over the bus."""
         return ()
 
-    def hits(self) -> Floats | None:
-        """As :meth:`agents.driver.ScanningDriver.hits`."""
-        return None if self._scanner is None else self._scanner.hits(self._place, self.pose, self._now_s)
+    def scan(self) -> Scanned | None:
+        """As :meth:`agents.driver.SensingDriver.scan`."""
+        return None if self._scanner is None else self._scanner.scan(self._place, self.pose, self._now_s)
 
     def drive(self, velocity: Point, for_s: float) -> None:
         """Drive to where this command leads from its pose, and stand there; without a velocity, brake."""
@@ -149,7 +158,7 @@ class DifferentialDriver:
             self._place = place
         else:
             self._place = last_visible(self._free, self._place, place)
-            self._wheels = Wheels(0.0, wheels.turning_rad_s)
+            self._wheels, self._bumped_s = Wheels(0.0, wheels.turning_rad_s), now_s
         self._known = self._known[0] + step[0], self._known[1] + step[1]
         self._take_pose(now_s + TICK_S)
 

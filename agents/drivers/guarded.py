@@ -26,15 +26,15 @@ from typing import Any, Final, cast
 
 from agents.driver import ClockedDriver, Driver, Ranged, patience_s
 from agents.drivers.call_thread import CallThread
-from agents.drivers.checked_answers import RangeCheckpoint, Wrong, checked_obstacle, checked_qualities, said
-from agents.drivers.checked_scans import checked_hits
+from agents.drivers.checked_answers import BLOCKED, RangeCheckpoint, Wrong, checked_obstacle, checked_qualities, said
+from agents.drivers.checked_scans import checked_scan
 from agents.drivers.loading import follows_clock
 from agents.drivers.pose_checkpoint import PoseCheckpoint
+from agents.drivers.scanned import Scanned
 from agents.drivers.troubles import Troubles
 from agents.mission import Mission
 from agents.records import Mishap
 from agents.wording import describe_place
-from planning.arrays import Floats
 from protocol.messages import Point
 
 LOOKS_S: Final = 0.05
@@ -88,7 +88,9 @@ class GuardedDriver:
         self._patience_s, self._virtual = patience_s(mission.control_hz), False
         self._poses, self._ranges = PoseCheckpoint(mission), RangeCheckpoint(mission, name)
         self._measured: list[Ranged] = []
-        self._hits: Floats | None = None
+        self._scan: Scanned | None = None
+        self.is_blocked = False
+        """Whether the driver says that something keeps the body from going on."""
         self._near_m = mission.robot_radius_m + mission.margin_m
         self._built_s = -math.inf
         """When it was last tried to build the driver."""
@@ -139,10 +141,10 @@ class GuardedDriver:
         measured, self._measured = self._measured, []
         return measured
 
-    def hits(self) -> Floats | None:
-        """Where the rays of the newest scan that can be have ended; None if there is none since the last call."""
-        hits, self._hits = self._hits, None
-        return hits
+    def scan(self) -> Scanned | None:
+        """The newest scan that can be; None if there is none since the last call."""
+        scan, self._scan = self._scan, None
+        return scan
 
     def mishaps(self) -> Sequence[Mishap]:
         """What went wrong since the last call, and what is over."""
@@ -229,16 +231,18 @@ class GuardedDriver:
             self._measured += ranges
             self._troubles.judge("ranges", f"{wrong}; such ranges are ignored" if wrong else "", now_s)
             self._take_scan(seen.laser_scan)
-        self._troubles.judge("blocked", checked_obstacle(seen.blocked), now_s)
+        obstacle = checked_obstacle(seen.blocked)
+        self.is_blocked = obstacle.startswith(BLOCKED)
+        self._troubles.judge("blocked", obstacle, now_s)
         self.link_qualities, wrong = checked_qualities(seen.link_qualities, self._others)
         self._troubles.judge("links", f"{wrong}; the answer is ignored" if wrong else "", now_s)
 
     def _take_scan(self, answer: Any) -> None:
-        hits = checked_hits(answer, self.place)
-        if isinstance(hits, Wrong):
-            self._troubles.judge("scans", f"{hits}; such scans are ignored", self._now_s)
-        elif hits is not None:
-            self._hits = hits
+        scan = checked_scan(answer, self.place)
+        if isinstance(scan, Wrong):
+            self._troubles.judge("scans", f"{scan}; such scans are ignored", self._now_s)
+        elif scan is not None:
+            self._scan = scan
             self._troubles.judge("scans", "", self._now_s)
 
     def _take_pose(self, answer: Any, at_s: float) -> None:

@@ -9,6 +9,7 @@ from typing import Final
 
 import numpy as np
 
+from agents.drivers.scanned import Scanned
 from planning.arrays import Floats
 from planning.environment import Environment
 from protocol.messages import Point
@@ -35,8 +36,8 @@ class SimulatedScanner:
         self._low, self._high = floor.walls.min(axis=1) - REACH_M, floor.walls.max(axis=1) + REACH_M
         self._due_s = -math.inf
 
-    def hits(self, place: Point, pose: Callable[[], Point], now_s: float) -> Floats | None:
-        """The ends (n, 2) of the rays that hit a wall, as the robot locates them; None if no scan is due.
+    def scan(self, place: Point, pose: Callable[[], Point], now_s: float) -> Scanned | None:
+        """A scan, as the robot locates it; None if none is due.
 
         Args:
             place: where the robot truly is; metres, map frame.
@@ -52,8 +53,7 @@ class SimulatedScanner:
         rays = np.column_stack([np.cos(angles), np.sin(angles)])
         near = self._walls[np.all((self._low <= place) & (place <= self._high), axis=1)]
         ranges_m = _cast(rays, near - place) + self._chance.normal(0.0, NOISE_M, RAYS)
-        hit = ranges_m <= REACH_M
-        return np.asarray(np.array(pose()) + ranges_m[hit, None] * rays[hit])
+        return Scanned(pose(), angles, np.where(ranges_m <= REACH_M, ranges_m, np.inf))
 
 
 def _cast(rays: Floats, walls: Floats) -> Floats:

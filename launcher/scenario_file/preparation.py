@@ -287,6 +287,7 @@ def make_mission(
         agent_simulated=agent.simulated,
         agent_device=agent.device,
         heeds=agent.heeds,
+        manners=agent.manners,
         says=agent.says,
         anchor=scenario.anchor,
         channels=channels_of(scenario.channels),

@@ -17,6 +17,7 @@ import msgspec
 from msgspec import Meta
 
 import maps
+from agents.bodies.manners import Manners
 from agents.drivers.limits import OFF_M
 from agents.mission import FORESIGHT, GeographicAnchor, Remark
 from launcher.scenario_file.channels_table import misdeclared
@@ -80,6 +81,7 @@ class Agent(_Table, frozen=True, kw_only=True):
     """Whether a real person carries a peer, which takes advice and data. A simulated person always has one."""
     heeds: bool = False
     """Whether the simulated person follows the team's advice."""
+    manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
     """Texts that the simulated person sends to the base station."""
     speed_m_s: Speed = 0.5
@@ -328,7 +330,17 @@ def _misled(scenario: Scenario) -> str:
     agent, usual = scenario.agent, Agent(start=scenario.agent.start)
     if agent.announces:
         return "agent.announces is true and agent.simulated is false; a real person announces no route, remove one"
-    for key in ("behaviour", "track", "goals", "pause_s", "start_after_s", "around_corner_share", "heeds", "says"):
+    for key in (
+        "behaviour",
+        "track",
+        "goals",
+        "pause_s",
+        "start_after_s",
+        "around_corner_share",
+        "heeds",
+        "says",
+        "manners",
+    ):
         if getattr(agent, key) != getattr(usual, key):
             return f"agent.{key} is given and agent.simulated is false; it is for simulated people only, remove {key}"
     if not (scenario.base.driver or drivers_of(scenario.robots, scenario.own)):

@@ -14,8 +14,8 @@ from agents.role import Persist, Written
 if TYPE_CHECKING:
     from agents.composition import PeerBody
     from agents.driver import Ranged
+    from agents.drivers.scanned import Scanned
     from agents.records import Mishap
-    from planning.arrays import Floats
     from protocol.buses.simulated_bus import VirtualTime
     from protocol.messages import Point
 
@@ -108,9 +108,14 @@ class TrueBody:
         """Ranges that its radio has measured."""
         return self._body.ranges()
 
-    def hits(self) -> Floats | None:
-        """Where the rays of a new scan have ended; None: there is none."""
-        return self._body.hits()
+    @property
+    def is_blocked(self) -> bool:
+        """Whether something has just kept it from going on."""
+        return self._body.is_blocked
+
+    def scan(self) -> Scanned | None:
+        """A new scan; None: there is none."""
+        return self._body.scan()
 
     def drive(self, velocity: Point, for_s: float) -> None:
         """Drive at a velocity for some seconds of the mind's clock."""

@@ -30,7 +30,7 @@ from launcher.trace.leader_terms import LeaderTerms, find_leader_terms
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
-from protocol.messages import ChainReport, RoleName
+from protocol.messages import ChainReport, MapCorrections, RoleName
 
 
 @dataclass(frozen=True, eq=False)
@@ -96,6 +96,8 @@ class MissionTrace:
     """Users' messages, each when it arrived, and where."""
     chains: tuple[tuple[float, ChainReport], ...] = ()
     """What the team has reported of its contact."""
+    corrections: tuple[tuple[float, MapCorrections], ...] = ()
+    """The revisions of the team's map in rising order, each with the time at which it was first told."""
     has_hosts: bool = False
     """Whether the peers ran on several hosts, whose radios no model knows."""
 
@@ -159,6 +161,7 @@ class MissionTrace:
                 for time_s, _, record in ordered
                 if isinstance(record, Told) and isinstance(record.body, ChainReport)
             ),
+            corrections=_revisions(ordered),
             has_hosts=bool(mission.meeting),
             redundancy=mission.redundancy,
             true_floor=true_floor,
@@ -170,3 +173,12 @@ class MissionTrace:
                 for name, (since_s, place) in routers.items()
             ),
         )
+
+
+def _revisions(ordered: Iterable[tuple[float, str, AnyRecord]]) -> tuple[tuple[float, MapCorrections], ...]:
+    found: list[tuple[float, MapCorrections]] = []
+    for time_s, _, record in ordered:
+        body = record.body if isinstance(record, Told) else None
+        if isinstance(body, MapCorrections) and (not found or body.revision > found[-1][1].revision):
+            found.append((time_s, body))
+    return tuple(found)

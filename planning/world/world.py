@@ -18,12 +18,14 @@ class World:
     Attributes:
         free: what is known to be free. Robots drive only here, and links are promised only here.
         anchor: metres, map frame. Where grown walls cut the floor into parts, the part with this position counts.
-        revision: epoch and number; a later belief has a greater one.
+        revision: epoch and number; a later belief has a greater one. (0, 0) is the plan.
+        drivable: the part of ``free`` without what stops only wheels; None if there is no such thing.
     """
 
     free: Environment
     anchor: tuple[float, float]
     revision: tuple[int, int] = (0, 0)
+    drivable: Environment | None = None
     _sights: dict[float, Environment] = field(default_factory=dict, init=False, repr=False)
     _spaces: list[CompiledMap] = field(default_factory=list, init=False, repr=False)
 

@@ -16,6 +16,7 @@ import msgspec
 
 from protocol.messages.contact import Advice, LinkReport
 from protocol.messages.leading import Vote, VoteRequest
+from protocol.messages.mapping import MapCorrections, MapObservation, MapPatch
 from protocol.messages.moving import DeploymentOrder, Goal, GoalReply, Heartbeat, Intent, State
 from protocol.messages.operating import OperatorOrder, OrderReply, UnreadableOrder
 from protocol.messages.ranging import RangeBase, RangeDigest, RangeReply, RangeRequest, Ranges
@@ -55,6 +56,9 @@ AnyBody: TypeAlias = (
     | OrderReply
     | LinkReport
     | Advice
+    | MapObservation
+    | MapPatch
+    | MapCorrections
 )
 
 BODIES: dict[str, type[MessageBody]] = {
@@ -85,6 +89,9 @@ BODIES: dict[str, type[MessageBody]] = {
         OrderReply,
         LinkReport,
         Advice,
+        MapObservation,
+        MapPatch,
+        MapCorrections,
     )
 }
 """Kind → body."""
@@ -108,8 +115,8 @@ STANDING_KINDS: Final = frozenset(
 )  # fmt: skip
 """Kinds that are repeated, so that late joiners hear them soon. A query for them is answered at once."""
 
-LASTING_KINDS: Final = frozenset({"map"})
-"""Kinds that are published once, because they stay true. The sender answers queries for them as long as it runs."""
+LASTING_KINDS: Final = frozenset({"map", "map_corrections"})
+"""Kinds that are not repeated, because they stay true until the next one. The sender answers queries for them as long as it runs."""
 
 STANDS_FOR_S: Final = 2.0
 """A standing message that has not been repeated for so long is void. Each standing kind is repeated at least once a
@@ -208,7 +215,8 @@ def decode_order(payload: bytes) -> Envelope:
             asked = msgspec.json.decode(payload, type=_AskingEnvelope)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
             raise problem from None
-        fault = f"{problem}; an order is hold, go, leave, meet or go_on, with 'robot' and 'place' where needed"
+        orders = "hold, go, leave, meet, go_on, close or open"
+        fault = f"{problem}; an order is {orders}, with 'robot', 'place' and 'area' where needed"
         order = UnreadableOrder(correlation=asked.body.correlation, what="hold", fault=fault)
         return Envelope(
             sender=asked.sender, incarnation=asked.incarnation, sequence=asked.sequence, sent_at_s=asked.sent_at_s,

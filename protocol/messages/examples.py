@@ -35,6 +35,10 @@ from protocol.messages import (
     LastHeard,
     LinkReport,
     LinkView,
+    MapArea,
+    MapCorrections,
+    MapObservation,
+    MapPatch,
     MapReport,
     MeasuredLink,
     MemberTree,
@@ -54,6 +58,7 @@ from protocol.messages import (
     RangeRequest,
     Ranges,
     Ring,
+    ScannedTile,
     SharedRange,
     State,
     Term,
@@ -63,6 +68,9 @@ from protocol.messages import (
     VoteRequest,
     Warrant,
 )
+
+_SHUT_DOOR = MapArea(kind="obstacle", outline=((8.4, 2.45), (8.55, 2.45), (8.55, 3.55), (8.4, 3.55)))
+_FREE_TILE = bytes.fromhex("789c63641c05a360148c54000006780401")
 
 EXAMPLES: Final[tuple[AnyBody, ...]] = (
     Heartbeat(role="robot", mode="moving"),
@@ -286,6 +294,9 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
         links=(MeasuredLink(to="base", by="heard", delivery=0.96), MeasuredLink(to="robot5", by="heard", delivery=0.0))
     ),
     Advice(epoch=3, what="wait", for_s=3.0, valid_for_s=0.8, text="Wait here for about 3 s."),
+    MapObservation(revision=(3, 1), tiles=(ScannedTile(column=5, row=1, cells=_FREE_TILE),)),
+    MapPatch(base=(3, 1), revision=(3, 2), removed=(0,), added=(_SHUT_DOOR,)),
+    MapCorrections(revision=(3, 2), areas=(_SHUT_DOOR,)),
 )
 
 BODY_EXAMPLES: Final[dict[str, BodyMessage]] = {

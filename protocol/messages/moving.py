@@ -12,6 +12,7 @@ from protocol.messages.wire_types import (
     Correlation,
     Count,
     Extent,
+    MapRevision,
     MessageBody,
     Mode,
     Name,
@@ -60,6 +61,8 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     hears: tuple[Name, ...] | None = None
     """The peers that the sender has received directly within the last second. Included about once a second if peers
     relay messages, and null otherwise."""
+    map_revision: MapRevision = (0, 0)
+    """The latest revision of the map that the sender has."""
 
 
 class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
@@ -157,6 +160,8 @@ class OrderedMotion(msgspec.Struct, frozen=True, kw_only=True):
     takes_back: bool = False
     """Whether a robot that is held up may stop and report that in ``stays_at``. The leader then replies with a
     revision."""
+    map_revision: MapRevision = (0, 0)
+    """The revision of the map on which the motion is certified. A robot accepts the motion only when it has that."""
 
 
 class Placement(msgspec.Struct, frozen=True, kw_only=True):

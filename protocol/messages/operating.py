@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
+from typing import Annotated
+
+import msgspec
+
 from protocol.messages.leading import Instruction
-from protocol.messages.wire_types import Correlation, MessageBody, Text
+from protocol.messages.wire_types import Correlation, MessageBody, Point, Text
 
 
 class OperatorOrder(MessageBody, Instruction, frozen=True, kw_only=True, tag="order"):
     """An operator's order to the team. The operator sends it to all peers, and repeats it until the leader replies."""
 
     correlation: Correlation
+    area: Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=64)] | None = None
+    """The vertices of a polygon, for ``close`` and ``open``."""
 
 
 class UnreadableOrder(OperatorOrder, frozen=True, kw_only=True, tag="order"):

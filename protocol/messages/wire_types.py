@@ -51,6 +51,10 @@ TreeNumber: TypeAlias = tuple[Count, Count]
 """Number of a tree: the epoch of the leader that proposed it, and a count within that epoch. Later trees have higher
 numbers."""
 
+MapRevision: TypeAlias = tuple[Count, Count]
+"""Number of a revision of the map: the epoch of the leader that made it, and a count. Later revisions have higher
+numbers. [0, 0] is the plan itself."""
+
 LinkVerdict: TypeAlias = Literal["sees", "will", "refuses"]
 """Verdict of one end of a link. ``sees``: it sees the other end now. ``will``: it will see the other end from the
 proposed stage on. ``refuses``: neither is true."""

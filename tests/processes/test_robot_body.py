@@ -132,7 +132,7 @@ def test_scans_and_link_qualities_reach_the_peer_checked(driver: tuple[ZenohDriv
             for kind, said in (("pose", {"x_m": 1, "y_m": 2}), ("scan", scan), ("link", {"to": to, "delivery": 0.8})):
                 session.put(f"body/v1/robot2/{kind}", json.dumps(said))
             body.advance(time.monotonic())
-            hits.extend([] if (new := body.hits()) is None else new.tolist())
+            hits.extend([] if (new := body.scan()) is None else new.hits.tolist())
             troubles.extend(mishap.text for mishap in body.mishaps())
 
         wait_for(lambda: look("base") or (hits and body.link_qualities == {"base": 0.8}))

@@ -1,0 +1,1 @@
+"""How does the team correct its map? Start with :mod:`agents.mapping.team_map` (docs/mapping.md)."""

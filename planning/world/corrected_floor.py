@@ -1,0 +1,101 @@
+"""A plan together with what has been found to differ from it. All shapes are metres in the map frame."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Final
+
+import numpy as np
+import shapely
+
+from planning.arrays import Floats
+from planning.environment import Environment
+from planning.environment.polygon_validation import InvalidEnvironment
+from planning.world.world import World
+
+SEAM_M: Final = 0.02
+"""Pieces of added floor are joined and smoothed to this."""
+
+WALL_M: Final = 0.06
+"""A border of the floor that is this near to a wall or an obstacle is no frontier."""
+
+LEAST_FRONTIER_M: Final = 0.4
+"""A shorter frontier is a gap between two rays."""
+
+
+@dataclass(frozen=True, eq=False)
+class CorrectedFloor:
+    """See the module. Each result is computed at its first use."""
+
+    plan: Environment
+    added: tuple[shapely.Geometry, ...] = ()
+    """Floor that the plan lacks."""
+    solid: tuple[shapely.Geometry, ...] = ()
+    """What stops wheels and sight."""
+    low: tuple[shapely.Geometry, ...] = ()
+    """What stops only wheels."""
+    seen_walls: Floats = field(default_factory=lambda: np.empty((0, 2, 2)))
+    """(w, 2, 2) float: the borders of the added floor at which walls were seen."""
+
+    @cached_property
+    def ground(self) -> shapely.Geometry:
+        """The plan's floor and the added floor, with all that stands on them."""
+        if not self.added:
+            return self.plan.polygon
+        return shapely.union(self.plan.polygon, shapely.simplify(shapely.union_all(self.added), SEAM_M))
+
+    @cached_property
+    def floor(self) -> shapely.Geometry:
+        """All that is free for sight, in any number of parts: a shut door does not erase the room behind it."""
+        return shapely.difference(self.ground, shapely.union_all(self.solid)) if self.solid else self.ground
+
+    @cached_property
+    def frontier(self) -> Floats:
+        """The straight pieces (f, 2, 2) of the floor's border beyond which nothing is known."""
+        if self.plan.unwalled is None and not self.added:
+            return np.empty((0, 2, 2))
+        walls = [(self.plan.unwalled or self.plan).polygon.boundary, *shapely.linestrings(self.seen_walls), *self.solid]
+        edges = _edges(self.floor)
+        inner = edges[:, :1] + np.array([0.2, 0.5, 0.8])[:, None] * (edges[:, 1:] - edges[:, :1])
+        near, _ = shapely.STRtree(walls).query(shapely.points(inner.reshape(-1, 2)), "dwithin", WALL_M)
+        is_open = np.bincount(np.unique(near) // 3, minlength=len(edges)) < 2
+        return np.asarray(edges[is_open & (np.hypot(*(edges[:, 1] - edges[:, 0]).T) >= LEAST_FRONTIER_M)])
+
+    def world(self, anchor: tuple[float, float], revision: tuple[int, int]) -> World:
+        """The part of the floor that holds the anchor, for planning.
+
+        Raises:
+            InvalidEnvironment: no floor is left at the anchor.
+        """
+        free = part_at(self.floor, anchor, self.plan.name, self.plan.unwalled or self.plan)
+        if not self.low:
+            return World(free, anchor, revision)
+        drivable = part_at(shapely.difference(free.polygon, shapely.union_all(self.low)), anchor, self.plan.name)
+        return World(free, anchor, revision, drivable)
+
+
+def part_at(
+    shape: shapely.Geometry, position: tuple[float, float], name: str, unwalled: Environment | None = None
+) -> Environment:
+    """The part of a shape that holds a position. Where rings touch, they are parted by a millimetre or a centimetre.
+
+    Raises:
+        InvalidEnvironment: no part holds the position.
+    """
+    refusal = InvalidEnvironment(f"no floor is left at ({position[0]:.1f}, {position[1]:.1f})")
+    for parted_m in (0.0, 0.001, 0.01):
+        parts = shapely.get_parts(shapely.buffer(shape, -parted_m, join_style="mitre") if parted_m else shape)
+        for part in parts[shapely.contains_xy(parts, *position)]:
+            holes = [hole.coords for hole in part.interiors if shapely.Polygon(hole).area > SEAM_M**2]
+            try:
+                return Environment(part.exterior.coords, holes, name, unwalled=unwalled)
+            except InvalidEnvironment as error:
+                refusal = error
+    raise refusal
+
+
+def _edges(shape: shapely.Geometry) -> Floats:
+    """All straight pieces (e, 2, 2) of the rings of a shape."""
+    corners, ring = shapely.get_coordinates(shapely.get_rings(shapely.get_parts(shape)), return_index=True)
+    return np.stack([corners[:-1], corners[1:]], axis=1)[ring[:-1] == ring[1:]]

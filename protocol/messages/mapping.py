@@ -1,0 +1,84 @@
+"""Messages that correct the map: what robots observe, and the revisions that the leader makes (docs/mapping.md)."""
+
+from __future__ import annotations
+
+from typing import Annotated, Final, Literal, TypeAlias
+
+import msgspec
+
+from protocol.messages.wire_types import Count, MapRevision, MessageBody, Point, Seconds
+
+MOST_AREAS: Final = 1500
+MOST_TILES: Final = 64
+"""Of one revision, and of one observation."""
+
+AreaKind: TypeAlias = Literal["obstacle", "thin", "blocked", "closed", "floor", "opened", "doubted"]
+"""What an area is. ``obstacle``: scanners have seen a thing or a shut door; it stops wheels and sight. ``thin``: they
+have seen something as thin as the leg of a table; it stops only wheels. ``blocked``: a robot without a scanner could
+not get on; it stops only wheels. ``closed``: an operator has closed it to wheels and sight. ``floor``: scanners have
+seen floor where the plan has a wall or nothing. ``opened``: an operator has made it floor. ``doubted``: the plan's
+walls in it do not bound the feasible set any more."""
+
+AreaRing: TypeAlias = Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=2000)]
+"""The vertices of a polygon, in order. The first vertex is not repeated at the end."""
+
+TileNumber: TypeAlias = Annotated[int, msgspec.Meta(ge=-(10**7), le=10**7)]
+"""A column or row of the tiles that cover the map frame."""
+
+
+class MapArea(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """An area in which the building differs from its plan."""
+
+    kind: AreaKind
+    outline: AreaRing
+    holes: Annotated[tuple[AreaRing, ...], msgspec.Meta(max_length=200)] = ()
+    walls: Annotated[tuple[Count, ...], msgspec.Meta(max_length=4000)] = ()
+    """For ``floor``: the edges along which scanners have seen a wall. Edge n begins at vertex n, counted through
+    ``outline`` and then ``holes``. The other edges border on other floor, or on unexplored space."""
+    since_s: Seconds = 0.0
+    """For ``blocked`` and ``doubted``: the mission time from which it holds."""
+
+
+class MapCorrections(MessageBody, frozen=True, kw_only=True, tag="map_corrections"):
+    """All that the team has found to differ from ``map``.
+
+    The floor is that of ``map``, together with the areas of the kinds ``floor`` and ``opened``, less those that stop
+    sight. If two peers publish this message, use the one with the higher revision.
+    """
+
+    revision: MapRevision = (0, 0)
+    areas: Annotated[tuple[MapArea, ...], msgspec.Meta(max_length=MOST_AREAS)] = ()
+
+
+class MapPatch(MessageBody, frozen=True, kw_only=True, tag="map_patch"):
+    """Leads from one revision of the map to a later one. A peer applies it only to the revision ``base``.
+
+    A peer whose ``state`` names an earlier revision gets a patch with the base [0, 0], which holds all areas.
+    """
+
+    base: MapRevision
+    revision: MapRevision
+    removed: Annotated[tuple[Count, ...], msgspec.Meta(max_length=MOST_AREAS)] = ()
+    """Indices into the areas of ``base``."""
+    added: Annotated[tuple[MapArea, ...], msgspec.Meta(max_length=MOST_AREAS)] = ()
+    """They follow the areas that remain."""
+
+
+class ScannedTile(msgspec.Struct, frozen=True, kw_only=True):
+    """What a robot has scanned of a square of 32 by 32 cells of 0.05 m."""
+
+    column: TileNumber
+    row: TileNumber
+    """The tile begins at x = 1.6 m times ``column``, and y = 1.6 m times ``row``."""
+    cells: Annotated[bytes, msgspec.Meta(max_length=1100)]
+    """One byte for each cell, column by column, compressed with zlib. 0: unknown, 1: free, 2: occupied."""
+
+
+class MapObservation(MessageBody, frozen=True, kw_only=True, omit_defaults=True, tag="map_observation"):
+    """Where a robot's senses contradict the map. The robot repeats it until a revision agrees with them."""
+
+    revision: MapRevision
+    """The revision that is contradicted."""
+    tiles: Annotated[tuple[ScannedTile, ...], msgspec.Meta(max_length=MOST_TILES)] = ()
+    blocked: tuple[Point, Point] | None = None
+    """Where a robot without a scanner was stopped, and the velocity at which it wanted to drive on."""
