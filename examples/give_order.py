@@ -1,6 +1,7 @@
 """Give a running team an order: python examples/give_order.py runs/latest/mission.json hold .
 
-Or: go_on; leave robot3; go robot3 12.5,4; go_on robot3; meet 12.5,4. Needs only eclipse-zenoh. Exit status 1: no.
+Or: go_on; leave robot3; go robot3 12.5,4; go_on robot3; meet 12.5,4; close 3,1 5,1 5,2 3,2 (the corners of a
+polygon); open 3,1 5,1 5,2 3,2. Needs only eclipse-zenoh. Exit status 1: no.
 """
 
 import json
@@ -25,8 +26,9 @@ config.insert_json5("scouting/multicast/enabled", "false")
 
 began_ms, replies = int(time.time() * 1000), queue.SimpleQueue()
 order = {"kind": "order", "correlation": str(began_ms), "what": what}
-for word in words:
-    order |= {"place": [float(number) for number in word.split(",")]} if "," in word else {"robot": word}
+order["robot"] = next((word for word in words if "," not in word), None)
+if points := [[float(number) for number in word.split(",")] for word in words if "," in word]:
+    order |= {"area": points} if what in ("close", "open") else {"place": points[0]}
 envelope = {"schema": 1, "sender": "visitor", "incarnation": began_ms, "sent_at_s": time.time(), "body": order}
 with zenoh.open(config) as session:
     session.declare_subscriber(f"{mission['team']}/v1/*/order_reply", replies.put)

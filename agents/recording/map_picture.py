@@ -23,7 +23,7 @@ _MARGIN_PIXELS = 2
 
 OBSTACLE: Colour = (16, 18, 22)
 """Colour of everything outside of free space; views of the picture use it as background."""
-_FREE: Colour = (52, 58, 68)
+FREE: Colour = (52, 58, 68)
 _CELL_TINTS: tuple[Colour, ...] = ((47, 53, 63), (52, 58, 68), (57, 64, 74), (50, 59, 66), (56, 60, 72))
 
 
@@ -60,7 +60,7 @@ def draw_map(environment: Environment, cell_polygons: Sequence[Floats] = ()) -> 
 
     image = Image.new("RGB", (width, height), OBSTACLE)
     brush = ImageDraw.Draw(image)
-    brush.polygon(in_pixels(environment.outer), fill=_FREE)
+    brush.polygon(in_pixels(environment.outer), fill=FREE)
     for number, ring in enumerate(cell_polygons):
         brush.polygon(in_pixels(ring), fill=_CELL_TINTS[number % len(_CELL_TINTS)])
     for hole in environment.holes:

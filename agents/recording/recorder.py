@@ -7,7 +7,9 @@ a drawing:
 entity                  what is there
 ======================  ==============================================================================
 ``world``               mirrors the map frame (y up) into the viewer's (y down); holds all that follows
-``world/map/...``       ``free`` (picture), ``cells``, ``placements``, ``walls``, ``true_walls``, ``routers``; static
+``world/map/...``       ``free`` (picture), ``cells``, ``placements``, ``walls``, ``true_walls``, ``routers``,
+                        ``frontier`` (where unexplored space begins); static
+``world/map/found/...`` each revision of the map: ``areas`` (picture), their ``outlines``, and seen ``walls``
 ``world/sight``         all lines of sight between peers
 ``world/chain/...``     links of the current deployment tree: ``in_sight``, ``broken``
 ``world/radio/...``     ``links`` between peers that pass messages on; which way the words of the base station
@@ -63,8 +65,9 @@ from agents.recording.recorder_columns import (
 from agents.recording.recorder_estimate import draw_estimate, style_estimates
 from agents.recording.recorder_file import RecordingFile, Served
 from agents.recording.recorder_layout import MOVE_COSTS, lay_out_views
+from agents.recording.recorder_map import draw_borders, draw_picture, draw_revision
 from agents.recording.recorder_radio import Hops, draw_hops, style_hops
-from agents.recording.recorder_style import CELL, ROLE_COLOURS, TRUE_WALL, UNKNOWN, WALL, faded, style
+from agents.recording.recorder_style import CELL, ROLE_COLOURS, TRUE_WALL, UNKNOWN, faded, style
 from agents.recording.tree_layout import lay_out
 from agents.records import (
     Advance,
@@ -78,13 +81,15 @@ from agents.records import (
     Mishap,
     Ordered,
     Planned,
+    Told,
     TopologyChange,
     Track,
     TreeAnswer,
 )
 from agents.wording import describe_cost
+from planning.world.start_floor import has_plan
 from protocol.carrying.channels import MAYDAY
-from protocol.messages import OrderedMotion, Point
+from protocol.messages import MapCorrections, OrderedMotion, Point
 
 if TYPE_CHECKING:
     from planning.environment import Environment
@@ -138,7 +143,8 @@ class RerunRecorder:
 
     def __init__(self, file: Path | Served, *, team: str, recording_id: str, peer: str) -> None:
         self._file = RecordingFile(file, team=team, recording_id=recording_id, peer=peer)
-        self._bounds: tuple[float, float, float, float] | None = None
+        self._plan: Environment | None = None
+        self._revision = (0, 0)
         self._roles: dict[str, str] = {}
         self._robots: list[str] = []
         self._announces = True
@@ -159,23 +165,17 @@ class RerunRecorder:
             cell_polygons: (m, 2) float rings, metres, map frame.
             placements: (n, 2) float, metres, map frame: places where relays can stand.
         """
-        self._bounds = environment.bounds
-        picture = draw_map(environment, cell_polygons)
+        self._plan = environment
         self._static("world", rr.Transform3D(scale=(1.0, -1.0, 1.0)))
-        self._static(
-            "world/map/free",
-            rr.Transform3D(
-                translation=(*picture.origin, 0.0), scale=(picture.metres_per_pixel, picture.metres_per_pixel, 1.0)
-            ),
-            rr.EncodedImage(contents=picture.png, media_type="image/png", draw_order=-20.0),
-        )
+        if not has_plan(environment):  # the cells of the first patch of floor say nothing about the building
+            cell_polygons, placements = (), None
+        draw_picture(self._file, "world/map/free", draw_map(environment, cell_polygons), -20.0, static=True)
         if len(cell_polygons):
             outlines = [np.vstack([ring, ring[:1]]) for ring in cell_polygons]
             self._static("world/map/cells", rr.LineStrips2D(outlines, colors=CELL, radii=-0.5, draw_order=-10.0))
         if placements is not None:
             self._static("world/map/placements", rr.Points2D(placements, colors=CELL, radii=-1.5, draw_order=-8.0))
-        rings = [np.vstack([ring, ring[:1]]) for ring in (environment.outer, *environment.holes)]
-        self._static("world/map/walls", rr.LineStrips2D(rings, colors=WALL, radii=-1.0, draw_order=-5.0))
+        draw_borders(self._file, environment)
 
     def log_blueprint(self, mission: Mission, without: Collection[str] = ()) -> None:
         """Set the recording's layout. One process of the team calls this once, after :meth:`log_map`.
@@ -190,10 +190,12 @@ class RerunRecorder:
             style_estimates(self._file, mission)
         if mission.is_relayed:
             style_hops(self._file)
-        self._file.open_with(lay_out_views(mission, self._bounds, without))
+        bounds = self._plan.bounds if self._plan is not None and has_plan(self._plan) else None
+        self._file.open_with(lay_out_views(mission, bounds, without))
 
-    def know(self, mission: Mission) -> None:
-        """Learn every peer's role: any voter may come to lead, and then draws the whole tree."""
+    def know(self, mission: Mission, plan: Environment | None = None) -> None:
+        """Learn every peer's role, and the plan: any voter may come to lead, and then draws the tree and revisions."""
+        self._plan = plan or self._plan
         self._roles = {entry.name: entry.role for entry in mission.roster}
         self._robots = [entry.name for entry in mission.robots]
         self._announces = mission.announces
@@ -203,7 +205,8 @@ class RerunRecorder:
         self._has_referee = needs_referee(mission, true_floor)
         if draws and true_floor is not None:
             rings = [np.concatenate((ring, ring[:1])) for ring in (true_floor.outer, *true_floor.holes)]
-            self._static("world/map/true_walls", rr.LineStrips2D(rings, colors=TRUE_WALL, radii=-1.0, draw_order=-6.0))
+            colour = TRUE_WALL if self._plan is None or has_plan(self._plan) else faded(TRUE_WALL, 0x30)
+            self._static("world/map/true_walls", rr.LineStrips2D(rings, colors=colour, radii=-1.0, draw_order=-6.0))
 
     def record(self, time_s: float, peer: str, record: AnyRecord) -> None:
         """Write a record and draw it."""
@@ -229,6 +232,9 @@ class RerunRecorder:
                 for robot, terms in record.costs.items():
                     for term, cost in terms.items():
                         self._gather(now_ns, f"{MOVE_COSTS}/{robot}/{term}", scalar_columns, [cost])
+            case Told(body=MapCorrections() as found) if self._plan is not None and found.revision > self._revision:
+                self._revision = found.revision
+                draw_revision(self._file, self._plan, found)
             case Mishap():
                 self._log(f"log/{peer}", rr.TextLog(record.text, level=rr.TextLogLevel.WARN))
             case Estimate():

@@ -12,6 +12,16 @@ BASE_STATION, ROBOT, AGENT, UNKNOWN = 0xF5B83DFF, 0x4DB8FFFF, 0xFF5D7EFF, 0xC0C4
 ROLE_COLOURS = {"base_station": BASE_STATION, "robot": ROBOT, "tracked_agent": AGENT}
 WALL, CELL, SIGHT = 0xB9C2D0FF, 0x8A94A638, 0xC8D2E070
 TRUE_WALL = 0xFFA040FF
+FRONTIER, GAINED = 0x4F7F8CFF, 0x2F8496FF
+"""The border of unexplored space, and floor where the plan has a wall."""
+AREA_COLOURS = {
+    "obstacle": 0xD2A263FF,
+    "thin": 0xD2A263FF,
+    "blocked": 0xD2A263FF,
+    "closed": 0xB09CF7FF,
+    "opened": 0xB09CF7FF,
+    "doubted": 0xF5E03DFF,
+}
 IN_SIGHT, OUT_OF_SIGHT = 0x5BE08AFF, 0xFF4D4DFF
 MODES = {
     "waiting": 0x7A8290FF,

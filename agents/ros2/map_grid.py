@@ -24,6 +24,9 @@ CELL_M: Final = 0.05
 MOST_CELLS: Final = 4_000_000
 """or longer, for no grid is larger."""
 
+AROUND_M: Final = 10.0
+"""The grid reaches no farther beyond the floor. Without a plan, unexplored space is a kilometre wide."""
+
 
 def map_grid(environment: Environment, frame: str) -> Any:
     """The message. Walls thinner than a cell are in it, too. Cells outside and in unexplored space are unknown.
@@ -35,7 +38,8 @@ def map_grid(environment: Environment, frame: str) -> Any:
     Complexity: O(c + n) for c cells and n corners.
     """
     around = environment.unwalled or environment
-    low, high = around.outer.min(axis=0), around.outer.max(axis=0)
+    low = np.maximum(around.outer.min(axis=0), environment.outer.min(axis=0) - AROUND_M)
+    high = np.minimum(around.outer.max(axis=0), environment.outer.max(axis=0) + AROUND_M)
     cell_m = max(CELL_M, math.sqrt(float(np.prod(high - low)) / MOST_CELLS))
     low = low - 2.0 * cell_m  # a border of unknown cells
     width, height = (int(count) for count in np.ceil((high - low) / cell_m) + 2)

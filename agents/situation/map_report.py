@@ -27,12 +27,15 @@ def describe_map(environment: Environment) -> MapReport:
     hidden = None if environment.unwalled is None else environment.unwalled.polygon.difference(environment.polygon)
     parts = [part for part in shapely.get_parts(hidden) if isinstance(part, shapely.Polygon)] if hidden else []
     unexplored = [shapely.get_coordinates(part.exterior)[:-1] for part in parts]
+    known = [shapely.get_coordinates(ring)[:-1] for part in parts for ring in part.interiors]
     off_m = SIMPLER_M
     while True:
         holes, spaces = _simplify(environment.holes, off_m), _simplify(unexplored, off_m)
-        outer = _simplify([environment.outer], off_m)
-        if sum(map(len, (*outer, *holes, *spaces))) <= MOST_CORNERS:
-            return MapReport(name=environment.name[:500], outer=outer[0], holes=holes, unexplored=spaces)
+        outer, islands = _simplify([environment.outer], off_m), _simplify(known, off_m)
+        if sum(map(len, (*outer, *holes, *spaces, *islands))) <= MOST_CORNERS:
+            return MapReport(
+                name=environment.name[:500], outer=outer[0], holes=holes, unexplored=spaces, unexplored_holes=islands
+            )
         off_m *= 2.0
 
 

@@ -1,4 +1,4 @@
-"""``demo``, ``run``, ``goal`` and ``fault`` start and steer teams of real processes."""
+"""``demo``, ``run``, ``order``, ``goal`` and ``fault`` start and steer teams of real processes."""
 
 from __future__ import annotations
 
@@ -54,6 +54,37 @@ def run(
     """Run a scenario in real time, with a process for each peer. Leaves a recording and a report in runs/."""
     with plainly():
         _run(find_scenario(scenario), name, duration_s, chaos, console=console, live=live, verbose=verbose)
+
+
+def order(
+    what: Annotated[
+        Literal["hold", "go_on", "go", "leave", "meet", "close", "open"],
+        typer.Argument(metavar="ORDER", help="hold, go_on, go, leave, meet, close or open."),
+    ],
+    words: Annotated[
+        list[str] | None,
+        typer.Argument(
+            metavar="[ROBOT] [X,Y]...",
+            help="hold and go_on take a robot, or none for all. leave takes a robot, go a robot and a position, meet a "
+            "position. close and open take two opposite corners of a rectangle, or the corners of a polygon. Metres.",
+        ),
+    ] = None,
+    run: Annotated[str | None, typer.Option(help="Folder or name of the run; the latest if not given.")] = None,
+) -> None:
+    """Give a running team an order, such as to hold, or to close an area of the map."""
+    from agents.mission_clock import MissionClock
+    from launcher.live.operator import send_order
+    from launcher.live.order_words import describe_order, read_order
+    from launcher.scenario_file.run_folder import RunFolder
+
+    with plainly():
+        instruction, area = read_order(what, words or ())
+        folder = RunFolder.find(run)
+        mission = folder.read_mission()
+        reply = send_order(mission, instruction, area, MissionClock(folder.path, mission.epoch_unix_s).unix_s)
+        if not reply.accepted:
+            raise ScenarioFault(f"the team refused the order: {reply.reason}")
+        tell(f"Confirmed: {describe_order(instruction)}.")
 
 
 def goal(

@@ -8,7 +8,7 @@ from typing import Annotated
 import typer
 
 from launcher.commands.ending import conclude_with_report, print_failures, print_verdict
-from launcher.commands.options import AsJson, check_page
+from launcher.commands.options import AsJson, check_folder, check_page
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, out, plainly, print_json, tell
 
@@ -30,21 +30,33 @@ def review(
     show: Annotated[
         bool | None,
         typer.Option(
-            "--open/--no-open", help="Open the recording in the viewer. Default: yes, unless --report is given."
+            "--open/--no-open", help="Open the recording in the viewer. Default: yes, unless a file is written."
         ),
     ] = None,
     console: Annotated[
         bool, typer.Option("--console", help="Play the recording in a browser instead; see docs/console.md.")
     ] = False,
+    map_file: Annotated[
+        Path | None,
+        typer.Option(
+            "--map",
+            metavar="FILE",
+            help="Save the map as the team has corrected it: FILE.yaml is a grid for Nav2, with FILE.pgm beside it; "
+            "FILE.json is Sightline's own format.",
+        ),
+    ] = None,
 ) -> None:
     """Print all figures of a run, and open its recording or write a page about it."""
     from launcher.scenario_file.run_folder import RECORDINGS, RunFolder
 
     with plainly():
         check_page(report)
+        check_map_file(map_file)
         if run is not None and Path(run).suffix == ".rrd" and Path(run).is_file():
             if not RunFolder(Path(run).parent).owns(Path(run)):
-                _open_alone(Path(run), needs_run=bool(others or as_json or report or console or show is False))
+                _open_alone(
+                    Path(run), needs_run=bool(others or as_json or report or map_file or console or show is False)
+                )
                 return
             run = str(Path(run).parent)
         folder = RunFolder.find(run)
@@ -64,6 +76,13 @@ def review(
 
             page = RunPage(folder.path.resolve().name, reviewed, merged).write()
             report.write_text(page, encoding="utf-8")
+        if map_file is not None:
+            from launcher.review.corrected_map import save_corrected_map
+            from protocol.messages import MapCorrections
+
+            _, last = reviewed.trace.corrections[-1] if reviewed.trace.corrections else (0.0, MapCorrections())
+            save_corrected_map(reviewed.environment, last, map_file, reviewed.mission.base_station.start)
+        files = [(name, str(file)) for name, file in (("Report", report), ("Map", map_file)) if file is not None]
         recording = folder.recording if merged else folder.path / RECORDINGS
         if as_json:
             print_json({"run": str(folder.path), "recording": str(recording)}, metrics)
@@ -73,7 +92,7 @@ def review(
             + ("" if merged else ", which is still running or was killed: these are the figures so far")
         )
         out.print(render(metrics))
-        print_verdict({reviewed.mission.seed: metrics}, [] if report is None else [("Report", str(report))])
+        print_verdict({reviewed.mission.seed: metrics}, files)
         print_failures([f"failed: {failure}" for failure in metrics.failures], verbose=True)
         if console:
             from launcher.console.player import Player
@@ -83,8 +102,21 @@ def review(
             with busy("Reading ..."):
                 film = RecordedFilm(folder)
             show_page(Player(film), browser=show is not False)
-        elif show if show is not None else report is None:
+        elif show if show is not None else not files:
             tell(open_viewer(recording))
+
+
+def check_map_file(file: Path | None) -> None:
+    """Refuse a map that cannot be written, before anything is computed for it.
+
+    Raises:
+        ScenarioFault: one sentence.
+    """
+    if file is None:
+        return
+    if file.suffix.lower() not in {".json", ".yaml", ".yml"}:
+        raise ScenarioFault(f"--map {file}: cannot write '{file.suffix}'; use .yaml for Nav2, or .json")
+    check_folder(file, "--map")
 
 
 def _open_alone(recording: Path, *, needs_run: bool) -> None:

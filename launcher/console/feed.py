@@ -9,13 +9,14 @@ from typing import Final, TypeAlias
 from launcher.console.frames import MessagesFrame
 from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.keys import parse
-from protocol.messages import STANDS_FOR_S, Envelope, MalformedMessage, MapReport, decode
+from protocol.messages import STANDS_FOR_S, Envelope, MalformedMessage, MapCorrections, MapReport, decode
 
 REPLIES: Final = frozenset({"order_reply", "goal_reply"})
 """Each of these counts. Of other kinds, a speaker's latest message replaces those before."""
 
 KINDS: Final = REPLIES | {
     "heartbeat", "state", "intent", "deployment", "topology", "estimate", "chain", "alarm", "map", "advice",
+    "map_corrections",
 }  # fmt: skip
 """Kinds of messages that pages draw from."""
 
@@ -38,6 +39,8 @@ class Feed:
         """Whose tokens are there."""
         self.map: MapReport | None = None
         """The map, once the base station has said it."""
+        self.corrections = MapCorrections()
+        """The highest revision of the map that anybody has published."""
         self.latest: Gathered = {}
         """The latest message of each speaker and kind, replies aside."""
         self._names = frozenset(names)
@@ -71,6 +74,9 @@ class Feed:
             return None
         if isinstance(envelope.body, MapReport):
             self.map = self.map or envelope.body
+            return None
+        if isinstance(envelope.body, MapCorrections):
+            self.corrections = max(self.corrections, envelope.body, key=lambda body: body.revision)
             return None
         before = self.latest.get((envelope.sender, envelope.kind, 0))
         if before is not None and _order(envelope) <= _order(before):

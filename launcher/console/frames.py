@@ -12,7 +12,7 @@ import msgspec
 from agents.mission import Mission
 from launcher.live.fault_order import Action
 from protocol.carrying.notices import Capacity
-from protocol.messages import Envelope, Instruction, MapReport, Name, Point
+from protocol.messages import Envelope, Instruction, MapArea, MapReport, Name, Point
 from protocol.messages.wire_types import Seconds
 
 SHOWN: Final = (
@@ -40,6 +40,17 @@ class MapFrame(_Frame, frozen=True, kw_only=True, tag="map"):
     """The map."""
 
     map: MapReport
+
+
+class RevisionFrame(_Frame, frozen=True, kw_only=True, tag="revision"):
+    """How the team's corrections of the map have changed since the last such frame. No page misses one."""
+
+    time_s: float
+    """Mission time from which it holds. A page that plays a recording gets the later revisions too."""
+    removed: tuple[int, ...]
+    """Indices into the areas so far."""
+    added: tuple[MapArea, ...]
+    """They follow the areas that remain."""
 
 
 class MessagesFrame(_Frame, frozen=True, kw_only=True, tag="messages"):
@@ -131,6 +142,7 @@ class CapacityFrame(_Frame, frozen=True, kw_only=True, tag="capacity"):
 ConsoleFrame: TypeAlias = (
     MissionFrame
     | MapFrame
+    | RevisionFrame
     | MessagesFrame
     | PastFrame
     | PeersFrame
@@ -164,6 +176,8 @@ class Ask(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="ask"
     order: Instruction | None = None
     goal: WantedGoal | None = None
     fault: WantedFault | None = None
+    area: Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=64)] | None = None
+    """The vertices of the polygon that an order closes or opens, metres, map frame."""
 
 
 class Play(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="play", forbid_unknown_fields=True):

@@ -17,7 +17,7 @@ from msgspec import structs
 from agents.mission import Mission, read_mission
 from agents.mission_clock import MissionClock
 from agents.team_identity import identity_of
-from launcher.console.feed import KINDS, Feed, Past, PeersUp
+from launcher.console.feed import KINDS, PAST_S, Feed, Past, PeersUp
 from launcher.console.frames import (
     AnswerFrame,
     Ask,
@@ -33,6 +33,7 @@ from launcher.console.frames import (
     describe_mission,
 )
 from launcher.console.requests import Requests
+from launcher.console.revisions import RevisionLog
 from launcher.console.source import Reply
 from launcher.console.talk import Talk
 from launcher.live.fault_order import FaultOrder, give_order
@@ -87,6 +88,7 @@ class LiveTeam:
         """Whether the team hears only those whom it knows."""
         self._mission, self._now_s, self._cause = mission, now_s, cause
         self._feed, self._past = Feed([entry.name for entry in mission.roster]), Past()
+        self._revisions = RevisionLog(PAST_S)
         self._up = PeersUp(UNLINKED_S if mission.meeting else 0.0)
         self._told_map, self._told_up = False, frozenset[str]()
         self._gone_s: float | None = None
@@ -109,6 +111,7 @@ class LiveTeam:
         return [
             MissionFrame(mission=describe_mission(self._mission), source="live", orders=orders),
             *([] if self._feed.map is None else [MapFrame(map=self._feed.map)]),
+            *self._revisions.frames,
             PastFrame(frames=tuple(self._past.frames)),
             PeersFrame(up=tuple(sorted(self._told_up))),
             MessagesFrame(time_s=self._now_s(), messages=tuple(self._feed.latest.values())),
@@ -129,6 +132,8 @@ class LiveTeam:
         if self._feed.map is not None and not self._told_map:
             self._told_map = True
             frames.append(MapFrame(map=self._feed.map))
+        if (revision := self._revisions.add(now_s, self._feed.corrections)) is not None:
+            frames.append(revision)
         if (up := self._up.at(now_s, self._feed.up)) != self._told_up:
             self._gone_s, self._told_up = None if up else now_s, up
             frames.append(PeersFrame(up=tuple(sorted(up))))
@@ -142,7 +147,7 @@ class LiveTeam:
     def ask(self, ask: Ask, reply: Reply) -> None:
         """Ask something of the team."""
         if ask.order is not None:
-            self._requests.order(ask.id, ask.order, reply, time.monotonic())
+            self._requests.order(ask.id, ask.order, reply, time.monotonic(), ask.area)
         elif ask.goal is not None and self._mission.agent_simulated:
             self._requests.send_agent(ask.id, ask.goal.position, reply, time.monotonic())
         elif ask.fault is not None and self._cause is not None:

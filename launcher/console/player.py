@@ -68,6 +68,8 @@ class Player:
         """Where a page wants to go, while the film has not come so far."""
         self._shown = 0
         """Moments that pages know."""
+        self._revised = len(film.reel.revisions.frames)
+        """Revisions of the map that pages know."""
         self._up: frozenset[str] = frozenset()
         self._texts: tuple[TextLine, ...] = ()
         self._looked_s = clock()
@@ -81,7 +83,8 @@ class Player:
         self._watched = True
         film = self._film
         mission = MissionFrame(mission=describe_mission(film.mission), source=film.source, orders=film.orders)
-        return [mission, MapFrame(map=film.map), PastFrame(frames=film.reel.thinned()), *self._all()]
+        revisions = film.reel.revisions.frames[: self._revised]
+        return [mission, MapFrame(map=film.map), *revisions, PastFrame(frames=film.reel.thinned()), *self._all()]
 
     def look(self) -> list[ConsoleFrame]:
         """What is new since the last look."""
@@ -97,11 +100,12 @@ class Player:
         if self._wanted_s is not None and self._at_s >= min(self._wanted_s, self._film.duration_s) - 1e-6:
             self._wanted_s = None
         count = reel.count(self._at_s)
+        revisions, self._revised = reel.revisions.frames[self._revised :], len(reel.revisions.frames)
         if self._jumped:
             self._jumped = False
             self._shown = count
-            return self._all()
-        frames = self._news(count)
+            return [*revisions, *self._all()]
+        frames = [*revisions, *self._news(count)]
         ended = self._at_s >= self._film.duration_s - 1e-6
         if now_s >= self._told_s + TELL_S or ended is not self._ended:
             frames.append(self._playing())

@@ -39,6 +39,7 @@ from protocol.messages import (
     Envelope,
     EstimateReport,
     Intent,
+    MapCorrections,
     MemberTree,
     State,
     Topology,
@@ -75,6 +76,9 @@ def make_reel(records: Iterable[tuple[float, str, AnyRecord]], mission: Mission)
                 seen_s[peer] = time_s
             if isinstance(record, Track):
                 tracks[peer] = record
+                continue
+            if isinstance(record, Told) and isinstance(record.body, MapCorrections):
+                reel.revisions.add(at_s, record.body)
                 continue
             if isinstance(record, Carried):
                 reel.add_text(time_s, record, at_base=peer == mission.base_station.name)

@@ -11,6 +11,7 @@ from agents.records import Carried
 from launcher.console.conversation import MOST_LINES, SHOWN_CHANNELS, fold_acknowledgements
 from launcher.console.feed import Gathered, gather
 from launcher.console.frames import MessagesFrame, TextLine
+from launcher.console.revisions import RevisionLog
 from protocol.messages import Envelope, Point
 
 MOMENT_S: Final = 0.1
@@ -41,6 +42,8 @@ class Reel:
     """The moments of a mission in their order."""
 
     moments: list[Instant] = field(default_factory=list)
+    revisions: RevisionLog = field(default_factory=RevisionLog)
+    """Of the team's map."""
     _latest: Gathered = field(default_factory=dict)
     _snaps: list[Gathered] = field(default_factory=list)
     _texts: list[tuple[float, TextLine]] = field(default_factory=list)

@@ -9,6 +9,7 @@ from typing import Final
 
 from launcher.console.frames import AnswerFrame
 from launcher.console.source import Reply
+from launcher.live.order_words import describe_order, describe_place
 from protocol.keys import Address
 from protocol.messages import (
     Envelope,
@@ -56,15 +57,21 @@ class Requests:
         self._sequence = 0
         self._open: dict[str, _Request] = {}
 
-    def order(self, number: int, order: Instruction, reply: Reply, now_s: float) -> None:
-        """Give the team an order."""
-        body = OperatorOrder(what=order.what, robot=order.robot, place=order.place, correlation=secrets.token_hex(8))
-        self._add(_Request(number, body, _describe(order), reply, now_s + ANSWER_WITHIN_S, now_s))
+    def order(
+        self, number: int, order: Instruction, reply: Reply, now_s: float, area: tuple[Point, ...] | None = None
+    ) -> None:
+        """Give the team an order. ``area`` is the polygon to close or open, metres, map frame."""
+        body = OperatorOrder(
+            what=order.what, robot=order.robot, place=order.place, area=area, correlation=secrets.token_hex(8)
+        )
+        self._add(_Request(number, body, describe_order(order), reply, now_s + ANSWER_WITHIN_S, now_s))
 
     def send_agent(self, number: int, goal: Point, reply: Reply, now_s: float) -> None:
         """Send a simulated agent somewhere."""
         body = Goal(goal=goal, correlation=secrets.token_hex(8))
-        self._add(_Request(number, body, f"the person walks to {_place(goal)}", reply, now_s + ANSWER_WITHIN_S, now_s))
+        self._add(
+            _Request(number, body, f"the person walks to {describe_place(goal)}", reply, now_s + ANSWER_WITHIN_S, now_s)
+        )
 
     def hear(self, envelope: Envelope) -> None:
         """Tell the page, if the message answers a request."""
@@ -96,17 +103,3 @@ class Requests:
         )
         self._sequence += 1
         self._publish(Address(self._team, self._operator, kind_of(body), operator=True).key, encode(envelope))
-
-
-def _describe(order: Instruction) -> str:
-    """What an order that was accepted leads to."""
-    who = order.robot or "the team"
-    if order.what == "meet" and order.place is not None:
-        return f"the team builds its chain to {_place(order.place)}"
-    if order.what == "go" and order.place is not None:
-        return f"{who} goes to {_place(order.place)}"
-    return f"{who} {({'hold': 'holds', 'leave': 'leaves the team'}).get(order.what, 'goes on')}"
-
-
-def _place(point: Point) -> str:
-    return f"{point[0]:.1f}, {point[1]:.1f}"

@@ -60,12 +60,13 @@ class SimulatedFilm:
                 self.reel.add_text(arrived_s, text, at_base=peer == self.mission.base_station.name)
             agent = self._team.peers.get(self.mission.tracked_agent.name)
             place = None if agent is None else agent.place
+            self.reel.revisions.add(ends_s, self._feed.corrections)
             self.reel.add(Instant(ends_s, self._feed.take(), self._feed.up, place))
 
     def ask(self, ask: Ask, reply: Reply) -> None:
         """Ask something of the simulated team."""
         if ask.order is not None:
-            self._requests.order(ask.id, ask.order, reply, self.reel.ends_s)
+            self._requests.order(ask.id, ask.order, reply, self.reel.ends_s, ask.area)
         elif ask.goal is not None and self.mission.agent_simulated:
             self._requests.send_agent(ask.id, ask.goal.position, reply, self.reel.ends_s)
         elif ask.fault is not None:

@@ -16,6 +16,7 @@ from typing import Final
 from agents.mission_clock import MissionClock
 from agents.recording.recorder import RerunRecorder
 from agents.recording.recorder_file import Served
+from agents.records import Told
 from agents.team_identity import identity_of
 from launcher.console.companion import Companion
 from launcher.console.feed import KINDS, Feed
@@ -44,6 +45,7 @@ def stream(folder: RunFolder, port: int, is_enough: Callable[[], bool]) -> None:
         mission.team, "live_viewer" if not mission.keys else LAUNCHER, None, mission.endpoints, inbox.put,
         operator=True, kinds=KINDS - {"map", "advice"}, identity=identity_of(mission, LAUNCHER, clock.unix_s),
     )  # fmt: skip
+    drawn = feed.corrections
     try:
         while not is_enough():
             for event in inbox.wait(0.0):
@@ -52,6 +54,9 @@ def stream(folder: RunFolder, port: int, is_enough: Callable[[], bool]) -> None:
             for envelope in feed.take():
                 for peer, record in records.take(envelope):
                     recorder.record(envelope.sent_at_s - mission.epoch_unix_s, peer, record)
+            if feed.corrections is not drawn:
+                drawn = feed.corrections
+                recorder.record(clock.now_s(), mission.base_station.name, Told(body=drawn))
             time.sleep(LOOK_S)
     finally:
         bus.close()

@@ -1,11 +1,14 @@
-"""Sends a goal to the agent of a running team, as any operator may."""
+"""Sends an order to a running team, or a goal to its agent, as any operator may."""
 
 from __future__ import annotations
 
 import secrets
 import socket
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Sequence
+from typing import TypeVar
+
+import msgspec
 
 from agents.mission import Mission
 from agents.team_identity import identity_of
@@ -14,11 +17,28 @@ from protocol.buses.bus import Received
 from protocol.buses.inbox import Inbox
 from protocol.buses.zenoh_bus import ZenohBus
 from protocol.credentials.holders import LAUNCHER
-from protocol.keys import Address
-from protocol.messages import Envelope, Goal, GoalReply, MalformedMessage, Point, decode, encode
+from protocol.keys import Address, parse
+from protocol.messages import (
+    Envelope,
+    Goal,
+    GoalReply,
+    Instruction,
+    MalformedMessage,
+    OperatorOrder,
+    OrderReply,
+    Point,
+    decode,
+    encode,
+    kind_of,
+)
 
 REPEAT_S = 0.25
 ANSWER_WITHIN_S = 5.0
+
+ORDER_WITHIN_S = 8.0
+"""An order waits until somebody leads, and until a majority of the team knows it."""
+
+_Reply = TypeVar("_Reply", GoalReply, OrderReply)
 
 
 def send_goal(mission: Mission, goal: Point, clock: Callable[[], float] = time.time) -> GoalReply:
@@ -35,6 +55,55 @@ def send_goal(mission: Mission, goal: Point, clock: Callable[[], float] = time.t
     """
     if not mission.agent_simulated:
         raise ScenarioFault(f"team '{mission.team}' follows a real person, who takes no goals; tell them yourself")
+    request = Goal(goal=goal, correlation=secrets.token_hex(8))
+    reply = _ask(mission, request, GoalReply, [mission.tracked_agent.name], ANSWER_WITHIN_S, clock)
+    if reply is None:
+        raise ScenarioFault(
+            f"the simulated person of team '{mission.team}' did not answer within {ANSWER_WITHIN_S:g} s; "
+            "its process may be restarting: look at the run's status, and try again"
+        )
+    return reply
+
+
+def send_order(
+    mission: Mission, order: Instruction, area: Sequence[Point] | None = None, clock: Callable[[], float] = time.time
+) -> OrderReply:
+    """Give the team an order, repeatedly until its leader answers.
+
+    Args:
+        mission: the team's.
+        order: what to do.
+        area: for ``close`` and ``open``: the 3 to 64 vertices of a polygon, metres, map frame.
+        clock: seconds since 1970 by the team's clock.
+
+    Raises:
+        KeyFault: the team has keys, and none here is for the launcher.
+        ScenarioFault: the order does not fit its schema, the team does not run, or no leader answers within
+            :data:`ORDER_WITHIN_S`.
+    """
+    fields = {**msgspec.structs.asdict(order), "area": area, "correlation": secrets.token_hex(8)}
+    try:
+        request = msgspec.convert(fields, OperatorOrder)
+    except msgspec.ValidationError as problem:
+        raise ScenarioFault(f"this is not a valid order: {problem}") from problem
+    reply = _ask(mission, request, OrderReply, [entry.name for entry in mission.roster], ORDER_WITHIN_S, clock)
+    if reply is None:
+        raise ScenarioFault(
+            f"team '{mission.team}' did not answer within {ORDER_WITHIN_S:g} s; "
+            "check that it has a leader, and try again"
+        )
+    return reply
+
+
+def _ask(
+    mission: Mission,
+    request: Goal | OperatorOrder,
+    expected: type[_Reply],
+    speakers: Collection[str],
+    within_s: float,
+    clock: Callable[[], float],
+) -> _Reply | None:
+    """Repeat a request until one of the speakers replies. Return None if none does in time."""
     endpoints = mission.endpoints
     if not any(_listens(endpoint) for endpoint in endpoints):
         raise ScenarioFault(
@@ -42,47 +111,40 @@ def send_goal(mission: Mission, goal: Point, clock: Callable[[], float] = time.t
             "or name the folder of a running team with --run"
         )
     identity = identity_of(mission, LAUNCHER, clock)
-    name = f"goal_{secrets.token_hex(4)}" if identity is None else identity.name
-    incarnation, correlation = int(1e3 * clock()), secrets.token_hex(8)
-    key = Address(mission.team, name, "goal", operator=True).key
-    agent = mission.tracked_agent.name
+    name = f"{kind_of(request)}_{secrets.token_hex(4)}" if identity is None else identity.name
+    incarnation = int(1e3 * clock())
+    key = Address(mission.team, name, kind_of(request), operator=True).key
     inbox: Inbox[None] = Inbox()
     bus = ZenohBus.open(mission.team, name, None, endpoints, inbox.put, operator=True, identity=identity)
     try:
-        until_s, sequence = time.monotonic() + ANSWER_WITHIN_S, 0
+        until_s, sequence = time.monotonic() + within_s, 0
         while time.monotonic() < until_s:
             envelope = Envelope(
-                sender=name,
-                incarnation=incarnation,
-                sequence=sequence,
-                sent_at_s=clock(),
-                body=Goal(goal=goal, correlation=correlation),
+                sender=name, incarnation=incarnation, sequence=sequence, sent_at_s=clock(), body=request
             )
             sequence += 1
             bus.publish(key, encode(envelope))
             again_s = time.monotonic() + REPEAT_S
             while (left_s := again_s - time.monotonic()) > 0:
                 for event in inbox.wait(left_s):
-                    reply = _reply(event, mission.team, agent) if isinstance(event, Received) else None
-                    if reply is not None and reply.correlation == correlation:
+                    reply = _reply(event, expected, speakers) if isinstance(event, Received) else None
+                    if reply is not None and reply.correlation == request.correlation:
                         return reply
     finally:
         bus.close()
-    raise ScenarioFault(
-        f"the simulated person of team '{mission.team}' did not answer within {ANSWER_WITHIN_S:g} s; "
-        "its process may be restarting: look at the run's status, and try again"
-    )
+    return None
 
 
-def _reply(event: Received, team: str, agent: str) -> GoalReply | None:
-    """The agent's reply, if the message is one."""
-    if event.key != Address(team, agent, "goal_reply").key:
+def _reply(event: Received, expected: type[_Reply], speakers: Collection[str]) -> _Reply | None:
+    """The reply of one of the speakers, if the message is one."""
+    address = parse(event.key)
+    if address is None or address.operator or address.speaker not in speakers or not address.kind.endswith("_reply"):
         return None
     try:
         body = decode(event.payload).body
     except MalformedMessage:
         return None
-    return body if isinstance(body, GoalReply) else None
+    return body if isinstance(body, expected) else None
 
 
 def _listens(endpoint: str) -> bool:

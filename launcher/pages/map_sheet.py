@@ -32,6 +32,7 @@ class MapSheet:
         places: (n, 2) metres, at least one.
         long_side: of the picture, in its units.
         around_m: so much of the map is shown around the places.
+        bounds: least x and y, and greatest x and y, of what may be shown, metres; None: those of the map.
     """
 
     def __init__(
@@ -40,8 +41,9 @@ class MapSheet:
         places: Sequence[Sequence[float]] | Floats,
         long_side: float = LONG_SIDE,
         around_m: float = AROUND_M,
+        bounds: tuple[float, float, float, float] | None = None,
     ) -> None:
-        x0, y0, x1, y1 = environment.bounds
+        x0, y0, x1, y1 = bounds or environment.bounds
         (west, south), (east, north) = np.min(places, axis=0) - around_m, np.max(places, axis=0) + around_m
         self._west, self._north = max(west, x0 - EDGE_M), min(north, y1 + EDGE_M)
         self._east, self._south = min(east, x1 + EDGE_M), max(south, y0 - EDGE_M)
@@ -78,6 +80,24 @@ class MapSheet:
         ground = "".join(f"{self.line(list(ring.coords))}Z" for ring in rings)
         lines = "".join(self.line(list(wall.coords)) for wall in walls)
         return f'<path class="floor" fill-rule="evenodd" d="{ground}"/><path class="wall" d="{lines}"/>'
+
+    def outline(self, shape: shapely.Geometry) -> str:
+        """What is shown of a shape, metres, as the path of an SVG: the rings of its polygons, and its lines."""
+        beyond_m = 2.0 / self._scale  # so that the stroke of a cut edge is not seen
+        shown = shapely.box(
+            self._west - beyond_m, self._south - beyond_m, self._east + beyond_m, self._north + beyond_m
+        )
+        parts = _parts(shapely.simplify(shape, FINEST / self._scale), shown)
+        rings = "".join(f"{self.line(list(ring.coords))}Z" for ring in shapely.get_rings(parts)) if parts else ""
+        lines = [part for part in parts if isinstance(part, shapely.LineString) and not part.is_empty]
+        return rings + "".join(self.line(list(line.coords)) for line in lines)
+
+    def hatch(self, shape: shapely.Geometry, gap: float) -> str:
+        """Slanted lines across a shape, metres, as the path of an SVG; ``gap`` is in units of the picture."""
+        up_m = self._north - self._south
+        starts = np.arange(self._west - up_m, self._east, gap / self._scale).tolist()
+        lines = shapely.MultiLineString([[(x, self._south), (x + up_m, self._north)] for x in starts])
+        return self.outline(shapely.intersection(lines, shape))
 
 
 def _parts(whole: shapely.Geometry, shown: shapely.Polygon) -> list[shapely.Geometry]:

@@ -9,6 +9,7 @@ from typing import Final
 
 import numpy as np
 
+from launcher.pages.found_map import FoundMap
 from launcher.pages.map_sheet import MapSheet
 from launcher.review.broken_moment import SHOWN_S, BrokenMoment
 from launcher.review.chain_breaks import ways_from
@@ -29,7 +30,11 @@ KEY: Final = (
 
 
 def draw_moment(
-    environment: Environment, moment: BrokenMoment, link: tuple[str, str], colours: Mapping[str, str] | None = None
+    environment: Environment,
+    moment: BrokenMoment,
+    link: tuple[str, str],
+    colours: Mapping[str, str] | None = None,
+    found: FoundMap | None = None,
 ) -> str:
     """Draw who was joined to either end of the broken link, that link, and the person's path around that moment.
 
@@ -38,12 +43,14 @@ def draw_moment(
         moment: when the chain broke.
         link: the two that lost sight of each other.
         colours: of the peers, on a page that gives each its own.
+        found: the team's map at that moment, to be drawn instead of ``environment``.
     """
     places = moment.places
-    sheet = MapSheet(environment, [*places.values(), *moment.way])
+    shown = np.array([*places.values(), *moment.way])
+    sheet = MapSheet(environment, shown, bounds=found.bounds(shown) if found else None)
     parts = [
         f'<svg viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" aria-label="When the chain broke">',
-        sheet.floor(environment),
+        found.draw(sheet) if found else sheet.floor(environment),
         *(f'<path class="sight" d="{sheet.line(ends)}"/>' for ends in _sights(environment, moment, link)),
     ]
     if set(link) <= places.keys():

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Final
 
 from msgspec import structs
 
+from launcher.pages.found_map import FoundMap
 from launcher.pages.moment_picture import KEY, draw_moment
 from launcher.pages.page_style import STYLE
 from launcher.pages.run_style import RUN_STYLE
@@ -136,8 +137,12 @@ class RunPage:
             yield "No leader was ever elected."
 
     def _map(self) -> Iterator[str]:
-        picture = WaysPicture(self._trace, self._run.true_floor, self._colours)
-        yield f"<section class='map'><h2>Paths</h2><figure>{picture.draw(self._breaks)}</figure>"
+        found = FoundMap.of(self._trace, self._run.environment, self._trace.duration_s)
+        picture = WaysPicture(self._trace, self._run.true_floor, self._colours, found)
+        yield "<section class='map'><h2>Paths</h2>"
+        if found is not None:
+            yield f"<p>{found.describe()}</p>"
+        yield f"<figure>{picture.draw(self._breaks)}</figure>{found.key() if found else ''}"
         yield f"{picture.key()}<p class='note'>Rings: start positions. Discs: last positions."
         if self._breaks:
             yield "Crosses: where the person was when the chain broke."
@@ -168,9 +173,9 @@ class RunPage:
         yield "</section>"
 
     def _card(self, number: int, one: ChainBreak) -> str:
-        picture = draw_moment(
-            self._run.true_floor, moment_at(self._trace, one.at_s, self._run.environment), one.link, self._colours
-        )
+        plan = self._run.environment
+        moment, found = moment_at(self._trace, one.at_s, plan), FoundMap.of(self._trace, plan, one.at_s)
+        picture = draw_moment(self._run.true_floor, moment, one.link, self._colours, found)
         when, _, why = describe_break(structs.replace(one, believed=None)).partition(": ")
         text = f"<h3>{number} <small>{escape(when)}</small></h3><p>{escape(_sentence(why))}</p>"
         if one.believed is not None:

@@ -48,6 +48,21 @@ circle.time { fill: var(--agent); stroke: var(--sheet) }
 .peers { display: flex; flex-wrap: wrap; gap: 4px 16px; margin-bottom: 12px; font-size: 14px }
 .peers label { white-space: nowrap; border-bottom: 3px solid var(--c) }
 .peers input { accent-color: var(--soft); margin: 0 6px 0 0 }
+.found { --found: #96642a; --gained: #1596ad; --ordered: #6547c2; stroke-linejoin: round }
+@media (prefers-color-scheme: dark) { .found { --found: #d2a263; --gained: #4cc3d9; --ordered: #b09cf7 } }
+.found .wall { stroke-width: 1.5 }
+.unexplored { fill: var(--ground) }
+.unexplored.hatch { stroke: var(--wall); opacity: .35 }
+.gained { fill: var(--gained); fill-opacity: .55; stroke: var(--gained) }
+.doubted { fill: var(--sight); fill-opacity: .1; stroke: var(--sight); stroke-dasharray: 2 3 }
+.opened { fill: var(--ordered); fill-opacity: .1; stroke: var(--ordered); stroke-dasharray: 6 4 }
+.low { fill: var(--found); fill-opacity: .12; stroke: var(--found) }
+.obstacle { fill: var(--found); stroke: var(--found) }
+.closed { fill: none; stroke: var(--ordered) }
+.missed { fill: none; stroke: var(--soft); stroke-dasharray: 1.5 2 }
+.marks { display: flex; flex-wrap: wrap; gap: 4px 18px; margin-bottom: 12px; font-size: 14px }
+.marks span { display: flex; align-items: center; gap: 6px }
+.map .marks svg { width: 26px; background: none; border: 0; border-radius: 0 }
 .words td, .words th { white-space: normal; text-align: left; vertical-align: top; min-width: 0 }
 .words tbody th { min-width: 110px }
 article:target { outline: 3px solid var(--red); outline-offset: 6px; border-radius: 6px }

@@ -17,6 +17,7 @@ from launcher.pages.timeline import estimates_of_one, ticks_of
 from launcher.wording import in_prose
 
 if TYPE_CHECKING:
+    from launcher.pages.found_map import FoundMap
     from launcher.review.chain_breaks import ChainBreak
     from launcher.trace.mission_trace import MissionTrace, Trail
     from planning.environment import Environment
@@ -42,18 +43,24 @@ class WaysPicture:
         trace: of the mission.
         environment: its map.
         colours: of the peers.
+        found: the team's last map, to be drawn as a whole instead of ``environment``.
     """
 
-    def __init__(self, trace: MissionTrace, environment: Environment, colours: Mapping[str, str]) -> None:
+    def __init__(
+        self, trace: MissionTrace, environment: Environment, colours: Mapping[str, str], found: FoundMap | None = None
+    ) -> None:
+        self._found = found
         self._trace, self._environment, self._colours = trace, environment, colours
         self._trails = [trail for trail in trace.trails if len(trail.times_s)]
         self._believed = np.array([one.center for _, one in estimates_of_one(trace)] if not trace.agent_known else [])
         """Where the team took an agent to be whose place nobody knew."""
         ways = [way for way in (*(trail.positions for trail in self._trails), self._believed) if len(way)]
         west, south, east, north = environment.bounds
-        self._sheet = MapSheet(
-            environment, np.concatenate(ways or [np.array([(west, south), (east, north)])]), LONG_SIDE, AROUND_M
-        )
+        places = np.concatenate(ways or [np.array([(west, south), (east, north)])])
+        if found is None:
+            self._sheet = MapSheet(environment, places, LONG_SIDE, AROUND_M)
+        else:
+            self._sheet = MapSheet(environment, places, LONG_SIDE, math.inf, found.bounds(places))
 
     def draw(self, breaks: tuple[ChainBreak, ...]) -> str:
         """The picture; where the agent was at each break is marked with the number of the break."""
@@ -61,7 +68,7 @@ class WaysPicture:
         parts = [
             f'<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" '
             'aria-label="The map, with the paths of the robots and the person">',
-            sheet.floor(self._environment),
+            self._found.draw(sheet) if self._found else sheet.floor(self._environment),
             *(f'<g class="of{place}">{self._way(trail)}</g>' for place, trail in enumerate(self._trails)),
         ]
         if len(self._believed):

@@ -92,8 +92,8 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
 
     cause: Name
     """The kind of problem, for programs: ``chain_broken``, ``link_dead``, ``router_silent``, ``agent_unheard``,
-    ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``nobody_leads`` or
-    ``few_voters``. Later versions may add more."""
+    ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``nobody_leads``,
+    ``few_voters`` or ``wall_doubted``. Later versions may add more."""
     who: Name | None = None
     """The robot that has the problem; null: it concerns the team."""
     text: Text
@@ -125,3 +125,5 @@ class MapReport(MessageBody, frozen=True, kw_only=True, tag="map"):
     """Walls and other obstacles inside."""
     unexplored: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=10000)] = ()
     """Regions next to the free space that no robot has scanned."""
+    unexplored_holes: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=10000)] = ()
+    """Known floor and walls that lie within these regions."""

@@ -7,6 +7,22 @@ import { place as words } from "./words.js";
 /** How long a fault lasts: as long as those of the keys on the launcher's terminal. */
 const FAULT_S = 5;
 
+const AREA_ORDERS = /** @type {const} */ ([
+  {
+    key: "c",
+    what: "close",
+    verb: "Close",
+    effect: "It will plan no path and no link through the area. The person may lose contact.",
+  },
+  {
+    key: "o",
+    what: "open",
+    verb: "Open",
+    effect:
+      "It forgets what blocks the area, or else takes the plan’s walls there for floor. Robots may drive into it.",
+  },
+]);
+
 /**
  * A choice has either a `wish` to send, or `sends`: the robot whose goal the operator points at next.
  * With a live team, the operator has to confirm its `question` first.
@@ -50,6 +66,29 @@ export function choicesAt(place, robot, may) {
 export function sending(robot, place) {
   const order = /** @type {Instruction} */ ({ what: "go", robot, place: toCentimetres(place) });
   return { key: "r", label: `Send ${robot} to ${words(place)}`, wish: { order } };
+}
+
+/**
+ * @param {[Point, Point]} box opposite corners of a rectangle
+ * @returns {{title: string, choices: Choice[]}}
+ */
+export function choicesForArea(box) {
+  const [[x0, y0], [x1, y1]] = box.map(toCentimetres);
+  /** @type {Point[]} */
+  const area = [
+    [x0, y0],
+    [x1, y0],
+    [x1, y1],
+    [x0, y1],
+  ];
+  const size = `${Math.abs(x1 - x0).toFixed(1)} × ${Math.abs(y1 - y0).toFixed(1)} m`;
+  const choices = AREA_ORDERS.map(({ key, what, verb, effect }) => ({
+    key,
+    label: `${verb} this area`,
+    wish: { order: { what }, area },
+    question: { title: `${verb} this area of ${size}?`, detail: `This team is live. ${effect}`, yes: `${verb} it` },
+  }));
+  return { title: `Area of ${size}`, choices };
 }
 
 /** @param {string} name @returns {Question} */

@@ -1,6 +1,6 @@
 /** What the operator sees and can do; puts the parts together. */
 
-import { choicesAt, choicesFor, GO_ON, HOLD_ALL, sending } from "./choices.js";
+import { choicesAt, choicesFor, choicesForArea, GO_ON, HOLD_ALL, sending } from "./choices.js";
 import { askFirst } from "./confirmation.js";
 import { Feed } from "./feed.js";
 import { History } from "./history.js";
@@ -14,6 +14,7 @@ import { Menu } from "./menu.js";
 import { note } from "./notes.js";
 import { showAlarms, showFacts, showInstructions, showPeers } from "./panel.js";
 import { setPlaying, showPlayer } from "./player.js";
+import { Revisions } from "./revisions.js";
 import { showRoute } from "./route.js";
 import { Strip } from "./strip.js";
 import { Talk } from "./talk/talk.js";
@@ -46,7 +47,12 @@ export class OperatorConsole {
   talk = new Talk(this.feed, { near: "the base station", far: "the person’s device", sender });
   mayday = new MaydayBanner(this.talk, sender);
   menu = new Menu(part("menu"), (choice) => this.choose(choice));
-  chart = new Chart(part("map"), (place, peer, at) => this.tap(place, peer, at));
+  chart = new Chart(
+    part("map"),
+    (place, peer, at) => this.tap(place, peer, at),
+    (box) => this.offerArea(box),
+  );
+  revisions = new Revisions();
   strip = new Strip(/** @type {HTMLCanvasElement} */ (part("strip")), (time_s) => this.lookAt(time_s));
   history = new History();
   /** @type {Team | null} */
@@ -73,8 +79,9 @@ export class OperatorConsole {
     this.feed.connect();
     setInterval(() => this.write(), WORDS_MS);
     part("menu").addEventListener("toggle", (event) => {
-      if (/** @type {ToggleEvent} */ (event).newState === "closed") this.setTarget(null);
+      if (/** @type {ToggleEvent} */ (event).newState === "closed") this.unmark();
     });
+    part("confirmation").addEventListener("close", () => this.unmark());
     part("now").onclick = () => this.backToNow();
     part("hold").onclick = () => this.choose(HOLD_ALL);
     part("go-on").onclick = () => this.choose(GO_ON);
@@ -108,6 +115,7 @@ export class OperatorConsole {
       return this.write(); // the timers of a hidden page are slow, and a mayday must not wait for them
     }
     if (frame.kind === "map") return this.chart.setMap(frame.map);
+    if (frame.kind === "revision") return this.revisions.add(frame);
     if (frame.kind === "playing") {
       this.playing = frame;
       setPlaying(frame);
@@ -144,6 +152,7 @@ export class OperatorConsole {
     if (!this.latest || source !== "live") this.talk.reset();
     [this.mission, this.source, this.may, this.playing] = [mission, source, orders, null];
     [this.team, this.past, this.ended] = [new Team(mission), null, ""];
+    this.revisions = new Revisions();
     this.chart.radius_m = mission.robot_radius_m;
     this.heard_ms = performance.now();
     part("player").hidden = true;
@@ -158,6 +167,7 @@ export class OperatorConsole {
       const place = (/** @type {Moment} */ then) => (own ? personOf(then)?.place : then.peers.get(name)?.place);
       return { name, points: this.history.trail(place, time_s - (own ? PERSON_TRAIL_S : ROBOT_TRAIL_S), time_s) };
     });
+    this.chart.setAreas(this.revisions.at(time_s));
     this.chart.show(moment, trails, still);
   }
 
@@ -179,13 +189,8 @@ export class OperatorConsole {
     part("source").textContent = this.ended ? `${kind}, ended` : playing?.paused ? `${kind}, paused` : kind;
     part("now").hidden = !past;
     part("follow").ariaPressed = String(this.chart.following);
-    this.hint(
-      this.sends
-        ? `Click on the goal for ${this.sends}, or press T`
-        : past
-          ? `The map as it was at ${clock(past.time_s)}`
-          : "",
-    );
+    part("area").ariaPressed = String(this.chart.marking);
+    this.hint(this.hintText());
     if (!latest || !shown) return;
     const given = latest.chain?.instructions ?? [];
     /** @type {HTMLButtonElement} */ (part("go-on")).disabled = given.every((order) => order.robot !== null);
@@ -229,6 +234,13 @@ export class OperatorConsole {
     return judge(latest, latest ? this.history.steady_s(latest) : 0);
   }
 
+  hintText() {
+    const { chart, sends, past } = this;
+    if (chart.marking) return chart.box ? "Click on the opposite corner" : "Drag over the area to close or open";
+    if (sends) return `Click on the goal for ${sends}, or press T`;
+    return past ? `The map as it was at ${clock(past.time_s)}` : "";
+  }
+
   /** @param {string} text */
   hint(text) {
     part("hint").hidden = !text;
@@ -249,6 +261,7 @@ export class OperatorConsole {
    * @param {Point} at pixels of the window
    */
   tap(place, peer, at) {
+    if (this.chart.marking && place) return this.markCorner(place);
     if (this.sends && place) return this.choose(sending(this.sends, place));
     if (peer) this.select(peer.name);
     if (this.past || !this.shown) return;
@@ -261,6 +274,38 @@ export class OperatorConsole {
     if (!choices.length) return;
     if (!peer) this.setTarget(place);
     this.menu.open(peer ? peer.name : "Here", choices, at);
+  }
+
+  /** Let the operator mark an area next, or not. Orders are about the present map. @param {boolean} on */
+  setMarking(on) {
+    this.chart.marking = on && this.may.includes("order");
+    [this.chart.box, this.sends] = [null, null];
+    if (this.chart.marking && this.past) this.backToNow();
+    this.chart.touch();
+    this.write();
+  }
+
+  /** Two clicks, or the keyboard's cursor, mark an area too. @param {Point} place */
+  markCorner(place) {
+    if (this.chart.box) return this.offerArea([this.chart.box[0], place]);
+    this.chart.box = [place, place];
+    this.chart.touch();
+    this.write();
+  }
+
+  /** @param {[Point, Point]} box opposite corners of the marked area */
+  offerArea(box) {
+    this.setMarking(false);
+    if (this.past) return;
+    this.chart.box = box;
+    const { title, choices } = choicesForArea(box);
+    this.menu.open(title, choices, this.chart.toWindow(box[1]));
+  }
+
+  /** Take the marks of a menu off the map. An area stays while the operator is asked about it. */
+  unmark() {
+    if (!this.chart.marking && !part("confirmation").matches("[open]")) this.chart.box = null;
+    this.setTarget(null);
   }
 
   /** @param {Choice} choice */
@@ -286,6 +331,7 @@ export class OperatorConsole {
   /** @param {Point | null} place */
   setTarget(place) {
     this.chart.target = place;
+    if (place && this.chart.marking && this.chart.box) this.chart.box[1] = place;
     this.chart.touch();
   }
 

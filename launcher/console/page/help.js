@@ -1,5 +1,6 @@
 /** A short list of signs and keys. */
 
+import { drawSample, LOOKS } from "./map/corrections.js";
 import { drawBase, drawLink, drawPerson, drawRobot } from "./map/marks.js";
 import { prepared } from "./map/palette.js";
 
@@ -33,6 +34,13 @@ const SIGNS = [
     (context, colours) => drawLink(context, [8, 16], [56, 16], "changing", colours),
   ],
   ["broken link", (context, colours) => drawLink(context, [4, 16], [60, 16], "gap", colours)],
+  ...LOOKS.map(
+    (look) =>
+      /** @type {[string, Drawing]} */ ([
+        look.meaning,
+        (context, colours) => drawSample(context, look, [14, 7, 36, 18], colours),
+      ]),
+  ),
 ];
 
 /**

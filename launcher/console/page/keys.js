@@ -26,6 +26,7 @@ export function listen(page) {
   const keys = [
     { keys: ["h"], shown: "H", does: "hold all robots", run: () => button("hold").click() },
     { keys: ["o"], shown: "O", does: "let the team go on", run: () => button("go-on").click() },
+    { keys: ["a"], shown: "A", does: "mark an area to close or open", run: () => page.setMarking(!chart.marking) },
     { keys: ["n"], shown: "N", does: "select the next team member", run: () => chooseNext(page) },
     { keys: ["t"], shown: "T", does: "show a cursor; arrows move it", run: () => toggleTarget(page) },
     { keys: ["Enter"], shown: "Enter", does: "orders for the cursor or the selected robot", run: () => offer(page) },
@@ -45,6 +46,7 @@ export function listen(page) {
   ];
   /** @type {[string, string][]} */
   const buttons = [
+    ["area", "a"],
     ["nearer", "+"],
     ["farther", "-"],
     ["whole", "0"],
@@ -138,7 +140,7 @@ function changeSpeed({ feed, playing }, steps) {
 
 /** @param {OperatorConsole} page */
 function letGo(page) {
-  page.sends = null;
+  page.setMarking(false);
   page.setTarget(null);
   if (page.past) page.backToNow();
   else page.select(null);

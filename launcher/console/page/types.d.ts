@@ -20,6 +20,25 @@ export interface FloorMap {
   outer: Point[];
   holes: Point[][];
   unexplored: Point[][];
+  unexplored_holes: Point[][];
+}
+
+export type AreaKind = "obstacle" | "thin" | "blocked" | "closed" | "floor" | "opened" | "doubted";
+
+/** Where the building differs from its plan. */
+export interface MapArea {
+  kind: AreaKind;
+  outline: Point[];
+  holes?: Point[][];
+  /** The edges that are walls, counted through the outline and then the holes. */
+  walls?: number[];
+}
+
+export interface RevisionFrame {
+  kind: "revision";
+  time_s: number;
+  removed: number[];
+  added: MapArea[];
 }
 
 export interface Instruction {
@@ -187,6 +206,7 @@ export type Frame =
   | { kind: "texts"; lines: TextLine[] }
   | MissionFrame
   | MessagesFrame
+  | RevisionFrame
   | Playing
   | Answer
   | { kind: "map"; map: FloorMap }
@@ -203,7 +223,9 @@ export interface Fault {
 
 /** One of the three. */
 export interface Wish {
-  order?: Instruction;
+  order?: Instruction | { what: "close" | "open" };
+  /** The polygon that the order closes or opens. */
+  area?: Point[];
   goal?: { position: Point };
   fault?: Fault;
 }

@@ -1,7 +1,9 @@
 /** The map on the page: draws when something has changed, and turns hands into places. */
 
 import { distance_m } from "../words.js";
+import { drawBox } from "./corrections.js";
 import { Floor } from "./floor.js";
+import { showLegend } from "./legend.js";
 import { prepared, readPalette } from "./palette.js";
 import { showScale } from "./scale.js";
 import { drawScene, personOf, whoIsAt } from "./scene.js";
@@ -9,7 +11,7 @@ import { Gliding } from "./smooth.js";
 import { View } from "./view.js";
 
 /** @import {Extras} from "./scene.js" */
-/** @import {FloorMap, Moment, Peer, Point} from "../types.js" */
+/** @import {FloorMap, MapArea, Moment, Peer, Point} from "../types.js" */
 
 /** Time between two pictures. */
 const PICTURE_MS = 30;
@@ -26,6 +28,10 @@ export class Chart {
   selected = null;
   /** @type {Point | null} */
   target = null;
+  /** Whether dragging marks an area, and does not move the map. */
+  marking = false;
+  /** @type {[Point, Point] | null} opposite corners of the marked area, metres */
+  box = null;
   following = false;
   showsTruth = false;
   radius_m = 0.2;
@@ -41,25 +47,30 @@ export class Chart {
   /** @type {Map<number, Point>} */
   #fingers = new Map();
   #moved = false;
+  /** Whether the present drag has marked an area. */
+  #boxed = false;
 
   /**
    * @param {HTMLElement} frame
    * @param {(place: Point, peer: Peer | null, at: Point) => void} tapped at pixels of the window
+   * @param {(box: [Point, Point]) => void} marked is called when a drag has marked an area
    */
-  constructor(frame, tapped) {
+  constructor(frame, tapped, marked) {
+    this.marked = marked;
     this.frame = frame;
     this.tapped = tapped;
     const [floor, team] = frame.querySelectorAll("canvas");
     this.floor = new Floor(floor);
     this.canvas = team;
     this.scaleBar = /** @type {HTMLElement} */ (frame.querySelector("#scale"));
+    this.legend = /** @type {HTMLElement} */ (frame.querySelector("#legend"));
     new ResizeObserver(() => {
       this.view.resize(frame.clientWidth, frame.clientHeight);
       this.redraw();
     }).observe(frame);
     team.addEventListener("pointerdown", (event) => this.#press(event));
     team.addEventListener("pointermove", (event) => this.#drag(event));
-    team.addEventListener("pointerup", (event) => this.#fingers.delete(event.pointerId));
+    team.addEventListener("pointerup", (event) => this.#lift(event));
     team.addEventListener("pointercancel", (event) => this.#fingers.delete(event.pointerId));
     team.addEventListener("click", (event) => this.#tap(event));
     team.addEventListener("wheel", (event) => this.#turn(event), { passive: false });
@@ -68,8 +79,21 @@ export class Chart {
   /** @param {FloorMap} map */
   setMap(map) {
     this.floor.setMap(map);
-    this.view.setBounds(map.outer);
     this.scaleBar.hidden = false;
+    this.view.whole = true;
+    this.#reframe();
+  }
+
+  /** @param {MapArea[]} areas in which the building differs from its plan */
+  setAreas(areas) {
+    if (areas === this.floor.areas) return;
+    this.floor.setAreas(areas);
+    this.#reframe();
+  }
+
+  #reframe() {
+    const { corners, grows } = this.floor;
+    if (corners.length) this.view.setBounds(corners, grows);
     this.redraw();
   }
 
@@ -135,6 +159,7 @@ export class Chart {
     if (this.following) this.#follow(place);
     if (this.#floorDirty) {
       this.floor.draw(this.view, this.colours);
+      showLegend(this.legend, this.floor.looks, this.colours);
       showScale(this.scaleBar, this.view.scale);
     }
     this.#floorDirty = false;
@@ -144,6 +169,7 @@ export class Chart {
       const extras = { place, trails, selected, target, truth, radius_m };
       this.#signs = drawScene(context, this.view, this.colours, this.moment, extras);
     }
+    if (this.box) drawBox(context, this.view.toScreen(this.box[0]), this.view.toScreen(this.box[1]), this.colours);
     this.#dirty = false;
     if (glides) this.touch();
   }
@@ -163,6 +189,7 @@ export class Chart {
     this.canvas.setPointerCapture(event.pointerId);
     this.#fingers.set(event.pointerId, [event.offsetX, event.offsetY]);
     this.#moved = this.#fingers.size > 1;
+    this.#boxed = false;
   }
 
   /** @param {PointerEvent} event */
@@ -172,11 +199,24 @@ export class Chart {
     /** @type {Point} */
     const now = [event.offsetX, event.offsetY];
     if (!this.#moved && distance_m(before, now) < TAP_PX) return;
+    if (this.marking && this.#fingers.size === 1) {
+      this.box = [this.view.toMap(before), this.view.toMap(now)];
+      this.#moved = this.#boxed = true;
+      return this.touch();
+    }
     this.#moved = true;
     this.#fingers.set(event.pointerId, now);
     const other = [...this.#fingers.entries()].find(([finger]) => finger !== event.pointerId)?.[1];
     if (other) this.zoom(distance_m(now, other) / Math.max(1, distance_m(before, other)), other);
     else this.pan(now[0] - before[0], now[1] - before[1]);
+  }
+
+  /** @param {PointerEvent} event */
+  #lift(event) {
+    this.#fingers.delete(event.pointerId);
+    const { box } = this;
+    // Later, because the browser would take this very event for a click beside the menu that opens.
+    if (this.#boxed && box) setTimeout(() => this.marked(box));
   }
 
   /** @param {MouseEvent} event */

@@ -1,10 +1,14 @@
 /** The style sheet's colours, for canvases. */
 
 const NAMES = /** @type {const} */ ([
+  "page",
   "floor",
   "wall",
   "pillar",
   "unexplored",
+  "found",
+  "gained",
+  "ordered",
   "ink",
   "soft",
   "faint",

@@ -10,6 +10,10 @@ const TOP_PX = 44;
 const BOTTOM_PX = 16;
 const MOST_PX_PER_M = 400;
 
+/** A map that grows shows at least so much around its floor. Its bounds move in steps, so that the view mostly rests. */
+const AHEAD_M = 1;
+const GROWTH_M = 3;
+
 export class View {
   width = 1;
   height = 1;
@@ -22,13 +26,20 @@ export class View {
   /** Whether the whole map is to be seen, however large the screen becomes. */
   whole = true;
 
-  /** @param {Point[]} outline of the map */
-  setBounds(outline) {
+  /**
+   * The view follows the map's size, unless the user has moved it.
+   * @param {Point[]} outline of the map
+   * @param {boolean} grows whether the map has unexplored space
+   */
+  setBounds(outline, grows) {
     const [xs, ys] = [outline.map(([x]) => x), outline.map(([, y]) => y)];
     const reduce = (/** @type {number[]} */ all, /** @type {(a: number, b: number) => number} */ pick) =>
       all.reduce((a, b) => pick(a, b));
-    this.#bounds = [reduce(xs, Math.min), reduce(ys, Math.min), reduce(xs, Math.max), reduce(ys, Math.max)];
-    this.fit();
+    const down = (/** @type {number} */ at) => (grows ? GROWTH_M * Math.floor((at - AHEAD_M) / GROWTH_M) : at);
+    const [left, bottom] = [xs, ys].map((all) => down(reduce(all, Math.min)));
+    const [right, top] = [xs, ys].map((all) => -down(-reduce(all, Math.max)));
+    this.#bounds = [left, bottom, right, top];
+    if (this.whole) this.fit();
   }
 
   /**

@@ -1,0 +1,69 @@
+"""A corrected map as pictures and map files need it: what is floor, what is wall, and what is unexplored."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from functools import cached_property
+from typing import Final
+
+import shapely
+
+from agents.mapping.areas import corrected_floor, shapes_of
+from planning.environment import Environment
+from planning.world.corrected_floor import SEAM_M
+from protocol.messages import MapArea
+
+SEEN_WALL_M: Final = 0.1
+"""A scanner sees only the face of a wall. The wall is taken to be this thick."""
+
+BEYOND_M: Final = 1.0
+"""Where found floor ends within the plan's walls and no wall was seen, so much beyond it counts as unexplored."""
+
+
+class ShownFloor:
+    """The shapes of a plan with its corrections, in metres in the map frame. Each is computed at its first use.
+
+    Args:
+        plan: the map that the team was given.
+        areas: of one revision.
+    """
+
+    def __init__(self, plan: Environment, areas: Collection[MapArea] = ()) -> None:
+        self.plan, self.areas = plan, areas
+        self.corrected = corrected_floor(plan, areas)
+        self._possible = (plan.unwalled or plan).polygon
+
+    def of_kinds(self, *kinds: str) -> shapely.Geometry:
+        """The union of the areas of some kinds."""
+        return shapely.union_all(shapes_of(self.areas, kinds))
+
+    @cached_property
+    def unexplored(self) -> shapely.Geometry:
+        """What is known neither as floor nor as wall. It may reach hundreds of metres beyond the floor."""
+        frontier = shapely.linestrings(self.corrected.frontier)
+        in_walls = frontier[~shapely.intersects(self._possible, frontier)]
+        space: shapely.Geometry = self._possible
+        if len(in_walls):
+            beyond = _widened(shapely.multilinestrings(in_walls), BEYOND_M)
+            space = shapely.union(space, shapely.difference(beyond, _widened(space, SEEN_WALL_M)))
+        if len(self.corrected.seen_walls):
+            walls = shapely.line_merge(shapely.multilinestrings(self.corrected.seen_walls))
+            space = shapely.difference(space, _widened(walls, SEEN_WALL_M))
+        return shapely.difference(space, self.corrected.ground)
+
+    @cached_property
+    def walls(self) -> shapely.Geometry:
+        """The lines at which the floor ends and no unexplored space begins. Found obstacles are not among them."""
+        border = self.corrected.ground.boundary
+        if self.unexplored.is_empty:
+            return border
+        return shapely.line_merge(shapely.difference(border, _widened(self.unexplored, SEAM_M)))
+
+    @cached_property
+    def gained(self) -> shapely.Geometry:
+        """The floor that scanners have seen where the plan has a wall."""
+        return shapely.difference(self.of_kinds("floor"), self._possible)
+
+
+def _widened(shape: shapely.Geometry, by_m: float) -> shapely.Geometry:
+    return shapely.buffer(shape, by_m, cap_style="square", join_style="mitre", mitre_limit=1.5)

@@ -1,0 +1,127 @@
+/** How the differences from the plan look. They differ by pattern, too, and not by colour alone. */
+
+import { hatching } from "./palette.js";
+
+/** @import {Palette} from "./palette.js" */
+/** @import {AreaKind, Point} from "../types.js" */
+
+/**
+ * @typedef {object} Look
+ * @property {string} name for the legend
+ * @property {string} meaning for the help
+ * @property {AreaKind[]} kinds of the areas that are drawn so; none if the floor draws it by itself
+ * @property {keyof Palette} colour
+ * @property {number} fill opacity
+ * @property {number} [hatch] gap between slanted lines, pixels; they replace the plain fill
+ * @property {number[]} [edge] dashes of the outline, pixels; without it there is no outline
+ */
+
+/** @type {Look} */
+export const UNEXPLORED = {
+  name: "unexplored",
+  meaning: "unexplored: no robot has scanned it",
+  kinds: [],
+  colour: "unexplored",
+  fill: 0.45,
+  hatch: 7,
+};
+
+/** @type {Look} */
+export const GAINED = {
+  name: "new floor",
+  meaning: "floor where the plan has a wall",
+  kinds: [],
+  colour: "gained",
+  fill: 0.55,
+};
+
+/** @type {Look[]} later ones are drawn over earlier ones */
+export const LOOKS = [
+  UNEXPLORED,
+  GAINED,
+  {
+    name: "doubted walls",
+    meaning: "doubted walls: the person may be behind them",
+    kinds: ["doubted"],
+    colour: "shaky",
+    fill: 0.1,
+    edge: [2, 4],
+  },
+  { name: "opened", meaning: "opened by an operator", kinds: ["opened"], colour: "ordered", fill: 0.1, edge: [6, 4] },
+  {
+    name: "stops wheels",
+    meaning: "stops wheels, but not sight",
+    kinds: ["thin", "blocked"],
+    colour: "found",
+    fill: 0.12,
+    edge: [],
+  },
+  {
+    name: "obstacle",
+    meaning: "obstacle or shut door that the plan lacks",
+    kinds: ["obstacle"],
+    colour: "found",
+    fill: 1,
+    edge: [],
+  },
+  {
+    name: "closed",
+    meaning: "closed by an operator",
+    kinds: ["closed"],
+    colour: "ordered",
+    fill: 1,
+    hatch: 4,
+    edge: [],
+  },
+];
+
+/**
+ * @param {CanvasRenderingContext2D} context
+ * @param {Look} look
+ * @param {Path2D} path in the context's units
+ * @param {number} pixel in the context's units
+ * @param {Palette} colours
+ */
+export function paint(context, { colour, fill, hatch, edge }, path, pixel, colours) {
+  context.save();
+  context.fillStyle = context.strokeStyle = colours[colour];
+  if (hatch) {
+    const pattern = hatching(context, colours[colour], hatch);
+    pattern.setTransform(new DOMMatrix().scale(pixel, pixel * Math.sign(context.getTransform().d)));
+    context.fillStyle = pattern;
+  }
+  context.globalAlpha = fill;
+  context.fill(path);
+  if (edge) {
+    context.globalAlpha = 1;
+    context.lineWidth = 1.5 * pixel;
+    context.setLineDash(edge.map((length) => length * pixel));
+    context.stroke(path);
+  }
+  context.restore();
+}
+
+/**
+ * @param {CanvasRenderingContext2D} context
+ * @param {Look} look
+ * @param {[number, number, number, number]} box left, top, width and height, pixels
+ * @param {Palette} colours
+ */
+export function drawSample(context, look, box, colours) {
+  const path = new Path2D();
+  path.rect(...box);
+  paint(context, look === UNEXPLORED ? { ...look, fill: 1 } : look, path, 1, colours); // too faint at this size
+}
+
+/**
+ * The area that an operator is marking.
+ * @param {CanvasRenderingContext2D} context
+ * @param {Point} from
+ * @param {Point} to opposite corners, pixels
+ * @param {Palette} colours
+ */
+export function drawBox(context, [x0, y0], [x1, y1], colours) {
+  const path = new Path2D();
+  path.rect(x0, y0, x1 - x0 || 2, y1 - y0 || 2);
+  paint(context, { ...GAINED, colour: "ink", fill: 0.12, edge: [] }, path, 1, colours);
+}

@@ -1,0 +1,23 @@
+/** The team's corrections of the map, at any moment of the mission. */
+
+/** @import {MapArea, RevisionFrame} from "./types.js" */
+
+/** @type {MapArea[]} */
+const NONE = [];
+
+export class Revisions {
+  /** @type {{time_s: number, areas: MapArea[]}[]} oldest first; they share the areas that stay */
+  #all = [];
+
+  /** @param {RevisionFrame} frame */
+  add({ time_s, removed, added }) {
+    const gone = new Set(removed);
+    const kept = (this.#all.at(-1)?.areas ?? NONE).filter((_, index) => !gone.has(index));
+    this.#all.push({ time_s, areas: [...kept, ...added] });
+  }
+
+  /** The areas at a mission time: the same list for as long as a revision holds. @param {number} time_s */
+  at(time_s) {
+    return this.#all.findLast((revision) => revision.time_s <= time_s)?.areas ?? NONE;
+  }
+}

@@ -1,0 +1,83 @@
+"""Writes a floor as an occupancy grid for Nav2's map server: a YAML file, and a PGM image beside it."""
+
+from __future__ import annotations
+
+import math
+from pathlib import Path
+from typing import Final
+
+import numpy as np
+import shapely
+import yaml
+from numpy.typing import NDArray
+from PIL import Image
+
+from planning.arrays import Bools, Floats
+from planning.map_files.grid_file import FREE_BELOW, OCCUPIED_ABOVE
+
+FREE, UNKNOWN, OCCUPIED = 254, 205, 0
+"""The greys that Nav2's map saver writes."""
+
+CELL_M: Final = 0.05
+MOST_CELLS: Final = 16_000_000
+"""A larger floor gets cells of a multiple of :data:`CELL_M`."""
+
+MARGIN_M: Final = 1.0
+"""The grid reaches so far beyond the floor."""
+
+_OUTSIDE_M: Final = 0.001
+"""Walls are sampled so far outside the floor, so that a wall along the border of a cell leaves that cell free."""
+
+
+def write_grid(path: Path, floor: shapely.Geometry, unexplored: shapely.Geometry) -> Path:
+    """Write a grid, and return the path of its image. All that is neither floor nor unexplored is occupied.
+
+    A cell has the state of its centre. A cell that a wall crosses is occupied, so thin walls and legs are kept.
+
+    Args:
+        path: the YAML file. The image gets its name, with ``.pgm``.
+        floor: metres, map frame; not empty.
+        unexplored: the same; may be empty.
+
+    Raises:
+        OSError: a file cannot be written.
+    """
+    low, high = np.reshape(floor.bounds, (2, 2)) + np.array([[-MARGIN_M], [MARGIN_M]])
+    cell_m = round(CELL_M * math.ceil(math.sqrt(np.prod(high - low) / MOST_CELLS) / CELL_M), 3)
+    origin = (np.floor(low / cell_m) * cell_m).round(3)
+    image = path.with_suffix(".pgm")
+    Image.fromarray(_shades(floor, unexplored, origin, high, cell_m)[::-1]).save(image)  # its first row is the top
+    keys = {
+        "image": image.name,
+        "mode": "trinary",
+        "resolution": cell_m,
+        "origin": [*origin.tolist(), 0.0],
+        "negate": 0,
+        "occupied_thresh": OCCUPIED_ABOVE,
+        "free_thresh": FREE_BELOW,  # with 0.25, Nav2 would take unexplored cells for free
+        "speck_area_m2": 0,  # our own reader would take legs for noise
+    }
+    path.write_text(yaml.safe_dump(keys, sort_keys=False, default_flow_style=None), encoding="utf-8")
+    return image
+
+
+def _shades(
+    floor: shapely.Geometry, unexplored: shapely.Geometry, low: Floats, high: Floats, cell_m: float
+) -> NDArray[np.uint8]:
+    """The greys (h, w) of the cells between two corners (2,); row 0 lies at the lowest y."""
+    xs, ys = (low[axis] + cell_m * (np.arange(math.ceil((high - low)[axis] / cell_m)) + 0.5) for axis in (0, 1))
+    shades = np.full((len(ys), len(xs)), OCCUPIED, dtype=np.uint8)
+    shades[_holds(unexplored, xs, ys[:, None])] = UNKNOWN
+    shades[_holds(floor, xs, ys[:, None])] = FREE
+    around = shapely.buffer(floor, _OUTSIDE_M, join_style="mitre").boundary
+    points = shapely.get_coordinates(shapely.segmentize(around, cell_m / 4))
+    columns, rows = ((points[~_holds(unexplored, *points.T)] - low) // cell_m).astype(int).T
+    shades[rows, columns] = OCCUPIED
+    return shades
+
+
+def _holds(shape: shapely.Geometry, xs: Floats, ys: Floats) -> Bools:
+    """Which points lie in a shape or on its border. A copy is prepared, because the shape may be shared."""
+    own = shapely.from_wkb(shapely.to_wkb(shape))
+    shapely.prepare(own)
+    return np.asarray(shapely.intersects_xy(own, xs, ys))
