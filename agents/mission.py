@@ -185,6 +185,20 @@ class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
     braking_m: float = 0.0
 
 
+MATCHED_M: Final = 0.1
+"""Greatest error of a pose across the walls nearby, when a scan has been laid onto them."""
+
+SCANNED_M: Final = 0.16
+"""Least margin of robots with scanners: the outlines that they scan are not exact."""
+
+
+def margin_of(pose_error_m: float, tracking_error_m: float, *, scanner: bool) -> float:
+    """How far a robot's body may be from its way, metres. A scanner corrects its pose where walls are near."""
+    if not scanner:
+        return pose_error_m + tracking_error_m
+    return max(min(pose_error_m, MATCHED_M) + tracking_error_m, SCANNED_M)
+
+
 class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """Everything that the peers of a team must agree on."""
 
@@ -292,7 +306,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     @property
     def margin_m(self) -> float:
         """How far a robot's body may be from its way."""
-        return self.pose_error_m + self.tracking_error_m
+        return margin_of(self.pose_error_m, self.tracking_error_m, scanner=self.scanner)
 
     @property
     def clear_radius_m(self) -> float:

@@ -28,6 +28,7 @@ PARTS: tuple[str, ...] = (
     "planning.mission",
     "estimation.mission",
     "planning.itineraries",
+    "planning.scans",
     "planning.references",
     "estimation.references",
     "planning.cells",
@@ -44,18 +45,20 @@ class CompilationFailed(RuntimeError):
     """A kernel did not compile or failed at its first run; the text is what the process said."""
 
 
-def parts_for(placements: str, *, announces: bool, own_policy: bool = False) -> list[str]:
+def parts_for(placements: str, *, announces: bool, own_policy: bool = False, scans: bool = False) -> list[str]:
     """The parts that a mission needs.
 
     Args:
         placements: where relays may stand, as in the scenario.
         announces: whether the agent tells where it is, so that nobody ranges it.
         own_policy: whether Sightline's own policy plans, and neither a reference policy nor the user's.
+        scans: whether robots may have scanners.
     """
     needed = {
         "planning.mission": True,
         "planning.itineraries": announces and placements == "points",
         "planning.cells": placements == "cells",
+        "planning.scans": scans,
         "planning.references": not own_policy,
         "estimation.mission": not announces,
         "estimation.references": not (announces or own_policy),

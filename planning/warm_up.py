@@ -228,6 +228,21 @@ def read_grid() -> None:
     outline(np.ones((4, 4), dtype=np.bool_), np.ones((4, 4)), 1.0)
 
 
+def map_scans() -> None:
+    """Lay a scan onto walls, add it to a grid, and compare that with the map."""
+    from planning.mapping.expectation import Expectation
+    from planning.mapping.scan_grid import ScanGrid
+    from planning.mapping.scan_matching import match_scan
+
+    walls = np.array(_rooms().walls)
+    match_scan((1.0, 1.0), POINTS, walls, 0.2)
+    expectation = Expectation(walls, walls, walls, walls, walls)
+    grid = ScanGrid(expectation)
+    grid.add((1.0, 1.0), np.zeros(2), np.ones(2), np.ones(2, dtype=np.bool_))
+    grid.use_map(expectation)
+    grid.contradictions()
+
+
 def _rooms() -> Environment:
     from planning.environment import Environment
 
@@ -250,6 +265,8 @@ PARTS: Final = {
     "mission": (look, schedule_motions, find_ways, weigh_moves, plan_detours, time_sight, certify_motions, join_chains),
     # for such a team, if the agent announces its way
     "itineraries": (value_ways,),
+    # for a team with scanners
+    "scans": (map_scans,),
     # for the reference policies, and for what a policy of your own may ask of its site
     "references": (propose_chains,),
     # for relays in cells, and for trees

@@ -18,25 +18,30 @@ from agents.mission_links import planned_reach_m
 from agents.wording import describe_place
 from planning.certificate import Precedence, certify
 from planning.environment import Environment
-from planning.environment.certain_sight import certain_sight
 from planning.motion_plan import InvalidSchedule
+from planning.world.world import World
 from protocol.messages import MemberWay, OrderedMotion
 
 Judge: TypeAlias = Callable[[OrderedMotion], str]
 """Returns what is wrong with a motion; empty if it is certified."""
 
+SCANNED_SLACK_M = 0.1
+"""Scanned outlines move by up to this from one revision to the next. Robots with scanners may use so much of their
+margin towards walls, since each stops for what it measures. Else every revision would void the stages under way."""
+
 REMEMBERED = 64
 """Verdicts that are cached: all robots of a simulation ask about the same motions."""
 
 
-def certificate_judge(mission: Mission, environment: Environment) -> Judge:
+def certificate_judge(mission: Mission, environment: Environment | World) -> Judge:
     """The judge of a team's motions.
 
     Args:
         mission: roster, radius and speed of the robots.
-        environment: the map as drawn.
+        environment: the map as drawn, or a revision of it.
     """
-    sight = certain_sight(environment, mission.margin_m, mission.base_station.start)
+    world = _world_of(mission, environment)
+    sight, slack_m = world.sight(mission.margin_m), SCANNED_SLACK_M * (mission.scanner and world.is_revised)
 
     @lru_cache(REMEMBERED)
     def judge(motion: OrderedMotion) -> str:
@@ -49,12 +54,13 @@ def certificate_judge(mission: Mission, environment: Environment) -> Judge:
         try:
             certificate = certify(
                 to_schedule(motion),
-                environment,
+                world.drivable or world.free,
                 links=[] if asks_nothing else None,
                 ends=motion.joined if motion.connection == "joined" and not asks_nothing else None,
                 sight=sight,
                 touching=True,
                 max_link_m=planned_reach_m(mission),
+                wall_slack_m=slack_m,
             )
         except (InvalidMotion, InvalidSchedule) as problem:
             return str(problem)
@@ -63,14 +69,14 @@ def certificate_judge(mission: Mission, environment: Environment) -> Judge:
     return judge
 
 
-def certified_precedences(mission: Mission, environment: Environment) -> Precedences:
+def certified_precedences(mission: Mission, environment: Environment | World) -> Precedences:
     """Who has to wait for whom in the team's certified motions.
 
     Args:
         mission: roster and exactness of the robots.
-        environment: the map as drawn.
+        environment: the map as drawn, or a revision of it.
     """
-    sight = certain_sight(environment, mission.margin_m, mission.base_station.start)
+    sight = _world_of(mission, environment).sight(mission.margin_m)
 
     @lru_cache(REMEMBERED)
     def precedence(motion: OrderedMotion) -> Precedence:
@@ -78,6 +84,10 @@ def certified_precedences(mission: Mission, environment: Environment) -> Precede
         return Precedence(to_schedule(motion), sight, joined[motion.connection], planned_reach_m(mission))
 
     return precedence
+
+
+def _world_of(mission: Mission, environment: Environment | World) -> World:
+    return environment if isinstance(environment, World) else World(environment, mission.base_station.start)
 
 
 def _find_fault(mission: Mission, way: MemberWay) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from functools import cached_property
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, Literal
 
 import numpy as np
 from numpy.typing import ArrayLike
@@ -60,7 +60,7 @@ class Roadmap:
     @cached_property
     def graph(self) -> PlacementGraph:
         """Where relays can stand, how far it is between them, and which see each other, at any distance."""
-        if self.mission.placements == "cells":
+        if self._placements == "cells":
             return self.deployments.graph
         return self._compiled.point_placements(self._spacing_m)
 
@@ -118,8 +118,19 @@ class Roadmap:
 
     @cached_property
     def _compiled(self) -> CompiledMap:
-        mission = self.mission
-        return CompiledMap(self.links.sight, radius_m=mission.robot_radius_m, containing=mission.base_station.start)
+        mission, world = self.mission, self.world
+        return CompiledMap(
+            self.links.sight,
+            radius_m=mission.robot_radius_m,
+            containing=mission.base_station.start,
+            drivable=world.drivable and world.sight(mission.margin_m, drivable=True),
+            is_passing=world.is_revised,
+        )
+
+    @property
+    def _placements(self) -> Literal["cells", "points"]:
+        """Cells take too long to be made anew for each revision."""
+        return "points" if self.world.is_revised else self.mission.placements
 
     @cached_property
     def _spacing_m(self) -> float | None:
@@ -135,11 +146,11 @@ class Roadmap:
 
         mission = self.mission
         return DeploymentPlanner(
-            self.links.sight,
+            self.world.sight(mission.margin_m, drivable=True),
             mission.base_station.start,
             mission.robot_radius_m,
             mission.decomposition,
-            placements=mission.placements,
+            placements=self._placements,
             search="one-edge" if mission.topology == "auction" else mission.search,
             spacing_m=self._spacing_m,
             base_name=mission.base_station.name,

@@ -90,6 +90,7 @@ def certify(
     sight: Environment | None = None,
     touching: bool = False,
     max_link_m: float = np.inf,
+    wall_slack_m: float = 0.0,
 ) -> Certificate:
     """Check a schedule against the map, the robots' bodies and speeds, and the required links.
 
@@ -108,6 +109,7 @@ def certify(
             be from their ways, sight holds wherever they are (`planning.environment.certain_sight`).
         touching: whether discs may begin too near to walls or to each other if they move apart; see the module.
         max_link_m: a line of sight that is longer than this is no link.
+        wall_slack_m: discs may come so much nearer to walls than their radii, though not to each other.
 
     Raises:
         InvalidSchedule: a link does not have two members, there are fewer than two ends, or radii or speeds do not fit.
@@ -132,7 +134,7 @@ def certify(
     screens = walls if sight is None else receded_walls(sight, depth)
     check_pairs = check_clock if schedule.stages is None else check_progress
     violations = [
-        *_check_walls(schedule, walls, depth, touching=touching),
+        *_check_walls(schedule, walls, depth, wall_slack_m, touching=touching),
         *_check_speeds(schedule, depth),
         *check_pairs(schedule, screens, depth, required, joined, touching=touching, reach=max_link_m + depth),
     ]
@@ -183,7 +185,7 @@ def _leaves_wall(path: TimedPath, contacts: Floats, walls: Floats, depth: float)
     return ends_s if leaves else -np.inf
 
 
-def _check_walls(schedule: Schedule, walls: Floats, depth: float, *, touching: bool) -> list[Violation]:
+def _check_walls(schedule: Schedule, walls: Floats, depth: float, slack_m: float, *, touching: bool) -> list[Violation]:
     found = []
     starts = np.array([path.waypoints[0] for path in schedule.paths])
     for member, path, radius, inside in zip(
@@ -197,7 +199,7 @@ def _check_walls(schedule: Schedule, walls: Floats, depth: float, *, touching: b
         unscheduled = touching and member in schedule.unscheduled
         if unscheduled and path.length_m == 0.0:
             continue  # it stands in everybody's way wherever it is
-        reach = 0.0 if unscheduled else float(radius)
+        reach = 0.0 if unscheduled else max(float(radius) - slack_m, 0.0)
         # At the sharpest corners, walls recede by less than the depth; a centre must keep at least that distance.
         contacts = find_contacts(path.times_s, path.waypoints, walls, max(reach, 0.0625 * depth))
         if not len(contacts):
@@ -208,7 +210,7 @@ def _check_walls(schedule: Schedule, walls: Floats, depth: float, *, touching: b
             x, y = contacts[contacts[:, 0] == start][0, 2:]
             # Before its first time a member stands at its first place, after its last time at its last.
             begin = schedule.start_s if start == path.times_s[0] else start
-            what = f"is closer than {radius:g} m to" if reach > 0.0 else "goes into"
+            what = f"is closer than {reach:g} m to" if reach > 0.0 else "goes into"
             text = f"{member} {what} a wall from {begin:.6g} s on, at ({x:.1f}, {y:.1f})"
             found.append(Violation(begin, end if end < path.times_s[-1] else np.inf, "wall", (member,), text))
     return found

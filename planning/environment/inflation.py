@@ -14,6 +14,7 @@ import math
 
 import numpy as np
 import shapely
+from numpy.typing import NDArray
 
 from planning.arrays import Floats
 from planning.environment.environment import Environment
@@ -85,7 +86,7 @@ def inflate(
     raise refusal
 
 
-def _grow_walls(environment: Environment, radius: float, per_quarter: int) -> list[shapely.Geometry]:
+def _grow_walls(environment: Environment, radius: float, per_quarter: int) -> NDArray[np.object_]:
     """A convex piece for each wall: the strip at its left, and the arcs around its reflex ends.
 
     Neighbours share whole arcs, and strips reach behind their walls, so that rounding leaves no slivers between them.
@@ -96,24 +97,23 @@ def _grow_walls(environment: Environment, radius: float, per_quarter: int) -> li
     normals = np.stack([-along[:, 1], along[:, 0]], axis=1) / np.hypot(along[:, 0], along[:, 1])[:, None]
     after = environment.successors
     before = np.argsort(after)
-    arcs = [
-        _arc(vertex, normals[before[i]], normals[i], radius, per_quarter) if environment.is_reflex[i] else vertex[None]
-        for i, vertex in enumerate(environment.vertices)
-    ]
-    pieces: list[shapely.Geometry] = []
-    for i, (wall, normal) in enumerate(zip(walls, normals, strict=True)):
-        corners = np.concatenate([wall - 0.5 * radius * normal, wall + radius * normal, arcs[i], arcs[after[i]]])
-        pieces.append(shapely.MultiPoint(corners).convex_hull)
-    return pieces
+    arcs = np.repeat(environment.vertices[:, None], 2 * per_quarter, axis=1)
+    for i in np.flatnonzero(environment.is_reflex).tolist():
+        arc = _arc(environment.vertices[i].tolist(), normals[before[i]], normals[i], radius, per_quarter)
+        arcs[i] = arc + arc[-1:] * (2 * per_quarter - len(arc))
+    beside = radius * normals[:, None]
+    corners = np.concatenate([walls - 0.5 * beside, walls + beside, arcs, arcs[after]], axis=1)
+    return np.asarray(shapely.convex_hull(shapely.linestrings(corners)))
 
 
-def _arc(vertex: Floats, start: Floats, end: Floats, radius: float, per_quarter: int) -> Floats:
-    """Corners (k, 2) of the circumscribed arc about a reflex vertex, clockwise between two walls' normals."""
-    turn = math.atan2(start[1] * end[0] - start[0] * end[1], start @ end)
+def _arc(vertex: list[float], start: Floats, end: Floats, radius: float, per_quarter: int) -> list[tuple[float, float]]:
+    """Corners of the circumscribed arc about a reflex vertex, clockwise between two walls' normals."""
+    (x, y), (u0, v0), (u1, v1) = vertex, start.tolist(), end.tolist()
+    turn = math.atan2(v0 * u1 - u0 * v1, u0 * u1 + v0 * v1)
     count = max(1, math.ceil(turn / (0.5 * math.pi) * per_quarter - 1e-9))
     step = turn / count
-    angles = math.atan2(start[1], start[0]) - step * (np.arange(count) + 0.5)
-    return vertex + radius / math.cos(0.5 * step) * np.stack([np.cos(angles), np.sin(angles)], axis=1)
+    reach, angles = radius / math.cos(0.5 * step), (math.atan2(v0, u0) - step * (n + 0.5) for n in range(count))
+    return [(x + reach * math.cos(angle), y + reach * math.sin(angle)) for angle in angles]
 
 
 def _choose_component(

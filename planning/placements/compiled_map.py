@@ -23,6 +23,8 @@ from planning.arrays import Floats, Int32s
 from planning.cells.decomposition import CellKind, Cells, Frame, decompose
 from planning.cells.mutual_visibility import mutual_visibility
 from planning.environment import Environment
+from planning.environment.certain_sight import PIECES_PER_QUARTER
+from planning.environment.inflation import inflate
 from planning.map_cache import Arrays, digest, fetch
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.geodesic_table import GeodesicTable
@@ -60,6 +62,10 @@ class CompiledMap:
     """Point of the free space's component that holds the robots, metres, as in `Environment.inflated`."""
     announce: Callable[[str], None] = _say_nothing
     """Receives messages on cache files that are damaged or cannot be written, which is no error."""
+    drivable: Environment | None = None
+    """The part of the map in which robots can be, if some things stop wheels and no sight."""
+    is_passing: bool = False
+    """Whether the map is soon replaced. Then nothing is cached on disk, and corners are rounded in fewer pieces."""
 
     def __post_init__(self) -> None:
         if not isinstance(self.environment, Environment):
@@ -109,9 +115,12 @@ class CompiledMap:
     @cached_property
     def free(self) -> Environment:
         """The map inflated by the radius: where a robot's centre can be."""
-        drawn = self.environment
+        drawn = self.drivable or self.environment
         if self.radius_m == 0.0:
             return drawn
+        if self.is_passing:
+            containing = None if self.containing is None else np.array(self.containing)
+            return inflate(drawn, self.radius_m, containing, PIECES_PER_QUARTER)
         arrays = self._fetch(
             "free", self._free_key, lambda: _pack_rings(drawn.inflated(self.radius_m, containing=self.containing))
         )
@@ -189,10 +198,12 @@ class CompiledMap:
 
     @cached_property
     def _free_key(self) -> str:
-        return digest(*self.environment.rings, self.radius_m, self.containing)
+        return digest(
+            *self.environment.rings, *(self.drivable.rings if self.drivable else ()), self.radius_m, self.containing
+        )
 
     def _fetch(self, part: str, key: str, compute: Callable[[], Mapping[str, NDArray[Any]]]) -> Arrays:
-        return fetch(part, key, compute, self.announce)
+        return dict(compute()) if self.is_passing else fetch(part, key, compute, self.announce)
 
 
 class _KeptTable(GeodesicTable):

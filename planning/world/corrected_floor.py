@@ -12,6 +12,7 @@ import shapely
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.polygon_validation import InvalidEnvironment
+from planning.mapping.raster import edges_of
 from planning.world.world import World
 
 SEAM_M: Final = 0.02
@@ -56,7 +57,7 @@ class CorrectedFloor:
         if self.plan.unwalled is None and not self.added:
             return np.empty((0, 2, 2))
         walls = [(self.plan.unwalled or self.plan).polygon.boundary, *shapely.linestrings(self.seen_walls), *self.solid]
-        edges = _edges(self.floor)
+        edges = edges_of(self.floor)
         inner = edges[:, :1] + np.array([0.2, 0.5, 0.8])[:, None] * (edges[:, 1:] - edges[:, :1])
         near, _ = shapely.STRtree(walls).query(shapely.points(inner.reshape(-1, 2)), "dwithin", WALL_M)
         is_open = np.bincount(np.unique(near) // 3, minlength=len(edges)) < 2
@@ -93,9 +94,3 @@ def part_at(
             except InvalidEnvironment as error:
                 refusal = error
     raise refusal
-
-
-def _edges(shape: shapely.Geometry) -> Floats:
-    """All straight pieces (e, 2, 2) of the rings of a shape."""
-    corners, ring = shapely.get_coordinates(shapely.get_rings(shapely.get_parts(shape)), return_index=True)
-    return np.stack([corners[:-1], corners[1:]], axis=1)[ring[:-1] == ring[1:]]

@@ -26,35 +26,48 @@ class World:
     anchor: tuple[float, float]
     revision: tuple[int, int] = (0, 0)
     drivable: Environment | None = None
-    _sights: dict[float, Environment] = field(default_factory=dict, init=False, repr=False)
+    _sights: dict[tuple[float, bool], Environment] = field(default_factory=dict, init=False, repr=False)
     _spaces: list[CompiledMap] = field(default_factory=list, init=False, repr=False)
+
+    @property
+    def is_revised(self) -> bool:
+        """Whether it differs from the plan."""
+        return self.revision != (0, 0)
 
     @property
     def possible(self) -> Environment:
         """All that is not known to be wall. Ranges and radio may pass here."""
         return self.free.unwalled or self.free
 
-    def sight(self, margin_m: float) -> Environment:
+    def sight(self, margin_m: float, *, drivable: bool = False) -> Environment:
         """The map in which a line of sight holds wherever its ends are within this margin of their positions.
+
+        With ``drivable``, the same without all that stops only wheels.
 
         Raises:
             NothingLeft: the margin leaves no room at the anchor.
         """
-        if margin_m not in self._sights:
-            self._sights[margin_m] = certain_sight(self.free, margin_m, self.anchor)
-        return self._sights[margin_m]
+        floor = (self.drivable or self.free) if drivable else self.free
+        key = margin_m, floor is self.free
+        if key not in self._sights:
+            self._sights[key] = certain_sight(floor, margin_m, self.anchor)
+        return self._sights[key]
 
     def space(self, radius_m: float, start: tuple[float, float]) -> CompiledMap:
         """Where the centre of a disc of this radius can go from a start (metres, map frame), with its shortest paths.
 
-        All starts in the same part of the floor share one result.
+        All starts in the same part of the floor share one result. Where the floor is revised, or a start is unexplored,
+        that is the part with the anchor.
         """
+        is_elsewhere = self.is_revised or (self.free.unwalled is not None and not self.free.contains([start])[0])
         for known in self._spaces:
-            if known.radius_m == radius_m and known.free.contains([start])[0]:
+            if known.radius_m == radius_m and (
+                known.containing == self.anchor if is_elsewhere else known.free.contains([start])[0]
+            ):
                 return known
-        space = CompiledMap(self.free, radius_m=radius_m, containing=self.anchor)
+        space = CompiledMap(self.free, radius_m=radius_m, containing=self.anchor, is_passing=self.is_revised)
         with suppress(NothingLeft):
-            if space.free.contains([start])[0]:
+            if is_elsewhere or space.free.contains([start])[0]:
                 self._spaces.append(space)
                 return space
         space = CompiledMap(self.free, radius_m=radius_m, containing=start)

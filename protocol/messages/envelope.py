@@ -116,7 +116,7 @@ STANDING_KINDS: Final = frozenset(
 """Kinds that are repeated, so that late joiners hear them soon. A query for them is answered at once."""
 
 LASTING_KINDS: Final = frozenset({"map", "map_corrections"})
-"""Kinds that are not repeated, because they stay true until the next one. The sender answers queries for them as long as it runs."""
+"""Kinds that are not repeated, because each stays true until the next. Their senders answer queries for them."""
 
 STANDS_FOR_S: Final = 2.0
 """A standing message that has not been repeated for so long is void. Each standing kind is repeated at least once a

@@ -1,0 +1,49 @@
+"""What a map lets a scanner expect in each cell."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final
+
+import numpy as np
+
+from planning.arrays import Floats, Int8s
+from planning.mapping.raster import Index, inside, near
+
+FLOOR, EXPLAINED, PLAN_WALL, FRONTIER, THIN = 1, 2, 4, 8, 16
+"""Flags of a cell: it is floor; a hit in it is a known wall or thing; it is in a wall of the plan; it is at the border
+of unexplored space; it is at a thing that far rays miss."""
+
+PLAN_GATE_M: Final = 0.14
+"""A hit so near to a wall of the plan is that wall: four standard deviations of pose and range, and half a cell."""
+
+SEEN_GATE_M: Final = 0.09
+"""The same for what scanners have seen before, which was drawn around such hits."""
+
+
+@dataclass(frozen=True, eq=False)
+class Expectation:
+    """A map as the edges of rings and of walls, each (e, 2, 2) float, metres, map frame."""
+
+    floor: Floats
+    """Rings around all that rays pass."""
+    unwalled: Floats
+    """Rings around all that the plan does not have as a wall."""
+    seen: Floats
+    """The borders of walls and things that scanners have seen."""
+    thin: Floats
+    frontier: Floats
+
+    def flags(self, corner: Index, size: Index) -> Int8s:
+        """The flags of a rectangle of cells."""
+        window = corner, size
+        explained = near(self.unwalled, PLAN_GATE_M, *window) | near(self.seen, SEEN_GATE_M, *window)
+        flags = inside(self.floor, *window).view(np.int8)
+        for flag, marks in (
+            (EXPLAINED, explained),
+            (PLAN_WALL, ~inside(self.unwalled, *window)),
+            (FRONTIER, near(self.frontier, SEEN_GATE_M, *window)),
+            (THIN, near(self.thin, SEEN_GATE_M, *window)),
+        ):
+            flags |= marks.view(np.int8) * np.int8(flag)
+        return flags

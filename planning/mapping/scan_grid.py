@@ -1,0 +1,213 @@
+"""What one robot has scanned around itself, and where that contradicts the map.
+
+Each cell has odds, which hits raise and passing rays lower. Three hits in a row make a cell occupied, so a passer-by
+marks none. Two rays make an unknown cell free, and eight an occupied one. The grid moves with the robot, and forgets
+what it leaves behind: the map remembers that.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+from numpy.typing import NDArray
+
+from planning.arrays import Bools, Floats, Int8s, Ints
+from planning.kernel import kernel
+from planning.mapping.expectation import EXPLAINED, FLOOR, FRONTIER, PLAN_WALL, THIN, Expectation
+from planning.mapping.raster import CELL_M, FREE, OCCUPIED, TILE, Index
+
+REACH_M: Final = 8.0
+"""Longer rays count only so far: a heading that is wrong by a degree moves their ends out of the gate."""
+
+TILES: Final = 13
+"""Along the grid. The robot is at most one tile from the middle one, so all within reach is on the grid."""
+
+HIT, MISS, BEFORE_HIT, LEAST, MOST = 3, -2, -2, -6, 12
+"""Odds: what a scan adds, the least that a hit is added to, and their bounds."""
+
+FREE_UP_TO, OCCUPIED_FROM = -4, 7
+
+CLEAR: Final = 3
+"""A free cell contradicts a wall or a thing only if all within so many cells are free. Else that is merely displaced."""
+
+JOINED: Final = 5.0
+"""Hits of neighbouring rays that are at most so many cells apart lie on one surface."""
+
+THIN_REACH: Final = 40.0
+"""Cells up to which no thin thing fits between two rays."""
+
+WIDEST_RAD: Final = 0.1
+"""Nothing is known between two rays that are farther apart."""
+
+
+class ScanGrid:
+    """See the module.
+
+    Args:
+        expectation: of the map in force.
+    """
+
+    def __init__(self, expectation: Expectation) -> None:
+        self._expectation = expectation
+        self._first: Index | None = None
+        """The tile at index (0, 0); None before the first scan."""
+        self._odds = np.zeros((TILES * TILE, TILES * TILE), dtype=np.int8)
+        self._flags = np.zeros_like(self._odds)
+        self._stamps, self._stamp = np.zeros(self._odds.shape, dtype=np.int32), 0
+        """The number of the scan that has changed each cell last, and that of the last scan."""
+        self._longest_m = 0.0
+
+    def use_map(self, expectation: Expectation) -> None:
+        """Compare with another map. Where that has changed, a teammate knows better than this robot's memory."""
+        self._expectation = expectation
+        if self._first is not None:
+            before, self._flags = self._flags, expectation.flags(self._corner, self._odds.shape)
+            _forget_overruled(self._odds, before, self._flags, self._stamps, self._stamp)
+
+    def add(self, origin: tuple[float, float], angles_rad: Floats, ranges_m: Floats, marks: Bools) -> None:
+        """Take in a scan of n rays.
+
+        Args:
+            origin: of the rays; metres, map frame.
+            angles_rad: (n,) in the order of the sweep.
+            ranges_m: (n,) infinite where a ray hit nothing. Such a ray counts up to the longest range ever measured,
+                and passes no wall of the plan, which may be of glass.
+            marks: (n,) False where a ray ends on somebody who will move on.
+        """
+        self.centre(origin)
+        self._longest_m = max(self._longest_m, float(ranges_m.max(initial=0.0, where=np.isfinite(ranges_m))))
+        self._stamp += 1
+        x, y = (np.array(origin) / CELL_M - self._corner).tolist()
+        reach = min(self._longest_m, REACH_M) / CELL_M
+        _add_hits(self._odds, self._stamps, self._stamp, x, y, angles_rad, ranges_m / CELL_M, marks, reach)
+        _add_misses(self._odds, self._stamps, self._stamp, self._flags, x, y, angles_rad, ranges_m / CELL_M, reach)
+
+    def centre(self, origin: tuple[float, float]) -> None:
+        """Move the grid, if need be, so that it holds all within reach of a position (metres)."""
+        wanted = [math.floor(value / (TILE * CELL_M)) - TILES // 2 for value in origin]
+        if self._first is not None and max(abs(wanted[0] - self._first[0]), abs(wanted[1] - self._first[1])) <= 1:
+            return
+        shifts = (TILES, TILES) if self._first is None else (wanted[0] - self._first[0], wanted[1] - self._first[1])
+        self._odds, self._first = _shifted(self._odds, shifts), (wanted[0], wanted[1])
+        self._flags = self._expectation.flags(self._corner, self._odds.shape)
+        self._stamps[:] = 0
+
+    def classify(self, hits: Floats) -> tuple[Bools, Bools]:
+        """Of hits (m, 2), metres, before their scan is added: which the map explains, and which are where rays passed."""
+        i, j = np.clip(np.floor(hits / CELL_M) - self._corner, 0, TILES * TILE - 1).astype(np.int64).T
+        explained = self._flags[i, j] & (FLOOR | EXPLAINED) != FLOOR
+        return explained, ~explained & (self._odds[i, j] < OCCUPIED_FROM)
+
+    def contradictions(self) -> dict[Index, tuple[int, int]]:
+        """Tile → how many of its cells are occupied, and how many free, against the map; only tiles that have any."""
+        if self._first is None:
+            return {}
+        counts = _count_contradictions(self._odds, self._flags)
+        return {
+            (self._first[0] + i, self._first[1] + j): (int(counts[i, j, 0]), int(counts[i, j, 1]))
+            for i, j in np.argwhere(counts.any(axis=2)).tolist()
+        }
+
+    def tile(self, index: Index) -> Int8s:
+        """What is known of the cells of a tile on the grid."""
+        i, j = TILE * index[0] - self._corner[0], TILE * index[1] - self._corner[1]
+        odds = self._odds[i : i + TILE, j : j + TILE]
+        return np.asarray(FREE * (odds <= FREE_UP_TO) + OCCUPIED * (odds >= OCCUPIED_FROM), dtype=np.int8)
+
+    @property
+    def _corner(self) -> Index:
+        assert self._first is not None
+        return TILE * self._first[0], TILE * self._first[1]
+
+
+def _shifted(cells: Int8s, tiles: Index) -> Int8s:
+    """The cells in a grid that lies so many tiles farther; new ones are 0."""
+    moved = np.zeros_like(cells)
+    if max(map(abs, tiles)) < TILES:
+        to, of = (
+            tuple(slice(max(sign * TILE * by, 0), len(cells) + min(sign * TILE * by, 0)) for by in tiles)
+            for sign in (-1, 1)
+        )
+        moved[to] = cells[of]
+    return moved
+
+
+@kernel
+def _add_hits(
+    odds: Int8s, stamps: NDArray[np.int32], stamp: int, x: float, y: float, angles: Floats, ranges: Floats, marks: Bools,
+    reach: float,
+) -> None:  # fmt: skip
+    """Lengths are in cells. Far rays are several cells apart, so the surface between their ends counts as hit."""
+    size, has_before, u0, v0 = len(odds), False, 0.0, 0.0
+    for ray in range(len(ranges)):
+        if not (marks[ray] and ranges[ray] <= reach):
+            has_before = False
+            continue
+        u, v = x + ranges[ray] * math.cos(angles[ray]), y + ranges[ray] * math.sin(angles[ray])
+        apart = math.hypot(u - u0, v - v0)
+        steps = math.ceil(apart) if has_before and 1.0 < apart <= JOINED else 1
+        for step in range(steps):
+            i, j = int(u + (u0 - u) * step / steps), int(v + (v0 - v) * step / steps)
+            if 0 <= i < size and 0 <= j < size and stamps[i, j] != stamp:
+                stamps[i, j], odds[i, j] = stamp, min(max(odds[i, j], BEFORE_HIT) + HIT, MOST)
+        has_before, u0, v0 = True, u, v
+
+
+@kernel
+def _add_misses(
+    odds: Int8s, stamps: NDArray[np.int32], stamp: int, flags: Int8s, x: float, y: float, angles: Floats, ranges: Floats,
+    reach: float,
+) -> None:  # fmt: skip
+    """Lower the wedge between each ray and the next, up to a cell before the nearer of their ends."""
+    size, rays = len(odds), len(ranges)
+    for ray in range(rays):
+        after = (ray + 1) % rays
+        wedge = (angles[after] - angles[ray] + math.pi) % (2.0 * math.pi) - math.pi
+        if abs(wedge) > WIDEST_RAD:
+            wedge, after = 0.0, ray
+        nearest = min(ranges[ray], ranges[after])
+        depth, is_blank = min(nearest - 1.0, reach), nearest == np.inf
+        lines = max(math.ceil(1.42 * depth * abs(wedge)), 1)
+        for line in range(lines):
+            angle = angles[ray] + wedge * line / lines
+            dx, dy = math.cos(angle), math.sin(angle)
+            stride = 1.0 / max(abs(dx), abs(dy))
+            along = 0.0 if line == 0 or is_blank else 0.7 / abs(wedge)  # nearer cells are on the first line
+            while along < depth:
+                i, j = int(x + along * dx), int(y + along * dy)
+                if not (0 <= i < size and 0 <= j < size) or (is_blank and flags[i, j] & PLAN_WALL):
+                    break
+                if stamps[i, j] != stamp and (along < THIN_REACH or not flags[i, j] & THIN):
+                    stamps[i, j], odds[i, j] = stamp, max(odds[i, j] + MISS, LEAST)
+                along += stride
+
+
+@kernel
+def _forget_overruled(odds: Int8s, before: Int8s, flags: Int8s, stamps: NDArray[np.int32], stamp: int) -> None:
+    for i in range(odds.shape[0]):
+        for j in range(odds.shape[1]):
+            if before[i, j] != flags[i, j] and (stamps[i, j] < stamp - 1 or flags[i, j] & THIN):
+                is_open = flags[i, j] & (FLOOR | EXPLAINED) == FLOOR
+                if (odds[i, j] > 0 and is_open) or (odds[i, j] < 0 and not flags[i, j] & FLOOR):
+                    odds[i, j] = 0
+
+
+@kernel
+def _count_contradictions(odds: Int8s, flags: Int8s) -> Ints:
+    size = len(odds)
+    counts = np.zeros((size // TILE, size // TILE, 2), dtype=np.int64)
+    for i in range(CLEAR, size - CLEAR):
+        for j in range(CLEAR, size - CLEAR):
+            if odds[i, j] >= OCCUPIED_FROM:
+                if flags[i, j] & (FLOOR | FRONTIER) and not flags[i, j] & EXPLAINED:
+                    counts[i // TILE, j // TILE, 0] += 1
+            elif odds[i, j] <= FREE_UP_TO and not flags[i, j] & FLOOR:
+                highest = LEAST
+                for a in range(i - CLEAR, i + CLEAR + 1):
+                    for b in range(j - CLEAR, j + CLEAR + 1):
+                        highest = max(highest, odds[a, b])
+                if highest <= FREE_UP_TO:
+                    counts[i // TILE, j // TILE, 1] += 1
+    return counts

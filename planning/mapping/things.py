@@ -1,0 +1,148 @@
+"""Covers the occupied cells on a floor with a few convex things.
+
+A scanner sees one or two faces of a box, so a thing is guessed to be as deep as its faces suggest, unless rays have
+passed there. A thing keeps its shape until cells contradict it, because each change costs the team new tables.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from typing import Final
+
+import numpy as np
+import shapely
+from scipy import ndimage
+from scipy.sparse import coo_array
+from scipy.sparse.csgraph import connected_components
+from scipy.spatial import KDTree
+
+from planning.arrays import Floats
+from planning.mapping.expectation import PLAN_GATE_M, SEEN_GATE_M
+from planning.mapping.raster import (
+    CELL_M,
+    FREE,
+    OCCUPIED,
+    TILE,
+    Index,
+    Tiles,
+    assemble,
+    centres_of,
+    edges_of,
+    inside,
+    near,
+    square_of,
+    window_around,
+)
+
+LINKED_M: Final = 0.3
+"""Cells that are at most so far apart belong to one thing. Nothing passes between them."""
+
+SNAPS_M: Final = 0.27
+"""A thing that comes so near to a wall reaches to it. The gate around walls hides the ends of a shut door."""
+
+GROWN_M: Final = 0.03
+"""A thing reaches so far beyond the centres of its cells."""
+
+DEEPEST_M: Final = 1.6
+"""Cells that enclose more than this in every direction are a bent row of things."""
+
+THIN_M: Final = 0.26
+"""A thing that is no wider in any direction stops no sight."""
+
+LEAST_CELLS: Final = 2
+"""Fewer cells change nothing."""
+
+
+def revise_things(
+    things: Sequence[shapely.Geometry], ground: shapely.Geometry, tiles: Tiles, changed: Collection[Index]
+) -> tuple[list[int], list[shapely.Polygon]]:
+    """The things after some tiles have changed. All shapes are metres in the map frame.
+
+    Args:
+        things: as they are.
+        ground: the floor on which they stand.
+        tiles: all that is known.
+        changed: the tiles that are new.
+
+    Returns:
+        The indices of the things that are gone, and the new things.
+    """
+    walls, squares = edges_of(ground), [square_of(index, TILE) for index in changed]
+    tree = shapely.STRtree(things)
+    touched = np.unique(tree.query(squares, "dwithin", LINKED_M)[1]).tolist()
+    cells = np.unique(
+        np.concatenate([_cells_on(walls, tiles, one) for one in (*squares, *tree.geometries[touched])]), axis=0
+    )
+    points = shapely.points(cells)
+    on_cell, on_thing = tree.query(points, "dwithin", SEEN_GATE_M - 0.01)
+    loose = np.setdiff1d(np.arange(len(cells)), on_cell)
+    beside = np.bincount(tree.query(points[loose], "dwithin", LINKED_M)[1], minlength=len(things))
+    held = np.bincount(on_thing, minlength=len(things))
+    gone = [row for row in touched if not held[row] or beside[row] >= LEAST_CELLS or _is_passed(things[row], tiles)]
+    left = np.delete(cells, on_cell[~np.isin(on_thing, gone)], axis=0)
+    new = [thing for group in _groups(left) for thing in _cover(group, ground.boundary, tiles)]
+    return gone, new
+
+
+def is_thin(thing: shapely.Geometry) -> bool:
+    """Whether a thing is as thin as the leg of a table."""
+    return bool(2.0 * shapely.minimum_bounding_radius(thing) <= np.sqrt(2.0) * THIN_M)
+
+
+def _cells_on(walls: Floats, tiles: Tiles, shape: shapely.Geometry) -> Floats:
+    """The centres (n, 2) of the occupied cells around a shape that lie on the floor, and are no walls."""
+    window = window_around(shape, LINKED_M)
+    occupied = assemble(tiles, *window) == OCCUPIED
+    if occupied.any():
+        occupied &= inside(walls, *window) & ~near(walls, PLAN_GATE_M, *window)
+    return centres_of(occupied, window[0])
+
+
+def _is_passed(thing: shapely.Geometry, tiles: Tiles) -> bool:
+    """Whether rays have passed through more than the rim of a thing."""
+    window = window_around(thing, 4.0 * CELL_M)
+    clear = ndimage.minimum_filter(assemble(tiles, *window) == FREE, 5)
+    return int((clear & inside(edges_of(thing), *window)).sum()) >= LEAST_CELLS
+
+
+def _groups(cells: Floats) -> Iterator[Floats]:
+    if len(cells):
+        pairs = KDTree(cells).query_pairs(LINKED_M, output_type="ndarray")
+        links = coo_array((np.ones(len(pairs)), (pairs[:, 0], pairs[:, 1])), shape=(len(cells), len(cells)))
+        count, labels = connected_components(links, directed=False)
+        yield from (
+            cells[labels == label] for label in range(count) if np.count_nonzero(labels == label) >= LEAST_CELLS
+        )
+
+
+def _cover(cells: Floats, walls: shapely.Geometry, tiles: Tiles) -> list[shapely.Polygon]:
+    """A rectangle around some cells, or their hull, or the same for each half of them."""
+    corners = shapely.points(shapely.get_coordinates(shapely.convex_hull(shapely.multipoints(cells))))
+    lines = shapely.shortest_line(corners[shapely.dwithin(corners, walls, SNAPS_M)], walls)
+    points = np.concatenate([cells, shapely.get_coordinates(lines)])
+    hull = shapely.convex_hull(shapely.multipoints(points))
+    grown = shapely.buffer(
+        shapely.simplify(hull, CELL_M), 2.0 * GROWN_M, cap_style="square", join_style="mitre", mitre_limit=1.5
+    )
+    length_m = np.ptp(cells, axis=0).max()
+    if shapely.minimum_clearance(shapely.oriented_envelope(grown)) <= DEEPEST_M:
+        for thing in (_rectangle(points, hull), grown):
+            if length_m <= 2.0 * LINKED_M or not _is_passed(thing, tiles):
+                return [thing]
+    along = cells[:, np.ptp(cells, axis=0).argmax()]
+    middle = 0.5 * (along.min() + along.max())
+    halves = cells[along < middle + CELL_M], cells[along > middle - CELL_M]
+    return [thing for half in halves for group in _groups(half) for thing in _cover(group, walls, tiles)]
+
+
+def _rectangle(points: Floats, hull: shapely.Geometry) -> shapely.Polygon:
+    """The rectangle around points (n, 2) whose sides they are nearest to. That of least area may cut across two faces."""
+    sides = np.diff(shapely.get_coordinates(hull), axis=0)
+    angles = np.append(np.arctan2(sides[:, 1], sides[:, 0]), 0.0)
+    axes = np.array([[np.cos(angles), np.sin(angles)], [-np.sin(angles), np.cos(angles)]]).transpose(2, 0, 1)
+    turned = np.einsum("aij,nj->ani", axes, points)
+    low, high = turned.min(axis=1), turned.max(axis=1)
+    off_m = np.minimum(turned - low[:, None], high[:, None] - turned).min(axis=2).mean(axis=1)
+    best = int((off_m + 0.1 * (high - low).min(axis=1)).argmin())
+    (x0, y0), (x1, y1) = low[best] - GROWN_M, high[best] + GROWN_M
+    return shapely.Polygon(np.array([(x0, y0), (x1, y0), (x1, y1), (x0, y1)]) @ axes[best])
