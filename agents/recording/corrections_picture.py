@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Sequence
-from typing import Final
+from typing import Final, TypeAlias
 
 import numpy as np
 from PIL import Image, ImageDraw
@@ -17,13 +17,14 @@ from agents.recording.map_picture import FREE, MapPicture
 from agents.recording.recorder_style import AREA_COLOURS, FRONTIER, GAINED, faded
 from planning.arrays import Floats
 from planning.environment import Environment
-from protocol.messages import MapArea
+from protocol.messages import MapArea, Point
 
-FINEST_M: Final = 0.04
-LONG_SIDE_PIXELS: Final = 1200
-"""A pixel is no smaller than the first, and the picture no larger than the second."""
+SIDE_PIXELS: Final = 1024
+"""Of every picture. The viewer plays them as a video, which must not change its size or bit depth."""
 
-_FRONTIER_PIXELS: Final = 5
+_Ring: TypeAlias = Floats | Sequence[Point]
+
+_FRONTIER_PIXELS: Final = 9
 _FILLS: Final = {"doubted": 0x30, "opened": 0x40, "blocked": 0x40, "thin": 0x40, "obstacle": 0xFF, "closed": 0xC0}
 """Kind of area → opacity. Later kinds cover earlier ones."""
 
@@ -31,13 +32,13 @@ _FILLS: Final = {"doubted": 0x30, "opened": 0x40, "blocked": 0x40, "thin": 0x40,
 def draw_corrections(plan: Environment, areas: Sequence[MapArea]) -> MapPicture:
     """Fill the areas, of which there is at least one, and mark where added floor borders on unexplored space."""
     corners = np.concatenate([area.outline for area in areas])
-    scale = max(FINEST_M, float(np.ptp(corners, axis=0).max()) / LONG_SIDE_PIXELS)
-    origin = (np.floor(corners.min(axis=0) / scale) - _FRONTIER_PIXELS) * scale
-    width, height = (np.ceil((corners.max(axis=0) - origin) / scale).astype(int) + _FRONTIER_PIXELS).tolist()
-    image = Image.new("P", (width, height))
+    low, high = corners.min(axis=0), corners.max(axis=0)
+    scale = max(1.0, float((high - low).max())) / (SIDE_PIXELS - 2 * _FRONTIER_PIXELS)
+    origin = (low + high - scale * SIDE_PIXELS) / 2
+    image = Image.new("P", (SIDE_PIXELS, SIDE_PIXELS))
     palette = [0]
 
-    def pixels(points: Floats | Sequence[Sequence[float]]) -> list[float]:
+    def pixels(points: _Ring) -> list[float]:
         return list(((np.asarray(points) - origin) / scale).ravel().tolist())
 
     def ink(colour: int) -> int:
@@ -45,9 +46,7 @@ def draw_corrections(plan: Environment, areas: Sequence[MapArea]) -> MapPicture:
             palette.append(colour)
         return palette.index(colour)
 
-    def fill(
-        outline: Floats | Sequence[Sequence[float]], holes: Sequence[Floats | Sequence[Sequence[float]]], colour: int
-    ) -> None:
+    def fill(outline: _Ring, holes: Sequence[_Ring], colour: int) -> None:
         if not holes:
             brush.polygon(pixels(outline), fill=ink(colour))
             return
@@ -75,5 +74,5 @@ def draw_corrections(plan: Environment, areas: Sequence[MapArea]) -> MapPicture:
 
     image.putpalette(b"".join(colour.to_bytes(4) for colour in palette), "RGBA")
     buffer = io.BytesIO()
-    image.save(buffer, format="PNG", compress_level=3)
+    image.save(buffer, format="PNG", compress_level=3, bits=8)
     return MapPicture(buffer.getvalue(), (float(origin[0]), float(origin[1])), scale)

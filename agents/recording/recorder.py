@@ -205,7 +205,7 @@ class RerunRecorder:
         self._has_referee = needs_referee(mission, true_floor)
         if draws and true_floor is not None:
             rings = [np.concatenate((ring, ring[:1])) for ring in (true_floor.outer, *true_floor.holes)]
-            colour = TRUE_WALL if self._plan is None or has_plan(self._plan) else faded(TRUE_WALL, 0x30)
+            colour = TRUE_WALL if self._plan is None or has_plan(self._plan) else faded(TRUE_WALL, 0x10)
             self._static("world/map/true_walls", rr.LineStrips2D(rings, colors=colour, radii=-1.0, draw_order=-6.0))
 
     def record(self, time_s: float, peer: str, record: AnyRecord) -> None:

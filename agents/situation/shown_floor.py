@@ -41,7 +41,8 @@ class ShownFloor:
     def unexplored(self) -> shapely.Geometry:
         """What is known neither as floor nor as wall. It may reach hundreds of metres beyond the floor."""
         frontier = shapely.linestrings(self.corrected.frontier)
-        in_walls = frontier[~shapely.intersects(self._possible, frontier)]
+        is_opened = shapely.dwithin(self.of_kinds("opened"), shapely.centroid(frontier), SEAM_M)  # cut out of a wall
+        in_walls = frontier[~shapely.intersects(self._possible, shapely.centroid(frontier)) & ~is_opened]
         space: shapely.Geometry = self._possible
         if len(in_walls):
             beyond = _widened(shapely.multilinestrings(in_walls), BEYOND_M)

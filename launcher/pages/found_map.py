@@ -89,7 +89,8 @@ class FoundMap:
         )
         floor = f'<path class="floor" d="{sheet.outline(self._shown.corrected.ground)}"/>'
         walls = f'<path class="wall" d="{sheet.outline(self._shown.walls)}"/>'
-        return f'<g class="found" fill-rule="evenodd">{unexplored}{floor}{walls}{"".join(marks)}</g>'
+        kind = "found" if has_plan(self._shown.plan) else "found planless"
+        return f'<g class="{kind}" fill-rule="evenodd">{unexplored}{floor}{walls}{"".join(marks)}</g>'
 
     def key(self) -> str:
         """A sample and a name for each kind of mark that the map has."""
@@ -116,11 +117,13 @@ class FoundMap:
             found = [f"{added_m2:.1f} m² of floor that the plan lacks"] if added_m2 >= 0.05 else []
         for kind, noun, rest in (
             ("obstacle", "obstacle", ""),
-            ("low", "thing", " in the way of wheels alone"),
+            ("low", "thing", " that only wheels cannot pass"),
             ("closed", "area", " closed by an operator"),
             ("opened", "area", " opened by an operator"),
             ("doubted", "area", " with doubted walls"),
         ):
             if count := shapely.get_num_geometries(marks[kind]):
                 found.append(counted(int(count), noun) + rest)
-        return f"{text} The last one has {', '.join(found)}." if found else text
+        if len(found) > 1:
+            found[-2:] = [" and ".join(found[-2:])]
+        return f"{text} The last revision has {', '.join(found)}." if found else text

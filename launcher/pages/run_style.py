@@ -50,6 +50,7 @@ circle.time { fill: var(--agent); stroke: var(--sheet) }
 .peers input { accent-color: var(--soft); margin: 0 6px 0 0 }
 .found { --found: #96642a; --gained: #1596ad; --ordered: #6547c2; stroke-linejoin: round }
 @media (prefers-color-scheme: dark) { .found { --found: #d2a263; --gained: #4cc3d9; --ordered: #b09cf7 } }
+svg:has(.planless), .map svg:has(.planless) { background: var(--ground) }
 .found .wall { stroke-width: 1.5 }
 .unexplored { fill: var(--ground) }
 .unexplored.hatch { stroke: var(--wall); opacity: .35 }

@@ -66,6 +66,7 @@ export function showHelp(dialog, keys, colours) {
   });
   dialog.replaceChildren(heading("Symbols", "keys-title"), list(signs), heading("Keys"), list(pressed), close);
   dialog.showModal();
+  dialog.scrollTop = 0; // the focus on its last button has scrolled it
   for (const [canvas, draw] of drawings) draw(prepared(canvas), colours);
 }
 

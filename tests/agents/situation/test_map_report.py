@@ -34,6 +34,11 @@ def test_unexplored_space_is_what_the_unwalled_map_has_besides() -> None:
     assert shapely.Polygon(unexplored).equals(shapely.box(7, 0, 10, 6))
 
 
+def test_known_floor_is_a_hole_in_the_unexplored_space_around_it() -> None:
+    said = describe_map(Environment([(2, 2), (4, 2), (4, 4), (2, 4)], unwalled=Environment(ROOM)))
+    assert shapely.Polygon(said.unexplored[0], said.unexplored_holes).area == pytest.approx(56.0)
+
+
 def test_a_wall_with_very_many_corners_becomes_short_enough(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(map_report, "MOST_CORNERS", 60)
     angles = np.linspace(0.0, 2.0 * np.pi, 2000, endpoint=False)

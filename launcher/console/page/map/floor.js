@@ -103,7 +103,7 @@ export class Floor {
     fill(this.#added, colours.floor);
     stroke(this.#added, colours.floor, seam_m);
     context.lineCap = "butt";
-    paint(context, { ...GAINED, edge: this.grows ? undefined : [] }, this.#gained, pixel, colours);
+    paint(context, GAINED, this.#gained, pixel, colours);
     for (const [look, path] of this.#marks) paint(context, look, path, pixel, colours);
   }
 
