@@ -58,12 +58,25 @@ def ahead(place: Point, velocity: Point, for_s: float, apart_m: float) -> shapel
     return polygon
 
 
+def ground_near(floor: Environment, shape: shapely.Geometry, reach_m: float, position: Point) -> shapely.Geometry:
+    """The ground within reach of a shape that is not behind walls for somebody at a position. Metres, map frame.
+
+    If the floor has no ground there at all, it is wrong, and its walls do not count.
+    """
+    around = shapely.buffer(shape, OUTWARDS * reach_m, quad_segs=_QUARTER)
+    if floor.surrounds(around) or (free := floor.free_part(around)).is_empty:
+        return around
+    parts = shapely.get_parts(free)
+    here: shapely.Geometry = parts[np.argmin(shapely.distance(parts, shapely.points(position)))]
+    return here
+
+
 class AgentReach:
     """Answers for one robot. :meth:`may_reach` comes first: the other tests use the region that it has looked up.
 
     Args:
         mission: radii, and the agent's speed.
-        environment: the map as drawn.
+        environment: has the walls that the agent cannot pass.
         agent: what the robot knows of the agent's place.
     """
 
@@ -71,6 +84,10 @@ class AgentReach:
         self._environment, self._agent = environment, agent
         self._apart_m, self._agent_speed_m_s = mission.clear_radius_m + mission.agent_radius_m, mission.agent_speed_m_s
         self._known: tuple[PossiblePlaces, float] | None = None
+
+    def use_walls(self, environment: Environment) -> None:
+        """Take other walls for those that the agent cannot pass."""
+        self._environment = environment
 
     @property
     def was_found(self) -> bool:
@@ -127,12 +144,7 @@ class AgentReach:
 
     def ground(self, shape: shapely.Geometry, reach_m: float, position: Point) -> shapely.Geometry:
         """The ground within reach of a shape that is not behind walls for somebody at a position."""
-        around = shapely.buffer(shape, OUTWARDS * reach_m, quad_segs=_QUARTER)
-        if self._environment.surrounds(around):
-            return around
-        parts = shapely.get_parts(self._environment.free_part(around))
-        here: shapely.Geometry = parts[np.argmin(shapely.distance(parts, shapely.points(position)))]
-        return here
+        return ground_near(self._environment, shape, reach_m, position)
 
     def _walks_m(self, until_s: float) -> float:
         """How far the agent can have walked by some time from where it was known to be."""

@@ -31,7 +31,7 @@ from typing import Final
 import numpy as np
 import shapely
 
-from agents.driving.agent_reach import OUTWARDS, AgentReach, ahead
+from agents.driving.agent_reach import OUTWARDS, AgentReach, ahead, ground_near
 from agents.driving.agent_source import AgentRadio, AgentSource
 from agents.driving.braking import Braking
 from agents.driving.path_follower import STANDING, Leg, slowed
@@ -88,13 +88,24 @@ class RightOfWay:
         self._looks_every_s = 1.0 / mission.ranging.rate_hz
         self._creep_m_s = CREEP_M / self._looks_every_s
         self._braking, self._stands_at_once = Braking(mission), not mission.braking_s
-        self._reach = AgentReach(mission, environment, agent)
+        walls = (environment.unwalled or environment) if mission.scanner else environment
+        self._reach = AgentReach(mission, walls, agent)
         self._standoff = Standoff(mission, environment, self._reach)
         self.waits = False
         """Whether it has just kept the robot from moving."""
         self._gone_s = SENT_BACK_S if mission.heeds or mission.agent_device else GONE_S
         self._saw_s = -math.inf
         """When this robot last saw the agent."""
+
+    def use_map(self, environment: Environment) -> None:
+        """Go on with a corrected map, whose ``unwalled`` is the plan with unexplored space open.
+
+        The corrected floor decides what the robot overlooks, and where it bars the agent. Only the plan's walls decide
+        from where the agent can come: furniture and doors never shrink where the agent may be.
+        """
+        self._environment = environment
+        self._reach.use_walls(environment.unwalled or environment)
+        self._standoff.use_map(environment)
 
     def grant(self, leg: Leg, position: Point, longest_s: float, now_s: float) -> Leg:
         """The leg, or as much of it as leads nowhere where the agent may be; standing if nothing does.
@@ -234,7 +245,7 @@ class RightOfWay:
         brakes_s, brakes_m = self._braking.stands_after(speed_m_s, now_s)
         walks_m = self._agent_speed_m_s * (walks_s or self._looks_every_s + for_s + brakes_s)
         front = ahead(position, leg.velocity, for_s + brakes_m / speed_m_s, self._apart_m)
-        ground = self._reach.ground(front, walks_m + self._agent_radius_m, position)
+        ground = ground_near(self._environment, front, walks_m + self._agent_radius_m, position)
         corners = shapely.get_coordinates(shapely.buffer(ground, -self._agent_radius_m))
         return bool(np.all(self._environment.line_of_sight(np.array(position), corners)))
 

@@ -47,6 +47,10 @@ class Standoff:
         self._stood: tuple[Point, bool] = ((math.nan, math.nan), False)
         """Where the robot stood when that was last asked, and whether the agent cannot pass it there."""
 
+    def use_map(self, environment: Environment) -> None:
+        """Judge by a corrected map where the robot bars the agent."""
+        self._environment, self._stood = environment, ((math.nan, math.nan), False)
+
     def is_stuck(self, position: Point, now_s: float, *, waits: bool, stands: bool, patient: bool) -> bool:
         """Whether robot and agent have been in each other's way for so long that others must plan.
 

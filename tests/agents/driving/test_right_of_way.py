@@ -330,3 +330,26 @@ def test_wheels_pass_a_door_post_so_slowly_that_they_stand_within_the_same_dista
     lost = Known(shapely.box(-9.0, -9.0, 9.0, 9.0), out_of_sight=True)
     speed_m_s = RightOfWay(mission, room, lost, lost).grant(Leg((1.5, 0.0), 2.0), HERE, 0.5, 9.0).velocity[0]
     assert speed_m_s / mission.ranging.rate_hz + limits.braking_m(speed_m_s) == pytest.approx(CREEP_M)
+
+
+def test_a_corrected_map_hides_the_agent_but_does_not_hold_them_back() -> None:
+    screen = [(0.2, -3.0), (0.22, -3.0), (0.22, 3.0), (0.2, 3.0)]
+    corrected, leg = Environment(HALL.outer, [screen], unwalled=HALL), Leg((0.0, 1.4), 2.0)
+    behind_screen = make(Known(shapely.Point(0.42, 0.05)))
+    behind_screen.use_map(corrected)
+    assert behind_screen.grant(leg, HERE, 0.5, 0.0) == STANDING
+    unseen = make(Known(HALL.polygon, out_of_sight=True))
+    assert unseen.grant(leg, (0.0, 2.9), 0.5, 0.0).velocity[1] == pytest.approx(1.4)
+    unseen.use_map(corrected)
+    assert unseen.grant(leg, (0.0, 2.9), 0.5, 0.0).velocity[1] == pytest.approx(0.8)
+
+
+def test_a_corrected_map_decides_where_a_robot_bars_the_agent() -> None:
+    rule, here, asks = make(Known(shapely.Point(0.5, 0.3))), (0.0, 0.25), []
+    for step in range(60):
+        rule._agent.time_s = now_s = 0.1 * step  # type: ignore[attr-defined]
+        if step == 30:
+            rule.use_map(Environment([(-5.0, 0.0), (5.0, 0.0), (5.0, 0.8), (-5.0, 0.8)], unwalled=HALL))
+        if rule.is_stuck(here, now_s, stands=True):
+            asks.append(now_s)
+    assert asks and asks[0] > 3.0
