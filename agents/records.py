@@ -247,6 +247,14 @@ class Heeded(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     """None: the person rests anyway."""
 
 
+class Hindered(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="hindered"):
+    """The simulated person begins to wait for a robot that bars the way, or no longer waits."""
+
+    waits: bool
+    position: Point
+    """Of the person; metres, map frame."""
+
+
 class Carried(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="carried"):
     """A user's message that is no voice has reached the recording peer over the chain."""
 
@@ -302,6 +310,7 @@ AnyRecord: TypeAlias = (
     | Told
     | Advised
     | Heeded
+    | Hindered
     | Carried
 )
 

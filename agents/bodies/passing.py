@@ -2,7 +2,8 @@
 
 It knows of a robot only what a person would: the place of one that is near and in sight. That comes from the robot's
 ``state`` messages. It takes no step that ends in a robot. Where there is no way round, it stands and waits, and after a
-while it steps aside and tries again.
+while it steps aside and tries again. Its manners may have it keep a distance from robots, and wait without stepping
+aside.
 """
 
 from __future__ import annotations
@@ -43,26 +44,30 @@ ASIDE_M: Final = (1.5, 0.75)
 """How far it steps aside, if there is room."""
 
 _PITCH_M: Final = 0.25
-_DIRECTIONS: Final = 16
+_ANGLES: Final = np.arange(16) * 2.0 * np.pi / 16
+_DIRECTIONS: Final = np.column_stack([np.cos(_ANGLES), np.sin(_ANGLES)])
 
 
 class Passing:
-    """See the module.
+    """Steers the agent past robots.
 
     Args:
-        mission: radii.
+        mission: radii and manners.
         environment: the map as drawn; walls hide robots.
         free: where the centre of the agent can be.
     """
 
     def __init__(self, mission: Mission, environment: Environment, free: Environment) -> None:
         self._environment, self._free = environment, free
-        self._apart_m = mission.robot_radius_m + mission.agent_radius_m
+        self._touch_m = mission.robot_radius_m + mission.agent_radius_m
+        self._manners, self._base = mission.manners, mission.base_station.start
         self._robots: dict[str, tuple[State, float]] = {}
         """The last report of each robot, and when it came."""
         self._look_s = -math.inf
         """When it may look for a way round again."""
         self._waits_since_s = math.inf
+        self.waits_for_robot = False
+        """Whether a robot barred the last step that it wanted to take. The base station does not count."""
 
     def team(self) -> list[Point]:
         """Where base station and robots were when they were heard last, seen or not."""
@@ -80,7 +85,9 @@ class Passing:
             self._look_s = now_s + AGAIN_S
             follower.take(self._way_round(follower.remaining(position), others))
             leg = follower.steer(position)
-        if not any(_nears(position, leg, other, self._apart_m) for other in others):
+        barring = [other for other in others if _nears(position, leg, other, self._apart_m(other))]
+        self.waits_for_robot = any(other != self._base for other in barring)
+        if not barring:
             self._waits_since_s = math.inf
             return leg
         self._waits_since_s = min(self._waits_since_s, now_s)
@@ -88,22 +95,25 @@ class Passing:
 
     def step_aside(self, position: Point, now_s: float) -> Point | None:
         """Where to go if it has waited too long: away from the robots; None if it goes on as it does."""
-        if now_s < self._waits_since_s + PATIENCE_S:
+        if now_s < self._waits_since_s + PATIENCE_S or (self.waits_for_robot and not self._manners.steps_aside):
             return None
         self._waits_since_s = math.inf
-        angles = np.arange(_DIRECTIONS) * 2.0 * np.pi / _DIRECTIONS
         seen = self._seen(position, now_s)
         others = np.array(seen).reshape(-1, 1, 2)
         for distance_m in ASIDE_M:
-            places = position + distance_m * np.column_stack([np.cos(angles), np.sin(angles)])
+            places = position + distance_m * _DIRECTIONS
             legs = (Leg((x - position[0], y - position[1]), 1.0) for x, y in places.tolist())
-            barred = [any(_nears(position, leg, other, self._apart_m, 1.0) for other in seen) for leg in legs]
+            barred = [any(_nears(position, leg, other, self._apart_m(other), 1.0) for other in seen) for leg in legs]
             places = places[self._free.line_of_sight(np.array(position), places) & ~np.array(barred)]
             if len(places):
                 room_m = np.hypot(*(places - others).transpose(2, 0, 1)).min(axis=0, initial=math.inf)
                 x, y = places[np.argmax(room_m)].tolist()
                 return x, y
         return None
+
+    def _apart_m(self, other: Point) -> float:
+        """How far it keeps from the centre of somebody. The base station never makes way, and is passed closely."""
+        return self._touch_m + (0.0 if other == self._base else self._manners.personal_distance_m)
 
     def _seen(self, position: Point, now_s: float) -> list[Point]:
         """Where the robots are that it sees."""
@@ -116,7 +126,7 @@ class Passing:
         return places
 
     def _is_barred(self, way: Sequence[Point], others: Sequence[Point]) -> bool:
-        return any(distance_off(a, b, other) < self._apart_m for a, b in pairwise(way) for other in others)
+        return any(distance_off(a, b, other) < self._apart_m(other) for a, b in pairwise(way) for other in others)
 
     def _way_round(self, way: Sequence[Point], others: Sequence[Point]) -> Sequence[Point]:
         """The way, with the shortest one round the others in place of its part near the agent; as it was if none is."""
@@ -127,16 +137,37 @@ class Passing:
         ahead_m = np.arange(_PITCH_M, min(length(line), NEAR_M), _PITCH_M)
         try:
             room = Environment(ground.exterior.coords, [hole.coords for hole in ground.interiors])
-            discs = [(other, self._apart_m + GAP_M) for other in others]
-            routes = carve(GeodesicMap(room), discs, 0.0, line[:1])
+            discs = [(other, self._apart_m(other) + GAP_M) for other in others]
+            back = self._step_back(way[0], others)
+            start = np.array(back or way[:1])
+            routes = carve(GeodesicMap(room), discs, 0.0, start)
             for there_m in (length(line), *reversed(ahead_m.tolist())):
                 place = walk(line, np.array([there_m]))[0]
                 if routes.environment.contains([place])[0]:
-                    path = np.concatenate([routes.path(line[0], place), tail(line, there_m)[1:]])
+                    if back and self._is_barred([(x, y) for x, y in tail(line, there_m).tolist()], others):
+                        break  # the step back would lead to no way round
+                    path = np.concatenate([line[: len(back)], routes.path(start[0], place), tail(line, there_m)[1:]])
                     return [(float(x), float(y)) for x, y in path]
         except (InvalidEnvironment, NotInFreeSpace):
             pass
         return way
+
+    def _step_back(self, position: Point, others: Sequence[Point]) -> list[Point]:
+        """The nearest position at its personal distance, if a robot has come nearer than that and there is one."""
+        lacks_m = max(self._apart_m(other) - math.dist(position, other) for other in others)
+        if lacks_m <= 0.0 or not self._manners.personal_distance_m:
+            return []
+        for step_m in (lacks_m + GAP_M, 2.0 * (lacks_m + GAP_M)):
+            places = position + step_m * _DIRECTIONS
+            for x, y in places[self._free.line_of_sight(np.array(position), places)].tolist():
+                leg = Leg((x - position[0], y - position[1]), 1.0)
+                if all(
+                    math.dist((x, y), other) > self._apart_m(other)
+                    and not _nears(position, leg, other, self._apart_m(other), 1.0)
+                    for other in others
+                ):
+                    return [(x, y)]
+        return []
 
 
 def _nears(position: Point, leg: Leg, other: Point, apart_m: float, for_s: float = STEP_S) -> bool:

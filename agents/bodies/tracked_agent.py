@@ -1,13 +1,14 @@
 """The agent's body: walks by itself, or where an operator sends it.
 
 The team does not direct it, but it may heed advice (:mod:`agents.bodies.heeding`).
-It walks round robots that it sees (:mod:`agents.bodies.passing`). An agent that
+It walks round robots that it sees (:mod:`agents.bodies.passing`), and its manners may have it stop, turn round
+(:mod:`agents.bodies.whims`) and stray (:mod:`agents.bodies.straying`). An agent that
 *announces* publishes position, goal and path. An *independent* one publishes only heartbeats and answers ranging
 (:mod:`agents.sensing.ranging`); its position goes into the recording alone.
 
 =======  ====================================================
 waiting  has had no goal yet
-moving   on its geodesic to its goal
+moving   on its way to its goal, even if it stops there
 arrived  rests at its goal
 =======  ====================================================
 """
@@ -21,11 +22,13 @@ from typing import Final, Literal
 from agents.bodies.heeding import Heeding
 from agents.bodies.passing import Passing
 from agents.bodies.routine import Routine
+from agents.bodies.straying import Straying
 from agents.bodies.way_come import WayCome
+from agents.bodies.whims import Whims
 from agents.driver import patience_s
 from agents.driving.path_follower import STANDING, Leg, PathFollower, Routes, Unreachable
 from agents.mission import Mission, OnDemand, Replay
-from agents.records import LogLine
+from agents.records import Hindered, LogLine
 from agents.rhythm import EARLY_S
 from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
 from agents.team.self_report import SelfReport
@@ -50,7 +53,7 @@ class TrackedAgent:
     """Walks from goal to goal. An operator's goal interrupts the behaviour, which resumes afterwards.
 
     Args:
-        mission: rates, speed, radius and rests, and whether it announces.
+        mission: rates, speed, radius, rests and manners, and whether it announces.
         free: where its centre can be: the map inflated by its radius.
         routes: geodesics of ``free``.
         routine: source of its own goals.
@@ -76,7 +79,7 @@ class TrackedAgent:
         self._report = SelfReport(mission, "tracked_agent", mission.agent_radius_m, now_s)
         self._free = free
         self._routine, self._passing = routine, passing
-        self._follower = PathFollower(routes, mission.agent_speed_m_s)
+        self._follower = self._follow(routes)
         behaviour = mission.behaviour
         self._pause_s, self._idle_until_s = (
             (0.0, 0.0) if isinstance(behaviour, OnDemand | Replay) else (behaviour.pause_s, behaviour.start_after_s)
@@ -99,6 +102,11 @@ class TrackedAgent:
         self._trail = WayCome(routes, mission.agent_speed_m_s)
         self._held_s = math.inf
         """Since when advice has kept it from its goal."""
+        self._whims = Whims(mission.manners, mission.seed)
+        self._turned_from: Point | None = None
+        """The goal that it goes on to after it has walked back on a whim."""
+        self._waits = False
+        """Whether it waited for a robot at its last step."""
 
     @property
     def next_s(self) -> float:
@@ -127,10 +135,16 @@ class TrackedAgent:
         """Go on from a position on a floor that has changed. The other arguments are as for the class."""
         goal = self._follower.target
         self._free, self._passing = free, passing
-        self._follower = PathFollower(routes, self._mission.agent_speed_m_s)
+        self._follower = self._follow(routes)
         self._trail = WayCome(routes, self._mission.agent_speed_m_s)
         if self._mode == "moving" and goal is not None:
             self._go(position, goal, now_s)
+
+    def _follow(self, routes: Routes) -> PathFollower:
+        mission = self._mission
+        if mission.manners.strays_m:
+            routes = Straying(routes, self._free, mission.manners.strays_m, mission.seed)
+        return PathFollower(routes, mission.agent_speed_m_s)
 
     def _answer(self, operator: str, goal: Goal) -> Sequence[Effect]:
         asked = (operator, goal.correlation)
@@ -155,10 +169,18 @@ class TrackedAgent:
         return (Publish(reply), log)
 
     def _live(self, now_s: float, position: Point) -> Sequence[Effect]:
+        self._whims.note(position, now_s)
         self._decide(now_s, position)
+        waited, self._waits = self._waits, False
         self._leg = self._step(position, now_s)
+        if self._waits != waited:
+            self._logs.append(Record(Hindered(waits=self._waits, position=position)))
         if self._mode == "moving" and self._follower.arrived:
-            self._rest(now_s)
+            if self._turned_from is None:
+                self._rest(now_s)
+            else:
+                goal, self._turned_from = self._turned_from, None
+                self._go(position, goal, now_s)
         effects, self._logs = self._logs, []
         effects.append(Drive(self._leg.velocity, min(self._leg.lasts_s, self._patience_s)))
         intent = Intent(
@@ -176,20 +198,25 @@ class TrackedAgent:
         """The next leg towards its goal, at the pace that is advised; or back the way that it came."""
         heeding = self._heeding
         if heeding is None:
-            return self._passing.steer(self._follower, position, now_s)
+            return STANDING if self._whims.stands(now_s) else self._steer(self._follower, position, now_s)
         self._logs += heeding.record(has_goal=self._mode == "moving")
         self._held_s = math.inf if heeding.pace or self._mode != "moving" else min(self._held_s, now_s)
         if now_s > self._held_s + GIVES_UP_S and self._errand == "own":
             self._follower.stop()
             self._rest(now_s)
         if heeding.counsel == "back":
-            return self._passing.steer(self._trail.back(position), position, now_s)
+            return self._steer(self._trail.back(position), position, now_s)
         if self._trail.forward(position) and self._mode == "moving" and self._follower.target is not None:
             self._go(position, self._follower.target, now_s)
-        if not heeding.pace:
+        if not heeding.pace or self._whims.stands(now_s):
             return STANDING
-        leg = self._passing.steer(self._follower, position, now_s)
+        leg = self._steer(self._follower, position, now_s)
         return Leg((heeding.pace * leg.velocity[0], heeding.pace * leg.velocity[1]), leg.lasts_s / heeding.pace)
+
+    def _steer(self, follower: PathFollower, position: Point, now_s: float) -> Leg:
+        leg = self._passing.steer(follower, position, now_s)
+        self._waits = self._passing.waits_for_robot
+        return leg
 
     def _decide(self, now_s: float, position: Point) -> None:
         """Begin an operator's goal at once, and the next one when the agent is idle and has rested.
@@ -198,14 +225,20 @@ class TrackedAgent:
         """
         if self._ordered is not None:
             goal, self._ordered, self._postponed, self._errand = self._ordered, None, None, "ordered"
+            self._turned_from = None
             self._go(position, goal, now_s)
         elif self._mode == "moving":
             aside = self._passing.step_aside(position, now_s)
             if aside is not None:
                 if self._errand == "ordered":
-                    self._postponed = self._follower.target
-                self._errand = "aside"
+                    self._postponed = self._turned_from or self._follower.target
+                self._errand, self._turned_from = "aside", None
                 self._go(position, aside, now_s)
+            elif self._turned_from is not None:
+                return
+            elif self._errand != "aside" and (back := self._whims.turn()) and self._free.contains([back])[0]:
+                self._turned_from = self._follower.target
+                self._go(position, back, now_s)
             elif self._errand == "own" and now_s >= self._thinks_s:
                 self._thinks_s = now_s + SECOND_THOUGHT_S
                 if (other := self._routine.reconsider(position)) is not None:
@@ -228,7 +261,7 @@ class TrackedAgent:
             self._idle_until_s = now_s + NOTHING_TO_DO_S
 
     def _rest(self, now_s: float) -> None:
-        self._mode = "arrived"
+        self._mode, self._turned_from = "arrived", None
         self._idle_until_s = max(self._idle_until_s, now_s + self._pause_s)
         if self._errand == "own":
             self._routine.reached()

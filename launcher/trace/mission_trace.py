@@ -17,6 +17,7 @@ from agents.records import (
     Estimate,
     Hearing,
     Heeded,
+    Hindered,
     JobFailure,
     Lateness,
     LogLine,
@@ -100,6 +101,8 @@ class MissionTrace:
     """The revisions of the team's map in rising order, each with the time at which it was first told."""
     has_hosts: bool = False
     """Whether the peers ran on several hosts, whose radios no model knows."""
+    hindered: tuple[tuple[float, Hindered], ...] = ()
+    """When the simulated person began and ceased to wait for robots."""
 
     @classmethod
     def of(
@@ -155,6 +158,7 @@ class MissionTrace:
             hearings=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Hearing)),
             advised=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Advised)),
             heeded=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Heeded)),
+            hindered=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Hindered)),
             carried=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Carried)),
             chains=tuple(
                 (time_s, record.body)
