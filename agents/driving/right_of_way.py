@@ -19,6 +19,11 @@ step is free, too, if each of the last two leaves room for it in any direction.
 A body with inertia would trail by 3 m on these terms. So it may also drive as fast as lets it stand in time if the
 agent turns round as hard as people can (:mod:`agents.driving.turning_round`). That rests on the agent's measured speed,
 and is no bound.
+
+On these terms a robot close to the agent could not move at all, since the agent might run round it. An agent who waits
+for that robot would wait for good. So at an impasse (:mod:`agents.driving.impasse`) a robot may *back off*: it drives
+slowly, away from the agent, and into no place where the agent was last known to be. A robot that only inches on stands
+for a moment instead: otherwise it would never hand back its way, and would hold up the team.
 """
 
 from __future__ import annotations
@@ -34,6 +39,7 @@ import shapely
 from agents.driving.agent_reach import OUTWARDS, AgentReach, ahead, ground_near
 from agents.driving.agent_source import AgentRadio, AgentSource
 from agents.driving.braking import Braking
+from agents.driving.impasse import Impasse
 from agents.driving.path_follower import STANDING, Leg, slowed
 from agents.driving.standoff import Standoff
 from agents.driving.turning_round import approach_m
@@ -65,6 +71,9 @@ JUST_LOST_S: Final = 1.5
 CREEP_M: Final = 0.2
 """How far a robot goes between two of its ranges where it may meet a lost agent, metres."""
 
+BACKING_M_S: Final = 0.5
+"""Speed at which a robot backs off. A body with inertia then stands within about 0.1 m."""
+
 
 class RightOfWay:
     """Shortens a robot's steps as the module says.
@@ -91,6 +100,7 @@ class RightOfWay:
         walls = (environment.unwalled or environment) if mission.scanner else environment
         self._reach = AgentReach(mission, walls, agent)
         self._standoff = Standoff(mission, environment, self._reach)
+        self._impasse = Impasse()
         self.waits = False
         """Whether it has just kept the robot from moving."""
         self._gone_s = SENT_BACK_S if mission.heeds or mission.agent_device else GONE_S
@@ -142,10 +152,31 @@ class RightOfWay:
         )
         if self._silence_counts and share < 1.0:
             share = self._unseen_share(leg, position, step_s, now_s, share)
+        if self._impasse.rests(now_s):
+            share = 0.0
+        backing = min(1.0, BACKING_M_S / math.hypot(*leg.velocity))
+        if share < backing and self._may_back_off(slowed(leg, position, backing, step_s), position, step_s, now_s):
+            self._impasse.note_backing(now_s)
+            return slowed(leg, position, backing, step_s)
         if share > 0.0:
+            self._impasse.note_step(now_s)
             return slowed(leg, position, share, step_s)
         self.waits = True
+        self._impasse.note_wait(position, now_s)
         return STANDING
+
+    def _may_back_off(self, leg: Leg, position: Point, for_s: float, now_s: float) -> bool:
+        """Whether a step at an impasse leads away from the agent, and cannot touch one who has not moved."""
+        if not (self._silence_counts and self._impasse.holds(now_s)) or self._faces_agent(leg, position, now_s):
+            return False
+        speed_m_s = math.hypot(*leg.velocity)
+        for_s += self._braking.stands_after(speed_m_s, now_s)[1] / speed_m_s
+        return not any(self._reach.was_in(ahead(*piece, self._apart_m)) for piece in _pieces(leg, position, for_s))
+
+    def _faces_agent(self, leg: Leg, position: Point, now_s: float) -> bool:
+        """Whether a leg does not lead away from the middle of where the agent may be."""
+        (x, y), (u, v) = self._reach.middle(now_s), leg.velocity
+        return not (x - position[0]) * u + (y - position[1]) * v < 0.0
 
     def _following_m_s(self, wanted_m_s: float, position: Point, step_s: float, now_s: float) -> float:
         """The greatest speed at which a body with inertia stands before the agent can touch it, who turns round now."""
@@ -201,8 +232,7 @@ class RightOfWay:
             return False
         if not self._agent.is_out_of_sight(now_s):
             return False
-        (x, y), (u, v) = self._reach.middle(now_s), leg.velocity
-        return (x - position[0]) * u + (y - position[1]) * v < 0.0
+        return not self._faces_agent(leg, position, now_s)
 
     def _is_free(self, leg: Leg, position: Point, for_s: float, now_s: float) -> bool:
         """Whether the agent cannot be ahead within a step."""

@@ -86,6 +86,8 @@ class ForesightConstants:
     a move can win, or robots would try to get past."""
     beside_m: float = 0.4
     """A goal with less room beside such an agent costs as much. Computed: there the robot may give up its way."""
+    leaves_m: float = 1.0
+    """That cost falls to 0 at this much room. Chosen: people stop up to an arm's length and a step before a robot."""
     standing: float = 0.4
     """A silent agent stands if this share of the particles does. Chosen: some of them always try setting off."""
     pause_s: float = 3.5

@@ -8,6 +8,7 @@ import numpy as np
 
 from agents.foresight.constants import FORESIGHT_COSTS
 from agents.foresight.cost_term import FORBIDDEN, CostTerm
+from agents.foresight.making_way import cost_of_approaching, cost_of_standing_near
 from agents.foresight.moves import SAME_M, RobotMoves
 from agents.foresight.scene import MoveScene
 from planning.arrays import Floats
@@ -54,14 +55,14 @@ class NearPerson(CostTerm):
     name = "near_person"
 
     def cost(self, robot: RobotMoves) -> Floats:
-        """For each moment near a forecast path, and for a goal beside a person who stands."""
+        """For each moment near a forecast path, and for not making way for a person who stands."""
         scene, chosen = self.scene, FORESIGHT_COSTS
         model, person, walls = scene.model, scene.person, scene.network.target_links.sight.triangles
         clear_m = model.apart_m + chosen.clear_m * scene.advantage**0.5
         crowding = measure_crowding(robot.tracks, person.places, person.chances, clear_m, walls)
         cost: Floats = model.step_s * chosen.in_way * scene.advantage**2 * crowding
         for position in scene.team.standing_person:
-            cost += chosen.barred * (np.hypot(*(robot.goals - position).T) < model.apart_m + chosen.beside_m)
+            cost += cost_of_standing_near(scene, robot, position) + cost_of_approaching(scene, robot, position)
         return cost
 
 

@@ -34,7 +34,7 @@ def line_up(situation: Situation, request: PlanRequest, lead_s: float) -> Lineup
         late_s=np.maximum(backlog_s - FORESIGHT_COSTS.reported_s, 0.0) - lead_s,
         relays=[names.index(name) for name in situation.relays],
         obstacles=np.concatenate([np.reshape(situation.obstacles, (-1, 2)), *between, standing]),
-        standing_person=standing,
+        standing_person=np.reshape(_find_lingering(request.target), (-1, 2)),
     )
 
 
@@ -48,6 +48,17 @@ def _find_standing(target: Target) -> list[Point]:
     if stands.mean() < FORESIGHT_COSTS.standing or not has_paused:
         return []
     x, y = np.median(track.places[stands], axis=0).tolist()
+    return [(x, y)]
+
+
+def _find_lingering(target: Target) -> list[Point]:
+    """The person's position if they stand, or hardly get on. A step towards a robot that backs off does not end that."""
+    track = target.track
+    if target.is_halted:
+        return [target.announced_path[0]]
+    if track is None or track.stop is None or track.time_s < track.stop.time_s + FORESIGHT_COSTS.pause_s:
+        return _find_standing(target)
+    x, y = np.median(track.places, axis=0).tolist()
     return [(x, y)]
 
 

@@ -109,7 +109,7 @@ class MoveModel:
     def __init__(
         self, graph: PlacementGraph, base: Point, *, speed_m_s: float, apart_m: float, braking_s: float, waits_m: float
     ) -> None:
-        self.graph, self.base, self._waits_m = graph, base, waits_m
+        self.graph, self.base, self.waits_m = graph, base, waits_m
         self.speed_m_s, self.apart_m, self.braking_s = speed_m_s, apart_m, braking_s
         self.move_s = float(np.clip(FORESIGHT_COSTS.move_m / speed_m_s, *FORESIGHT_COSTS.move_s))
         self.step_s = self.move_s / FORESIGHT_COSTS.moments
@@ -164,10 +164,10 @@ class MoveModel:
 
     def _expect_waits(self, start: Floats, tracks: Floats, paths: Floats, chances: Floats) -> Floats:
         """How long the person holds up a robot on each track, (c,), seconds. So robots go round a person who stands."""
-        if np.square(paths - start).sum(axis=2).min() > (self._reach_m + self._waits_m) ** 2:
+        if np.square(paths - start).sum(axis=2).min() > (self._reach_m + self.waits_m) ** 2:
             return np.zeros(len(tracks))
         sight = self.graph.environment.triangles
-        return np.asarray(self.step_s * measure_hold_ups(start, tracks, paths, chances, self._waits_m, sight))
+        return np.asarray(self.step_s * measure_hold_ups(start, tracks, paths, chances, self.waits_m, sight))
 
     def _list(
         self, team: Lineup, row: int, numbers: dict[Point, int], taken: Bools, paths: Floats, chances: Floats
