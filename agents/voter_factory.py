@@ -2,24 +2,26 @@
 
 from __future__ import annotations
 
-from functools import cached_property
+from functools import partial
 from typing import NamedTuple
 
 from agents.advice.advisor import Advisor
-from agents.advice.breaks_ahead import BreaksAhead
 from agents.bodies.base_station import BaseStation
 from agents.bodies.node_dropper import NodeDropper
 from agents.bodies.robot import Robot
-from agents.driver import CLEARANCE_M
-from agents.driving.certificate_judge import certificate_judge, certified_precedences
 from agents.driving.right_of_way import RightOfWay
 from agents.driving.scan_guard import ScanGuard
 from agents.leading.leadership import Leadership
 from agents.leading.request_maker import RequestMaker
+from agents.mapping.areas import STOPS_WHEELS, shapes_of
+from agents.mapping.known_bodies import KnownBodies
+from agents.mapping.map_maker import MapMaker
+from agents.mapping.map_tables import Atlas, MapTables
+from agents.mapping.surveyor import Surveyor
+from agents.mapping.team_map import TeamMap
 from agents.mind import Part
-from agents.mission import Mission
-from agents.mission_links import nominal_links
-from agents.planner.planners import Planners
+from agents.mission import MATCHED_M, Mission
+from agents.planner.planners import Planners, PresentPlanners
 from agents.policies.roadmap import Roadmap
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.radio_checks import RadioChecks
@@ -29,7 +31,6 @@ from agents.sensing.sighted_set import AgentSight
 from agents.sensing.silent_radio import SilentRadio
 from agents.situation.agent_in_view import AgentInView, AnnouncedInView, RangedInView
 from agents.situation.situation_reports import SituationReports
-from agents.targets.particle_filter import ParticleFilter
 from agents.targets.tracker import AnnouncedTracker, RangedTracker
 from agents.team.allegiance import Allegiance
 from agents.team.data_routes import DataRoutes
@@ -40,6 +41,8 @@ from agents.team.standing_orders import StandingOrders
 from agents.team.team_links import TeamLinks
 from agents.tree.auction import Auctioneer
 from agents.tree.topology import TeamTree
+from planning.world.start_floor import has_plan
+from protocol.messages import Point
 
 
 class VoterParts(NamedTuple):
@@ -62,37 +65,15 @@ class VoterFactory:
     """
 
     def __init__(self, roadmap: Roadmap) -> None:
-        self.roadmap, self._world = roadmap, roadmap.world
+        self.roadmap = roadmap
         self.planners = Planners(roadmap)
-        self._breaks = BreaksAhead(roadmap)
-        self.judge = certificate_judge(roadmap.mission, self._world.free)
-        self._precedences = certified_precedences(roadmap.mission, self._world.free)
-        self._nominal_links = nominal_links(roadmap.mission, self._world.free)
+        self.atlas = Atlas(self.planners)
+        _ = self.atlas.plan.judge, self.atlas.plan.precedences  # built before processes are forked
 
-    @cached_property
+    @property
     def sight(self) -> AgentSight:
-        """Where the agent's disc can be, and from where one sees it; for the shared estimate.
-
-        Unexplored space hides nobody for certain, so an answer may have come through it.
-        """
-        mission, world = self.roadmap.mission, self._world
-        room = world.space(max(mission.agent_radius_m - CLEARANCE_M, 0.0), mission.tracked_agent.start).free
-        certain = world.sight(mission.margin_m)
-        return AgentSight(
-            world.possible,
-            room,
-            mission.pose_error_m,
-            mission.ranging,
-            mission.agent_speed_m_s,
-            certain,
-            mission.margin_m,
-        )
-
-    def particle_filter(self) -> ParticleFilter:
-        """The filter for the person's track. Its tables take long to build the first time."""
-        mission = self.roadmap.mission
-        period_s = 1.0 / mission.ranging.rate_hz
-        return ParticleFilter(self._nominal_links, self.roadmap.destinations, mission.agent_speed_m_s, period_s)
+        """Where the agent's disc can be on the plan, and from where one sees it; for the shared estimate."""
+        return self.atlas.plan.agent_sight
 
     def compose(self, mission: Mission, allegiance: Allegiance, incarnation: int, now_s: float) -> VoterParts:
         """The parts of the voter whose allegiance this is.
@@ -103,10 +84,12 @@ class VoterFactory:
             incarnation: of its process.
             now_s: the present time by its clock.
         """
-        name, person, floor, links = allegiance.name, mission.tracked_agent, self._world.free, self._nominal_links
+        name, person, plan = allegiance.name, mission.tracked_agent, self.atlas.plan
+        floor, links = plan.world.free, plan.nominal_links
         start = person.start if mission.announces and mission.is_relayed else None
         orders, reports = StandingOrders(allegiance), LatestReports(allegiance, person.name, start)
-        knowing: list[Part] = [allegiance, orders, reports]
+        team_map, planners = TeamMap(self.atlas, allegiance, reports), PresentPlanners(self.planners)
+        knowing: list[Part] = [allegiance, orders, reports, team_map]
         place, estimate, ranger = AnnouncedPlace(person.name, mission.pose_error_m), None, None
         tracker: AnnouncedTracker | RangedTracker
         in_view: AgentInView
@@ -115,10 +98,12 @@ class VoterFactory:
             knowing.append(place)
         else:
             estimate = SharedEstimate(mission, name, incarnation, self.sight, now_s, orders.is_calm)
-            ranger = Ranger(mission, name, estimate, RadioChecks(mission, name, floor, reports.state))
-            tracker = RangedTracker(mission, name, reports, estimate, self.particle_filter)
+            checks = RadioChecks(mission, name, floor, reports.state)
+            ranger = Ranger(mission, name, estimate, checks)
+            tracker = RangedTracker(mission, name, reports, estimate, plan.particle_filter)
             in_view = RangedInView(mission, links, estimate)
             knowing += [estimate, ranger, tracker]
+            team_map.users.append(partial(_show_senses, estimate, checks, tracker))
         meter = LinkMeter(
             mission,
             name,
@@ -127,33 +112,80 @@ class VoterFactory:
         team_links = TeamLinks(name, meter)
         routes = DataRoutes(mission, name, team_links, lambda: () if orders.latest is None else orders.latest.edges)
         knowing += [meter, team_links, routes]
+        link_watch = LinkWatch([entry.name for entry in mission.roster], reports.neighbours, team_links.between)
+
+        def position_of(other: str) -> Point | None:
+            state = robot.state if robot is not None and other == name else reports.state(other)
+            return None if state is None else state.position
+
+        map_maker = MapMaker(mission, self.atlas, team_map, allegiance, position_of, link_watch, estimate)
         body: Robot | BaseStation
         if mission.entry(name).role == "robot":
             radio = None if estimate is None else SilentRadio(mission, name, self.sight, estimate, reports.heard_at)
             right_of_way = RightOfWay(mission, floor, estimate or place, radio)
-            robot = body = Robot(
-                mission, name, self.judge, self._precedences, allegiance, orders, reports, right_of_way, now_s,
-                ScanGuard(mission, floor),
+            needs_scans = mission.scanner and (mission.pose_error_m > MATCHED_M or not has_plan(floor))
+            guard = ScanGuard(mission, needs_scans=needs_scans)
+            robot = body = driving = Robot(
+                mission, name, team_map.judge, team_map.precedences, allegiance, orders, reports, right_of_way, now_s,
+                guard,
             )  # fmt: skip
-            if mission.nodes:
-                knowing.append(NodeDropper(name, orders))
+            bodies = KnownBodies(mission, name, reports.state, estimate or place)
+            surveyor = Surveyor(
+                mission, name, plan, bodies, guard, lambda: driving.state, partial(map_maker.observe, name)
+            )
+            knowing += [surveyor, *([NodeDropper(name, orders)] if mission.nodes else [])]
+            team_map.users += [surveyor.use_map, partial(_show_robot, mission, driving, right_of_way, guard, radio)]
         else:
             robot, body = None, BaseStation(mission, links, orders, reports, now_s)
         tree = TeamTree(mission, self.roadmap.links, allegiance, orders, reports, robot, estimate)
         negotiating: list[Part] = [tree]
         auctioneer = None
         if mission.topology == "auction":
-            auctioneer = Auctioneer(allegiance, self.planners, mission.base_station.name)
+            auctioneer = Auctioneer(allegiance, planners, mission.base_station.name)
             negotiating.append(auctioneer)
-        link_watch = LinkWatch([entry.name for entry in mission.roster], reports.neighbours, team_links.between)
         advisor = Advisor(
-            mission, links, allegiance, orders, reports, tracker, self._breaks, robot, lambda: situation.holds
+            mission, links, allegiance, orders, reports, tracker, plan.breaks, robot, lambda: situation.holds
         )
-        requests = RequestMaker(mission, self._world, tracker, link_watch)
+        requests = RequestMaker(mission, plan.world, tracker, link_watch)
         leadership = Leadership(
-            mission, allegiance, tree, orders, reports, requests, self.planners, auctioneer, robot, now_s
+            mission, allegiance, tree, orders, reports, requests, planners, auctioneer, robot, now_s
         )
         situation: SituationReports = SituationReports(
             mission, links, allegiance, orders, reports, in_view, leadership, robot, link_watch, now_s, team_links
         )
-        return VoterParts([*knowing, body, *negotiating, leadership, situation, advisor], ranger, meter, reports)
+
+        def show_leading(tables: MapTables) -> None:
+            planners.planners = tables.planners
+            requests.use_map(tables.world)
+            tree.use_map(tables.roadmap.links)
+            advisor.use_map(tables.nominal_links, tables.breaks)
+            situation.use_map(tables.nominal_links, tables.doubted)
+            if isinstance(body, BaseStation):
+                body.use_map(tables.nominal_links, tables.corrections.revision)
+
+        team_map.users.append(show_leading)
+        parts = [*knowing, body, *negotiating, map_maker, leadership, situation, advisor]
+        return VoterParts(parts, ranger, meter, reports)
+
+
+def _show_senses(estimate: SharedEstimate, checks: RadioChecks, tracker: RangedTracker, tables: MapTables) -> None:
+    """Give another revision of the map to the parts that locate the person."""
+    estimate.use_walls(tables.agent_sight)
+    checks.use_map(tables.world.free)
+    tracker.use_map(tables.particle_filter)
+
+
+def _show_robot(
+    mission: Mission,
+    robot: Robot,
+    right_of_way: RightOfWay,
+    guard: ScanGuard,
+    radio: SilentRadio | None,
+    tables: MapTables,
+) -> None:
+    """Give another revision of the map to the parts that drive."""
+    robot.use_map(tables.corrections.revision)
+    right_of_way.use_map(tables.world.free)
+    guard.fence(shapes_of(tables.corrections.areas, {"closed", "blocked"} if mission.scanner else STOPS_WHEELS))
+    if radio is not None:
+        radio.use_map(tables.agent_sight, tables.world.sight(mission.margin_m))

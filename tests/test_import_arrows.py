@@ -58,7 +58,8 @@ MAY_USE = {
     "agents/drivers": "agents agents/driving planning/environment protocol/buses protocol/credentials"
     " protocol/messages",
     "agents/ros2": "agents agents/drivers planning/environment protocol/messages",
-    "agents/driving": "agents planning/environment planning/certificate planning/scheduling protocol/messages",
+    "agents/driving": "agents planning/environment planning/certificate planning/scheduling planning/world"
+    " protocol/messages",
     "agents/sensing": "agents estimation/exact_sets estimation/measurements planning/environment protocol"
     " planning/radio protocol/messages",
     "agents/team": "agents agents/driving planning/environment planning/links protocol protocol/*",
@@ -80,7 +81,7 @@ MAY_USE = {
     " planning/links planning/paths planning/world protocol protocol/*",
     "agents/situation": "agents agents/sensing agents/team agents/tree planning/environment protocol/messages"
     " planning/links protocol/election protocol/relaying",
-    "agents/mapping": "agents agents/advice agents/drivers agents/driving agents/policies agents/sensing"
+    "agents/mapping": "agents agents/advice agents/driving agents/planner agents/policies agents/sensing"
     " agents/targets agents/team planning/* protocol/messages",
     "agents/recording": "agents agents/driving planning/environment protocol/carrying protocol/messages",
     # Beside its folders, launcher has the command line, the Python API, and how it words things.

@@ -111,6 +111,10 @@ class Advisor:
         """The person's direction when they last walked. They still want to go there when an advice has stopped them."""
         self._lost = LostPlace()
 
+    def use_map(self, links: LinkModel, breaks: BreaksAhead) -> None:
+        """Go by another revision of the map."""
+        self._links, self._breaks = links, breaks
+
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Have the advice chosen when that is due, and give it when that is done."""
         if isinstance(event, JobDone) and event.job == ADVISING:

@@ -18,7 +18,7 @@ from agents.team.self_report import SelfReport
 from agents.team.standing_orders import StandingOrders
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
-from protocol.messages import Mode, State
+from protocol.messages import MapRevision, Mode, State
 
 
 class BaseStation:
@@ -43,6 +43,7 @@ class BaseStation:
         now_s: float,
     ) -> None:
         self._links = LinkModel.of(environment)
+        self._map_revision: MapRevision = (0, 0)
         self._orders, self._collection = orders, collection
         self._report = SelfReport(mission, "base_station", mission.robot_radius_m, now_s)
         self._name, self._agent = mission.base_station.name, mission.tracked_agent.name
@@ -56,6 +57,10 @@ class BaseStation:
         """When the next report is due."""
         return self._report.next_s
 
+    def use_map(self, links: LinkModel, revision: MapRevision) -> None:
+        """Go by another revision of the map."""
+        self._links, self._map_revision = links, revision
+
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Report and record its place, and who sees whom."""
         if not isinstance(event, Woken) or now_s < self.next_s - EARLY_S:
@@ -66,6 +71,7 @@ class BaseStation:
             velocity=(0.0, 0.0),
             mode=self._mode(now_s),
             obeying=None if latest is None else latest.authority,
+            map_revision=self._map_revision,
         )
         effects = self._report.due(now_s, state, calm=self._orders.is_calm(now_s))
         if any(isinstance(effect, Record) for effect in effects):

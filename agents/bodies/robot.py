@@ -38,12 +38,12 @@ from agents.driving.way_back import WAY_BACK, WayBack
 from agents.mission import Mission
 from agents.records import LogLine
 from agents.rhythm import EARLY_S
-from agents.role import Compute, Effect, Event, Heard, JobDone, Record, Scanned, Woken
+from agents.role import Compute, Effect, Event, Heard, JobDone, Record, Woken
 from agents.team.allegiance import AT_ONCE_S, Allegiance
 from agents.team.self_report import SelfReport
 from agents.team.standing_orders import StandingOrders, task_of
 from agents.wording import describe_place
-from protocol.messages import DeploymentOrder, Mode, OrderedMotion, Point, State, Term
+from protocol.messages import DeploymentOrder, MapRevision, Mode, OrderedMotion, Point, State, Term
 
 CERTIFICATE: Final = "certificate"
 """Name of the job that judges a motion."""
@@ -85,7 +85,7 @@ class Robot:
         others: their reported places.
         right_of_way: of the agent.
         now_s: the present time.
-        scan_guard: stops it for what its scanner sees; None: it ignores scans.
+        scan_guard: stops it for what its scanner sees; None: it has neither scanner nor corrections.
     """
 
     hears = frozenset({"state"})
@@ -108,7 +108,8 @@ class Robot:
         self._name = name
         self._judge = judge
         self._allegiance, self._standing, self._others = allegiance, orders, others
-        self._right_of_way, self._scan_guard, self._warned_s = right_of_way, scan_guard, -math.inf
+        self._right_of_way, self._scan_guard, self._warned_s = right_of_way, scan_guard or ScanGuard(mission), -math.inf
+        self._map_revision: MapRevision = (0, 0)
         self._starts = {robot.name: robot.start for robot in mission.robots if robot.name != name}
         self._apart_m = 2.0 * mission.clear_radius_m
         tolerance = BodyTolerance.of(mission)
@@ -162,11 +163,17 @@ class Robot:
         until_s = self._allegiance.obeyed_until_s
         return until_s if until_s < self._wake_s else self._wake_s
 
+    def use_map(self, revision: MapRevision) -> None:
+        """Accept motions that are certified on this revision of the map, or an earlier one."""
+        self._map_revision, self._wake_s = revision, AT_ONCE_S
+
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take note of the others' progress; decide and move when woken."""
         match event:
             case Woken(position, lost):
                 if now_s >= self.next_s - EARLY_S:
+                    dx, dy = self._scan_guard.shift
+                    position = position[0] + dx, position[1] + dy
                     return self._stay(now_s, position) if lost else self._live(now_s, position)
             case Heard(_, envelope) if isinstance(envelope.body, State):
                 progress = envelope.body.progress
@@ -176,8 +183,6 @@ class Robot:
                     stands = self._mode in ("yielding", "arrived")
                     if self._follower.may_go_on if stands else self._slows_down():
                         self._wake_s = now_s
-            case Scanned() if self._scan_guard is not None:
-                self._scan_guard.see(event.hits, now_s)
             case JobDone(job=name) if name == CERTIFICATE:
                 self._take_verdict(event)
                 self._wake_s = now_s
@@ -217,23 +222,24 @@ class Robot:
             drives_s = self._patience_s
             if self._follower.progress is None and obeyed_s > 0.0:
                 settles, drives_s = self._follower.settle(position), min(drives_s, obeyed_s)
-        self._leg = self._right_of_way.grant(self._leg, position, drives_s, now_s)
+        safe = self._grant(self._leg, position, drives_s, now_s)
         self._settle_mode(obeys, place, now_s)
         if settles != STANDING:
-            self._leg = self._right_of_way.grant(settles, position, drives_s, now_s)
+            safe = self._grant(settles, position, drives_s, now_s)
         stands = self._leg == STANDING
         if obeys and self._right_of_way.is_stuck(position, now_s, stands=stands, patient=takes_back):
             self._halt("path abandoned: the robot and the person block each other", now_s)
-        held_up = obeys and stands and bool(self._right_of_way.waits or self._follower.waits_for())
+        waits = self._right_of_way.waits or self._scan_guard.is_patient(now_s)
+        held_up = obeys and stands and bool(waits or self._follower.waits_for())
         self._stopping.hand_back(
             position, now_s, held_up=held_up, stands=stands and self._inertia.stands(now_s), outdated=outdated
         )
         place = self._follower.locate(position)
-        # It still reports the velocity that it wants. So the leader finds it stuck, and plans around it.
-        safe = self._guard(self._leg, position, now_s)
         drive, drives_s = self._inertia.command(
             safe, position, drives_s, now_s, self._follower.upcoming if self._mode == "yielding" else None
         )
+        if (shift := self._scan_guard.shift) != (0.0, 0.0):  # the driver steers by its own pose
+            drive = structs.replace(drive, way=tuple((x - shift[0], y - shift[1]) for x, y in drive.way))
         self._effects.append(drive)
         self.state = State(
             position=place,
@@ -245,6 +251,7 @@ class Robot:
             progress=self._follower.progress,
             refusing=self._refusing,
             behind=self._follower.behind(place) if self._report.tells_way(now_s) else None,
+            map_revision=self._map_revision,
         )
         epoch = None if self._orders is None else self._orders.authority.epoch
         news = (self.state.progress, self.state.refusing, self.state.mode == "holding", epoch)
@@ -258,17 +265,19 @@ class Robot:
         effects, self._effects = self._effects, []
         return effects
 
-    def _guard(self, leg: Leg, position: Point, now_s: float) -> Leg:
-        """As much of a leg as leads into nothing that the scanner sees. Logs why, when that is nothing."""
+    def _grant(self, leg: Leg, position: Point, drives_s: float, now_s: float) -> Leg:
+        """As much of a leg as leads neither into the person nor into anything that the scanner sees.
+
+        A robot that a thing has stopped for long reports the leg that it wants. So the leader finds it stuck.
+        """
         guard = self._scan_guard
-        if guard is None:
-            return leg
-        safe = guard.grant(leg, position, now_s)
-        if guard.is_blind or guard.obstacle is not None:
+        self._leg = self._right_of_way.grant(leg, position, drives_s, now_s)
+        safe = guard.grant(self._leg, position, now_s)
+        if guard.is_patient(now_s) or safe != STANDING:
+            self._leg = safe
+        elif guard.is_blind or guard.obstacle is not None:
             if now_s > self._warned_s + LONG_S:
-                seen = (
-                    "" if guard.obstacle is None else f"the map lacks an obstacle at {describe_place(guard.obstacle)}"
-                )
+                seen = "" if guard.obstacle is None else f"something is in its way at {describe_place(guard.obstacle)}"
                 self._log("warning", f"{self._name} stops, because {seen or 'its scanner is silent'}")
             self._warned_s = now_s
         return safe
@@ -280,7 +289,13 @@ class Robot:
         stand, _ = self._inertia.command(STANDING, position, self._patience_s, now_s)
         obeying, progress = None if self._orders is None else self._orders.authority, self._follower.progress
         said = State(
-            position=position, velocity=(0.0, 0.0), mode="holding", obeying=obeying, progress=progress, lost=True
+            position=position,
+            velocity=(0.0, 0.0),
+            mode="holding",
+            obeying=obeying,
+            progress=progress,
+            lost=True,
+            map_revision=self._map_revision,
         )
         urgent, self._said = self._said != "lost", "lost"
         effects = [stand, *self._report.due(now_s, said, urgent=urgent)]
@@ -343,6 +358,8 @@ class Robot:
         if self._follower.has(epoch, motion):
             self._follower.release(motion)
             return
+        if motion.map_revision > self._map_revision:
+            return  # the patch is on its way
         objection = (
             self._follower.object_to(epoch, motion, place)
             or self._object_to_forgotten(motion)

@@ -111,6 +111,8 @@ class Dispatcher:
         """The last order given."""
         self._excused, self._halted = frozenset[str](), False
         """Robots that take part in no plan, as an operator wants it, and whether nobody does."""
+        self.cut_off: set[str] = set()
+        """Robots that are aside, and have no way to the others on the map. Another try would only halt the team."""
         self.reports: list[str] = []
         """Sentences that say why plans ended. The reader empties the list."""
         self.forgotten = False
@@ -200,8 +202,7 @@ class Dispatcher:
             self._look_after(robot, before, state, now_s)
         elif why := self._stragglers.watch(robot, before, state, passed_s):
             self._stragglers.set_aside(robot, now_s)
-            self._begin_afresh(why)
-            self.forgotten = True
+            self.give_up(why)
         else:
             self._judge(self._authority, robot, before, state, now_s)
 
@@ -236,6 +237,11 @@ class Dispatcher:
         halted, self._halted = self._halted, everybody
         if (before, halted) != (self._excused, everybody):
             self._begin_afresh("")
+
+    def give_up(self, why: str) -> None:
+        """End the plan under way: all hold, and the leader plans anew at once."""
+        self._begin_afresh(why)
+        self.forgotten = True
 
     @property
     def newcomers(self) -> frozenset[str]:
@@ -313,8 +319,7 @@ class Dispatcher:
             self._willing_s[robot] = now_s
         ours = (self._epoch, self._plan)
         if _plan(before) == ours and (_plan(state) != ours or _turned(state)):
-            self._begin_afresh(f"{robot} has stopped following plan {self._plan}")
-            self.forgotten = True
+            self.give_up(f"{robot} has stopped following plan {self._plan}")
         elif self._ordered is None or robot not in authority.undecided:
             if now_s - self._willing_s.setdefault(robot, now_s) > PATIENCE_S:  # no revision may come for long
                 self._begin_afresh(state.refusing)
@@ -329,7 +334,7 @@ class Dispatcher:
         if state.position == before.position and math.dist(state.position, self.aside[robot]) > ASTRAY_M:
             self._stragglers.forget(robot)
             self._begin_afresh(f"{robot} has moved")
-        elif robot not in self._excused and not self._stragglers.rests(robot, now_s):
+        elif robot not in self._excused | self.cut_off and not self._stragglers.rests(robot, now_s):
             self._begin_afresh(f"{robot} gets another try")
         else:
             return

@@ -127,6 +127,8 @@ class LeaderTerm:
         self._roll = RollCall(robots, allegiance.name, reports, body, self._dispatcher)
         self._goal: object = None
         """Goal of the agent at the last check."""
+        self._world = self._planned_on = requests.world
+        """The map at the last check, and that of the last request."""
         skips = policy_of(mission).policy == OWN_POLICY
         self._timer = PlanTimer(mission.planning_period_s, mission.agent_speed_m_s, now_s, skips=skips)
         self._order_at_s, self._ordered_s = now_s, -math.inf
@@ -181,8 +183,8 @@ class LeaderTerm:
         goal = self._requests.tracker.goal()
         if changed:
             self._setbacks.forget()
-        self._urgent = self._urgent or changed or goal != self._goal
-        self._goal = goal
+        self._urgent = self._urgent or changed or goal != self._goal or self._world is not self._requests.world
+        self._goal, self._world = goal, self._requests.world
 
     def _heed(self, now_s: float) -> None:
         """React to what the dispatcher has concluded from the latest reports."""
@@ -250,7 +252,12 @@ class LeaderTerm:
         if onset is None:
             return None
         self._timer.note_request(self._requests.tracker.glance(now_s), now_s)
-        previous, in_way = self._plan, None
+        previous, in_way, memory, world = self._plan, None, self._memory, self._requests.world
+        if world is not self._planned_on:
+            self._planned_on, memory = world, replace(memory, of_policy=None)  # it refers to other tables
+        self._dispatcher.cut_off = (
+            {name for name, at in self.aside.items() if not world.free.contains([at])[0]} if world.is_revised else set()
+        )
         self._given_up = self._given_up and self._stands
         if self._given_up and person is not None and person.position is not None:
             radius_m = self._mission.clear_radius_m
@@ -261,12 +268,12 @@ class LeaderTerm:
             self._requests.make(expected, onset, self._nodes.routers, now_s),
             lead_s=self._dispatcher.lead_s,
             previous=previous,
-            heading=self._dispatcher.heading,
+            heading={} if self._is_outdated else self._dispatcher.heading,
             lost=self._dispatcher.lost,
             in_way=in_way,
             sent=self._desk.sent,
             tree_rests=not self._tree.may_propose(now_s, urgent=False),
-            memory=self._memory,
+            memory=memory,
         )
 
     def _is_complete(self, now_s: float) -> bool:
@@ -284,6 +291,10 @@ class LeaderTerm:
             self._memory = result.memory
             costs = {robot: dict(terms) for robot, terms in result.costs.items()}
             self._effects.append(Record(Planned(planning_s=done.duration_s, in_sight_s=result.in_sight_s, costs=costs)))
+            if result.failure and self._is_outdated:
+                self._dispatcher.give_up("the corrected map blocks the motion under way")
+                self._heed(now_s)
+                return
             self._complain("error", "motion planning failed: ", result.failure)
             self._complain("warning", "excluded from the plan: ", describe_left_out(result.left_out))
             self._complain("warning", "planning around a boxed-in robot: ", describe_hemmed_in(result.hemmed_in))
@@ -307,6 +318,12 @@ class LeaderTerm:
             self._complain(level, "the planned motion is a compromise: ", planned.reason)
         motion = self._dispatcher.motion
         return motion is not None and motion.plan == planned.motion.plan
+
+    @property
+    def _is_outdated(self) -> bool:
+        """Whether the motion under way was certified on an earlier revision of the map."""
+        motion = self._dispatcher.motion
+        return motion is not None and motion.map_revision != self._requests.world.revision
 
     @property
     def _stands(self) -> bool:

@@ -116,7 +116,9 @@ class OperatorDesk:
             return
         if isinstance(event, Heard) and isinstance(event.envelope.body, OperatorOrder):
             order = event.envelope.body
-            if order.correlation in self._answers:
+            if order.what in ("close", "open"):
+                pass  # :mod:`agents.mapping.map_desk` takes these
+            elif order.correlation in self._answers:
                 yield Publish(self._answers[order.correlation])
             elif order.correlation not in self._waiting and self.looking is None:
                 if objection := self._object(order):
@@ -156,6 +158,8 @@ class OperatorDesk:
             return "the order 'meet' is for the whole team: name no robot"
         if (order.what in ("go", "meet")) is not (order.place is not None):
             return f"the order '{order.what}' {'needs a' if order.place is None else 'takes no'} position"
+        if order.area is not None:
+            return f"the order '{order.what}' takes no area"
         for robot, place in self.sent.items():
             if order.place is not None and robot != order.robot and math.dist(place, order.place) < self._apart_m:
                 return f"{robot} has already been sent to that position"

@@ -45,10 +45,16 @@ class RequestMaker:
 
     def __init__(self, mission: Mission, world: World, tracker: Tracker, link_watch: LinkWatch) -> None:
         self.tracker = tracker
-        self._world, self._link_watch = world, link_watch
+        self.world = world
+        """The floor as the team believes it to be."""
+        self._margin_m, self._link_watch = mission.margin_m, link_watch
         self._robots = {robot.name: mission.robot_traits for robot in mission.robots}
         self._links = planned_links(mission, world.sight(mission.margin_m))
         self._explained = self._links
+
+    def use_map(self, world: World) -> None:
+        """Make the next requests for another revision of the map."""
+        self.world, self._links = world, replace(self._links, sight=world.sight(self._margin_m))
 
     def make(self, target: Target, onset: Onset, routers: Mapping[str, Point], now_s: float) -> PlanRequest:
         """A request for a team without a history. ``routers`` are those on the map and the nodes left behind."""
@@ -61,7 +67,7 @@ class RequestMaker:
         if links != self._links:  # an equal model is kept, with the tables that it has built
             self._links = links
         return PlanRequest(
-            world=self._world, links=self._links, targets=(target,), robots=self._robots, onset=onset, time_s=now_s
+            world=self.world, links=self._links, targets=(target,), robots=self._robots, onset=onset, time_s=now_s
         )
 
     def explain(self, links: LinkModel) -> Iterator[Effect]:

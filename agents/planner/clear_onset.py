@@ -1,8 +1,8 @@
 """Robots that stand too near to each other or to a wall come clear before the motion begins that is planned for them.
 
-Somebody has pushed or carried them there, or their localisation has corrected itself. The moves that clear them become
-the first stages of the motion (:mod:`planning.motion.coming_clear`). Who has no room for that takes no part, and all
-others drive around it.
+Somebody has pushed or carried them there, or their localisation or the map has corrected itself. The moves that clear
+them become the first stages of the motion (:mod:`planning.motion.coming_clear`). Who has no room for that takes no
+part, and all others drive around it.
 """
 
 from __future__ import annotations
@@ -47,13 +47,18 @@ def clear_onset(
         lost: lost robot → places where it may be, (m, 2) float, metres.
     """
     robots = [name for name in onset.places if name != mission.base_station.name]
-    if onset.kept is not None or not robots:
-        return onset, {}
     starts = np.array([onset.places[name] for name in robots])
+    if not robots or (onset.kept is not None and space.environment.contains(starts).all()):
+        return onset, {}
     clearing = come_clear(space, starts, mission.clear_radius_m, list(lost.values()))
     hemmed_in = {robots[row]: onset.places[robots[row]] for row in clearing.hemmed_in}
     ends = {name: (float(x), float(y)) for name, (x, y) in zip(robots, clearing.places, strict=True)}
     places = {name: ends.get(name, place) for name, place in onset.places.items() if name not in hemmed_in}
+    if onset.kept is not None:  # the map has changed around the ends of the kept stages
+        if hemmed_in or not clearing.moves:
+            return onset, {}
+        moves = _order(mission, onset, places, dict(zip(robots, clearing.pieces(starts), strict=True)))
+        return replace(onset, places=places, kept=onset.continued(moves)), {}
     kept = None
     if clearing.moves:
         kept = _order(mission, onset, places, dict(zip(robots, clearing.pieces(starts), strict=True)))

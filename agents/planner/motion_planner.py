@@ -47,7 +47,7 @@ from planning.motion import plan_motion
 from planning.motion_plan import Schedule
 from planning.paths.polyline import distances, head, walk
 from planning.scheduling.short_stages import shorten
-from protocol.messages import MemberWay, OrderedMotion, Point
+from protocol.messages import MapRevision, MemberWay, OrderedMotion, Point
 
 if TYPE_CHECKING:
     from agents.driving.certificate_judge import Judge
@@ -104,18 +104,29 @@ class MotionPlanner:
         environment: the map that lines of sight are planned in.
         placements: places where robots can stop to let others pass, with shortest paths.
         judge: the certificate by which the robots will judge the motion.
+        map_revision: of the map, which each motion names.
     """
 
-    def __init__(self, mission: Mission, environment: Environment, placements: PlacementGraph, judge: Judge) -> None:
+    def __init__(
+        self,
+        mission: Mission,
+        environment: Environment,
+        placements: PlacementGraph,
+        judge: Judge,
+        map_revision: MapRevision = (0, 0),
+    ) -> None:
         self._mission, self._links = mission, planned_links(mission, environment)
         self._lag_s = MOTION.lag * mission.braking_s
         self._stage_s = max(MOTION.stage_s, mission.braking_s)
-        self._placements, self._judge = placements, judge
+        self._placements, self._judge, self._map_revision = placements, judge, map_revision
         self.geodesics = placements.geodesics
         self.base, self.agent = mission.base_station.name, mission.tracked_agent.name
 
     def clear(self, onset: Onset, lost: Mapping[str, Floats]) -> tuple[Onset, dict[str, Point]]:
         """The onset with all robots clear of each other and of walls, and those that have no room for that."""
+        kept = onset.kept
+        if kept is not None and kept.map_revision != self._map_revision and self._judge(kept):
+            onset = replace(onset, kept=_ask(kept, frozenset()))  # they are driven all the same, if the discs fit
         return clear_onset(self._mission, self.geodesics, self._judge, take_back(self._judge, onset), lost)
 
     def find_late(self, onset: Onset) -> dict[str, int]:
@@ -279,7 +290,7 @@ class MotionPlanner:
         stages = len(new.ways[0].stages)
         standing = (_standing_somewhere(name, way, self._mission.clear_radius_m, stages) for name, way in lost.items())
         planned = (way for way in new.ways if way.member not in lost)
-        new = structs.replace(new, ways=(*planned, *standing), takes_back=takes_back)
+        new = structs.replace(new, ways=(*planned, *standing), takes_back=takes_back, map_revision=self._map_revision)
         continued = onset.continued(new)
         joined = frozenset(found.connection)
         kept = frozenset[str]() if onset.kept is None else joined_members(onset.kept)

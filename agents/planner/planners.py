@@ -9,12 +9,13 @@ from agents.planner.result import PlanResult
 from agents.policies.deployments.auction_lot import AuctionLot
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
+from planning.world.world import World
 from protocol.messages import Offer, Point
 
 if TYPE_CHECKING:
     from agents.planner.team_planner import TeamPlanner
 
-KEPT: Final = 2
+KEPT: Final = 4
 """Planners for other worlds or robots that are kept."""
 
 
@@ -28,7 +29,14 @@ class Planners:
     def __init__(self, roadmap: Roadmap) -> None:
         self.roadmap = roadmap
         self._first: TeamPlanner | None = None
-        self._other = lru_cache(KEPT)(lambda world, traits: _build(Roadmap(roadmap.mission.with_robots(traits), world)))
+        self._other = lru_cache(KEPT)(
+            lambda traits: _build(Roadmap(roadmap.mission.with_robots(traits), roadmap.world))
+        )
+        self._revised = lru_cache(KEPT)(lambda world: Planners(Roadmap(roadmap.mission, world)))
+
+    def of(self, world: World) -> Planners:
+        """The planners of the same team in a world, which may be another."""
+        return self if world is self.roadmap.world else self._revised(world)
 
     def first(self) -> TeamPlanner:
         """The planner for the world and the robots that the mission begins with."""
@@ -57,10 +65,39 @@ class Planners:
         return self.first().object_to(place)
 
     def _planner_of(self, request: PlanRequest) -> TeamPlanner:
-        mission, traits = self.roadmap.mission, request.least_able
-        if request.world is self.roadmap.world and traits == mission.robot_traits:
-            return self.first()
-        return self._other(request.world, traits)
+        planners, traits = self.of(request.world), request.least_able
+        return planners.first() if traits == self.roadmap.mission.robot_traits else planners._other(traits)
+
+
+class PresentPlanners:
+    """One voter's way to the planners of the map in force. The methods are those of :class:`Planners`.
+
+    Args:
+        planners: of the plan; to be replaced with each revision.
+    """
+
+    def __init__(self, planners: Planners) -> None:
+        self.planners = self._first = planners
+
+    def prepare(self) -> None:
+        """Build or load all that planning needs."""
+        self.planners.prepare()
+
+    def plan(self, request: PlanRequest) -> PlanResult:
+        """Plan in the world of the request."""
+        return self._first.plan(request)
+
+    def auction_lot(self, request: PlanRequest) -> AuctionLot:
+        """What to auction in the world of the request."""
+        return self._first.auction_lot(request)
+
+    def bid(self, auction_lot: AuctionLot, bidder: str) -> tuple[Offer, ...]:
+        """The offers of one bidder."""
+        return self.planners.bid(auction_lot, bidder)
+
+    def object_to(self, place: Point) -> str:
+        """Why no robot can be sent to a position; empty if one can."""
+        return self.planners.object_to(place)
 
 
 def _build(roadmap: Roadmap) -> TeamPlanner:

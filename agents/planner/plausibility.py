@@ -40,7 +40,7 @@ def make_plausible(request: PlanRequest, graph: PlacementGraph, motions: MotionP
         if inside is None:
             left_out[name] = position
         else:
-            positions[name] = position if request.onset.kept is None else inside
+            positions[name] = position if request.onset.kept is None or request.world.is_revised else inside
     lost = {}
     for name, path in request.lost.items():
         if free := [found for x, y in path.tolist() if (found := nearest_free(graph, (x, y))) is not None]:
@@ -50,13 +50,18 @@ def make_plausible(request: PlanRequest, graph: PlacementGraph, motions: MotionP
     links = request.links
     if routers := links.routers:
         links = replace(links, routers=tuple(router for router in routers if links.sight.contains([router[1]])[0]))
-    previous = None if request.previous is None else _plausible_plan(request.previous, graph)
+    previous = None if request.previous is None else _plausible_plan(request.previous, graph, request.world.is_revised)
     return PlausibleRequest(
         replace(request, onset=onset, lost=lost, previous=previous, links=links), left_out, hemmed_in
     )
 
 
-def _plausible_plan(plan: Plan, graph: PlacementGraph) -> Plan | None:
-    """The plan without spares in walls; None if a relay is in one."""
+def _plausible_plan(plan: Plan, graph: PlacementGraph, is_revised: bool) -> Plan | None:
+    """The plan without spares in walls; None if a relay is in one. Goals follow walls that a revision has moved."""
+    if is_revised:
+        moved = (
+            structs.replace(one, position=nearest_free(graph, one.position) or one.position) for one in plan.placements
+        )
+        plan = structs.replace(plan, placements=tuple(moved))
     kept = tuple(one for one in plan.placements if nearest_free(graph, one.position) == one.position)
     return structs.replace(plan, placements=kept) if all(relay in kept for relay in plan.relays) else None

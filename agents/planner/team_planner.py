@@ -53,8 +53,10 @@ class TeamPlanner:
 
     def __init__(self, roadmap: Roadmap) -> None:
         self._roadmap, self._mission, self._site = roadmap, roadmap.mission, Site.of(roadmap)
-        judge = certificate_judge(roadmap.mission, roadmap.world.free)
-        self._motions = MotionPlanner(roadmap.mission, roadmap.links.sight, roadmap.graph, judge)
+        judge = certificate_judge(roadmap.mission, roadmap.world)
+        self._motions = MotionPlanner(
+            roadmap.mission, roadmap.links.sight, roadmap.graph, judge, roadmap.world.revision
+        )
         policy = build_policy(policy_of(roadmap.mission), self._site)
         self._policy, self._pursues_s = PolicyPlanner(policy, self._site), getattr(policy, "pursues_s", SEARCH.leave_s)
         if not roadmap.mission.announces:

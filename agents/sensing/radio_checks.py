@@ -37,6 +37,10 @@ class RadioChecks:
         self._others = [peer for peer in mission.voters.voters if peer != name]
         self._turn = 0
 
+    def use_map(self, environment: Environment) -> None:
+        """Go by another revision of the map."""
+        self._environment = environment
+
     def next_member(self) -> tuple[str, Point] | None:
         """Name and position of the team member whose turn it is to be ranged; None if none stands."""
         for _ in self._others:

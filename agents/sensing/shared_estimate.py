@@ -103,7 +103,9 @@ class SharedEstimate:
         self._name, self._speaks_for_all = name, name == mission.base_station.name
         self._reported: set[str] = set()
         self._checks: tuple[Check, ...] = ()
-        self._sight, self._vetting = sight, Vetting(mission, sight)
+        self._mission, self._sight, self._vetting = mission, sight, Vetting(mission, sight)
+        self._sights = [sight]
+        """The walls that ranges are read with, each from its time on."""
         voters = [entry.name for entry in mission.roster if entry.role != "tracked_agent"]
         self._ranges: SharedRanges[SightedSet] = SharedRanges(
             name,
@@ -174,6 +176,12 @@ class SharedEstimate:
             self.recorded = target
             yield Record(self._describe(target, now_s))
             yield from self._report_radios()
+
+    def use_walls(self, sight: AgentSight) -> None:
+        """Read the ranges from its time on with fewer walls. The set begins again with the first of them."""
+        if sight.since_s > self._sight.since_s:
+            self._sight, self._vetting = sight, Vetting(self._mission, sight)
+            self._sights = [*self._sights[-3:], sight]
 
     def record_from(self, time_s: float) -> None:
         """Record the set then and every :data:`RECORD_S` from then on, in place of when the process began.
@@ -284,6 +292,9 @@ class SharedEstimate:
         return self._ranges
 
     def _take(self, state: SightedSet, record: TimedRange, bound_m: float | tuple[float, float]) -> None:
+        for sight in self._sights[1:]:
+            if record.time_s >= sight.since_s:
+                state.doubt_walls(sight)
         if self._batches.is_short:
             state.hurry()
         state.take(record, bound_m)

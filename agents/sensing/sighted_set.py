@@ -82,6 +82,7 @@ class AgentSight:
         certain: where lines of sight hold although poses are uncertain (:func:`planning.environment.certain_sight`);
             ``environment`` if not given.
         margin_m: by how much that is smaller.
+        since_s: mission time of the first range that these walls hold for.
     """
 
     def __init__(
@@ -93,8 +94,9 @@ class AgentSight:
         speed_m_s: float = 0.0,
         certain: Environment | None = None,
         margin_m: float = 0.0,
+        since_s: float = 0.0,
     ) -> None:
-        self.environment = environment
+        self.environment, self.since_s = environment, since_s
         self._certain = certain or environment
         self.pose_error_m = pose_error_m
         self._pitch_m = max(pose_error_m / POSES_ALIKE, LEAST_PITCH_M) if pose_error_m else 0.0
@@ -266,6 +268,11 @@ class SightedSet:
         twin = SightedSet.__new__(SightedSet)  # in a fifth of the time that `copy` takes
         twin.__dict__.update(self.__dict__)  # attributes are replaced, never changed
         return twin
+
+    def doubt_walls(self, sight: AgentSight) -> None:
+        """Begin again with fewer walls, unless the set has these or later ones: a wrong wall may have made it false."""
+        if sight.since_s > self._sight.since_s:
+            self._sight, self.tight, self.seen, self._walked_m = sight, sight.nothing, None, 0.0
 
     def take(self, record: TimedRange, bound_m: float | tuple[float, float]) -> None:
         """Take a range into account, and what it tells of the radios."""

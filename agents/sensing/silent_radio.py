@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable
+from functools import partial
 from typing import Final
 
 import shapely
@@ -20,7 +21,9 @@ from agents.mission import Mission
 from agents.mission_links import planned_reach_m
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
-from planning.environment.tiles import tile_around
+from agents.sensing.walls_between import hidden_ground
+from planning.environment import Environment
+from planning.environment.tiles import Tile, tile_around
 from protocol.messages import Point
 
 FAILED_S: Final = 30.0
@@ -50,10 +53,16 @@ class SilentRadio:
         estimate: SharedEstimate,
         place_of: Callable[[str], Point | None],
     ) -> None:
-        self._name, self._sight, self._estimate, self._place_of = name, sight, estimate, place_of
+        self._name, self._estimate, self._place_of = name, estimate, place_of
         self._reach_m = planned_reach_m(mission)
         self._unseen_s = 2.0 / mission.ranging.rate_hz
         self._judged_s, self._failed = -math.inf, False
+        self._margin_m = mission.margin_m
+        self._hidden: Callable[[Point, Tile], shapely.Geometry] = sight.hidden
+
+    def use_map(self, sight: AgentSight, certain: Environment) -> None:
+        """Go by another revision of the map, whose lines of sight hold in ``certain``. It may explain a silence."""
+        self._hidden, self._judged_s = partial(hidden_ground, sight.room, certain, self._margin_m), -math.inf
 
     def has_failed(self, position: Point, now_s: float) -> bool:
         """Whether the radio has failed; judged as soon as all have asked in vain twice.
@@ -86,7 +95,7 @@ class SilentRadio:
         """How much of a region is perhaps hidden from all of some places, or beyond their reach."""
         hidden = region
         for place in places:
-            unheard = self._sight.hidden(place, tile_around(region))
+            unheard = self._hidden(place, tile_around(region))
             if self._reach_m < math.inf:
                 unheard = shapely.union(unheard, shapely.difference(region, shapely.Point(place).buffer(self._reach_m)))
             hidden = shapely.intersection(hidden, unheard)

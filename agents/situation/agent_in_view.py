@@ -38,6 +38,9 @@ class AgentInView(Protocol):
     def heard_s(self) -> float:
         """When it was last ranged or heard; -inf: never."""
 
+    def use_map(self, links: LinkModel) -> None:
+        """Go by another revision of the map."""
+
     def region(self, now_s: float) -> AgentRegion | None:
         """Where it may be; None before anything is known. Dear, if only ranges tell."""
 
@@ -67,6 +70,10 @@ class AnnouncedInView:
         """When it spoke last."""
         known = self._place.latest
         return -math.inf if known is None else known[1]
+
+    def use_map(self, links: LinkModel) -> None:
+        """Go by another revision of the map."""
+        self._links = links
 
     def region(self, now_s: float) -> AgentRegion | None:
         """The place that it has announced."""
@@ -108,6 +115,10 @@ class RangedInView:
     def heard_s(self) -> float:
         """Time of the newest range."""
         return self._estimate.newest_s
+
+    def use_map(self, links: LinkModel) -> None:
+        """Go by another revision of the map."""
+        self._links = links
 
     def region(self, now_s: float) -> AgentRegion | None:
         """The feasible set."""

@@ -60,6 +60,10 @@ class ChainWatch:
         self._since: dict[frozenset[str], tuple[bool | None, float]] = {}
         """Link, or :data:`WHOLE`, → what was last found of it, and since when."""
 
+    def use_map(self, links: LinkModel) -> None:
+        """Go by another revision of the map."""
+        self._link_model = links
+
     def since_s(self, now_s: float) -> float:
         """How long the chain has held, been broken, or been unknown."""
         return now_s - self._since[WHOLE][1] if WHOLE in self._since else 0.0

@@ -14,7 +14,7 @@ from agents.situation.chain_watch import ChainWatch
 from agents.situation.situation_words import describe_time
 from agents.wording import count_relays, describe_place
 from protocol.election.roster import Roster
-from protocol.messages import DeploymentOrder, Instruction, Point
+from protocol.messages import DeploymentOrder, Instruction, MapArea, Point
 from protocol.relaying.neighbour_table import HOLDS_S
 
 UNPROVEN_S: Final = 2.0
@@ -25,6 +25,9 @@ UNHEARD_S: Final = 5.0
 
 BESIDE_M: Final = 1.5
 """An agent that is this near to a robot that does not get on is in its way."""
+
+DOUBT_S: Final = 20.0
+"""For so long a doubted wall is worth an alarm."""
 
 MOST_NAMED: Final = 3
 """An alarm counts robots instead of naming them if there are more."""
@@ -135,6 +138,15 @@ def way_concerns(
         text = f"{robot} is on its way to {there}, but cannot get past {agent} near {where}"
         concerns.append(Concern("agent_in_way", text, f"ask {agent} to make room", robot))
     return concerns
+
+
+def wall_concerns(doubted: Sequence[MapArea], now_s: float) -> list[Concern]:
+    """Where measurements have lately contradicted a wall of the plan."""
+    if not doubted or now_s > doubted[-1].since_s + DOUBT_S:
+        return []
+    x, y = (sum(values) / len(values) for values in zip(*doubted[-1].outline, strict=True))
+    text = f"measurements contradict a wall of the plan near {describe_place((x, y))}: the person may be beyond it"
+    return [Concern("wall_doubted", text, "if there is a door, open that area in the map", patience_s=0.0)]
 
 
 def robot_concerns(

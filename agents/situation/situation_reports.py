@@ -8,7 +8,7 @@ knows since when everything is so.
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Final, Protocol
 
 from agents.mission import Mission
@@ -18,7 +18,7 @@ from agents.role import Effect, Event, Publish, Record, Woken
 from agents.situation.agent_in_view import AgentInView, AgentRegion
 from agents.situation.alarm_book import AlarmBook
 from agents.situation.chain_watch import ChainWatch
-from agents.situation.concerns import chain_concerns, robot_concerns, voter_concerns, way_concerns
+from agents.situation.concerns import chain_concerns, robot_concerns, voter_concerns, wall_concerns, way_concerns
 from agents.situation.map_report import describe_map
 from agents.situation.situation_words import describe_chain
 from agents.situation.standstill import Standstill
@@ -32,7 +32,7 @@ from agents.tree.surroundings import OwnBody
 from agents.wording import PERSON
 from planning.links.link_model import LinkModel
 from protocol.election.membership import Presence
-from protocol.messages import AlarmReport, ChainReport, EstimateReport, Point
+from protocol.messages import AlarmReport, ChainReport, EstimateReport, MapArea, Point
 
 LOOK_S: Final = 0.25
 """Time between two looks at the chain."""
@@ -105,6 +105,7 @@ class SituationReports:
         self._robots, self._voters = tuple(robot.name for robot in mission.robots), mission.voters
         self._team_links, self._changes = team_links, 0
         self._chain = ChainWatch(links, self._base.name, self._agent, link_watch, self._measured)
+        self._doubted: Sequence[MapArea] = ()
         self._alarm_s = math.inf
         """When the next concern becomes an alarm."""
         self._alarms, self._standstill = AlarmBook(), Standstill()
@@ -126,6 +127,12 @@ class SituationReports:
     def holds(self) -> bool | None:
         """Whether the chain held at the last look; None: unknown."""
         return self._chain.holds
+
+    def use_map(self, links: LinkModel, doubted: Sequence[MapArea]) -> None:
+        """Go by another revision of the map, in which these areas have walls that are doubted."""
+        self._doubted = doubted
+        self._chain.use_map(links)
+        self._agent_in_view.use_map(links)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Look at the chain when that is due, and speak if it is this peer's turn."""
@@ -274,6 +281,7 @@ class SituationReports:
                 self._chain, latest, PERSON, last, {**known_routers(self._mission, latest), **places}, chain.text
             ),
             *way_concerns(self._standstill.look(places, now_s), latest, PERSON, last),
+            *wall_concerns(self._doubted, now_s),
             *robot_concerns(stood, silent, lost, stuck),
             *voter_concerns(self._mission, self._voters, 1 + len(self._robots) - len(silent), led=led or not speaks),
         ]

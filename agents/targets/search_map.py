@@ -14,6 +14,7 @@ import itertools
 from dataclasses import dataclass, replace
 
 import numpy as np
+from scipy.spatial import KDTree
 
 from agents.sensing.target_set import TargetSet
 from agents.targets.constants import SEARCH
@@ -39,6 +40,8 @@ class SearchMap:
     """(k, 2) float, metres: from where the team looked last."""
     seen_s: Floats
     """(n,) float: when each place was in sight last; -inf: not since the agent was missed."""
+    places: Floats | None = None
+    """(n, 2) float, metres: those places, which change with the map."""
 
 
 class SearchMaps:
@@ -76,7 +79,10 @@ class SearchMaps:
             geodesics = self._table.geodesics
             starts = np.empty((0, 2)) if region is None else sample(geodesics, region.center, np.array(region.samples))
             known = self.begin(starts, now_s)
-        return self.look(known, eyes, now_s)
+        elif known.places is not None and known.places is not self.places:
+            rows = KDTree(known.places).query(self.places)[1]
+            known = replace(known, since_s=known.since_s[rows], seen_s=known.seen_s[rows])
+        return replace(self.look(known, eyes, now_s), places=self.places)
 
     def begin(self, places: Floats, now_s: float) -> SearchMap:
         """The map of an agent that may be at any of some places now, (m, 2) float, metres; without any: anywhere."""

@@ -120,6 +120,9 @@ class RangedTracker:
         self._mission, self._name, self._reports, self._estimate = mission, name, reports, estimate
         self._build_filter: Callable[[], ParticleFilter] | None = particle_filter
         """None as soon as the job has begun."""
+        self._outdated: Callable[[], ParticleFilter] | None = None
+        """Builds the filter of a later revision. Only a peer that plans needs it."""
+        self._is_building = False
         self._filter: ParticleFilter | None = None
         self._position: Point | None = None
         self.track: ParticleTrack | None = None
@@ -131,17 +134,21 @@ class RangedTracker:
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - sets bear their own times
         """Note where this peer is, and follow the recorded set if no plan has advanced the track lately."""
-        if self._build_filter is not None:
-            build, self._build_filter = self._build_filter, None
+        if self._build_filter is not None and not self._is_building:
+            build, self._build_filter, self._is_building = self._build_filter, None, True
             return (Compute(PREPARING, build),)
         if isinstance(event, JobDone) and event.job == PREPARING:
-            self._filter = event.result
+            self._filter, self._is_building = event.result or self._filter, False
         elif isinstance(event, Woken):
             self._position = None if event.lost else event.position
             region = self._estimate.recorded
             if region is not None and region is not self._standby:
                 self._stand_by(region)
         return ()
+
+    def use_map(self, particle_filter: Callable[[], ParticleFilter]) -> None:
+        """Follow the person on another revision of the map, as soon as a job has built this filter."""
+        self._outdated = particle_filter
 
     def goal(self) -> None:
         """Nothing: the person announces no goal."""
@@ -155,6 +162,7 @@ class RangedTracker:
     def target(self, now_s: float) -> Target:
         """The person now. Before the first range the target has neither region nor track."""
         mission, estimate = self._mission, self._estimate
+        self._build_filter, self._outdated = self._outdated or self._build_filter, None
         region = estimate.target(now_s)
         if region is not None:
             self._advance(region)

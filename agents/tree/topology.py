@@ -140,6 +140,10 @@ class TeamTree:
         """Whether this leader prepares a proposal, or has an open one."""
         return self._wish is not None or self._negotiation.proposal is not None
 
+    def use_map(self, links: LinkModel) -> None:
+        """Judge links on another revision of the map."""
+        self._surroundings.environment = links
+
     @property
     def base_answers(self) -> bool:
         """Whether the base station is present and can confirm links: for a lease after its start it obeys nobody."""

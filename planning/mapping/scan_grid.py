@@ -11,9 +11,8 @@ import math
 from typing import Final
 
 import numpy as np
-from numpy.typing import NDArray
 
-from planning.arrays import Bools, Floats, Int8s, Ints
+from planning.arrays import Bools, Floats, Int8s, Int32s, Ints
 from planning.kernel import kernel
 from planning.mapping.expectation import EXPLAINED, FLOOR, FRONTIER, PLAN_WALL, THIN, Expectation
 from planning.mapping.raster import CELL_M, FREE, OCCUPIED, TILE, Index
@@ -30,7 +29,7 @@ HIT, MISS, BEFORE_HIT, LEAST, MOST = 3, -2, -2, -6, 12
 FREE_UP_TO, OCCUPIED_FROM = -4, 7
 
 CLEAR: Final = 3
-"""A free cell contradicts a wall or a thing only if all within so many cells are free. Else that is merely displaced."""
+"""A free cell contradicts a wall or a thing only if all within so many cells are free. Else that is only displaced."""
 
 JOINED: Final = 5.0
 """Hits of neighbouring rays that are at most so many cells apart lie on one surface."""
@@ -95,10 +94,10 @@ class ScanGrid:
         self._stamps[:] = 0
 
     def classify(self, hits: Floats) -> tuple[Bools, Bools]:
-        """Of hits (m, 2), metres, before their scan is added: which the map explains, and which are where rays passed."""
+        """Of hits (m, 2), metres, before their scan is added: which the map explains, and which lie in free cells."""
         i, j = np.clip(np.floor(hits / CELL_M) - self._corner, 0, TILES * TILE - 1).astype(np.int64).T
         explained = self._flags[i, j] & (FLOOR | EXPLAINED) != FLOOR
-        return explained, ~explained & (self._odds[i, j] < OCCUPIED_FROM)
+        return explained, ~explained & (self._odds[i, j] <= FREE_UP_TO)
 
     def contradictions(self) -> dict[Index, tuple[int, int]]:
         """Tile → how many of its cells are occupied, and how many free, against the map; only tiles that have any."""
@@ -136,9 +135,16 @@ def _shifted(cells: Int8s, tiles: Index) -> Int8s:
 
 @kernel
 def _add_hits(
-    odds: Int8s, stamps: NDArray[np.int32], stamp: int, x: float, y: float, angles: Floats, ranges: Floats, marks: Bools,
+    odds: Int8s,
+    stamps: Int32s,
+    stamp: int,
+    x: float,
+    y: float,
+    angles: Floats,
+    ranges: Floats,
+    marks: Bools,
     reach: float,
-) -> None:  # fmt: skip
+) -> None:
     """Lengths are in cells. Far rays are several cells apart, so the surface between their ends counts as hit."""
     size, has_before, u0, v0 = len(odds), False, 0.0, 0.0
     for ray in range(len(ranges)):
@@ -157,9 +163,16 @@ def _add_hits(
 
 @kernel
 def _add_misses(
-    odds: Int8s, stamps: NDArray[np.int32], stamp: int, flags: Int8s, x: float, y: float, angles: Floats, ranges: Floats,
+    odds: Int8s,
+    stamps: Int32s,
+    stamp: int,
+    flags: Int8s,
+    x: float,
+    y: float,
+    angles: Floats,
+    ranges: Floats,
     reach: float,
-) -> None:  # fmt: skip
+) -> None:
     """Lower the wedge between each ray and the next, up to a cell before the nearer of their ends."""
     size, rays = len(odds), len(ranges)
     for ray in range(rays):
@@ -185,7 +198,7 @@ def _add_misses(
 
 
 @kernel
-def _forget_overruled(odds: Int8s, before: Int8s, flags: Int8s, stamps: NDArray[np.int32], stamp: int) -> None:
+def _forget_overruled(odds: Int8s, before: Int8s, flags: Int8s, stamps: Int32s, stamp: int) -> None:
     for i in range(odds.shape[0]):
         for j in range(odds.shape[1]):
             if before[i, j] != flags[i, j] and (stamps[i, j] < stamp - 1 or flags[i, j] & THIN):

@@ -136,7 +136,7 @@ def _cover(cells: Floats, walls: shapely.Geometry, tiles: Tiles) -> list[shapely
 
 
 def _rectangle(points: Floats, hull: shapely.Geometry) -> shapely.Polygon:
-    """The rectangle around points (n, 2) whose sides they are nearest to. That of least area may cut across two faces."""
+    """The rectangle around points (n, 2) whose sides they are nearest to. The smallest may cut across two faces."""
     sides = np.diff(shapely.get_coordinates(hull), axis=0)
     angles = np.append(np.arctan2(sides[:, 1], sides[:, 0]), 0.0)
     axes = np.array([[np.cos(angles), np.sin(angles)], [-np.sin(angles), np.cos(angles)]]).transpose(2, 0, 1)

@@ -63,13 +63,13 @@ class CorrectedFloor:
         is_open = np.bincount(np.unique(near) // 3, minlength=len(edges)) < 2
         return np.asarray(edges[is_open & (np.hypot(*(edges[:, 1] - edges[:, 0]).T) >= LEAST_FRONTIER_M)])
 
-    def world(self, anchor: tuple[float, float], revision: tuple[int, int]) -> World:
-        """The part of the floor that holds the anchor, for planning.
+    def world(self, anchor: tuple[float, float], revision: tuple[int, int], possible: Environment) -> World:
+        """The part of the floor that holds the anchor, for planning. ``possible`` is all that is not known to be wall.
 
         Raises:
             InvalidEnvironment: no floor is left at the anchor.
         """
-        free = part_at(self.floor, anchor, self.plan.name, self.plan.unwalled or self.plan)
+        free = part_at(self.floor, anchor, self.plan.name, possible)
         if not self.low:
             return World(free, anchor, revision)
         drivable = part_at(shapely.difference(free.polygon, shapely.union_all(self.low)), anchor, self.plan.name)

@@ -1,0 +1,65 @@
+"""What the map learns without scanners: from robots that were blocked, and from links that carry nothing."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Sequence
+from typing import Final
+
+import numpy as np
+import shapely
+from msgspec import structs
+
+from agents.mapping.areas import area_of, shape_of
+from agents.mapping.revising import MapNews
+from agents.mission import Mission
+from planning.world.world import World
+from protocol.messages import MapArea, Point
+
+LASTS_S: Final = 120.0
+"""Nobody sees such an obstacle go. So it leaves the map after this time, and a robot may try again."""
+
+DEEP_M: Final = 0.2
+WIDE_M: Final = 0.6
+"""The size that is guessed for it …"""
+
+DOOR_M: Final = 2.2
+"""… unless the passage is no wider than this. Then it is a shut door."""
+
+
+def blocked_area(mission: Mission, world: World, position: Point, velocity: Point, now_s: float) -> MapArea | None:
+    """What has stopped a robot that wanted to drive on at a velocity; None if the map has something there already."""
+    floor, speed_m_s = (world.drivable or world.free).polygon, math.hypot(*velocity)
+    if speed_m_s == 0.0 or not floor.contains(
+        shapely.Point(position).buffer(mission.robot_radius_m + mission.pose_error_m)
+    ):
+        return None
+    ahead = np.array(velocity) / speed_m_s
+    aside = np.array([-ahead[1], ahead[0]])
+    # The robot has to remain near enough to free space to be planned for.
+    middle = position + ahead * (mission.clear_radius_m - min(0.1, 0.5 * mission.robot_radius_m) + 0.5 * DEEP_M)
+    across = shapely.get_parts(
+        shapely.intersection(shapely.LineString([middle - DOOR_M * aside, middle + DOOR_M * aside]), floor)
+    )
+    passage = next((part for part in across if part.dwithin(shapely.Point(middle), 1e-6)), None)
+    if passage is None:
+        return None
+    if passage.length > DOOR_M:
+        passage = shapely.LineString(
+            [middle - 0.5 * (WIDE_M - DEEP_M) * aside, middle + 0.5 * (WIDE_M - DEEP_M) * aside]
+        )
+    return area_of("blocked", passage.buffer(0.5 * DEEP_M, cap_style="square"), now_s)
+
+
+def age_blockages(areas: Iterable[MapArea], dead: Sequence[tuple[Point, Point]], now_s: float) -> MapNews:
+    """The blockages that have run out, and those that a dead link passes, which therefore stop sight, too."""
+    guessed = [area for area in areas if area.since_s and area.kind in ("blocked", "obstacle")]
+    over = [area for area in guessed if now_s > area.since_s + LASTS_S]
+    opaque = [
+        area
+        for area in guessed
+        if area.kind == "blocked"
+        and area not in over
+        and any(shape_of(area).intersects(shapely.LineString(ends)) for ends in dead)
+    ]
+    return MapNews(removed=(*over, *opaque), added=[structs.replace(area, kind="obstacle") for area in opaque])

@@ -1,0 +1,86 @@
+"""Keeps one robot's wrong scans from walling the team in.
+
+A robot that reports a thing again after others have seen through it is *refuted*, unless as many others see the thing,
+too. After that has happened twice in a tile, its hits there do not count for a while. After it has in several tiles,
+none of its hits do. It still stops for what it sees itself.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final, NamedTuple
+
+import numpy as np
+from scipy import ndimage
+
+from planning.arrays import Int8s
+from planning.mapping.raster import FREE, OCCUPIED, UNKNOWN, Index
+from planning.mapping.things import LEAST_CELLS
+
+REMEMBERED_S: Final = 15.0
+"""Older reports refute nobody."""
+
+MUTED_S: Final = 60.0
+REFUTATIONS: Final = 2
+MOST_TILES: Final = 3
+"""For how long a robot's hits do not count, after how many refutations in a tile, and after how many such tiles."""
+
+
+class _Report(NamedTuple):
+    at_s: float
+    cells: Int8s
+
+
+class Disputes:
+    """See the module."""
+
+    def __init__(self) -> None:
+        self._reports: dict[Index, dict[str, _Report]] = {}
+        self._refuted: dict[str, dict[Index, tuple[int, float]]] = {}
+        """Robot → tile → how often it was refuted there, and when last."""
+        self._tidied_s = -math.inf
+
+    def is_distrusted(self, robot: str, now_s: float) -> bool:
+        """Whether none of a robot's hits count."""
+        return sum(self._is_muted(robot, index, now_s) for index in self._refuted.get(robot, ())) >= MOST_TILES
+
+    def weigh(self, robot: str, index: Index, cells: Int8s, now_s: float) -> Int8s:
+        """What counts of a robot's report of a tile."""
+        self._tidy(now_s)
+        reports = self._reports.setdefault(index, {})
+        before = reports.pop(robot, None)
+        if before is not None and self._is_refuted(cells, before, list(reports.values()), now_s):
+            times, at_s = self._refuted.setdefault(robot, {}).get(index, (0, now_s))
+            self._refuted[robot][index] = (times + 1 if now_s < at_s + MUTED_S else 1), now_s
+        reports[robot] = _Report(now_s, cells)
+        if self._is_muted(robot, index, now_s) or self.is_distrusted(robot, now_s):
+            return np.where(cells == OCCUPIED, np.int8(UNKNOWN), cells)
+        return cells
+
+    def _is_muted(self, robot: str, index: Index, now_s: float) -> bool:
+        times, at_s = self._refuted.get(robot, {}).get(index, (0, now_s))
+        return times >= REFUTATIONS and now_s < at_s + MUTED_S
+
+    def _is_refuted(self, cells: Int8s, before: _Report, others: list[_Report], now_s: float) -> bool:
+        again = (cells == OCCUPIED) & (before.cells == OCCUPIED)
+        if not again.any():
+            return False
+        through = [
+            one
+            for one in others
+            if one.at_s > before.at_s and (again & ndimage.minimum_filter(one.cells == FREE, 5)).sum() >= LEAST_CELLS
+        ]
+        if not through:
+            return False
+        disputed = ndimage.maximum_filter(again & (through[0].cells == FREE), 3)
+        agreeing = sum((disputed & (one.cells == OCCUPIED)).any() for one in others if now_s < one.at_s + REMEMBERED_S)
+        return bool(len(through) > agreeing)
+
+    def _tidy(self, now_s: float) -> None:
+        if now_s >= self._tidied_s + REMEMBERED_S:
+            self._tidied_s = now_s
+            self._reports = {
+                index: reports
+                for index, reports in self._reports.items()
+                if any(now_s < one.at_s + REMEMBERED_S for one in reports.values())
+            }

@@ -1,0 +1,220 @@
+"""Makes the revisions of the map: a part of every voter, idle while another one leads.
+
+The leader gathers tiles, blockages, doubts and operators' orders, and has a job make a revision of them, at most once a
+second. A new leader first waits for the latest revision that any voter has.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass, field
+from typing import Final
+
+from agents.mapping.areas import area_of
+from agents.mapping.blockages import age_blockages, blocked_area
+from agents.mapping.disputes import MUTED_S, Disputes
+from agents.mapping.map_desk import MapDesk
+from agents.mapping.map_tables import Atlas
+from agents.mapping.revising import AHEAD_S, MapNews, Revised, revise
+from agents.mapping.team_map import TeamMap
+from agents.mapping.tile_message import unpack_tile
+from agents.mapping.wall_check import WallCheck
+from agents.mission import Mission
+from agents.records import LogLine
+from agents.role import Compute, Effect, Event, Heard, JobDone, Record, Woken
+from agents.sensing.shared_estimate import SharedEstimate
+from agents.team.allegiance import Allegiance
+from agents.team.link_watch import LinkWatch
+from planning.arrays import Int8s
+from planning.mapping.raster import CELL_M, TILE, Index, Tiles
+from planning.mapping.scan_grid import TILES
+from planning.world.start_floor import has_plan
+from protocol.messages import MapArea, MapObservation, MapRevision, OperatorOrder, Point, Term
+
+REVISING: Final = "revising the map"
+"""Name of the job beside the control loop."""
+
+PERIOD_S: Final = 1.0
+"""Least time between two revisions."""
+
+LOOK_S: Final = 0.1
+"""Time between two looks at what is due."""
+
+COLLECTS_S: Final = 0.3
+PATIENCE_S: Final = 3.0
+"""A new leader hears the others for so long before its first revision, and waits so long for a later one of theirs."""
+
+MOST_SEEN: Final = 256
+"""Tiles of one robot that enter a revision. It repeats the others."""
+
+BLOCKED_WITHIN_M: Final = 1.0
+"""A robot that says that it is blocked farther from its reported position is not believed."""
+
+
+@dataclass
+class _Term:
+    """What a leader has gathered."""
+
+    term: Term
+    begun_s: float
+    desk: MapDesk
+    walls: WallCheck
+    disputes: Disputes = field(default_factory=Disputes)
+    tiles: tuple[MapRevision, Tiles] | None = None
+    """The cells behind a revision of its own."""
+    seen: list[tuple[str, Index, Int8s]] = field(default_factory=list)
+    added: dict[str, MapArea] = field(default_factory=dict)
+    """Robot → what has blocked it; under the empty name, a doubt."""
+    revises_s: float = -math.inf
+    """When the next revision may be made."""
+    complaints: set[str] = field(default_factory=set)
+
+
+class MapMaker:
+    """See the module. It needs no wake-ups of its own: every body wakes its mind often.
+
+    Args:
+        mission: the roster.
+        atlas: builds the tables of revisions.
+        team_map: holds the map.
+        allegiance: says whether this peer leads.
+        position_of: returns where a robot is, this one too; None if it is not heard.
+        link_watch: knows the links that carry nothing.
+        estimate: has the ranges; None if the person announces.
+    """
+
+    hears = frozenset({"map_observation", "order"})
+    next_s = math.inf
+
+    def __init__(
+        self,
+        mission: Mission,
+        atlas: Atlas,
+        team_map: TeamMap,
+        allegiance: Allegiance,
+        position_of: Callable[[str], Point | None],
+        link_watch: LinkWatch,
+        estimate: SharedEstimate | None,
+    ) -> None:
+        self._mission, self._atlas, self._map, self._allegiance = mission, atlas, team_map, allegiance
+        self._position_of, self._link_watch = position_of, link_watch
+        self._estimate = estimate if has_plan(atlas.plan.world.free) else None
+        self._term: _Term | None = None
+        self._job: tuple[_Term, MapRevision, bool] | None = None
+        """The term and the revision that the running job builds on, and whether it carries out an order."""
+        self._looks_s = -math.inf
+
+    def observe(self, robot: str, observation: MapObservation, now_s: float) -> None:
+        """Take an observation of a robot, which may be this one."""
+        term, position = self._term, self._position_of(robot)
+        if term is None or position is None:
+            return
+        room = MOST_SEEN - sum(sender == robot for sender, _, _ in term.seen)
+        column, row = (value / (TILE * CELL_M) for value in position)
+        for tile in observation.tiles[: max(room, 0)]:
+            index, is_near = (tile.column, tile.row), max(abs(tile.column - column), abs(tile.row - row)) < TILES
+            if is_near and (cells := unpack_tile(tile)) is not None:
+                term.seen.append((robot, index, term.disputes.weigh(robot, index, cells, now_s)))
+        blocked = observation.blocked
+        if (
+            blocked
+            and observation.revision == self._map.revision
+            and math.dist(blocked[0], position) < BLOCKED_WITHIN_M
+        ):
+            area = blocked_area(self._mission, self._map.tables.world, *blocked, now_s)
+            if area is not None and self._job is None:
+                term.added[robot] = area
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Gather what is new while this peer leads, and make a revision of it when that is due."""
+        leads = self._allegiance.term
+        if leads is None and self._term is None and self._job is None:
+            return ()
+        if leads is None:
+            self._term = None
+        elif self._term is None or self._term.term != leads:
+            self._term = _Term(leads, now_s, MapDesk(self._mission), WallCheck(self._mission))
+        term = self._term
+        if isinstance(event, JobDone) and event.job == REVISING:
+            return self._finish(event, now_s)
+        if term is None:
+            return ()
+        if isinstance(event, Heard):
+            body = event.envelope.body
+            if isinstance(body, MapObservation):
+                self.observe(event.envelope.sender, body, now_s)
+            elif isinstance(body, OperatorOrder) and body.what in ("close", "open"):
+                return term.desk.take(body, self._positions())
+        elif isinstance(event, Woken) and now_s >= self._looks_s:
+            self._looks_s = now_s + 0.9 * LOOK_S
+            return self._look(term, now_s)
+        return ()
+
+    def _positions(self) -> dict[str, Point]:
+        base, robots = self._mission.base_station, (robot.name for robot in self._mission.robots)
+        return {base.name: base.start} | {name: at for name in robots if (at := self._position_of(name)) is not None}
+
+    def _look(self, term: _Term, now_s: float) -> Iterator[Effect]:
+        self._check_walls(term, now_s)
+        if term.desk.is_waiting:
+            yield from term.desk.look(self._map.of_others())
+        if self._job is not None or now_s < term.revises_s or (news := self._gathered(term, now_s)) is None:
+            return
+        for robot in sorted({robot for robot, _, _ in term.seen if term.disputes.is_distrusted(robot, now_s)}):
+            text = f"other robots see through things that {robot} reports: its hits do not count for {MUTED_S:g} s"
+            yield from _complain(term, f"{text}; check its scanner and its localisation")
+        if is_order := news is term.desk.news:
+            term.desk.news = None
+        else:
+            term.seen, term.added = [], {}
+        before = self._map.tables.corrections
+        revision = term.term.epoch, before.revision[1] + 1 if before.revision[0] == term.term.epoch else 1
+        tiles = term.tiles[1] if term.tiles is not None and term.tiles[0] == before.revision else None
+        self._job, term.revises_s = (term, before.revision, is_order), now_s + PERIOD_S
+        yield Compute(REVISING, revise, (self._atlas, before, revision, tiles, news, now_s))
+
+    def _check_walls(self, term: _Term, now_s: float) -> None:
+        estimate = self._estimate
+        if estimate is not None and term.walls.is_due(estimate.newest_s, now_s):
+            shape = term.walls.look(self._map.tables.world.possible, estimate.latest(now_s).ranges)
+            if shape is not None:
+                term.added[""] = area_of("doubted", shape, now_s + AHEAD_S)
+
+    def _gathered(self, term: _Term, now_s: float) -> MapNews | None:
+        """What to revise the map by; None if there is nothing, or this leader may not have the latest revision."""
+        areas = self._map.tables.corrections.areas
+        aged = age_blockages(areas, self._link_watch.places(now_s), now_s) if areas else MapNews()
+        if not (term.desk.news or term.seen or term.added or aged.removed):
+            return None
+        if now_s < term.begun_s + COLLECTS_S or (now_s < term.begun_s + PATIENCE_S and self._map.is_behind()):
+            return None
+        seen = [(index, cells) for _, index, cells in term.seen]
+        return term.desk.news or MapNews(seen, aged.removed, [*aged.added, *term.added.values()])
+
+    def _finish(self, done: JobDone, now_s: float) -> Iterator[Effect]:
+        job, self._job = self._job, None
+        if job is None or job[0] is not self._term:
+            return
+        term, base, is_order = job
+        revised: Revised = Revised(refusal=done.failure) if done.failure else done.result
+        if base != self._map.revision:
+            revised = Revised(refusal="another revision would be lost")
+        elif revised.tables is not None:
+            yield from self._map.commit(revised.tables, now_s)
+            # A slow host has to plan, too, and jobs run one after the other.
+            term.revises_s = max(term.revises_s, now_s + 2.0 * done.duration_s)
+        elif not revised.refusal:
+            term.revises_s = now_s
+        if revised.tiles or not revised.refusal:
+            term.tiles = self._map.revision, revised.tiles
+        if is_order:
+            yield from term.desk.settle(self._map.revision, revised.refusal)
+        elif revised.refusal:
+            yield from _complain(term, f"the map is not corrected, because then {revised.refusal}")
+
+
+def _complain(term: _Term, text: str) -> Iterator[Effect]:
+    if text not in term.complaints:
+        term.complaints.add(text)
+        yield Record(LogLine(level="warning", text=text))

@@ -1,0 +1,157 @@
+"""All that peers derive from one revision of the map. Peers of one process share it."""
+
+from __future__ import annotations
+
+from functools import cached_property, lru_cache
+from typing import Final
+
+import numpy as np
+import shapely
+
+from agents.advice.breaks_ahead import BreaksAhead
+from agents.driver import CLEARANCE_M
+from agents.driving.certificate_judge import Judge, certificate_judge, certified_precedences
+from agents.driving.team_progress import Precedences
+from agents.mapping.areas import corrected_floor, shape_of, shapes_of
+from agents.mapping.patches import PLAN
+from agents.mission_links import nominal_links
+from agents.planner.planners import Planners
+from agents.policies.roadmap import Roadmap
+from agents.sensing.sighted_set import AgentSight
+from agents.targets.particle_filter import ParticleFilter
+from planning.environment import Environment
+from planning.links.link_model import LinkModel
+from planning.mapping.expectation import Expectation
+from planning.mapping.raster import edges_of
+from planning.world.corrected_floor import CorrectedFloor, part_at
+from planning.world.world import World
+from protocol.messages import MapArea, MapCorrections
+
+KEPT: Final = 4
+"""Revisions whose tables are kept."""
+
+
+class Atlas:
+    """The tables of a mission's plan, and of its latest revisions.
+
+    Args:
+        planners: of the mission, with the roadmap of its plan.
+    """
+
+    def __init__(self, planners: Planners) -> None:
+        self.planners, self.mission = planners, planners.roadmap.mission
+        self.plan = MapTables(self, PLAN)
+        self._revised = lru_cache(KEPT)(lambda corrections: MapTables(self, corrections))
+        self.possible = lru_cache(KEPT)(self._find_possible)
+        """Doubted areas → all that is not known to be wall."""
+        self.agent_sight = lru_cache(KEPT)(self._find_agent_sight)
+        """Doubted areas → where the agent's disc can be, and from where one sees it."""
+
+    def tables(self, corrections: MapCorrections) -> MapTables:
+        """The tables of a revision. Nothing is computed yet."""
+        return self.plan if corrections == PLAN else self._revised(corrections)
+
+    def _find_possible(self, doubted: tuple[MapArea, ...]) -> Environment:
+        plan = self.planners.roadmap.world
+        if not doubted:
+            return plan.possible
+        return part_at(shapely.union_all([plan.possible.polygon, *map(shape_of, doubted)]), plan.anchor, plan.free.name)
+
+    def _find_agent_sight(self, doubted: tuple[MapArea, ...]) -> AgentSight:
+        """Only the plan's walls count: what scanners see may be a door. Unexplored space hides nobody for certain."""
+        mission, plan, possible = self.mission, self.planners.roadmap.world, self.possible(doubted)
+        walked = World(possible, plan.anchor) if doubted or (mission.scanner and possible is not plan.free) else plan
+        return AgentSight(
+            possible,
+            walked.space(max(mission.agent_radius_m - CLEARANCE_M, 0.0), mission.tracked_agent.start).free,
+            mission.pose_error_m,
+            mission.ranging,
+            mission.agent_speed_m_s,
+            plan.sight(mission.margin_m),
+            mission.margin_m,
+            since_s=max((area.since_s for area in doubted), default=0.0),
+        )
+
+
+class MapTables:
+    """Each table is built when it is first read. That raises ValueError if no floor is left at the base station.
+
+    Args:
+        atlas: of the mission.
+        corrections: the revision.
+    """
+
+    def __init__(self, atlas: Atlas, corrections: MapCorrections) -> None:
+        self.corrections, self._atlas, self._mission = corrections, atlas, atlas.mission
+        self._plan = atlas.planners.roadmap.world
+        self.doubted = tuple(area for area in corrections.areas if area.kind == "doubted")
+
+    def prepare(self) -> None:
+        """Build what every voter reads in its control loop. It takes some hundredths of a second, so a job calls it."""
+        _ = self.judge, self.precedences, self.nominal_links.sight.triangles, self.roadmap.links.sight.triangles
+        _ = self.expectation, None if self._mission.announces else self.agent_sight
+
+    @cached_property
+    def floor(self) -> CorrectedFloor:
+        """The shapes of the floor, with all its parts."""
+        return corrected_floor(self._plan.free, self.corrections.areas)
+
+    @cached_property
+    def world(self) -> World:
+        """The part of the floor that holds the base station."""
+        if self.corrections is PLAN:
+            return self._plan
+        return self.floor.world(self._plan.anchor, self.corrections.revision, self._atlas.possible(self.doubted))
+
+    @cached_property
+    def planners(self) -> Planners:
+        """Of this world."""
+        return self._atlas.planners.of(self.world)
+
+    @property
+    def roadmap(self) -> Roadmap:
+        """The tables for planning."""
+        return self.planners.roadmap
+
+    @cached_property
+    def judge(self) -> Judge:
+        """Certifies motions."""
+        return certificate_judge(self._mission, self.world)
+
+    @cached_property
+    def precedences(self) -> Precedences:
+        """Says who has to wait for whom in them."""
+        return certified_precedences(self._mission, self.world)
+
+    @cached_property
+    def nominal_links(self) -> LinkModel:
+        """The links that are expected to carry anything."""
+        return nominal_links(self._mission, self.world.free)
+
+    @cached_property
+    def breaks(self) -> BreaksAhead:
+        """Foresees breaks of the chain, for advice."""
+        return BreaksAhead(self.roadmap)
+
+    @property
+    def agent_sight(self) -> AgentSight:
+        """Where the agent's disc can be, and from where one sees it; for the shared estimate."""
+        return self._atlas.agent_sight(self.doubted)
+
+    def particle_filter(self) -> ParticleFilter:
+        """The filter for the person's track. Its tables take long to build the first time."""
+        period_s = 1.0 / self._mission.ranging.rate_hz
+        return ParticleFilter(self.nominal_links, self.roadmap.destinations, self._mission.agent_speed_m_s, period_s)
+
+    @cached_property
+    def expectation(self) -> Expectation:
+        """What scanners should see. They know nothing of operators' orders, nor of what a bumper has felt."""
+        floor, areas = self.floor, self.corrections.areas
+        things, thin = (shapely.union_all(shapes_of(areas, kinds)) for kinds in ({"obstacle", "thin"}, {"thin"}))
+        return Expectation(
+            floor=edges_of(shapely.difference(floor.ground, things) if areas else floor.ground),
+            unwalled=np.array(self._plan.possible.walls),
+            seen=np.concatenate([floor.seen_walls, edges_of(things)]),
+            thin=edges_of(thin),
+            frontier=floor.frontier,
+        )

@@ -1,0 +1,171 @@
+"""The leader's job that makes the next revision of the map from what is new."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, field
+from typing import Final
+
+import numpy as np
+import shapely
+from msgspec import structs
+
+from agents.mapping.areas import ADDS_FLOOR, STOPS_WHEELS, area_of, corrected_floor, seen_walls, shape_of, shapes_of
+from agents.mapping.map_tables import Atlas, MapTables
+from agents.mapping.patches import MOST_CORNERS, is_within_limits
+from agents.mapping.wall_check import DOUBTED_M
+from planning.arrays import Int8s
+from planning.environment import Environment
+from planning.mapping.found_floor import BLOCK, FloorPiece, block_of, differs, find_floor
+from planning.mapping.raster import (
+    CELL_M,
+    FREE,
+    OCCUPIED,
+    TILE,
+    UNKNOWN,
+    Index,
+    Tiles,
+    edges_of,
+    inside,
+    near,
+    square_of,
+    window_around,
+)
+from planning.mapping.things import is_thin, revise_things
+from protocol.messages import MOST_AREAS, MapArea, MapCorrections, MapRevision
+
+AHEAD_S: Final = 0.2
+"""A doubt holds from so much later on, so that all peers apply it to the same ranges."""
+
+NIBBLE_M: Final = 0.04
+"""Found floor that reaches no deeper into a wall of the plan, from either side, casts no doubt on it."""
+
+
+@dataclass(frozen=True, eq=False)
+class MapNews:
+    """What the leader has learned since the last revision."""
+
+    seen: Sequence[tuple[Index, Int8s]] = ()
+    """Tiles that robots have reported, the oldest first."""
+    removed: Collection[MapArea] = ()
+    added: Sequence[MapArea] = ()
+    opened: shapely.Polygon | None = None
+    """What an operator has ordered to be open; metres, map frame."""
+
+
+@dataclass(frozen=True, eq=False)
+class Revised:
+    """What the job answers."""
+
+    tiles: Tiles = field(default_factory=dict)
+    """All that is known of cells, for the next job."""
+    tables: MapTables | None = None
+    """Of the new revision, ready for planning; None if nothing has changed."""
+    refusal: str = ""
+    """Why the news cannot enter the map."""
+
+
+def revise(
+    atlas: Atlas, before: MapCorrections, revision: MapRevision, tiles: Tiles | None, news: MapNews, now_s: float
+) -> Revised:
+    """The next revision of the map.
+
+    Args:
+        atlas: builds its tables.
+        before: the revision in force.
+        revision: number of the next one.
+        tiles: what the last job has answered; None if this leader has not made the revision in force.
+        news: what has been learned since.
+        now_s: the present time.
+    """
+    known = _draw(before.areas) if tiles is None else dict(tiles)
+    for index, cells in news.seen:
+        known[index] = np.where(cells == UNKNOWN, known.get(index, cells), cells)
+    areas = [*(area for area in before.areas if area not in news.removed), *news.added]
+    plan = atlas.plan.world.free
+    if news.opened is not None:
+        areas = _open(areas, news.opened, known)
+    if changed := {index for index, _ in news.seen}:
+        areas = _with_things(plan, _with_floor(plan, areas, known, changed), known, changed)
+    areas += _doubts(atlas, [area for area in areas if area not in before.areas], areas, now_s + AHEAD_S)
+    if tuple(areas) == before.areas:
+        return Revised(known)
+    if not is_within_limits(areas):
+        return Revised(known, refusal=f"the map would have more than {MOST_AREAS} areas or {MOST_CORNERS} corners")
+    tables = atlas.tables(MapCorrections(revision=revision, areas=tuple(areas)))
+    try:
+        tables.prepare()
+        tables.planners.prepare()
+    except ValueError as problem:
+        return Revised(known, refusal=str(problem))
+    return Revised(known, tables)
+
+
+def _with_floor(plan: Environment, areas: list[MapArea], tiles: Tiles, changed: Collection[Index]) -> list[MapArea]:
+    given = edges_of(shapely.union_all([plan.polygon, *shapes_of(areas, {"opened"})]))
+    for block in sorted({block_of(index) for index in changed}):
+        square = square_of(block, BLOCK)
+        old = [area for area in areas if area.kind == "floor" and square.contains(shape_of(area).envelope.centroid)]
+        new = find_floor(block, tiles, given)
+        if (old or new) and differs([FloorPiece(shape_of(area), area.walls) for area in old], new):
+            found = (structs.replace(area_of("floor", piece.shape), walls=piece.walls) for piece in new)
+            areas = [*(area for area in areas if area not in old), *found]
+    return areas
+
+
+def _with_things(plan: Environment, areas: list[MapArea], tiles: Tiles, changed: Collection[Index]) -> list[MapArea]:
+    things = [area for area in areas if area.kind in ("obstacle", "thin") and not area.since_s]
+    ground = corrected_floor(plan, areas).ground
+    rows, new = revise_things([*map(shape_of, things)], ground, tiles, changed)
+    gone, found = {things[row] for row in rows}, [area_of("thin" if is_thin(one) else "obstacle", one) for one in new]
+    return [
+        *(area for area in areas if area not in gone or area in found),
+        *(area for area in found if area not in gone),
+    ]
+
+
+def _open(areas: list[MapArea], shape: shapely.Polygon, tiles: dict[Index, Int8s]) -> list[MapArea]:
+    """The areas without those that block a shape; if none does, with the shape as floor."""
+    blocking = [area for area in areas if area.kind in STOPS_WHEELS and shape_of(area).intersects(shape)]
+    for cleared in (shape, *map(shape_of, blocking)):
+        for index, window in _windows(cleared):
+            if index in tiles:
+                tiles[index] = np.where(inside(edges_of(cleared), *window), np.int8(UNKNOWN), tiles[index])
+    return [area for area in areas if area not in blocking] if blocking else [*areas, area_of("opened", shape)]
+
+
+def _doubts(atlas: Atlas, new: Sequence[MapArea], areas: Sequence[MapArea], since_s: float) -> list[MapArea]:
+    """Areas around the walls of the plan in which new floor lies. They are wide, as each restarts the feasible set."""
+    added = shapes_of(new, ADDS_FLOOR)
+    if not added:
+        return []
+    possible = atlas.possible(tuple(area for area in areas if area.kind == "doubted")).polygon
+    in_walls = shapely.buffer(shapely.difference(shapely.union_all(added), possible), -NIBBLE_M)
+    around = shapely.get_parts(shapely.buffer(in_walls, DOUBTED_M, quad_segs=2))
+    return [area_of("doubted", part.simplify(0.2), since_s) for part in around if not part.is_empty]
+
+
+def _draw(areas: Sequence[MapArea]) -> dict[Index, Int8s]:
+    """Cells from which these areas would be made again. A new leader has no others."""
+    tiles: dict[Index, Int8s] = {}
+    for area in sorted((area for area in areas if not area.since_s), key=lambda area: area.kind != "floor"):
+        edges = edges_of(shape_of(area))
+        for index, window in _windows(shape_of(area)) if area.kind in ("floor", "obstacle", "thin") else ():
+            cells, within = tiles.setdefault(index, np.zeros((TILE, TILE), dtype=np.int8)), inside(edges, *window)
+            if area.kind == "floor":
+                cells[within] = FREE
+                cells[near(seen_walls(area), CELL_M, *window) & (cells != FREE)] = OCCUPIED
+            else:
+                cells[within] = UNKNOWN
+                cells[within & near(edges, 1.5 * CELL_M, *window)] = OCCUPIED
+    return tiles
+
+
+def _windows(shape: shapely.Geometry) -> Iterator[tuple[Index, tuple[Index, Index]]]:
+    """The tiles around a shape, each with the corner and size of its cells."""
+    if shape.is_empty:
+        return
+    (i, j), (columns, rows) = window_around(shape, CELL_M)
+    for column in range(i // TILE, (i + columns) // TILE + 1):
+        for row in range(j // TILE, (j + rows) // TILE + 1):
+            yield (column, row), ((TILE * column, TILE * row), (TILE, TILE))

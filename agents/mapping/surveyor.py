@@ -1,0 +1,154 @@
+"""The part of a robot that compares its senses with the map, and tells the leader where they differ.
+
+Scans stay on the robot. It publishes only the tiles that contradict the revision in force, and repeats them, ever more
+seldom, until a revision agrees. So an observation outlives lost messages and a change of leader. A robot without a
+scanner tells where it was blocked.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Iterator
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from agents.driving.scan_guard import ScanGuard
+from agents.mapping.known_bodies import KnownBodies
+from agents.mapping.map_tables import MapTables
+from agents.mapping.tile_message import pack_tile
+from agents.mission import MATCHED_M, Mission
+from agents.role import Effect, Event, Publish, Scanned, Woken
+from planning.mapping.raster import Index
+from planning.mapping.scan_grid import REACH_M, ScanGrid
+from planning.mapping.scan_matching import match_scan
+from protocol.messages import MOST_TILES, MapObservation, State
+
+SCAN_S: Final = 0.15
+"""Least time between two scans that enter the grid, because a passer-by has to have moved on after three."""
+
+TELL_S: Final = 0.35
+"""Least time between two observations."""
+
+AGAIN_S: Final = 1.6
+LONGEST_S: Final = 13.0
+"""Time until a tile is told again, which doubles each time, and the most of it."""
+
+LEAST_OCCUPIED, LEAST_FREE = 2, 4
+"""So many cells of a tile have to contradict the map."""
+
+
+class _Told(NamedTuple):
+    cells: int
+    """How many contradicted the map."""
+    at_s: float
+    waits_s: float
+
+
+class Surveyor:
+    """See the module. It has to come before the robot's body, and needs no wake-ups of its own.
+
+    Args:
+        mission: the errors of poses.
+        name: of this robot.
+        tables: of the map in force.
+        bodies: tells the hits that are no part of the building.
+        guard: gets each scan, and by how much the pose is off.
+        state: returns the robot's present state.
+        tell_own: takes each observation, too, as this robot may lead and does not hear itself.
+    """
+
+    hears = frozenset[str]()
+    next_s = math.inf
+
+    def __init__(
+        self,
+        mission: Mission,
+        name: str,
+        tables: MapTables,
+        bodies: KnownBodies,
+        guard: ScanGuard,
+        state: Callable[[], State | None],
+        tell_own: Callable[[MapObservation, float], None],
+    ) -> None:
+        self._mission, self._tables, self._bodies, self._guard, self._state = mission, tables, bodies, guard, state
+        self._steers_by_walls = mission.scanner and mission.pose_error_m > MATCHED_M
+        self._matches = mission.pose_error_m > MATCHED_M or name in mission.drivers  # real headings are not exact
+        self._tell_own = tell_own
+        self._grid: ScanGrid | None = None
+        """None before the first scan."""
+        self._added_s = self._told_s = -math.inf
+        self._told: dict[Index, _Told] = {}
+
+    def use_map(self, tables: MapTables) -> None:
+        """Compare with another revision."""
+        self._tables = tables
+        if self._grid is not None:
+            self._grid.use_map(tables.expectation)
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Take in a scan, or that the body is blocked."""
+        if isinstance(event, Woken):
+            return self._tell_blocked(now_s) if event.blocked and self._grid is None else ()
+        return self._take(event, now_s) if isinstance(event, Scanned) else ()
+
+    def _take(self, scan: Scanned, now_s: float) -> Iterator[Effect]:
+        grid = self._grid = self._grid or ScanGrid(self._tables.expectation)
+        scan = self._matched(scan) if self._matches and len(scan.hits) else scan
+        grid.centre(scan.origin)
+        (explained, sudden), known = grid.classify(scan.hits), self._bodies.find(scan.hits, now_s)
+        self._guard.see(scan.hits, now_s, explained=explained, strangers=sudden & ~known)
+        if now_s < self._added_s + SCAN_S:
+            return
+        self._added_s, marks = now_s, np.isfinite(scan.ranges_m)
+        marks[marks] = ~known
+        grid.add(scan.origin, scan.angles_rad, scan.ranges_m, marks)
+        if now_s >= self._told_s + TELL_S:
+            self._told_s = now_s
+            if tiles := tuple(pack_tile(index, grid.tile(index)) for index in self._due(grid, now_s)):
+                yield self._tell(MapObservation(revision=self._tables.corrections.revision, tiles=tiles), now_s)
+
+    def _matched(self, scan: Scanned) -> Scanned:
+        """The scan laid onto the walls."""
+        walls, (x, y) = self._tables.world.free.walls, scan.origin
+        near = (
+            (walls.min(axis=1) < (x + REACH_M, y + REACH_M)) & (walls.max(axis=1) > (x - REACH_M, y - REACH_M))
+        ).all(axis=1)
+        dx, dy, turn_rad = match_scan(scan.origin, scan.hits, walls[near], self._mission.pose_error_m)
+        if not self._steers_by_walls:
+            dx, dy = 0.0, 0.0  # the guard needs hits and pose in one frame
+        self._guard.shift = dx, dy
+        return Scanned((x + dx, y + dy), scan.angles_rad + turn_rad, scan.ranges_m)
+
+    def _due(self, grid: ScanGrid, now_s: float) -> list[Index]:
+        """The tiles to tell now: those with news, and those that the map has not followed for long."""
+        found = {
+            index: occupied + free
+            for index, (occupied, free) in grid.contradictions().items()
+            if occupied >= LEAST_OCCUPIED or free >= LEAST_FREE
+        }
+        self._told = {index: told for index, told in self._told.items() if index in found}
+        due: list[Index] = []
+        for index, cells in found.items():
+            told = self._told.get(index)
+            if len(due) == MOST_TILES:
+                break
+            if told is None or (cells > 1.5 * told.cells + LEAST_FREE):
+                self._told[index] = _Told(cells, now_s, AGAIN_S)
+            elif now_s >= told.at_s + told.waits_s:
+                self._told[index] = _Told(cells, now_s, min(2.0 * told.waits_s, LONGEST_S))
+            else:
+                continue
+            due.append(index)
+        return due
+
+    def _tell_blocked(self, now_s: float) -> Iterator[Effect]:
+        state = self._state()
+        if state is not None and state.velocity != (0.0, 0.0) and now_s >= self._told_s + TELL_S:
+            self._told_s = now_s
+            blocked = state.position, state.velocity
+            yield self._tell(MapObservation(revision=self._tables.corrections.revision, blocked=blocked), now_s)
+
+    def _tell(self, observation: MapObservation, now_s: float) -> Effect:
+        self._tell_own(observation, now_s)
+        return Publish(observation)

@@ -1,0 +1,154 @@
+"""The part of a voter that holds the team's map, and keeps it equal to that of the others.
+
+Only the leader makes revisions (:mod:`agents.mapping.map_maker`). Each voter says in its ``state`` which revision it
+has. Whoever hears of an earlier one sends what is lacking, so lost patches, restarts and partitions need no questions.
+The leader does that if it can. Else the first voter does that has the latest revision, and so a new leader learns it.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Iterator
+from typing import Final
+
+from agents.mapping.map_tables import KEPT, Atlas, MapTables
+from agents.mapping.patches import PLAN, patch_between, patched
+from agents.records import LogLine
+from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record, Woken
+from agents.team.allegiance import Allegiance
+from agents.team.latest_reports import LatestReports
+from planning.certificate import Precedence
+from protocol.messages import MapPatch, MapRevision, OrderedMotion
+
+BUILDING: Final = "building the map"
+"""Name of the job beside the control loop."""
+
+ANSWERED_S: Final = 0.4
+"""By then a voter that has got a patch has said so."""
+
+AGAIN_S: Final = 0.5
+WHOLE_AGAIN_S: Final = 1.0
+"""Least time until a patch is sent again, and after one that holds all areas."""
+
+
+class TeamMap:
+    """See the module. It needs no wake-ups of its own: every body wakes its mind often.
+
+    Args:
+        atlas: makes the tables of revisions.
+        allegiance: says who leads.
+        reports: latest reports of the others.
+    """
+
+    hears = frozenset({"map_patch"})
+    next_s = math.inf
+
+    def __init__(self, atlas: Atlas, allegiance: Allegiance, reports: LatestReports) -> None:
+        self.tables = atlas.plan
+        """Of the revision in force, which all parts of this mind use."""
+        self.users: list[Callable[[MapTables], None]] = []
+        """Each is called when another revision comes into force."""
+        self._atlas, self._allegiance, self._reports = atlas, allegiance, reports
+        self._voters, self._base = atlas.mission.voters.voters, atlas.mission.base_station.name
+        self._latest = PLAN
+        """The latest revision received. A job may still be building its tables."""
+        self._building: MapTables | None = None
+        self._recent: tuple[MapTables, ...] = ()
+        self._helps_s = math.inf
+
+    @property
+    def revision(self) -> MapRevision:
+        """Of the map in force."""
+        return self.tables.corrections.revision
+
+    def judge(self, motion: OrderedMotion) -> str:
+        """What is wrong with a motion on the revision that it names; empty if nothing is."""
+        return self._tables_of(motion).judge(motion)
+
+    def precedences(self, motion: OrderedMotion) -> Precedence:
+        """Who has to wait for whom in a certified motion."""
+        return self._tables_of(motion).precedences(motion)
+
+    def is_behind(self) -> bool:
+        """Whether a later revision than the one in force is known, here or to a voter that is heard."""
+        return self._building is not None or any(known > self.revision for known in self.of_others().values())
+
+    def of_others(self) -> dict[str, MapRevision]:
+        """The revision of each other voter that is heard."""
+        states = ((name, self._reports.state(name)) for name in self._voters if name != self._allegiance.name)
+        return {name: state.map_revision for name, state in states if state is not None}
+
+    def commit(self, tables: MapTables, now_s: float) -> Iterator[Effect]:
+        """Put a revision into force that this peer has made as the leader, and publish it."""
+        yield Publish(patch_between(self.tables.corrections, tables.corrections))
+        self._latest = tables.corrections
+        yield from self._adopt(tables, now_s)
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Take patches, put their tables into force when they are built, and help those who lack a revision."""
+        if isinstance(event, Woken):
+            return self._help(now_s) if now_s >= self._helps_s else ()
+        if isinstance(event, Heard) and isinstance(event.envelope.body, MapPatch):
+            self._take(event.envelope.sender, event.envelope.body)
+            return self._build()
+        if isinstance(event, JobDone) and event.job == BUILDING:
+            return self._finish(event, now_s)
+        return ()
+
+    def _tables_of(self, motion: OrderedMotion) -> MapTables:
+        if motion.map_revision == PLAN.revision:
+            return self._atlas.plan
+        return next((one for one in self._recent if one.corrections.revision == motion.map_revision), self.tables)
+
+    def _take(self, sender: str, patch: MapPatch) -> None:
+        term = self._allegiance.term or self._allegiance.followed
+        if term is None or sender not in self._voters or patch.revision <= self._latest.revision:
+            return
+        if patch.revision[0] < term.epoch or (patch.revision[0], sender) == (term.epoch, term.leader):
+            self._latest = patched(self._latest, patch) or self._latest
+
+    def _build(self) -> Iterator[Effect]:
+        if self._building is None and self._latest.revision > self.revision:
+            self._building = self._atlas.tables(self._latest)
+            yield Compute(BUILDING, _prepare, (self._building,))
+
+    def _finish(self, done: JobDone, now_s: float) -> Iterator[Effect]:
+        tables, self._building = self._building, None
+        if tables is None or tables.corrections.revision <= self.revision:
+            return
+        if fault := done.failure or done.result:
+            self._latest = self.tables.corrections
+            yield Record(LogLine(level="warning", text=f"a revision of the map cannot be used: {fault}"))
+            return
+        yield from self._adopt(tables, now_s)
+        yield from self._build()
+
+    def _adopt(self, tables: MapTables, now_s: float) -> Iterator[Effect]:
+        self.tables, self._recent, self._helps_s = tables, (tables, *self._recent[: KEPT - 1]), now_s + ANSWERED_S
+        for use in self.users:
+            use(tables)
+        if self._allegiance.term is not None or self._allegiance.name == self._base:
+            yield Publish(tables.corrections, repeats=True)  # for programs only
+
+    def _help(self, now_s: float) -> Iterator[Effect]:
+        self._helps_s = now_s + ANSWERED_S
+        known = {**self.of_others(), self._allegiance.name: self.revision}
+        lacking = {revision for revision in known.values() if revision < self.revision}
+        followed = self._allegiance.followed
+        turns = [*([] if followed is None else [followed.leader]), *self._voters]
+        first = next(name for name in turns if known.get(name, PLAN.revision) >= self.revision)
+        if not lacking or (first != self._allegiance.name and self._allegiance.term is None):
+            return
+        recent = (one.corrections for one in self._recent)
+        base = next((corrections for corrections in recent if lacking == {corrections.revision}), PLAN)
+        self._helps_s = now_s + (WHOLE_AGAIN_S if base is PLAN else AGAIN_S)
+        yield Publish(patch_between(base, self.tables.corrections))
+
+
+def _prepare(tables: MapTables) -> str:
+    """Build the tables; why that is impossible, or nothing. Another peer may have said anything."""
+    try:
+        tables.prepare()
+    except ValueError as problem:
+        return str(problem)
+    return ""

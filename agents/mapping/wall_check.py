@@ -1,0 +1,122 @@
+"""Notices when ranges contradict the walls of the plan.
+
+It follows the positions that agree with all ranges twice: once through the walls, and once as the walls allow, in sight
+of whoever ranges if radios need sight. When only the first are left, time after time, a wall is not where the plan has
+it. This is a test on samples, and no bound. It only decides when the feasible set stops relying on a wall.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from typing import Final
+
+import numpy as np
+import shapely
+from scipy.spatial import KDTree
+
+from agents.mission import Mission
+from agents.sensing.latest_ranges import LATEST_S, ReadRange
+from planning.arrays import Bools, Floats
+from planning.environment import Environment
+
+PITCH_M: Final = 0.12
+"""Between two samples."""
+
+STRIKES: Final = 3
+"""Batches of ranges in a row that the walls have to contradict. One may hold an outlier."""
+
+DOUBTED_M: Final = 1.5
+"""Walls are doubted up to this far from where the ranges or the person have passed."""
+
+GATHERS_S: Final = 0.04
+"""The ranges of a batch arrive within this time."""
+
+NEIGHBOURS: Final = 4
+"""A sample is tried as the end of a walk from so many of the last ones."""
+
+_AROUND: Final = np.array([(0.0, 0.0), (1.0, 1.0), (1.0, -1.0), (-1.0, 1.0), (-1.0, -1.0)])
+
+
+class WallCheck:
+    """See the module.
+
+    Args:
+        mission: the person's speed, the errors of poses, and whether radios need sight.
+    """
+
+    def __init__(self, mission: Mission) -> None:
+        self._speed_m_s, self._needs_sight = mission.agent_speed_m_s, mission.ranging.needs_sight
+        self._eyes = _AROUND * mission.pose_error_m if mission.pose_error_m else _AROUND[:1]
+        self._taken_s = self._allowed_s = -math.inf
+        """Time of the last batch, and of the last one that the walls allowed."""
+        self._allowed: Floats = np.empty((0, 2))
+        self._strikes = 0
+
+    def is_due(self, newest_s: float, now_s: float) -> bool:
+        """Whether there are new ranges, the newest from this time, and their batch has had time to arrive."""
+        return self._taken_s < newest_s < now_s - GATHERS_S
+
+    def look(self, walls: Environment, ranges: Sequence[ReadRange]) -> shapely.Polygon | None:
+        """Take the latest ranges; the area (metres, map frame) whose walls they contradict, or None."""
+        batch = [*{one.peer: one for one in ranges if one.time_s > self._taken_s}.values()]
+        if not batch:
+            return None
+        self._taken_s = time_s = max(one.time_s for one in batch)
+        agreeing = self._agreeing(batch, time_s)
+        is_fresh = time_s > self._allowed_s + LATEST_S + self._strikes * 0.5 or not len(self._allowed)
+        starts = agreeing[:, None]
+        if not is_fresh and len(agreeing):
+            reach_m = self._speed_m_s * (time_s - self._allowed_s) + 2.0 * PITCH_M
+            away_m, rows = KDTree(self._allowed).query(agreeing, [*range(1, min(NEIGHBOURS, len(self._allowed)) + 1)])
+            is_near = np.asarray(away_m)[:, 0] <= reach_m
+            agreeing, starts = agreeing[is_near], self._allowed[np.asarray(rows)[is_near]]
+        if not len(agreeing):
+            self._strikes = 0
+            return None
+        allowed = self._are_allowed(walls, agreeing, starts, batch)
+        if allowed.any():
+            self._allowed, self._allowed_s, self._strikes = agreeing[allowed], time_s, 0
+            return None
+        self._strikes += 1
+        if self._strikes < STRIKES:
+            return None
+        self._allowed, self._strikes = np.empty((0, 2)), 0
+        return self._blame(walls, agreeing, starts[:, 0], batch)
+
+    def _agreeing(self, batch: Sequence[ReadRange], time_s: float) -> Floats:
+        """Samples (n, 2) of the positions that agree with all ranges of a batch."""
+        slacks_m = [one.bound_m + self._speed_m_s * (time_s - one.time_s) + PITCH_M / 2.0 for one in batch]
+        nearest = min(range(len(batch)), key=lambda row: batch[row].range_m)
+        range_m, slack_m = batch[nearest].range_m, slacks_m[nearest]
+        radii_m = np.maximum(np.linspace(range_m - slack_m, range_m + slack_m, 5), 0.0)
+        angles = np.linspace(0.0, math.tau, math.ceil(math.tau * radii_m[-1] / PITCH_M), endpoint=False)
+        rays = np.column_stack([np.cos(angles), np.sin(angles)])
+        samples: Floats = batch[nearest].anchor + (radii_m[:, None, None] * rays).reshape(-1, 2)
+        for one, slack_m in zip(batch, slacks_m, strict=True):
+            samples = samples[np.abs(np.hypot(*(samples - one.anchor).T) - one.range_m) <= slack_m + 1e-9]
+        return samples
+
+    def _are_allowed(self, walls: Environment, samples: Floats, starts: Floats, batch: Sequence[ReadRange]) -> Bools:
+        """Which samples (n, 2) can be walked to from one of their starts (n, k, 2), and are in sight if need be."""
+        ends = np.repeat(samples, starts.shape[1], axis=0)
+        allowed = np.reshape(walls.line_of_sight(starts.reshape(-1, 2), ends), starts.shape[:2]).any(axis=1)
+        for one in batch if self._needs_sight else ():
+            hidden = np.flatnonzero(allowed)
+            for eye in self._eyes + one.anchor:
+                hidden = hidden[~np.asarray(walls.line_of_sight(eye, samples[hidden]))] if len(hidden) else hidden
+            allowed[hidden] = False
+        return np.asarray(allowed)
+
+    def _blame(
+        self, walls: Environment, samples: Floats, starts: Floats, batch: Sequence[ReadRange]
+    ) -> shapely.Polygon | None:
+        """The area around the walls that the likeliest walk, and the ranges at its end, have passed."""
+        row = int(np.hypot(*(samples - starts).T).argmin())
+        origins = [starts[row], *(np.array(one.anchor) for one in batch if self._needs_sight)]
+        passed = shapely.difference(
+            shapely.multilinestrings([[origin, samples[row]] for origin in origins]), walls.polygon
+        )
+        if passed.is_empty:
+            return None
+        return shapely.buffer(shapely.convex_hull(passed), DOUBTED_M, quad_segs=2)
