@@ -1,6 +1,7 @@
 """The places of a team's bodies, in a file that all of its processes map, so that they outlive the processes.
 
-Each process writes the place of its own body. The launcher reads it when it starts another process under that name.
+Each process writes the place of its own body. The launcher reads it when it starts another process under that name,
+and simulated scanners see the bodies there.
 Messages cannot replace this: they would be late, and an independent agent does not publish its place. The launcher
 writes what share of the commanded speed each body drives, to try what happens when one is slow or stuck.
 """

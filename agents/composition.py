@@ -6,6 +6,7 @@ map. Simulated bodies, the person and their radios come from :mod:`agents.ground
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from copy import copy
 from functools import partial
 from pathlib import Path
@@ -17,12 +18,14 @@ from agents.drivers.base_radio import BaseRadio
 from agents.drivers.differential import DifferentialDriver
 from agents.drivers.guarded import GuardedDriver
 from agents.drivers.loading import build
-from agents.floor_files import load_floors
+from agents.floor_files import load_floors, load_scenery
 from agents.ground_truth.ground_truth import GroundTruth
+from agents.ground_truth.stage import Stage
 from agents.mind import Mind, Part
 from agents.mission import Mission
 from agents.policies.roadmap import Roadmap
 from agents.role import Role
+from agents.scenery import NO_SCENERY, Scenery
 from agents.sensing.sighted_set import AgentSight
 from agents.team.allegiance import Allegiance
 from agents.team.data_routes import DataRoutes
@@ -31,7 +34,7 @@ from agents.team.team_links import TeamLinks
 from agents.voter_factory import VoterFactory
 from planning.environment import Environment
 from planning.world.world import World
-from protocol.messages import Instructed, Term
+from protocol.messages import Instructed, Point, Term
 
 if TYPE_CHECKING:
     from agents.planner.team_planner import TeamPlanner
@@ -49,6 +52,7 @@ class Casting:
         environment: the team's map.
         planner: the deployment planner of the same team on the same map, if there is one already.
         true_floor: the floor as it truly is; None: as the map has it.
+        scenery: the things and bystanders on that floor.
     """
 
     def __init__(
@@ -58,18 +62,21 @@ class Casting:
         planner: DeploymentPlanner | None = None,
         *,
         true_floor: Environment | None = None,
+        scenery: Scenery = NO_SCENERY,
     ) -> None:
-        self.environment, self.true_floor, self._mission = environment, true_floor, mission
+        self.environment, self.scenery, self._mission = environment, scenery, mission
+        self.true_floor = environment if true_floor is None and scenery else true_floor
+        """The true floor without things; None if the team's map is the whole truth."""
         world = World(environment, mission.base_station.start)
         self.roadmap = Roadmap(mission, world, planner)
         self.voters = VoterFactory(self.roadmap)
-        self.truth = GroundTruth(world if true_floor is None else World(true_floor, world.anchor))
+        self.truth = GroundTruth(world if true_floor is None else World(true_floor, world.anchor), scenery)
 
     @classmethod
     def load(cls, mission: Mission, folder: Path) -> Casting:
         """The casting of a mission whose floors are in the folder of a run or a host. Raises ValueError if not."""
         environment, true_floor = load_floors(folder, mission)
-        return cls(mission, environment, true_floor=true_floor)
+        return cls(mission, environment, true_floor=true_floor, scenery=load_scenery(folder))
 
     def recast(self, mission: Mission) -> Casting:
         """A casting for another mission of this team on this map. It shares what this one has built by now.
@@ -79,6 +86,12 @@ class Casting:
         """
         other = copy(self)
         other._mission = mission
+        return other
+
+    def staged(self, now_s: Callable[[], float], place_of: Callable[[str], Point | None]) -> Casting:
+        """A casting for one run. The arguments are those of a :class:`~agents.ground_truth.stage.Stage`."""
+        other = copy(self)
+        other.truth = self.truth.on(Stage(now_s, place_of))
         return other
 
     def cast(

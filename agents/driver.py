@@ -9,10 +9,10 @@ from __future__ import annotations
 
 import math
 from abc import abstractmethod
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from random import Random
-from typing import Final, Protocol, runtime_checkable
+from typing import Final, Protocol, TypeAlias, runtime_checkable
 
 from agents.drivers.localisation import Localisation
 from agents.drivers.scanned import Scanned
@@ -23,6 +23,9 @@ from protocol.messages import Point
 
 CLEARANCE_M: Final = 1e-3
 """Bodies may come nearer to walls than their paths do by this, so that rounding never stops them."""
+
+Passes: TypeAlias = Callable[[Point, Point, float], bool]
+"""Says whether no thing stops a body between two positions (metres, map frame) at a mission time."""
 
 
 def patience_s(control_hz: float) -> float:
@@ -207,6 +210,7 @@ class DiscDriver:
         slip: greatest share of a command's way that is lost, 0 to 1.
         seed: decides on the slip.
         scanner: None if it has none.
+        passes: None if there are no things.
     """
 
     def __init__(
@@ -219,10 +223,11 @@ class DiscDriver:
         slip: float = 0.0,
         seed: str = "",
         scanner: SimulatedScanner | None = None,
+        passes: Passes | None = None,
     ) -> None:
-        self._scanner = scanner
+        self._scanner, self._passes = scanner, passes
         self.is_blocked = False
-        """Whether a wall has stopped its last step."""
+        """Whether a wall or a thing has stopped its last step."""
         self._localisation = localisation
         self._slip, self._chance = slip, Random(seed)
         self.pace = 1.0
@@ -244,9 +249,7 @@ class DiscDriver:
     def place_at(self, time_s: float) -> Point:
         """Predict its place at a time, now or later, under the present command. Changes nothing."""
         wanted = self._wanted_at(time_s)
-        if wanted == self._position or self._free is None or self._free.line_of_sight(self._position, wanted):
-            return wanted
-        return last_visible(self._free, self._position, wanted)
+        return step_end(self._free, self._passes, self._position, wanted, time_s)
 
     def _wanted_at(self, time_s: float) -> Point:
         """Where the present command leads by a time if no wall is in the way."""
@@ -284,12 +287,27 @@ class DiscDriver:
         self._drives_until_s = self._now_s + for_s
 
 
+def step_end(free: Environment | None, passes: Passes | None, start: Point, end: Point, time_s: float) -> Point:
+    """Where a step from ``start`` towards ``end`` ends at a mission time: there, or at the first wall or thing."""
+    if end == start:
+        return end
+    if free is not None and not free.line_of_sight(start, end):
+        end = last_visible(free, start, end)
+    if passes is None or passes(start, end, time_s):
+        return end
+    return _farthest(lambda place: passes(start, place, time_s), start, end)
+
+
 def last_visible(free: Environment, start: Point, end: Point) -> Point:
     """Farthest point towards a hidden ``end`` that ``start`` sees; exact to 2⁻³² of the distance."""
+    return _farthest(lambda place: free.line_of_sight(start, place), start, end)
+
+
+def _farthest(is_reached: Callable[[Point], bool], start: Point, end: Point) -> Point:
     near, far = 0.0, 1.0
     for _ in range(32):
         middle = 0.5 * (near + far)
-        if free.line_of_sight(start, _between(start, end, middle)):
+        if is_reached(_between(start, end, middle)):
             near = middle
         else:
             far = middle

@@ -168,6 +168,8 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     now = clock.now_s
     identity = identity_of(mission, name, clock.unix_s)
     casting = Casting.load(mission, folder) if casting is None else casting.recast(mission)
+    bodies = BodyPlaces(folder / BODIES, mission.bodies) if (folder / BODIES).exists() else None
+    casting = casting.staged(now, lambda body: None if bodies is None else bodies.get(body))
     voter_file = VoterFile(folder, name)
     promise = voter_file.read(team=mission.team, incarnation=incarnation) if name in mission.voters.voters else None
     role, driver = casting.cast(
@@ -182,7 +184,6 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     voter_file.serve(inbox.put)
     ending.wakes(inbox)
     peers = [entry.name for entry in mission.roster]
-    bodies = BodyPlaces(folder / BODIES, mission.bodies) if (folder / BODIES).exists() else None
     links = None
     if (folder / LINKS).exists():
         links = LinkFilter(LinkTable(folder / LINKS, peers), name, inbox.put, mission.seed)

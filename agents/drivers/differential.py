@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from random import Random
 from typing import Final
 
-from agents.driver import Ranged, last_visible
+from agents.driver import Passes, Ranged, step_end
 from agents.drivers.limits import GAIN_M_S2, LATENCY, TICK_S
 from agents.drivers.localisation import Localisation
 from agents.drivers.scanned import Scanned
@@ -49,6 +49,7 @@ class DifferentialDriver:
         slip: greatest share of a wheel's way that is lost, 0 to 1.
         seed: decides on the slip.
         scanner: None if it has none.
+        passes: None if there are no things.
     """
 
     def __init__(
@@ -61,8 +62,9 @@ class DifferentialDriver:
         slip: float = 0.0,
         seed: str = "",
         scanner: SimulatedScanner | None = None,
+        passes: Passes | None = None,
     ) -> None:
-        self._scanner = scanner
+        self._scanner, self._passes = scanner, passes
         self._bumped_s = -math.inf
         self.pace = 1.0
         """Share of what the controller wants that the wheels really do."""
@@ -109,7 +111,7 @@ class DifferentialDriver:
 
     @property
     def is_blocked(self) -> bool:
-        """Whether a wall has just stopped it."""
+        """Whether a wall or a thing has just stopped it."""
         return self._now_s <= self._bumped_s + BUMPED_S
 
     def ranges(self) -> Sequence[Ranged]:
@@ -154,10 +156,8 @@ class DifferentialDriver:
         forth_m = TICK_S * speed_m_s * (1.0 - 0.5 * (left + right))
         step = forth_m * math.cos(self._heading_rad), forth_m * math.sin(self._heading_rad)
         place = self._place[0] + step[0], self._place[1] + step[1]
-        if self._free is None or self._free.line_of_sight(self._place, place):
-            self._place = place
-        else:
-            self._place = last_visible(self._free, self._place, place)
+        self._place = step_end(self._free, self._passes, self._place, place, now_s)
+        if self._place != place:
             self._wheels, self._bumped_s = Wheels(0.0, wheels.turning_rad_s), now_s
         self._known = self._known[0] + step[0], self._known[1] + step[1]
         self._take_pose(now_s + TICK_S)

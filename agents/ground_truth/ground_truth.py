@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from copy import copy
+from functools import partial
 
 from agents.advice.advice_words import Counsel
 from agents.bodies.behaviour import begin
@@ -14,12 +16,18 @@ from agents.bodies.tracked_agent import TrackedAgent
 from agents.driver import CLEARANCE_M, DiscDriver
 from agents.drivers.differential import DifferentialDriver
 from agents.drivers.localisation import Localisation
-from agents.drivers.simulated_scanner import SimulatedScanner
+from agents.drivers.simulated_scanner import SimulatedScanner, View
+from agents.ground_truth.bystanders import Bystander, bystanders_of
+from agents.ground_truth.changing_floor import ChangingFloor
+from agents.ground_truth.detours import Detours, ReachableGoals
 from agents.ground_truth.person_ranges import PersonRanges
+from agents.ground_truth.stage import Stage
 from agents.ground_truth.teammate_answers import TeammateAnswers
 from agents.ground_truth.teammate_ranges import TeammateRanges
+from agents.ground_truth.thing_bumper import ThingBumper
 from agents.mind import Part
 from agents.mission import Mission, Replay
+from agents.scenery import BYSTANDER_RADIUS_M, NO_SCENERY, Scenery
 from agents.sensing.ranging import Ranger, Transponder
 from agents.team.link_meter import LinkMeter
 from planning.environment import Environment
@@ -31,15 +39,33 @@ class GroundTruth:
     """Builds the simulated things of a mission, in virtual time and in a live run alike.
 
     Args:
-        world: the floor as it truly is.
+        world: the floor as it truly is, without things.
+        scenery: the things and bystanders on it.
     """
 
-    def __init__(self, world: World) -> None:
-        self._world = world
+    def __init__(self, world: World, scenery: Scenery = NO_SCENERY) -> None:
+        self._world, self.scenery, self._stage = world, scenery, Stage()
+        self.changing = ChangingFloor(world.free, scenery.things)
+        """The floor at each moment."""
+        self._bystanders: dict[int, tuple[Bystander, ...]] = {}
+        """Those of the seed that was asked for last."""
+
+    def on(self, stage: Stage) -> GroundTruth:
+        """The same truth for one run, whose sensors go by that run's time and see its bodies."""
+        other = copy(self)
+        other._stage = stage
+        return other
+
+    def bystanders(self, seed: int) -> tuple[Bystander, ...]:
+        """The bystanders of the mission with this seed."""
+        if seed not in self._bystanders:
+            self._bystanders.clear()
+            self._bystanders[seed] = bystanders_of(self.changing, self.scenery, seed)
+        return self._bystanders[seed]
 
     @property
     def floor(self) -> Environment:
-        """The true floor: its walls stop bodies, ranges and radio."""
+        """The true floor without things: its walls stop bodies, ranges and radio."""
         return self._world.free
 
     def room(self, radius_m: float, start: Point) -> Environment:
@@ -52,7 +78,8 @@ class GroundTruth:
         if entry.role == "base_station":
             return DiscDriver(entry.start, 0.0)
         if entry.role == "tracked_agent":
-            return DiscDriver(entry.start, mission.agent_speed_m_s, self.room(mission.agent_radius_m, entry.start))
+            room = self.room(mission.agent_radius_m, entry.start)
+            return DiscDriver(entry.start, mission.agent_speed_m_s, room, passes=self._bumper(mission.agent_radius_m))
         seed, localisation = f"{mission.seed}/{name}/{incarnation}", None
         if mission.pose_noise_m > 0.0 or mission.pose_jump_m > 0.0:
             localisation = Localisation(
@@ -60,11 +87,32 @@ class GroundTruth:
             )
         kind = DifferentialDriver if mission.body == "differential" else DiscDriver
         room = self.room(mission.robot_radius_m, entry.start)
-        scanner = SimulatedScanner(self.floor, f"{seed}/scanner") if mission.scanner else None
+        scanner = None
+        if mission.scanner:
+            scanner = SimulatedScanner(self.floor, f"{seed}/scanner", partial(self._view, mission, name))
         return kind(
             entry.start, mission.robot_speed_m_s, room, localisation, slip=mission.slip, seed=f"{seed}/slip",
-            scanner=scanner,
+            scanner=scanner, passes=self._bumper(mission.robot_radius_m),
         )  # fmt: skip
+
+    def _bumper(self, radius_m: float) -> ThingBumper | None:
+        return ThingBumper(self.changing, max(radius_m - CLEARANCE_M, CLEARANCE_M)) if self.scenery.things else None
+
+    def _view(self, mission: Mission, name: str, now_s: float) -> View:
+        """What the scanner of a robot can hit. The base station takes no room."""
+        bodies = [(robot.name, mission.robot_radius_m) for robot in mission.robots if robot.name != name]
+        if mission.agent_simulated:
+            bodies.append((mission.tracked_agent.name, mission.agent_radius_m))
+        discs = [(*place, radius_m) for body, radius_m in bodies if (place := self._stage.place_of(body)) is not None]
+        discs += [(*bystander.place(now_s), BYSTANDER_RADIUS_M) for bystander in self.bystanders(mission.seed)]
+        return self.changing.walls(now_s), discs
+
+    def _transponder(self, mission: Mission, owner: str = "", *, asker: str = "") -> Transponder:
+        return Transponder(mission, self.floor, owner, asker=asker, sees=self._sees if self.scenery.things else None)
+
+    def _sees(self, one: Point, other: Point) -> bool:
+        floor = self.changing.sight(self._stage.now_s())
+        return (floor.unwalled or floor).line_of_sight(one, other)
 
     def person(
         self, mission: Mission, now_s: float, advised: Callable[[], Counsel] | None = None, *, is_first: bool = True
@@ -77,27 +125,37 @@ class GroundTruth:
             advised: returns what the person's device says.
             is_first: whether no process has played the person before.
         """
-        walker: Part
+        walking: list[Part]
         heeding = Heeding(advised) if mission.heeds and advised is not None else None
         if isinstance(mission.behaviour, Replay):
-            walker = ReplayedAgent(mission, mission.behaviour, now_s, heeding)
+            walking = [ReplayedAgent(mission, mission.behaviour, now_s, heeding)]
         else:
-            space = self._world.space(mission.agent_radius_m, mission.tracked_agent.start)
-            passing = Passing(mission, self.floor, space.free)
-            routine = begin(mission, space.free, space.geodesics, self.floor, passing.team)
-            walker = TrackedAgent(mission, space.free, space.geodesics, routine, passing, now_s, heeding)
+            walking = self._walker(mission, now_s, heeding)
         talker = [Remarks(mission.says, 0.0 if is_first else now_s)] if mission.says else []
-        return [walker, *talker, *([] if mission.announces else [Transponder(mission, self.floor)])]
+        return [*walking, *talker, *([] if mission.announces else [self._transponder(mission)])]
+
+    def _walker(self, mission: Mission, now_s: float, heeding: Heeding | None) -> list[Part]:
+        """The parts of a person who chooses the path."""
+        space = self._world.space(mission.agent_radius_m, mission.tracked_agent.start)
+        passing = Passing(mission, self.floor, space.free)
+        if not self.scenery.things:
+            routine = begin(mission, space.free, space.geodesics, self.floor, passing.team)
+            return [TrackedAgent(mission, space.free, space.geodesics, routine, passing, now_s, heeding)]
+        routine = begin(mission, space.free, space.geodesics, self.floor, lambda: detours.team())
+        goals = ReachableGoals(routine, space.free)
+        walker = TrackedAgent(mission, space.free, space.geodesics, goals, passing, now_s, heeding)
+        detours: Detours = Detours(mission, self.changing, walker, goals, self._stage.now_s)
+        return [detours, walker]
 
     def teammate_answers(
         self, mission: Mission, name: str, meter: LinkMeter, state_of: Callable[[str], State | None]
     ) -> Part:
         """The part that tells a voter's meter which team members answer its radio."""
-        return TeammateAnswers(mission, name, Transponder(mission, self.floor, name), meter, state_of)
+        return TeammateAnswers(mission, name, self._transponder(mission, name), meter, state_of)
 
     def radio(self, mission: Mission, name: str, ranger: Ranger) -> list[Part]:
         """The parts that play a voter's ranging radio. They have to come just before the ranger."""
         return [
-            TeammateRanges(ranger, Transponder(mission, self.floor, name), name),
-            PersonRanges(ranger, Transponder(mission, self.floor, asker=name), name),
+            TeammateRanges(ranger, self._transponder(mission, name), name),
+            PersonRanges(ranger, self._transponder(mission, asker=name), name),
         ]

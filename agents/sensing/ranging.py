@@ -25,7 +25,7 @@ from __future__ import annotations
 
 import math
 from collections import deque
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from random import Random
 from typing import TYPE_CHECKING, Final
 
@@ -160,13 +160,22 @@ class Transponder:
         environment: the true floor. Its walls stop ranges, and its unexplored space does not.
         owner: whose radio it is; the agent's if empty.
         asker: the only peer that it answers, so that each has noise of its own; empty if it answers all.
+        sees: says whether nothing is between two positions now; None: the walls of the floor decide.
     """
 
     hears = frozenset({"range_request"})
 
-    def __init__(self, mission: Mission, environment: Environment, owner: str = "", *, asker: str = "") -> None:
+    def __init__(
+        self,
+        mission: Mission,
+        environment: Environment,
+        owner: str = "",
+        *,
+        asker: str = "",
+        sees: Callable[[Point, Point], bool] | None = None,
+    ) -> None:
         self._ranging = mission.ranging
-        self._environment = environment.unwalled or environment
+        self._sees: Callable[[Point, Point], bool] = sees or (environment.unwalled or environment).line_of_sight
         self._reach_m = nominal_reach_m(mission.radio)
         self._noise = Random(f"{mission.seed}/{owner}/ranging" if owner else f"{mission.seed}/ranging{asker}")
         self._own_bias_m = 0.0 if owner else mission.ranging.simulated.bias_m.get(mission.tracked_agent.name, 0.0)
@@ -199,7 +208,7 @@ class Transponder:
         """Whether a radio at ``anchor`` gets an answer from one at ``position``."""
         if math.dist(anchor, position) > self._reach_m:
             return False
-        return self._ranging.simulated.through_walls or self._environment.line_of_sight(anchor, position)
+        return self._ranging.simulated.through_walls or self._sees(anchor, position)
 
     def _reply(self, asker: str, request: RangeRequest, position: Point) -> RangeReply:
         range_m = self._measure_m(asker, request.position, position)
@@ -209,7 +218,7 @@ class Transponder:
         faults = self._ranging.simulated
         error_m = self._ranging.noise_m * (2.0 * self._noise.random() - 1.0)
         error_m += faults.bias_m.get(asker, 0.0) + self._own_bias_m
-        if faults.wall_m and not self._environment.line_of_sight(anchor, position):
+        if faults.wall_m and not self._sees(anchor, position):
             error_m += faults.wall_m
         if faults.outliers and self._noise.random() < faults.outliers:
             error_m += faults.outlier_m

@@ -39,7 +39,7 @@ def prepare(
             tell(f"Warning: {warning}", style="yellow")
         mission = on_network(file, preparation)
         for name, peers in write_host_folders(
-            folder, file, mission, preparation.environment, preparation.casting.true_floor
+            folder, file, mission, preparation.environment, preparation.casting.true_floor, preparation.casting.scenery
         ).items():
             install = " and ".join(packages_to_install(mission, peers))
             todo = f"copy it to {network.hosts[peers[0]]}, "

@@ -16,6 +16,7 @@ from agents.drivers.loading import BUILT_IN, load
 from agents.floor_files import save_floors
 from agents.mission import Mission, read_mission, write_mission
 from agents.policies.loading import SOCKET, check_policy
+from agents.scenery import NO_SCENERY, Scenery
 from launcher.hosts.driver_files import driver_files, installed_package
 from launcher.hosts.places import elsewhere, hosts_of
 from launcher.scenario_file.scenario import ScenarioFault
@@ -32,7 +33,12 @@ KEYS: Final = "keys"
 
 
 def write_host_folders(
-    folder: Path, scenario: Path, mission: Mission, environment: Environment, true_floor: Environment | None = None
+    folder: Path,
+    scenario: Path,
+    mission: Mission,
+    environment: Environment,
+    true_floor: Environment | None = None,
+    scenery: Scenery = NO_SCENERY,
 ) -> Mapping[str, Sequence[str]]:
     """Write a folder for each host that joins. What else is in them stays.
 
@@ -42,6 +48,7 @@ def write_host_folders(
         mission: with endpoints on several hosts.
         environment: the map.
         true_floor: the floor of the simulated bodies, if it differs from the map.
+        scenery: the things and bystanders on that floor.
 
     Returns:
         Name of each folder → peers that run there.
@@ -58,7 +65,7 @@ def write_host_folders(
             home = folder / names[0]
             home.mkdir(parents=True, exist_ok=True)
             (home / "scenario.toml").write_bytes(scenario.read_bytes())
-            save_floors(home, mission, environment, true_floor)
+            save_floors(home, mission, environment, true_floor, scenery)
             own = _take_plug_ins(mission, names, home / DRIVERS)
             if mission.keys:
                 KeyFolder(Path(mission.keys)).hand_out(names, home / KEYS)

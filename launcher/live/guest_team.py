@@ -10,7 +10,7 @@ from rich.console import Console
 
 from agents.body_places import BODIES, BodyPlaces
 from agents.composition import Casting
-from agents.floor_files import load_floors
+from agents.floor_files import load_floors, load_scenery
 from agents.led_clock import LED_CLOCK, LedClock
 from agents.mission import Mission
 from agents.mission_clock import MissionClock, since_start_s
@@ -63,7 +63,7 @@ class GuestTeam:
         again = files.mission_file.is_file() and files.read_mission().recording_id == self._mission.recording_id
         if not again:
             files = RunFolder.create(files.path.name, mission.team)
-            files.write(home / "scenario.toml", self._mission, *load_floors(home, mission))
+            files.write(home / "scenario.toml", self._mission, *load_floors(home, mission), load_scenery(home))
         roster = [entry.name for entry in mission.roster]
         self._bodies = BodyPlaces(self.folder / BODIES, mission.bodies, create=not again)
         self._links = LinkTable(self.folder / LINKS, roster, create=True)

@@ -119,7 +119,7 @@ def run(
     is_modelled = mission.radio.model != "ideal" and not network.hosts
     radio = RadioProcess(mission) if is_modelled else None  # it listens, so nothing is refused now
     mission = structs.replace(mission if radio is None else radio.mission, epoch_unix_s=time.time())
-    folder.write(file, mission, preparation.environment, preparation.casting.true_floor)
+    folder.write(file, mission, preparation.environment, preparation.casting.true_floor, preparation.casting.scenery)
     team = f"base station, {'person, ' if mission.agent_simulated else ''}{counted(len(mission.robots), 'robot')}"
     tell(
         f"Starting {len(here)} process{'es' * (len(here) != 1)} ({team}) for {folder.path}; Ctrl-C stops them.",
@@ -141,7 +141,7 @@ def run(
         begin(meeting, mission, folder.path.name, clock, links, bodies)
     stop = asyncio.Event()
     if radio is not None:
-        radio.start(preparation.true_floor, mission, folder.path)
+        radio.start(preparation.casting.truth.changing, mission, folder.path)
     _launch(supervisor, stop)
     tell("Processes: " + ", ".join(f"{peer.name} {peer.pid}" for peer in supervisor.peers.values()), console)
     peers = supervisor if meeting is None else AllPeers(supervisor, meeting)

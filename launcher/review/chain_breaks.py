@@ -57,6 +57,8 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     """Whether the two still saw each other, and their link carried nothing."""
     gone: tuple[str, ...] = ()
     """The ends of the link whose processes were down, or that reported no position."""
+    shut: bool = False
+    """Whether a thing appeared between the two, which would have stayed linked without it."""
 
 
 def find_breaks(
@@ -94,9 +96,14 @@ def find_breaks(
         now = last + 1
         way = ways_from(base, sights[last])[agent]
         a, b = next((a, b) for a, b in pairwise(way) if not sights[now, a, b])
-        moved = _who_moved(places[last], places[now], a, b, links) if there[now, [a, b]].all() else ()
+        before, then = links.at(times_s[last]), links.at(times_s[now])
+        moved = _who_moved(places[last], places[now], a, b, then) if there[now, [a, b]].all() else ()
+        ends = places[now, [a]], places[now, [b]]
         rows = np.unique(np.linspace(now, after - 1, MOMENTS).round().astype(int))
-        found = (_find_late(trails, there[row], places[row], sights[row], base, agent, links) for row in rows)
+        found = (
+            _find_late(trails, there[row], places[row], sights[row], base, agent, links.at(times_s[row]))
+            for row in rows
+        )
         late = max(filter(None, found), key=lambda one: one[1], default=None)
         stood_s = None
         if late is not None:
@@ -109,8 +116,9 @@ def find_breaks(
             late="" if late is None else trails[late[0]].peer,
             short_m=None if late is None else late[1],
             stood_s=stood_s,
-            in_sight=bool(moved) and bool(links.floor.line_of_sight(places[now, a], places[now, b])),
+            in_sight=bool(moved) and bool(then.floor.line_of_sight(places[now, a], places[now, b])),
             gone=tuple(trails[index].peer for index in (a, b) if not there[now, index]),
+            shut=bool(moved) and bool(before.direct(*ends)[0] and not then.direct(*ends)[0]),
         )
 
 
@@ -184,6 +192,8 @@ def describe_cause(one: ChainBreak) -> str:
         return f"{' and '.join(map(in_prose, one.gone))} {'was' if len(one.gone) == 1 else 'were'} down"
     if not one.moved:  # stored outcomes may lack `gone`
         return f"{a} or {b} was down"
+    if one.shut:
+        return f"a thing appeared between {a} and {b}"
     if one.in_sight:
         return f"{a} and {b} saw each other, but their link carried no messages"
     if len(one.moved) == 2:

@@ -11,7 +11,7 @@ from tempfile import TemporaryDirectory
 from msgspec import json, structs
 
 from agents.driving.certificate_judge import certificate_judge
-from agents.floor_files import load_floors
+from agents.floor_files import load_floors, load_scenery
 from agents.mission import Mission
 from agents.mission_links import needs_referee
 from agents.recording.recorder import REFEREE, RerunRecorder
@@ -35,7 +35,7 @@ class MeasuredRun:
 
     @property
     def true_floor(self) -> Environment:
-        """The floor as it truly was."""
+        """The floor as it truly was, without things."""
         return self.environment if self.trace.true_floor is None else self.trace.true_floor
 
 
@@ -98,7 +98,8 @@ def recorded(folder: RunFolder) -> Iterator[Path]:
 def _read(folder: RunFolder, recording: Path) -> tuple[Mission, Environment, MissionTrace]:
     mission = folder.read_mission()
     environment, true_floor = load_floors(folder.path, mission)
-    return mission, environment, MissionTrace.of(read_records(recording), mission, true_floor=true_floor)
+    trace = MissionTrace.of(read_records(recording), mission, true_floor=true_floor, scenery=load_scenery(folder.path))
+    return mission, environment, trace
 
 
 def _add_findings(folder: RunFolder, mission: Mission, environment: Environment, trace: MissionTrace) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from launcher.review.bystander_contacts import BystanderContact
 from launcher.review.chain_breaks import ChainBreak, describe_break
 from launcher.review.contacts import Overlap
 from launcher.review.report import Metrics, Shares
@@ -99,7 +100,9 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         ("overlapping robots", _describe_contacts(metrics.overlaps)),
         ("robots that drove into the person", _describe_contacts(metrics.robot_drove)),
         ("robots that the person walked into", _describe_contacts(metrics.agent_walked)),
-        *_describe_wall_contacts(metrics.wall_contacts),
+        *_describe_wall_contacts(metrics.wall_contacts, "a wall"),
+        *_describe_wall_contacts(metrics.thing_contacts, "a thing"),
+        *_describe_bystander_contacts(metrics.bystander_contacts),
         ("log", f"{counted(metrics.warnings, 'warning')}, {counted(metrics.errors, 'error')}; {log}"),
         *(("error", text) for text in metrics.first_errors),
         *(("warning", text) for text in metrics.first_warnings),
@@ -251,8 +254,8 @@ def _describe_contacts(contacts: tuple[Overlap, ...] | None) -> str:
     return f"{times}, {seconds:.1f} s in total, {counted(len(contacts), 'pair')}"
 
 
-def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None) -> list[tuple[str, str]]:
-    """A row if the mission had a true floor."""
+def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None, what: str) -> list[tuple[str, str]]:
+    """A row if the mission had anything of this kind to hit."""
     if contacts is None:
         return []
     text = "never"
@@ -263,7 +266,22 @@ def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None) -> list[tu
         text = (
             f"{times}, {seconds:.1f} s in total; first {first.robot} at {first.first_s:.1f} s, at ({x:.1f}, {y:.1f}) m"
         )
-    return [("robots that hit a wall", text)]
+    return [(f"robots that hit {what}", text)]
+
+
+def _describe_bystander_contacts(contacts: tuple[BystanderContact, ...] | None) -> list[tuple[str, str]]:
+    """Rows if the world had bystanders."""
+    if contacts is None:
+        return []
+    kinds = {
+        "robots that drove into a standing bystander": [c for c in contacts if c.robot_drove and c.bystander_stood],
+        "robots that met a walking bystander": [c for c in contacts if c.robot_drove and not c.bystander_stood],
+        "robots that a bystander walked into": [c for c in contacts if not c.robot_drove],
+    }
+    return [
+        (kind, f"{counted(len(some), 'time')}; first {some[0].robot} at {some[0].at_s:.1f} s" if some else "never")
+        for kind, some in kinds.items()
+    ]
 
 
 def _metres(length_m: float | None) -> str:

@@ -17,6 +17,7 @@ from msgspec import structs
 from agents.driving.motion_level import AGENT, CHAIN, TEAM, certified_level
 from agents.team.self_report import silence_s
 from launcher.review.beliefs import belief_at
+from launcher.review.bystander_contacts import BystanderContact, bystander_failures, find_bystander_contacts
 from launcher.review.chain_breaks import ChainBreak, find_breaks
 from launcher.review.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.log_events import describe_first, find_events
@@ -33,7 +34,7 @@ from launcher.review.report_person import (
 from launcher.review.report_trees import SettledProposal, settled_proposals
 from launcher.review.true_links import TrueLinks
 from launcher.review.two_ways import outlives
-from launcher.review.wall_contacts import WallContact, find_wall_contacts
+from launcher.review.wall_contacts import WallContact, find_thing_contacts, find_wall_contacts
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.mission_trace import MissionTrace, Trail
@@ -150,6 +151,10 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """The others."""
     wall_contacts: tuple[WallContact, ...] | None = None
     """Robots that walls of the true floor stopped. None: the scenario names no true floor."""
+    thing_contacts: tuple[WallContact, ...] | None = None
+    """Robots that things stopped. None: the world has no things."""
+    bystander_contacts: tuple[BystanderContact, ...] | None = None
+    """None: the world has no bystanders."""
     reported: ReportedContact | None = None
     """None where the true links are known: with a simulated person on one machine."""
     waiting: WaitingFigures | None = None
@@ -215,6 +220,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     if found_s is not None and first_s is not None and found_s > first_s:
         since_found = _shares(trace, judged, _after(found_s, edges_s))
     warnings, errors = find_events(trace.logs, "warning"), find_events(trace.logs, "error")
+    bystanders = find_bystander_contacts(trace)
     return Metrics(
         duration_s=trace.duration_s,
         first_deployment_s=first_s,
@@ -264,6 +270,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         robot_drove=told_apart.robot_drove if trace.agent_known else None,
         agent_walked=told_apart.agent_walked if trace.agent_known else None,
         wall_contacts=find_wall_contacts(trace),
+        thing_contacts=find_thing_contacts(trace),
+        bystander_contacts=bystanders,
         reported=measure_reports(trace),
         waiting=measure_waiting(trace),
         messages=list_messages(trace),
@@ -284,6 +292,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
                 f"{contact.seconds:.1f} s in total"
                 for contact in told_apart.robot_drove
             ),
+            *bystander_failures(bystanders),
             *failures_of(estimate),
             *_failed_jobs(trace),
         ),

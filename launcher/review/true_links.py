@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator
+from copy import copy
 from itertools import combinations
 
 import numpy as np
 
+from agents.ground_truth.changing_floor import ChangingFloor
 from launcher.trace.mission_trace import MissionTrace
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
@@ -17,7 +19,7 @@ from planning.radio.reach import nominal_reach_m
 
 
 class TrueLinks:
-    """The link model of the true floor, with the shadows of the mission's radio and the links that faults cut.
+    """The link model of the true floor at each time, with the radio's shadows and the links that faults cut.
 
     Args:
         trace: of the mission.
@@ -25,12 +27,23 @@ class TrueLinks:
     """
 
     def __init__(self, trace: MissionTrace, environment: Environment) -> None:
-        self.floor = environment if trace.true_floor is None else trace.true_floor
+        self._floors = ChangingFloor(trace.true_floor or environment, trace.scenery.things)
+        self.floor = self._floors.sight(0.0)
+        """The floor that :meth:`direct` goes by: that of the first moment, or of the time given to :meth:`at`."""
         self.reach_m = nominal_reach_m(trace.radio)
         """How far a link carries where nothing shadows it, metres."""
         self._trace = trace
         self._model = LinkModel(self.floor, trace.radio.max_link_m or math.inf)
         self._coverage = Coverage(trace.radio, self.floor, trace.seed) if trace.radio.model == "path-loss" else None
+
+    def at(self, time_s: float) -> TrueLinks:
+        """The links on the floor of a mission time."""
+        other = copy(self)
+        other.floor = self._floors.sight(time_s)
+        if other.floor is not self.floor:
+            other._model = LinkModel(other.floor, self._trace.radio.max_link_m or math.inf)
+            other._coverage = self._coverage and self._coverage.on(other.floor)
+        return other
 
     def direct(self, p: Floats, q: Floats) -> Bools:
         """Whether ``p[i]`` and ``q[i]``, each (n, 2) metres, were linked, unless a fault cut the link: (n,) bool."""
@@ -51,9 +64,12 @@ class TrueLinks:
         t, n = there.shape
         linked = np.zeros((t, n, n), dtype=np.bool_)
         linked[:, range(n), range(n)] = True
-        for i, j in combinations(range(n), 2):
-            both = there[:, i] & there[:, j]
-            linked[both, i, j] = linked[both, j, i] = self.direct(places[both, i], places[both, j])
+        periods = np.searchsorted(self._floors.changes_s, times_s, side="right")
+        for period, first in zip(*np.unique(periods, return_index=True), strict=True):
+            links, present = self.at(float(times_s[first])), there & (periods == period)[:, None]
+            for i, j in combinations(range(n), 2):
+                both = present[:, i] & present[:, j]
+                linked[both, i, j] = linked[both, j, i] = links.direct(places[both, i], places[both, j])
         column = {trail.peer: index for index, trail in enumerate(self._trace.trails)}
         for pairs, from_s, until_s in self._cuts():
             during = (from_s <= times_s) & (times_s < until_s)

@@ -120,6 +120,10 @@ def _troubles(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
     notes = []
     if hits := sum(contact.episodes for metrics in every for contact in metrics.wall_contacts or ()):
         notes.append(f"robots hit a wall {counted(hits, 'time')}")
+    if hits := sum(contact.episodes for metrics in every for contact in metrics.thing_contacts or ()):
+        notes.append(f"robots hit a thing {counted(hits, 'time')}")
+    if met := sum(len(metrics.bystander_contacts or ()) for metrics in every):
+        notes.append(f"robots and bystanders touched {counted(met, 'time')}")
     if troubles := sum(len(metrics.driver_troubles) for metrics in every):
         notes.append(f"drivers reported {counted(troubles, 'fault')}")
     if any(metrics.lateness is not None and metrics.lateness.p99_s > OVERLOADED_S for metrics in every):

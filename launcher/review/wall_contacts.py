@@ -1,4 +1,4 @@
-"""Counts how often walls that the team's map does not have stopped a robot."""
+"""Counts how often things, and walls that the team's map does not have, stopped a robot."""
 
 from __future__ import annotations
 
@@ -7,9 +7,12 @@ from typing import Final
 import msgspec
 import numpy as np
 import shapely
+from numpy.typing import NDArray
 
 from agents.driver import CLEARANCE_M
-from launcher.trace.mission_trace import MissionTrace
+from agents.scenery import Thing
+from launcher.trace.mission_trace import MissionTrace, Trail
+from planning.arrays import Floats
 
 AT_WALL_M: Final = 0.5 * CLEARANCE_M
 """A body is at a wall if it is this near to where it cannot go on. No planned path comes so near."""
@@ -19,7 +22,7 @@ CLEAR_M: Final = 0.05
 
 
 class WallContact(msgspec.Struct, frozen=True, kw_only=True):
-    """A robot that walls stopped."""
+    """A robot that walls or things stopped."""
 
     robot: str
     episodes: int
@@ -44,15 +47,43 @@ def find_wall_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
         world = world or World(trace.true_floor, (x, y))
         room = world.space(max(trail.radius_m - CLEARANCE_M, 0.0), (x, y)).free
         gaps_m = shapely.distance(room.polygon.boundary, shapely.points(trail.positions))
-        touching = np.flatnonzero(gaps_m < AT_WALL_M)
-        if len(touching):
-            x, y = trail.positions[touching[0]].tolist()
-            contact = WallContact(
-                robot=trail.peer,
-                episodes=len(np.unique(np.cumsum(gaps_m > CLEAR_M)[touching])),
-                seconds=len(touching) / trace.control_hz,
-                first_s=float(trail.times_s[touching[0]]),
-                first_position=(x, y),
-            )
-            found.append(contact)
+        found += _contacts(trail, gaps_m, trace.control_hz)
     return tuple(found)
+
+
+def find_thing_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
+    """The same for things; None if the world has none. A thing that appears on top of a robot is no contact."""
+    if not trace.scenery.things:
+        return None
+    found = []
+    for trail in trace.trails:
+        if trail.role == "robot" and len(trail.times_s):
+            centres = shapely.points(trail.positions)
+            gaps_m = np.min([_gaps_m(thing, trail, centres) for thing in trace.scenery.things], axis=0)
+            found += _contacts(trail, gaps_m, trace.control_hz)
+    return tuple(found)
+
+
+def _gaps_m(thing: Thing, trail: Trail, centres: NDArray[np.object_]) -> Floats:
+    """How far a robot was from being stopped by a thing, (n,) metres; infinite while the thing could not stop it."""
+    shape, (from_s, until_s) = shapely.Polygon(thing.outline), thing.span_s
+    gaps_m = shapely.distance(shape, centres) - (trail.radius_m - CLEARANCE_M)
+    is_there = (from_s <= trail.times_s) & (trail.times_s < until_s)
+    has_been_clear = np.logical_or.accumulate(is_there & (gaps_m >= AT_WALL_M))
+    return np.where(is_there & has_been_clear, gaps_m, np.inf)
+
+
+def _contacts(trail: Trail, gaps_m: Floats, control_hz: float) -> list[WallContact]:
+    """The summary of a robot's contacts, if it had any, from its gap (n,) at each of its records."""
+    touching = np.flatnonzero(gaps_m < AT_WALL_M)
+    if not len(touching):
+        return []
+    x, y = trail.positions[touching[0]].tolist()
+    contact = WallContact(
+        robot=trail.peer,
+        episodes=len(np.unique(np.cumsum(gaps_m > CLEAR_M)[touching])),
+        seconds=len(touching) / control_hz,
+        first_s=float(trail.times_s[touching[0]]),
+        first_position=(x, y),
+    )
+    return [contact]

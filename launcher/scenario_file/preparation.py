@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import numpy as np
+import shapely
 
 from agents.composition import Casting
 from agents.driving.movement_authority import Onset
@@ -44,6 +45,7 @@ from launcher.scenario_file.ranging_tables import Readings
 from launcher.scenario_file.recorded_track import checked_replay
 from launcher.scenario_file.robot_tables import braking
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
+from launcher.scenario_file.scenery_checks import check_scenery, scenery_of
 from launcher.scenario_file.true_floor import check_openings, check_starts, read_true_floor
 from launcher.wording import counted
 from planning.cells.forecast import forecast_cells
@@ -89,7 +91,7 @@ class Preparation:
 
     @property
     def true_floor(self) -> Environment:
-        """The floor as it truly is: ``[world] map``, or else the team's map."""
+        """The floor as it truly is, without things: ``[world] map``, or else the team's map."""
         return self.casting.truth.floor
 
 
@@ -135,7 +137,9 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     warm_up(announce, kernel_parts(mission))  # those of a reference policy are left
     _check_faults(file, scenario, mission)
     check_reach(file, mission)
-    casting = Casting(mission, environment, true_floor=None if truth is None else truth.environment)
+    true_floor = None if truth is None else truth.environment
+    casting = Casting(mission, environment, true_floor=true_floor, scenery=scenery_of(scenario, mission))
+    check_scenery(file, mission, casting.truth)
     if len(environment.vertices) > LARGE:
         slowly = ", for minutes the first time" if len(environment.reflex_vertices) > VERY_LARGE else ""
         announce(f"Preparing the planner for a map of {len(environment.vertices)} vertices{slowly} ...")
@@ -223,6 +227,10 @@ def _automatic_starts(ground: Ground, scenario: Scenario) -> tuple[Point, ...]:
     ]
     candidates = candidates[free.contains(candidates)]
     candidates = candidates[environment.line_of_sight(base, candidates)]
+    for table in scenario.world.things:
+        if table.from_s == 0.0:
+            shape = shapely.Polygon(table.thing.outline)
+            candidates = candidates[~shapely.dwithin(shape, shapely.points(candidates), radius)]
     if len(candidates) < count:
         raise ScenarioFault(
             f"{file}: near base.position and in its sight there is room for {counted(len(candidates), 'robot')} of "

@@ -40,6 +40,7 @@ import msgspec
 
 from agents.floor_files import save_floors
 from agents.mission import Mission, read_mission, write_mission
+from agents.scenery import NO_SCENERY, Scenery
 from launcher.scenario_file.scenario import ScenarioFault
 
 if TYPE_CHECKING:
@@ -132,7 +133,12 @@ class RunFolder:
         )
 
     def write(
-        self, scenario_file: Path, mission: Mission, environment: Environment, true_floor: Environment | None = None
+        self,
+        scenario_file: Path,
+        mission: Mission,
+        environment: Environment,
+        true_floor: Environment | None = None,
+        scenery: Scenery = NO_SCENERY,
     ) -> None:
         """Write what the peers read and what documents the run; point ``latest`` to it.
 
@@ -143,7 +149,7 @@ class RunFolder:
         versions |= {"platform": platform.platform()} | {library: version(library) for library in _LIBRARIES}
         try:
             (self.path / "scenario.toml").write_bytes(scenario_file.read_bytes())
-            save_floors(self.path, mission, environment, true_floor)
+            save_floors(self.path, mission, environment, true_floor, scenery)
             write_mission(self.mission_file, mission)
             (self.path / "versions.json").write_text(json.dumps(versions, indent=1) + "\n", encoding="utf-8")
         except OSError as problem:

@@ -28,6 +28,7 @@ from launcher.scenario_file.radio_table import Radio, misheard
 from launcher.scenario_file.ranging_tables import Ranging, misread
 from launcher.scenario_file.robot_tables import Metres, OwnTable, Robots, Speed, drivers_of, misfitting
 from launcher.scenario_file.toml_file import read_toml
+from launcher.scenario_file.world_table import ThingTable, TrueWorld, misbuilt
 from launcher.wording import counted, misfit
 from planning.map_files.text_file import split_level
 from planning.map_files.zipped_file import find_units
@@ -93,13 +94,6 @@ class Rates(_Table, frozen=True, kw_only=True):
 
     control_hz: Rate = 10.0
     heartbeat_hz: Rate = 2.0
-
-
-class TrueWorld(_Table, frozen=True, kw_only=True):
-    """``[world]``: what is true in a simulation, whatever the team believes."""
-
-    map: str | None = None
-    """The true floor, named as the team's map is, and in the same frame. If not given, the team's map is true."""
 
 
 class Scenario(_Table, frozen=True, kw_only=True):
@@ -311,6 +305,8 @@ def _contradiction(scenario: Scenario) -> str:
         return fault
     if fault := misplaced(scenario.network, scenario.processes) or misdeclared(scenario.channels):
         return fault
+    if fault := misbuilt(scenario.world):
+        return fault
     planning, nodes = scenario.planning, robots.nodes
     if nodes and (planning.policy != FORESIGHT or planning.topology == "auction"):
         key = "topology" if planning.topology == "auction" else "policy"
@@ -385,16 +381,18 @@ def _like(place: str) -> str:
         return ""
     if place.startswith("agent.says"):
         return f", like {_EXAMPLES['agent.says']}"
+    if place.startswith("world.things") and ".outline" not in place:
+        return ", like [[world.things]] with box = [x0, y0, x1, y1]" if place.endswith(("things", "box", "]")) else ""
     if place.endswith(("position", "start", "]")):
         return ", a position is [x, y] in metres"
-    return ", like [[x, y], [x, y]]" if place.endswith(("goals", "starts", "routers")) else ""
+    return ", like [[x, y], [x, y]]" if place.endswith(("goals", "starts", "routers", "outline")) else ""
 
 
 def _table_at(place: str) -> type[msgspec.Struct]:
     """The struct of the table at a place."""
     table: type[msgspec.Struct] = Scenario
     for key in filter(None, place.split(".")):
-        kinds = get_type_hints(table) | {"says": Remark, "anchor": GeographicAnchor}
+        kinds = get_type_hints(table) | {"says": Remark, "anchor": GeographicAnchor, "things": ThingTable}
         table = OwnTable if _ROBOT.match(key) else kinds[key.partition("[")[0]]
     return table
 

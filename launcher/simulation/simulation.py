@@ -67,7 +67,8 @@ class SimulatedTeam:
                 self.carried.append((time_s, peer, what))
             record(time_s, peer, what)
 
-        self.peers = {
+        casting = casting.staged(lambda: time.now_s, lambda name: self.peers[name].place)
+        self.peers: dict[str, SimulatedPeer] = {
             entry.name: SimulatedPeer(time, self.network, casting, mission, entry.name, note, watch)
             for entry in mission.processes
         }
@@ -83,7 +84,7 @@ class SimulatedTeam:
         )
         if mission.radio.model != "ideal":
             coverage = Coverage(mission.radio, casting.truth.floor, mission.seed)
-            SimulatedRadio(time, self.network, self.peers, coverage)
+            SimulatedRadio(time, self.network, self.peers, coverage, casting.truth.changing.sight)
         # Control loops of real processes are out of phase. Here the seed decides by how much.
         chance = np.random.default_rng([mission.seed, len(self.peers)])
         phases_s = chance.uniform(0.0, 1.0 / mission.control_hz, len(self.peers))
@@ -122,7 +123,7 @@ def simulate(
         loss: probability that a peer misses a message.
         faults: checked against the roster (:func:`launcher.scenario_file.fault_timetable.checked`).
         casting: of a mission that differs only in seed and duration; saves building another, and
-            has the true floor if that differs from the map.
+            has the true floor and its scenery if these differ from the map.
         conduct: lets time go on until the given end, or until somebody has seen enough, and returns when that was;
             None: all at once.
 
@@ -150,7 +151,7 @@ def simulate(
             team.time.run_until(ends_s)
         else:
             ends_s = conduct(team, ends_s)
-        return MissionTrace.of(records, mission, ends_s, casting.true_floor)
+        return MissionTrace.of(records, mission, ends_s, casting.true_floor, casting.scenery)
 
 
 @contextmanager

@@ -26,6 +26,7 @@ from agents.records import (
     TopologyChange,
     Track,
 )
+from agents.scenery import NO_SCENERY, Scenery
 from launcher.trace.leader_terms import LeaderTerms, find_leader_terms
 from planning.arrays import Floats
 from planning.environment import Environment
@@ -82,7 +83,7 @@ class MissionTrace:
     redundancy: int = 1
     """Number of ways to the agent that the team was to keep."""
     true_floor: Environment | None = None
-    """The floor as it truly was; None: as the team's map has it."""
+    """The floor as it truly was, without things; None: as the team's map has it."""
     radio: RadioModel = field(default_factory=RadioModel)
     seed: int = 0
     """Of the mission; it decides where the radio's shadows fall."""
@@ -100,6 +101,8 @@ class MissionTrace:
     """The revisions of the team's map in rising order, each with the time at which it was first told."""
     has_hosts: bool = False
     """Whether the peers ran on several hosts, whose radios no model knows."""
+    scenery: Scenery = NO_SCENERY
+    """The things and bystanders on the true floor."""
 
     @classmethod
     def of(
@@ -108,6 +111,7 @@ class MissionTrace:
         mission: Mission,
         duration_s: float | None = None,
         true_floor: Environment | None = None,
+        scenery: Scenery = NO_SCENERY,
     ) -> MissionTrace:
         """Sort records (mission time, peer, record). The trace ends after ``duration_s``, or with the last record."""
         ordered = sorted(records, key=lambda entry: entry[0])
@@ -165,6 +169,7 @@ class MissionTrace:
             has_hosts=bool(mission.meeting),
             redundancy=mission.redundancy,
             true_floor=true_floor,
+            scenery=scenery,
             radio=replace(mission.radio, shadowing_db=0.0) if mission.meeting else mission.radio,
             seed=mission.seed,
             is_live=bool(mission.dials),

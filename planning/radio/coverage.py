@@ -56,6 +56,16 @@ class Coverage:
         other._count_with([*self._radio.routers, *nodes])
         return other
 
+    def on(self, environment: Environment) -> Coverage:
+        """The same on another floor: the true floor at a later time."""
+        free = environment.unwalled or environment
+        if free is self._free:
+            return self
+        other = copy(self)
+        other._free = free
+        other._count_with(self._routers)
+        return other
+
     def shares(self, p: ArrayLike, q: ArrayLike) -> Floats:
         """Share of packets that arrive between ``p[i]`` and ``q[i]``, each (n, 2) metres: (n,) float, 0 to 1.
 

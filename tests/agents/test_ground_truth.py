@@ -11,6 +11,7 @@ from agents.composition import Casting
 from agents.ground_truth.person_ranges import PersonRanges
 from agents.ground_truth.teammate_ranges import TeammateRanges
 from agents.mission import Scripted
+from agents.scenery import Scenery, Thing
 from launcher.review.figures_in_words import tell_figures
 from launcher.review.report import measure
 from launcher.simulation import SimulatedTeam, simulate
@@ -46,12 +47,15 @@ def reaches(start, wanted):
 @pytest.mark.parametrize("announces", [True, False])
 def test_no_part_of_a_voters_mind_can_reach_the_true_floor(announces):
     mission = structs.replace(MISSION, announces=announces, radio=RadioModel(model="path-loss"))
-    team = SimulatedTeam(mission, Casting(mission, MAP, true_floor=SCREENED), lambda *_: None)
+    scenery = Scenery(things=(Thing(outline=((8, 8), (9, 8), (9, 9))),), bystanders=1, starts=((0.5, 1.5),))
+    casting = Casting(structs.replace(mission, scanner=True), MAP, true_floor=SCREENED, scenery=scenery)
+    team = SimulatedTeam(structs.replace(mission, scanner=True), casting, lambda *_: None)
     team.time.run_until(2.0)
     for name in mission.voters.voters:
         parts = team.peers[name].role.parts
         assert reaches(parts, MAP)
-        assert not reaches([part for part in parts if not isinstance(part, TeammateRanges | PersonRanges)], SCREENED)
+        believers = [part for part in parts if not isinstance(part, TeammateRanges | PersonRanges)]
+        assert not reaches(believers, SCREENED) and not reaches(believers, scenery.things[0])
     assert reaches(team.peers["agent"].role, SCREENED), "the search would find it"
 
 

@@ -93,7 +93,9 @@ def study_topology(
             mission = structs.replace(
                 ready.mission, behaviour=Wandering(around_corner_share=0.5), announces=True, topology=method
             )
-            casting = Casting(mission, ready.environment, true_floor=ready.casting.true_floor)
+            casting = Casting(
+                mission, ready.environment, true_floor=ready.casting.true_floor, scenery=ready.casting.scenery
+            )
             casting.team_planner()  # built here, to be shared
             outcomes += [
                 live_through(scenario, structs.replace(mission, seed=seed), casting, loss, duration_s)
@@ -123,7 +125,9 @@ def live_through(scenario: str, mission: Mission, casting: Casting, loss: float,
     for peer in team.peers.values():
         peer.said = count
     team.time.run_until(duration_s)
-    metrics = measure(MissionTrace.of(records, mission, duration_s, casting.true_floor), casting.environment)
+    metrics = measure(
+        MissionTrace.of(records, mission, duration_s, casting.true_floor, casting.scenery), casting.environment
+    )
     made = [proposal for proposal in metrics.trees if proposal.in_force]
     costs = [change.total_cost_m for change in metrics.topology_changes if change.total_cost_m is not None]
     since = metrics.since_first_deployment

@@ -1,0 +1,46 @@
+"""What a simulated world has on its true floor: things that come and go, and bystanders. No voter is told of them."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import msgspec
+
+from protocol.messages import Point
+
+BYSTANDER_RADIUS_M: Final = 0.2
+BYSTANDER_SPEED_M_S: Final = 1.0
+
+
+class Thing(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """A shut door, a cart or the leg of a table. It stops bodies and the rays of scanners."""
+
+    outline: tuple[Point, ...]
+    """The corners of a simple polygon; metres, map frame. It may reach into walls."""
+    from_s: float = 0.0
+    until_s: float | None = None
+    """Mission times at which it appears and goes; None: it stays."""
+    stops_sight: bool = True
+    """Whether it also stops radio and ranges, as a wall does."""
+
+    @property
+    def span_s(self) -> tuple[float, float]:
+        """From when until when it is there. A thing of the first moment has always been there."""
+        return self.from_s or -math.inf, math.inf if self.until_s is None else self.until_s
+
+
+class Scenery(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """The things and bystanders of a scenario."""
+
+    things: tuple[Thing, ...] = ()
+    bystanders: int = 0
+    starts: tuple[Point, ...] = ()
+    """Of the base station, and then of the other peers; metres, map frame. Bystanders begin away from all of them,
+    in the part of the floor that holds the first. A restarted peer's mission has other starts, so these are kept."""
+
+    def __bool__(self) -> bool:
+        return bool(self.things or self.bystanders)
+
+
+NO_SCENERY: Final = Scenery()

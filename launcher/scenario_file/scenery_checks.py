@@ -1,0 +1,78 @@
+"""Makes the scenery of a scenario, and checks it against the true floor. Each fault is one sentence."""
+
+from __future__ import annotations
+
+from itertools import pairwise
+from pathlib import Path
+
+import shapely
+
+from agents.ground_truth.ground_truth import GroundTruth
+from agents.mission import Mission, Replay
+from agents.scenery import Scenery, Thing
+from launcher.scenario_file.ground import named
+from launcher.scenario_file.scenario import Scenario, ScenarioFault
+from launcher.wording import text_of
+from planning.environment.inflation import NothingLeft
+from planning.environment.polygon_validation import InvalidEnvironment
+
+
+def scenery_of(scenario: Scenario, mission: Mission) -> Scenery:
+    """The things and bystanders of a scenario, whose mission has the starts."""
+    things = tuple(table.thing for table in scenario.world.things)
+    return Scenery(
+        things=things, bystanders=scenario.world.bystanders, starts=tuple(entry.start for entry in mission.roster)
+    )
+
+
+def check_scenery(file: Path, mission: Mission, truth: GroundTruth) -> None:
+    """Raise unless the things stand on the floor and leave room for everybody.
+
+    This builds the floors of all times, so that no peer has to do that while it drives.
+    """
+    floor = truth.changing
+    for index, (thing, shape) in enumerate(zip(floor.things, floor.shapes, strict=True)):
+        place = f"{file}: world.things[{index}]"
+        if shapely.intersection(shape, floor.bare.polygon).area == 0.0:
+            raise ScenarioFault(f"{place} at {text_of(thing.outline[0])} is inside a wall or off the map; move it")
+        if fault := _covered(mission, thing, shape) or _crossed(mission, thing, shape):
+            raise ScenarioFault(f"{place} {fault}")
+    try:
+        for time_s in (0.0, *floor.changes_s) if floor.things else ():
+            _ = floor.sight(time_s).triangles, floor.among(floor.present(time_s))
+        for bystander in truth.bystanders(mission.seed):
+            bystander.place(0.0)
+    except InvalidEnvironment as problem:
+        raise ScenarioFault(f"{file}: world.things leave no valid floor ({problem}); move or join them") from problem
+    except NothingLeft as problem:
+        raise ScenarioFault(
+            f"{file}: world.bystanders have no room near base.position, as they keep clear of all things; move the "
+            "things there, or remove the bystanders"
+        ) from problem
+
+
+def _covered(mission: Mission, thing: Thing, shape: shapely.Polygon) -> str:
+    """Say which start or fixed radio a thing covers; empty if none."""
+    fixed = {"base.position": mission.base_station.start} | named("radio.routers", tuple(mission.radio.routers))
+    discs = [(name, position, 0.0) for name, position in fixed.items()] if thing.stops_sight else []
+    if thing.from_s == 0.0:
+        discs.append(("agent.start", mission.tracked_agent.start, mission.agent_radius_m))
+        discs += [(f"the start of {robot.name}", robot.start, mission.robot_radius_m) for robot in mission.robots]
+    for name, position, radius_m in discs:
+        if shapely.dwithin(shape, shapely.Point(position), radius_m):
+            return f"leaves no room at {name} {text_of(position)}; move one of the two"
+    return ""
+
+
+def _crossed(mission: Mission, thing: Thing, shape: shapely.Polygon) -> str:
+    """Say when a recorded track, which cannot go round a thing, runs into it; empty if it does not."""
+    if not isinstance(mission.behaviour, Replay):
+        return ""
+    from_s, until_s = thing.span_s
+    steps = [(a, b) for a, b in pairwise(mission.behaviour.track) if b[0] > from_s and a[0] < until_s]
+    if not steps:
+        return ""
+    meets = shapely.dwithin(shape, shapely.linestrings([(a[1:], b[1:]) for a, b in steps]), mission.agent_radius_m)
+    if not meets.any():
+        return ""
+    return f"is in the way of agent.track at {steps[meets.argmax()][0][0]:.1f} s; move it, or change its times"

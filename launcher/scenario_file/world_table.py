@@ -1,0 +1,85 @@
+"""The table ``[world]`` of a scenario: what is true in a simulation, whatever the team believes."""
+
+from __future__ import annotations
+
+from typing import Annotated, Final
+
+import msgspec
+import shapely
+from msgspec import Meta
+
+from agents.scenery import Thing
+from protocol.messages import Point
+
+MOST_THINGS: Final = 1000
+MOST_CORNERS: Final = 100
+MOST_CHANGES: Final = 200
+"""Moments at which things come or go. Each costs a floor of its own."""
+
+FARTHEST_M: Final = 1e7
+LEAST_AREA_M2: Final = 1e-4
+
+MissionSeconds = Annotated[float, Meta(ge=0, le=86400)]
+
+
+class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """``[[world.things]]``: a :class:`~agents.scenery.Thing`, given by either its outline or a box."""
+
+    outline: tuple[Point, ...] = ()
+    box: tuple[float, ...] = ()
+    """x and y of two opposite corners."""
+    from_s: MissionSeconds = 0.0
+    until_s: MissionSeconds | None = None
+    stops_sight: bool = True
+
+    @property
+    def thing(self) -> Thing:
+        """The thing of a table that has been checked."""
+        outline = self.outline
+        if self.box:
+            x0, y0, x1, y1 = self.box
+            outline = ((x0, y0), (x1, y0), (x1, y1), (x0, y1))
+        return Thing(outline=outline, from_s=self.from_s, until_s=self.until_s, stops_sight=self.stops_sight)
+
+
+class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """``[world]``."""
+
+    map: str | None = None
+    """The true floor, named as the team's map is, and in the same frame. If not given, the team's map is true."""
+    things: tuple[ThingTable, ...] = ()
+    bystanders: Annotated[int, Meta(ge=0, le=50)] = 0
+
+
+def misbuilt(world: TrueWorld) -> str:
+    """Say what is wrong with the things, as far as no map is needed; empty if nothing is."""
+    if len(world.things) > MOST_THINGS:
+        return f"world.things has {len(world.things)} entries; give at most {MOST_THINGS}, and draw others in world.map"
+    for index, table in enumerate(world.things):
+        if fault := _misshapen(table):
+            return f"world.things[{index}]{fault}"
+    changes = len({time_s for table in world.things for time_s in (table.from_s, table.until_s) if time_s})
+    if changes > MOST_CHANGES:
+        return f"world.things come and go at {changes} different times; use at most {MOST_CHANGES}"
+    return ""
+
+
+def _misshapen(table: ThingTable) -> str:
+    """The rest of a sentence that begins with the thing's place in the file; empty if the thing is sound."""
+    if bool(table.outline) == bool(table.box):
+        return " needs one shape; give either box = [x0, y0, x1, y1] or outline = [[x, y], [x, y], [x, y]]"
+    if table.box and len(table.box) != 4:
+        return ".box is not four numbers; give two opposite corners as [x0, y0, x1, y1]"
+    if table.outline and not 3 <= len(table.outline) <= MOST_CORNERS:
+        return f".outline needs 3 to {MOST_CORNERS} corners, and has {len(table.outline)}; add or remove some"
+    key, outline = "box" if table.box else "outline", table.thing.outline
+    if any(abs(value) > FARTHEST_M for corner in outline for value in corner):
+        return f".{key} is far off any map; give metres in the frame of the map"
+    shape = shapely.Polygon(outline)
+    if shape.convex_hull.area >= LEAST_AREA_M2 and not shape.is_valid:
+        return ".outline crosses or touches itself; list the corners in their order round the thing"
+    if shape.area < LEAST_AREA_M2:
+        return f".{key} covers less than 1 cm²; give the thing a width and a depth"
+    if table.until_s is not None and table.until_s <= table.from_s:
+        return f".until_s is {table.until_s:g} and from_s is {table.from_s:g}; make until_s the greater one"
+    return ""

@@ -1,0 +1,73 @@
+"""How far do rays get that leave a point in all directions, among walls and discs?"""
+
+from __future__ import annotations
+
+import math
+
+import numpy as np
+from numpy.typing import ArrayLike
+
+from planning.arrays import Floats
+from planning.kernel import kernel
+
+
+def cast_rays(
+    origin: tuple[float, float], first_rad: float, count: int, reach_m: float, walls: ArrayLike, discs: ArrayLike
+) -> Floats:
+    """The distance along each ray to the first wall or disc: (count,) float, metres; infinite beyond the reach.
+
+    A wall is seen only from its left, where free space is. So rays leave an obstacle that holds the origin.
+
+    Args:
+        origin: metres, map frame.
+        first_rad: direction of the first ray, counter-clockwise from the x axis. The rays divide a full turn evenly.
+        count: number of rays.
+        reach_m: the greatest distance.
+        walls: (w, 2, 2) metres, map frame.
+        discs: (d, 3): x, y and radius, metres.
+
+    Complexity: O(w + d + h) for h pairs of a ray and a wall or disc within reach that it meets.
+    """
+    ranges_m: Floats = _cast(
+        float(origin[0]),
+        float(origin[1]),
+        float(first_rad),
+        count,
+        float(reach_m),
+        np.array(walls, dtype=np.float64, order="C").reshape(-1, 4),
+        np.array(discs, dtype=np.float64, order="C").reshape(-1, 3),
+    )
+    return ranges_m
+
+
+@kernel
+def _cast(x: float, y: float, first: float, count: int, reach: float, walls: Floats, discs: Floats) -> Floats:
+    step = 2.0 * math.pi / count
+    ranges, us, vs = np.empty(count), np.empty(count), np.empty(count)
+    for ray in range(count):
+        ranges[ray], us[ray], vs[ray] = math.inf, math.cos(first + ray * step), math.sin(first + ray * step)
+    for wall in range(len(walls)):
+        ax, ay, bx, by = walls[wall, 0] - x, walls[wall, 1] - y, walls[wall, 2] - x, walls[wall, 3] - y
+        area = ax * by - ay * bx
+        if area <= 0.0 or min(ax, bx) > reach or max(ax, bx) < -reach or min(ay, by) > reach or max(ay, by) < -reach:
+            continue
+        begins = (math.atan2(ay, ax) - first) / step
+        ends = begins + math.atan2(area, ax * bx + ay * by) / step
+        # Neighbours overlap by a hair, so that rounding lets no ray slip through their common corner.
+        for turn in range(math.ceil(begins - 1e-9), math.floor(ends + 1e-9) + 1):
+            ray = turn % count
+            across = us[ray] * (by - ay) - vs[ray] * (bx - ax)
+            if across > 0.0 and area <= reach * across:
+                ranges[ray] = min(ranges[ray], area / across)
+    for disc in range(len(discs)):
+        cx, cy, radius = discs[disc, 0] - x, discs[disc, 1] - y, discs[disc, 2]
+        away = math.sqrt(cx * cx + cy * cy)
+        if radius < away <= reach + radius:
+            middle, half = (math.atan2(cy, cx) - first) / step, math.asin(radius / away) / step
+            for turn in range(math.ceil(middle - half), math.floor(middle + half) + 1):
+                ray = turn % count
+                beside = us[ray] * cy - vs[ray] * cx
+                hit = us[ray] * cx + vs[ray] * cy - math.sqrt(max(radius * radius - beside * beside, 0.0))
+                if hit <= reach:
+                    ranges[ray] = min(ranges[ray], hit)
+    return ranges
