@@ -20,9 +20,9 @@ from agents.sensing.target_set import TargetSet
 from agents.targets.habit import leave_footprint
 from agents.targets.particle_filter import ParticleFilter
 from agents.targets.target import Glance, Target
-from agents.targets.track import ParticleTrack
+from agents.targets.track import Footprint, ParticleTrack
 from agents.team.latest_reports import LatestReports
-from protocol.messages import Point
+from protocol.messages import Intent, Point
 
 PREPARING: Final = "preparing to track"
 """Name of the job beside the control loop."""
@@ -32,6 +32,12 @@ DRIFT_OVER_S: Final = 2.0
 
 STANDBY_S: Final = 2.4
 """A peer whose track is this old does not plan, and follows the middle of the set instead."""
+
+HALTED_S: Final = 2.0
+"""A person who announces a path is halted after needing so long …"""
+
+HEADWAY_S: Final = 0.5
+"""… for a distance that takes so long at full speed."""
 
 
 class AnnouncedTracker:
@@ -44,6 +50,8 @@ class AnnouncedTracker:
 
     def __init__(self, mission: Mission, reports: LatestReports) -> None:
         self._mission, self._reports = mission, reports
+        self._stop: Footprint | None = None
+        """Where and when the person last got on along the announced path; None without a path."""
 
     def goal(self) -> object:
         """A value that changes when the person announces another goal, and when they are first heard."""
@@ -64,10 +72,23 @@ class AnnouncedTracker:
         path, mission = self._reports.agent_way(now_s), self._mission
         if not path:
             return None
-        is_heard = self._reports.intent() is not None
+        intent = self._reports.intent()
         return Target(
-            name=mission.tracked_agent.name, announced_path=path, is_heard=is_heard, chains=mission.redundancy
+            name=mission.tracked_agent.name,
+            announced_path=path,
+            is_heard=intent is not None,
+            is_halted=self._has_halted(intent, now_s),
+            chains=mission.redundancy,
         )
+
+    def _has_halted(self, intent: Intent | None, now_s: float) -> bool:
+        if intent is None or not intent.path:
+            self._stop = None
+            return False
+        headway_m = HEADWAY_S * self._mission.agent_speed_m_s
+        if self._stop is None or math.dist(intent.position, self._stop.place) >= headway_m:
+            self._stop = Footprint(now_s, intent.position)
+        return now_s >= self._stop.time_s + HALTED_S
 
     def latest(self, now_s: float) -> Target | None:
         """The same as :meth:`target`."""
@@ -99,6 +120,9 @@ class RangedTracker:
         self._mission, self._name, self._reports, self._estimate = mission, name, reports, estimate
         self._build_filter: Callable[[], ParticleFilter] | None = particle_filter
         """None as soon as the job has begun."""
+        self._outdated: Callable[[], ParticleFilter] | None = None
+        """Builds the filter of a later revision. Only a peer that plans needs it."""
+        self._is_building = False
         self._filter: ParticleFilter | None = None
         self._position: Point | None = None
         self.track: ParticleTrack | None = None
@@ -110,17 +134,21 @@ class RangedTracker:
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - sets bear their own times
         """Note where this peer is, and follow the recorded set if no plan has advanced the track lately."""
-        if self._build_filter is not None:
-            build, self._build_filter = self._build_filter, None
+        if self._build_filter is not None and not self._is_building:
+            build, self._build_filter, self._is_building = self._build_filter, None, True
             return (Compute(PREPARING, build),)
         if isinstance(event, JobDone) and event.job == PREPARING:
-            self._filter = event.result
+            self._filter, self._is_building = event.result or self._filter, False
         elif isinstance(event, Woken):
             self._position = None if event.lost else event.position
             region = self._estimate.recorded
             if region is not None and region is not self._standby:
                 self._stand_by(region)
         return ()
+
+    def use_map(self, particle_filter: Callable[[], ParticleFilter]) -> None:
+        """Follow the person on another revision of the map, as soon as a job has built this filter."""
+        self._outdated = particle_filter
 
     def goal(self) -> None:
         """Nothing: the person announces no goal."""
@@ -134,6 +162,7 @@ class RangedTracker:
     def target(self, now_s: float) -> Target:
         """The person now. Before the first range the target has neither region nor track."""
         mission, estimate = self._mission, self._estimate
+        self._build_filter, self._outdated = self._outdated or self._build_filter, None
         region = estimate.target(now_s)
         if region is not None:
             self._advance(region)
