@@ -6,6 +6,7 @@ from collections.abc import Collection
 from functools import cached_property
 from typing import Final
 
+import numpy as np
 import shapely
 
 from agents.mapping.areas import corrected_floor, shapes_of
@@ -40,23 +41,23 @@ class ShownFloor:
     @cached_property
     def unexplored(self) -> shapely.Geometry:
         """What is known neither as floor nor as wall. It may reach hundreds of metres beyond the floor."""
-        frontier = shapely.linestrings(self.corrected.frontier)
+        frontier = np.asarray(shapely.linestrings(self.corrected.frontier))
         is_opened = shapely.dwithin(self.of_kinds("opened"), shapely.centroid(frontier), SEAM_M)  # cut out of a wall
         in_walls = frontier[~shapely.intersects(self._possible, shapely.centroid(frontier)) & ~is_opened]
         space: shapely.Geometry = self._possible
         if len(in_walls):
-            beyond = _widened(shapely.multilinestrings(in_walls), BEYOND_M)
+            beyond = _widened(shapely.MultiLineString(in_walls.tolist()), BEYOND_M)
             space = shapely.union(space, shapely.difference(beyond, _widened(space, SEEN_WALL_M)))
         if len(self.corrected.seen_walls):
-            walls = shapely.line_merge(shapely.multilinestrings(self.corrected.seen_walls))
+            walls = shapely.line_merge(shapely.MultiLineString(self.corrected.seen_walls.tolist()))
             space = shapely.difference(space, _widened(walls, SEEN_WALL_M))
         return shapely.difference(space, self.corrected.ground)
 
     @cached_property
     def walls(self) -> shapely.Geometry:
         """The lines at which the floor ends and no unexplored space begins. Found obstacles are not among them."""
-        border = self.corrected.ground.boundary
-        if self.unexplored.is_empty:
+        border: shapely.Geometry = shapely.boundary(self.corrected.ground)
+        if shapely.is_empty(self.unexplored):
             return border
         return shapely.line_merge(shapely.difference(border, _widened(self.unexplored, SEAM_M)))
 

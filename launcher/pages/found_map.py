@@ -75,8 +75,8 @@ class FoundMap:
 
     def bounds(self, places: Floats) -> tuple[float, float, float, float]:
         """Least x and y, and greatest x and y, of what is worth showing with some places (n, 2). Metres."""
-        corners = np.concatenate([np.reshape(self._shown.corrected.ground.bounds, (2, 2)), places])
-        ahead_m = 0.0 if self._shown.unexplored.is_empty else AHEAD_M
+        corners = np.concatenate([np.reshape(shapely.bounds(self._shown.corrected.ground), (2, 2)), places])
+        ahead_m = 0.0 if shapely.is_empty(self._shown.unexplored) else AHEAD_M
         (west, south), (east, north) = corners.min(axis=0) - ahead_m, corners.max(axis=0) + ahead_m
         return west, south, east, north
 
@@ -100,7 +100,7 @@ class FoundMap:
             + (f'<path class="{kind} hatch" d="M1 9l8-8M3 15l14-14M11 15l14-14M19 15l6-6"/>' if kind in HATCH else "")
             + f"</svg>{NAMES[kind]}</span>"
             for kind, shape in self._marks.items()
-            if not shape.is_empty
+            if not shapely.is_empty(shape)
         )
         return f'<div class="marks">{entries}</div>'
 
@@ -108,12 +108,13 @@ class FoundMap:
         """What the team has found, in one or two sentences."""
         shown, marks = self._shown, self._marks
         revisions = counted(self._revisions, "revision")
+        ground_m2 = shapely.area(shown.corrected.ground)
         if not has_plan(shown.plan):
-            text = f"The team had no plan, and explored {shown.corrected.ground.area:.0f} m² of floor in {revisions}."
+            text = f"The team had no plan, and explored {ground_m2:.0f} m² of floor in {revisions}."
             found = []
         else:
             text = f"The team corrected its map in {revisions}."
-            added_m2 = shown.corrected.ground.area - shown.plan.area
+            added_m2 = ground_m2 - shown.plan.area
             found = [f"{added_m2:.1f} m² of floor that the plan lacks"] if added_m2 >= 0.05 else []
         for kind, noun, rest in (
             ("obstacle", "obstacle", ""),

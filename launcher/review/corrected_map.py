@@ -39,7 +39,7 @@ def save_corrected_map(plan: Environment, corrections: MapCorrections, path: Pat
         raise ScenarioFault(f"{path}: cannot write '{path.suffix}'; use .yaml for Nav2, or .json")
     shown = ShownFloor(plan, corrections.areas)
     low = shown.of_kinds(*STOPS_ONLY_WHEELS)
-    drivable = shown.corrected.floor if low.is_empty else shapely.difference(shown.corrected.floor, low)
+    drivable = shown.corrected.floor if shapely.is_empty(low) else shapely.difference(shown.corrected.floor, low)
     try:
         part = find_part(drivable, anchor)
     except NoSpace:
