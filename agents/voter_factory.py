@@ -129,7 +129,7 @@ class VoterFactory:
                 mission, name, team_map.judge, team_map.precedences, allegiance, orders, reports, right_of_way, now_s,
                 guard,
             )  # fmt: skip
-            bodies = KnownBodies(mission, name, reports.state, estimate or place)
+            bodies = KnownBodies(mission, name, reports, estimate or place)
             surveyor = Surveyor(
                 mission, name, plan, bodies, guard, lambda: driving.state, partial(map_maker.observe, name)
             )

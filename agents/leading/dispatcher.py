@@ -292,6 +292,9 @@ class Dispatcher:
         motion, known = planned.motion, self._authority
         if motion.plan != self._plan or (known is not None and known.over and not (_moves(motion) or self._offered)):
             return False
+        if known is not None and (dropped := sorted(set(known.robots) - planned.option.goals.keys())):
+            self.give_up(f"the corrected map leaves no room for {', '.join(dropped)}")
+            return False
         if known is None:
             self._authority = MovementAuthority(self._epoch, motion, list(planned.option.goals))
             self._held = self._ended = None

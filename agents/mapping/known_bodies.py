@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Final
 
 import numpy as np
 
 from agents.driving.agent_source import AgentSource
 from agents.mission import Mission
+from agents.team.latest_reports import LatestReports
 from planning.arrays import Bools, Floats
-from protocol.messages import State
 
 SCATTER_M: Final = 0.2
 """Error of a hit, and what a robot rolls on when it says that it stands."""
@@ -37,22 +36,22 @@ class KnownBodies:
     Args:
         mission: roster and radii.
         name: of this robot.
-        state_of: the last report of a peer; None if it is absent.
+        reports: latest reports of the others. One that has fallen silent may stand there for good, and is a thing.
         agent: what this robot knows of the person's position.
     """
 
-    def __init__(
-        self, mission: Mission, name: str, state_of: Callable[[str], State | None], agent: AgentSource
-    ) -> None:
-        self._mission, self._state_of, self._agent = mission, state_of, agent
-        self._others = [robot.name for robot in mission.robots if robot.name != name]
+    def __init__(self, mission: Mission, name: str, reports: LatestReports, agent: AgentSource) -> None:
+        self._mission, self._reports, self._agent = mission, reports, agent
+        self._others = [robot for robot in mission.robots if robot.name != name]
         self._fixed = [(x, y, FIXED_M) for x, y in (mission.base_station.start, *mission.routers.values())]
 
     def find(self, hits: Floats, now_s: float) -> Bools:
         """Which hits (m, 2), metres, in the order of their rays, are on known bodies: (m,) bool."""
         mission, discs = self._mission, [*self._fixed]
-        for name in self._others:
-            if (state := self._state_of(name)) is not None:
+        for robot in self._others:
+            if self._reports.heard_at(robot.name) is None:
+                discs.append((*robot.start, mission.clear_radius_m + SCATTER_M))
+            elif (state := self._reports.state(robot.name)) is not None:
                 driven_m = OLD_S * mission.robot_speed_m_s * (state.velocity != (0.0, 0.0))
                 discs.append((*state.position, mission.clear_radius_m + SCATTER_M + driven_m))
         x, y, radius_m = np.array(discs).T[..., None]
