@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable
+from typing import Final
 
 import shapely
 
@@ -19,7 +20,7 @@ from planning.environment import Environment
 from planning.world.world import World
 from protocol.messages import Point, State
 
-DRAWS = 8
+DRAWS: Final = 8
 """A behaviour that chooses its goals is asked so often for one that can be reached."""
 
 
@@ -110,7 +111,8 @@ class Detours:
 
     def _mind(self, things: frozenset[int], position: Point, now_s: float) -> None:
         self._minded = things
-        space = World(self._floor.among(things), position).space(self._mission.agent_radius_m, position)
+        world = World(self._floor.among(things), position, (0, 1))  # as a revision, it stays out of the disk cache
+        space = world.space(self._mission.agent_radius_m, position)
         passing = Passing(self._mission, self._floor.sight(self._now_s()), space.free)
         for robot, (state, heard_s) in self._robots.items():
             passing.hear(robot, state, heard_s)

@@ -26,6 +26,7 @@ from launcher.scenario_file.scenario import (
     find_scenario,
     packaged,
 )
+from launcher.scenario_file.starts import explores
 from launcher.scenario_file.true_floor import read_true_floor
 from planning.environment.visible_region import visible_region
 from planning.map_files.zipped_file import find_units
@@ -149,7 +150,8 @@ def read_floor(named: str) -> Floor:
         file = Path(f"{map_file.stem}.toml")
         scenario = Scenario(map=named, base=Base(position=base), agent=Agent(start=start), robots=Robots(count=1))
         ground = Ground(file, environment)
-    needed = max(1, _count_relays(scenario, ground.environment))
+    truth = read_true_floor(file, scenario) if explores(scenario, ground) else None
+    needed = max(1, _count_relays(scenario, (truth or ground).environment))
     return Floor(Path(named).stem, named, kind, file, scenario, ground, needed)
 
 

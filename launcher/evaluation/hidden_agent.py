@@ -30,6 +30,9 @@ def hide_agent(ready: Preparation, seed: int) -> tuple[Mission, float]:
     start = Tour(walks, seed).choose(mission.base_station.start) or agent.start
     roster = tuple(structs.replace(entry, start=start) if entry == agent else entry for entry in mission.roster)
     drives = ready.casting.roadmap.graph.geodesics
+    if not ready.environment.contains([start])[0]:  # the team's map has no way to there
+        base = mission.base_station.start
+        drives = CompiledMap(ready.true_floor, radius_m=mission.clear_radius_m, containing=base).geodesics
     away_m = max(drives.length(drives.nearest(robot.start), drives.nearest(start)) for robot in mission.robots)
     return structs.replace(mission, roster=roster), away_m / mission.robot_speed_m_s
 

@@ -62,9 +62,11 @@ class Cell:
         if mission.policy is not None:
             policy = _read_module(mission.policy.policy.partition(":")[0])
             mission = structs.replace(mission, policy=structs.replace(mission.policy, folder=""))
-        walls = [ring.tobytes() for ring in (self.preparation.environment.outer, *self.preparation.environment.holes)]
+        walls = [ring.tobytes() for ring in (*self.preparation.environment.rings, *self.preparation.true_floor.rings)]
         asked = seed, self.duration_s, self.walk.hidden, policy
-        return digest(msgspec.json.encode(mission), *asked, *walls, _digest_source())
+        return digest(
+            msgspec.json.encode((mission, self.preparation.casting.scenery)), *asked, *walls, _digest_source()
+        )
 
     def adopt(self, outcome: Outcome) -> Outcome:
         """A known outcome under this cell's names: the same team can be called ``k`` or ``5``."""

@@ -145,7 +145,7 @@ def run(
     _launch(supervisor, stop)
     tell("Processes: " + ", ".join(f"{peer.name} {peer.pid}" for peer in supervisor.peers.values()), console)
     peers = supervisor if meeting is None else AllPeers(supervisor, meeting)
-    replacements = Replacements(mission, preparation.ground, peers, bodies.get)
+    replacements = Replacements(mission, preparation.open_ground, peers, bodies.get)
     running = RunningTeam(mission, clock, view, supervisor, links, bodies, journal, replacements, peers, meeting)
     try:
         with beside(folder):

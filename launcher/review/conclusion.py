@@ -10,7 +10,6 @@ from tempfile import TemporaryDirectory
 
 from msgspec import json, structs
 
-from agents.driving.certificate_judge import certificate_judge
 from agents.floor_files import load_floors, load_scenery
 from agents.mission import Mission
 from agents.mission_links import needs_referee
@@ -18,6 +17,7 @@ from agents.recording.recorder import REFEREE, RerunRecorder
 from launcher.review.radio_hops import record_hops
 from launcher.review.recordings import merge, read_records
 from launcher.review.referee import record_verdicts
+from launcher.review.refuted_motions import refuted_motions
 from launcher.review.report import Metrics, measure
 from launcher.scenario_file.run_folder import RECORDINGS, RunFolder
 from launcher.trace.mission_trace import MissionTrace
@@ -115,11 +115,6 @@ def _add_findings(folder: RunFolder, mission: Mission, environment: Environment,
 
 def _measure(mission: Mission, environment: Environment, trace: MissionTrace) -> Metrics:
     metrics = measure(trace, environment)
-    certify = certificate_judge(mission, environment)
-    refuted = tuple(
-        f"the motion ordered at {time_s:.2f} s is not certified: {fault}"
-        for time_s, ordered in trace.motions
-        if (fault := certify(ordered.motion))
-    )
+    refuted = tuple(refuted_motions(mission, environment, trace))
     faults = trace.leader_terms.broken
     return structs.replace(metrics, leading_faults=faults, failures=metrics.failures + refuted + faults)

@@ -29,8 +29,12 @@ def check_reach(file: Path, mission: Mission) -> None:
         )
 
 
-def check_robots_suffice(file: Path, scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
+def check_robots_suffice(
+    file: Path, scenario: Scenario, roadmap: Roadmap, *, explores: bool = False
+) -> tuple[str, ...]:
     """Return a warning if some places need more robots than there are.
+
+    If the team ``explores``, nothing is said of places that no chain on the known floor reaches.
 
     Raises:
         ScenarioFault: the person's start or a goal does.
@@ -41,7 +45,12 @@ def check_robots_suffice(file: Path, scenario: Scenario, roadmap: Roadmap) -> tu
     is_limited = planned_reach_m(mission) < math.inf
     at_reach, or_longer = (f" ({_describe_reach(mission)})", f", {_longer(mission)}") if is_limited else ("", "")
     places = {"agent.start": scenario.agent.start} | named("agent.goals", scenario.agent.goals)
-    for (place, point), needed in zip(places.items(), roadmap.relays_needed([*places.values()]).tolist(), strict=True):
+    if explores:
+        places = {place: point for place, point in places.items() if roadmap.world.free.contains([point])[0]}
+    relays = roadmap.relays_needed([*places.values()]).tolist() if places else []
+    for (place, point), needed in zip(places.items(), relays, strict=True):
+        if needed == NO_CHAIN and explores:
+            continue
         if needed == NO_CHAIN and is_limited and mission.placements == "cells":
             return (
                 f"no chain over cells reaches {place} {text_of(point)}{at_reach}, since a cell has room for one relay "

@@ -75,6 +75,12 @@ class Ground:
         ground.check_inside(place, point)
         return ground
 
+    @property
+    def unwalled(self) -> Ground:
+        """The same map, on which unexplored space counts as floor."""
+        unwalled = self.environment.unwalled
+        return self if unwalled is None else Ground(self.file, unwalled, self._which)
+
     def _remedy(self, point: Point, radius_m: float) -> str:
         """Suggest a place nearby where the disc fits."""
         roomy = self.environment.polygon.buffer(-radius_m - 0.05)
@@ -138,7 +144,7 @@ class Ground:
 
 
 def read_with_map(file: Path) -> tuple[Scenario, Ground]:
-    """Read a scenario and its map.
+    """Read a scenario and its map. Without a map, that is the floor around the starts that the file gives.
 
     Commands do this first: a map that is refused costs no import of compiled code.
 
@@ -147,6 +153,8 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
         ValueError: the map cannot be read.
     """
     scenario = read_scenario(file)
+    if scenario.map is None:
+        return scenario, start_ground(file, scenario, scenario.robots.starts)
     map_file = find_map(scenario.map, file.parent, f"{file}: map: ")
     ground = Ground.around(file, map_file, "base.position", scenario.base.position, scenario.map_tolerance_m)
     corners = len(ground.environment.reflex_vertices)
@@ -156,6 +164,13 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
             f"{MOST_CORNERS:,}: simplify it, a grid by a larger map_tolerance_m, or cut out what you need"
         )
     return scenario, ground
+
+
+def start_ground(file: Path, scenario: Scenario, starts: Sequence[Point]) -> Ground:
+    """The map of a team without a plan, whose robots have these starts; metres, map frame."""
+    from planning.world.start_floor import start_floor
+
+    return Ground(file, start_floor([scenario.base.position, *starts], scenario.clear_radius_m))
 
 
 def load_map(file: Path, map_file: Path, containing: Point | None, tolerance_m: float | None) -> Environment:

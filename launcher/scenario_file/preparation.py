@@ -9,9 +9,6 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
-import numpy as np
-import shapely
-
 from agents.composition import Casting
 from agents.driving.movement_authority import Onset
 from agents.mission import (
@@ -39,15 +36,15 @@ from launcher.scenario_file.channels_table import channels_of
 from launcher.scenario_file.drivers import blaming_policy, checked_drivers, checked_policy
 from launcher.scenario_file.enough_robots import check_reach, check_robots_suffice
 from launcher.scenario_file.fault_timetable import FaultyTimetable, Timetable, checked
-from launcher.scenario_file.ground import Ground, named, read_with_map
+from launcher.scenario_file.ground import Ground, read_with_map
 from launcher.scenario_file.radio_table import radio_model
 from launcher.scenario_file.ranging_tables import Readings
 from launcher.scenario_file.recorded_track import checked_replay
 from launcher.scenario_file.robot_tables import braking
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
 from launcher.scenario_file.scenery_checks import check_scenery, scenery_of
-from launcher.scenario_file.true_floor import check_openings, check_starts, read_true_floor
-from launcher.wording import counted
+from launcher.scenario_file.starts import checked_starts, explores
+from launcher.scenario_file.true_floor import check_openings, read_true_floor
 from planning.cells.forecast import forecast_cells
 from planning.cells.mutual_visibility import TooManyCells
 from planning.environment import Environment
@@ -56,10 +53,6 @@ from planning.placements.placement_points import UnfitSpacing
 from protocol.messages import Point
 
 AGENT = "agent"
-RADIUS = "robots.radius_m"
-"""Names the radius that robots keep clear, which includes their errors."""
-GAP = 0.25
-"""Automatic starts leave this share of a radius between two discs."""
 
 MOST_FOR_EXACT = 10
 """With more robots the exact search takes half a second and more."""
@@ -94,6 +87,14 @@ class Preparation:
         """The floor as it truly is, without things: ``[world] map``, or else the team's map."""
         return self.casting.truth.floor
 
+    @property
+    def open_ground(self) -> Ground:
+        """Where a robot may be put down during the mission. A team that explores outgrows its map."""
+        if not explores(self.scenario, self.ground):
+            return self.ground
+        true_floor = self.casting.true_floor
+        return self.ground.unwalled if true_floor is None else Ground(self.ground.file, true_floor)
+
 
 def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, Ground] | None = None) -> Preparation:
     """Read a scenario file and check it against its map.
@@ -111,27 +112,11 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     scenario, ground = read or read_with_map(file)
     drivers, policy = checked_drivers(file, scenario), checked_policy(file, scenario)
     warm_up(announce, parts_for(scenario.planning.placements, announces=scenario.announces, own_policy=True))
-    environment = ground.environment
-    for assumption in environment.assumptions:
-        announce(f"{Path(scenario.map).name}: {assumption}")
-    agent, robots = scenario.agent, scenario.robots
-    margin_m = scenario.clear_radius_m - robots.radius_m
-    ground.check_inside("base.position", scenario.base.position, margin_m, "the robots' margin")
-    for place, router in named("radio.routers", scenario.radio.routers).items():
-        ground.check_inside(place, router, margin_m, "the robots' margin")
-    walk = {"agent.start": agent.start} | named("agent.goals", agent.goals)
+    for assumption in ground.environment.assumptions:
+        announce(f"{Path(scenario.map or '').name}: {assumption}")
     truth = read_true_floor(file, scenario)
-    # The person walks on the true floor, and the team has to be able to plan for where the person starts and goes.
-    for floor in filter(None, (ground, truth)):
-        floor.check_walk("agent.radius_m", walk, agent.radius_m, agent.start, "agent.start")
-    if robots.starts:
-        places = named("robots.starts", robots.starts)
-        ground.check_walk(RADIUS, places, scenario.clear_radius_m, scenario.base.position, "base.position")
-    starts = robots.starts or _automatic_starts(ground, scenario)
-    if truth is not None:
-        check_starts(truth, scenario, starts)
-    robot_discs = [(place, start, scenario.clear_radius_m) for place, start in named("robots.starts", starts).items()]
-    ground.check_apart([("agent.start", agent.start, agent.radius_m), *robot_discs])
+    ground, starts = checked_starts(scenario, ground, truth)
+    agent, environment = scenario.agent, ground.environment
     replay = checked_replay(truth or ground, agent, announce) if agent.track else None
     mission = make_mission(scenario, starts, replay, drivers, policy)
     warm_up(announce, kernel_parts(mission))  # those of a reference policy are left
@@ -146,7 +131,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     if mission.placements == "cells":
         _check_cells(file, mission, casting.certain_sight)
     try:
-        warnings = check_robots_suffice(file, scenario, casting.roadmap)
+        warnings = check_robots_suffice(file, scenario, casting.roadmap, explores=explores(scenario, ground))
     except TooManyCells as problem:
         raise ScenarioFault(f"{file}: map: {problem}") from problem
     except UnfitSpacing as problem:
@@ -182,13 +167,15 @@ def rehearse_planning(mission: Mission, casting: Casting) -> str:
     This also loads what planning needs, before mission time begins.
     """
     places = {entry.name: entry.start for entry in (mission.base_station, *mission.robots)}
-    if not mission.announces:
-        rehearse(casting.sight, list(places.values()), mission.tracked_agent.start)
     roadmap, person = casting.roadmap, mission.tracked_agent
+    # A person may start in unexplored space, where no plan can lead yet.
+    start = person.start if casting.environment.contains([person.start])[0] else mission.base_station.start
+    if not mission.announces:
+        rehearse(casting.sight, list(places.values()), start)
     request = PlanRequest(
         world=roadmap.world,
         links=roadmap.links,
-        targets=(Target(name=person.name, announced_path=(person.start,), chains=mission.redundancy),),
+        targets=(Target(name=person.name, announced_path=(start,), chains=mission.redundancy),),
         robots={robot.name: mission.robot_traits for robot in mission.robots},
         onset=Onset(0, 0, 0, places),
     )
@@ -203,40 +190,6 @@ def _check_cells(file: Path, mission: Mission, environment: Environment) -> None
             f"{file}: map: {environment.name!r} has about {cells:,} {mission.decomposition} cells, and at most "
             f"{MOST_TO_PLAN_ON:,} can be planned on: {remedy_for(mission.decomposition)}, or use placements on points"
         )
-
-
-def _automatic_starts(ground: Ground, scenario: Scenario) -> tuple[Point, ...]:
-    """Places for robots: around the base station and in its sight, nearest first, apart from each other and the agent.
-
-    O(g) for a grid of g candidates.
-    """
-    environment, file = ground.environment, ground.file
-    count, radius = scenario.robots.count or 0, scenario.clear_radius_m
-    base, agent = np.array(scenario.base.position), np.array(scenario.agent.start)
-    free = ground.room(RADIUS, radius, scenario.base.position, "base.position")
-    pitch = (2 + GAP) * radius
-    x0, y0, x1, y1 = environment.bounds
-    reach = min(float(np.hypot(x1 - x0, y1 - y0)), pitch * (6 + 2 * count**0.5))
-    steps = np.arange(-np.floor(reach / pitch), np.floor(reach / pitch) + 1) * pitch
-    offsets = np.stack(np.meshgrid(steps, steps, indexing="ij"), axis=-1).reshape(-1, 2)
-    distances = np.hypot(offsets[:, 0], offsets[:, 1])
-    order = np.lexsort((offsets[:, 1], offsets[:, 0], distances.round(6)))
-    candidates = base + offsets[order][distances[order] > pitch / 2]
-    candidates = candidates[
-        np.linalg.norm(candidates - agent, axis=1) > radius + scenario.agent.radius_m + GAP * radius
-    ]
-    candidates = candidates[free.contains(candidates)]
-    candidates = candidates[environment.line_of_sight(base, candidates)]
-    for table in scenario.world.things:
-        if table.from_s == 0.0:
-            shape = shapely.Polygon(table.thing.outline)
-            candidates = candidates[~shapely.dwithin(shape, shapely.points(candidates), radius)]
-    if len(candidates) < count:
-        raise ScenarioFault(
-            f"{file}: near base.position and in its sight there is room for {counted(len(candidates), 'robot')} of "
-            f"radius {radius:g} m, and robots.count is {count}; give their positions as robots.starts"
-        )
-    return tuple((round(float(x), 6), round(float(y), 6)) for x, y in candidates[:count])
 
 
 def make_mission(

@@ -51,7 +51,7 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     slip: Annotated[float, Meta(ge=0, le=0.5)] = 0.0
     """Greatest share of their way that simulated wheels lose."""
     scanner: bool = False
-    """Whether simulated robots have laser scanners. Drivers give scans of their own."""
+    """Whether all robots have laser scanners. Simulated ones get one, and drivers give scans of their own."""
     nodes: Annotated[int, Meta(ge=0, le=9)] = 0
     """Small routers that each robot carries, and can leave behind."""
     driver: str | None = None

@@ -19,7 +19,7 @@ from msgspec import Meta
 import maps
 from agents.bodies.manners import Manners
 from agents.drivers.limits import OFF_M
-from agents.mission import FORESIGHT, GeographicAnchor, Remark
+from agents.mission import FORESIGHT, GeographicAnchor, Remark, margin_of
 from launcher.scenario_file.channels_table import misdeclared
 from launcher.scenario_file.fault_timetable import Duration, Fault, FaultyTimetable, timetable_of
 from launcher.scenario_file.network_table import Network, misplaced
@@ -99,8 +99,8 @@ class Rates(_Table, frozen=True, kw_only=True):
 class Scenario(_Table, frozen=True, kw_only=True):
     """The whole file."""
 
-    map: str
-    """Name of a packaged map, or path of a map file relative to the scenario file."""
+    map: str | None = None
+    """Name of a packaged map, or path of a map file relative to the scenario file. None: the team has no plan."""
     base: Base
     agent: Agent
     robots: Robots
@@ -142,7 +142,8 @@ class Scenario(_Table, frozen=True, kw_only=True):
     @property
     def clear_radius_m(self) -> float:
         """Radius that is kept clear about a robot's place."""
-        return self.robots.radius_m + self.robots.pose_bound_m + self.tracking_error_m
+        robots = self.robots
+        return robots.radius_m + margin_of(robots.pose_bound_m, self.tracking_error_m, scanner=robots.scanner)
 
     @property
     def radios(self) -> tuple[str, ...]:
@@ -172,7 +173,6 @@ BASE = "base"
 """Name of the base station."""
 
 _EXAMPLES = {
-    "map": 'map = "office"',
     "anchor.latitude_deg": "latitude_deg = 39.9522",
     "anchor.longitude_deg": "longitude_deg = -75.1904",
     "base": "[base] with position = [2.0, 3.0]",
@@ -282,6 +282,8 @@ def _contradiction(scenario: Scenario) -> str:
             f"name '{scenario.name}' cannot name a team; "
             "use at most 32 of a-z, 0-9 and _, a letter first, and not 'operator'"
         )
+    if scenario.map is None and (fault := _mapless(scenario)):
+        return fault
     if not agent.simulated and (fault := _misled(scenario)):
         return fault
     if agent.behaviour == "script" and not agent.goals:
@@ -319,6 +321,24 @@ def _contradiction(scenario: Scenario) -> str:
             f"{robots.number} robots with {nodes} nodes each and the routers are more than {MOST_MEMBERS}; remove some"
         )
     return misplanned(planning)
+
+
+def _mapless(scenario: Scenario) -> str:
+    """What a team without a plan lacks."""
+    robots = scenario.robots
+    if not robots.scanner:
+        return 'map is missing; add map = "office", or let the robots explore with scanner = true in [robots]'
+    if scenario.world.map is not None:
+        return ""
+    if (
+        scenario.agent.simulated
+        or len(drivers_of(robots, scenario.own)) < robots.number
+        or scenario.world != TrueWorld()
+    ):
+        return 'map is missing, and simulated robots, people and things need a floor; add map = "office" to [world]'
+    if not robots.starts:
+        return "map is missing, so no starts can be chosen for the robots; give their positions as robots.starts"
+    return ""
 
 
 def _misled(scenario: Scenario) -> str:

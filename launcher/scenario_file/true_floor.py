@@ -1,4 +1,4 @@
-"""Reads ``[world] map``, and checks that everybody can stand on it where the scenario places them."""
+"""Reads ``[world] map``, and compares it with the team's map."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ import shapely
 
 from launcher.scenario_file.ground import Ground, is_grid, named
 from launcher.scenario_file.scenario import Scenario, find_map
-from protocol.messages import Point
 
 ON_TRUE_FLOOR: Final = "on the true floor (world.map), "
 
@@ -37,14 +36,6 @@ def read_true_floor(file: Path, scenario: Scenario) -> Ground | None:
     return truth
 
 
-def check_starts(truth: Ground, scenario: Scenario, starts: tuple[Point, ...]) -> None:
-    """Raise unless each robot's body fits at its start on the true floor."""
-    places = named("robots.starts", starts)
-    if not scenario.robots.starts:
-        places = {f"robots.starts is not given, and the start of robot{n}": start for n, start in enumerate(starts, 1)}
-    truth.check_walk("robots.radius_m", places, scenario.robots.radius_m, scenario.base.position, "base.position")
-
-
 def check_openings(ground: Ground, truth: Ground | None) -> tuple[str, ...]:
     """Return a warning if the true floor is free where the team's map has walls."""
     if truth is None:
@@ -56,5 +47,6 @@ def check_openings(ground: Ground, truth: Ground | None) -> tuple[str, ...]:
     x, y = shapely.get_coordinates(shapely.point_on_surface(max(shapely.get_parts(opened), key=shapely.area)))[0]
     return (
         f"the true floor has {opened.area:.1f} m² of floor where the team's map has walls, for example at "
-        f"[{x:.1f}, {y:.1f}]: the estimate can lose a person who walks or is ranged there, and the mission then fails",
+        f"[{x:.1f}, {y:.1f}]: the estimate can miss a person who walks there, until ranges contradict the wall "
+        "and the team raises an alarm",
     )

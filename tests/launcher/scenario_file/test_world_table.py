@@ -1,12 +1,14 @@
 """What ``[world]`` may say, and how it gets into the folder of a run."""
 
 import pytest
+import shapely
 
 from agents.composition import Casting
 from agents.floor_files import SCENERY, save_floors
 from launcher.scenario_file.preparation import prepare
 from launcher.scenario_file.scenario import ScenarioFault
 from planning.environment import Environment
+from planning.world.start_floor import has_plan
 
 HALL = Environment([(0, 0), (30, 0), (30, 3), (0, 3)])
 SCENARIO = """map = "hall.json"
@@ -72,3 +74,48 @@ def test_robots_start_beside_things_and_the_scenery_travels_with_the_run(check, 
         Casting.load(ready.mission, tmp_path)
     save_floors(tmp_path, ready.mission, ready.environment, None)
     assert Casting.load(ready.mission, tmp_path).true_floor is None
+
+
+NO_MAP = SCENARIO.replace('map = "hall.json"', 'world.map = "hall.json"') + "robots.scanner = true\n"
+REAL = 'robots = { scanner = true, driver = "zenoh", %s }\nbase.position = [1.0, 1.5]\n'
+REAL += "agent = { start = [9.0, 1.5], simulated = false }\n"
+
+
+def test_a_team_without_a_map_starts_on_true_floor_and_knows_no_more(check):
+    scenario = NO_MAP.replace('"goals" }', '"script", goals = [[29.0, 1.0]], announces = false }')
+    ready = check("radio.routers = [[20.0, 1.0]]\nrobots.pose_error_m = 0.2", scenario)
+    known = ready.environment.polygon
+    assert not has_plan(ready.environment) and not ready.warnings and known.area < 6.0
+    assert HALL.polygon.covers(known) and ready.scenario.clear_radius_m == ready.mission.clear_radius_m
+    assert all(known.covers(shapely.Point(robot.start).buffer(0.2)) for robot in ready.mission.robots)
+    ready.open_ground.check_inside("--at", (15.0, 1.0))
+
+
+def test_real_robots_and_a_real_person_need_no_map_at_all(check):
+    ready = check("", REAL % "starts = [[2.0, 1.5]]")
+    assert not has_plan(ready.environment) and ready.casting.true_floor is None and not ready.warnings
+
+
+def test_with_scanners_the_person_may_start_beyond_half_a_plan(check, tmp_path):
+    Environment([(0, 0), (5, 0), (5, 3), (0, 3)], unwalled=HALL).save(tmp_path / "half.json")
+    assert not check('map = "half.json"', NO_MAP).warnings
+    with pytest.raises(ScenarioFault, match=r"agent\.start .* in unexplored space"):
+        check('map = "half.json"', NO_MAP.replace("true", "false"))
+
+
+@pytest.mark.parametrize(
+    ("scenario", "said"),
+    [
+        (NO_MAP.replace("true", "false"), "or let the robots explore with scanner = true"),
+        (NO_MAP.replace('world.map = "hall.json"', ""), 'add map = "office" to [world]'),
+        (REAL % "count = 2", "give their positions as robots.starts"),
+        (NO_MAP.replace("[1.0, 1.5]", "[0.25, 1.5]"), "base.position [0.25, 1.5] is 0.25 m from a wall"),
+        (NO_MAP.replace("hall.json", "pillar.json").replace("count = 2", "starts = [[5.0, 1.5]]"), "one open space"),
+    ],
+    ids=["no scanners", "no true floor", "no starts", "base at a wall", "wall between starts"],
+)
+def test_what_a_team_without_a_map_lacks_gets_one_sentence(check, tmp_path, scenario, said):
+    Environment(HALL.outer, [[(3, 1.4), (3.2, 1.4), (3.2, 1.6), (3, 1.6)]]).save(tmp_path / "pillar.json")
+    with pytest.raises(ScenarioFault) as refusal:
+        check("", scenario)
+    assert said in str(refusal.value)

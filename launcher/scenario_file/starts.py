@@ -1,0 +1,128 @@
+"""Checks where a scenario places base station, routers, person and robots, and chooses missing starts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import islice
+from typing import Final
+
+import numpy as np
+import shapely
+
+from launcher.scenario_file.ground import Ground, named, start_ground
+from launcher.scenario_file.scenario import Scenario, ScenarioFault
+from launcher.wording import counted
+from planning.arrays import Floats
+from protocol.messages import Point
+
+RADIUS: Final = "robots.radius_m"
+"""Names the radius that robots keep clear, which includes their errors."""
+
+GAP: Final = 0.25
+"""Automatic starts leave this share of a radius between two discs."""
+
+
+def explores(scenario: Scenario, ground: Ground) -> bool:
+    """Whether the team's map has unexplored space, and its robots can explore that."""
+    return scenario.robots.scanner and ground.environment.unwalled is not None
+
+
+def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> tuple[Ground, tuple[Point, ...]]:
+    """The team's map, and the starts of the robots in metres in its frame.
+
+    Args:
+        scenario: says where everybody is.
+        ground: the team's map. Without a plan it is replaced by the floor around the starts.
+        truth: the true floor, if the scenario names one.
+
+    Raises:
+        ScenarioFault: somebody has no room, or cannot get where the scenario says.
+    """
+    agent, robots, base, clear_m = scenario.agent, scenario.robots, scenario.base.position, scenario.clear_radius_m
+    has_plan = scenario.map is not None
+    drawn = ground if has_plan else truth or ground
+    possible = ground.unwalled if explores(scenario, ground) else ground
+    margin_m = clear_m - robots.radius_m
+    if has_plan:
+        ground.check_inside("base.position", base, margin_m, "the robots' margin")
+    else:
+        drawn.check_inside("base.position", base, clear_m, "the radius that a team without a map takes to be free")
+    for place, router in named("radio.routers", scenario.radio.routers).items():
+        possible.check_inside(place, router, margin_m, "the robots' margin")
+    walk = {"agent.start": agent.start} | named("agent.goals", agent.goals)
+    # The person walks on the true floor, and the team has to be able to plan for where the person starts and goes.
+    for floor in filter(None, (ground if truth is None and agent.simulated else possible, truth)):
+        floor.check_walk("agent.radius_m", walk, agent.radius_m, agent.start, "agent.start")
+    if robots.starts:
+        drawn.check_walk(RADIUS, named("robots.starts", robots.starts), clear_m, base, "base.position")
+    starts = robots.starts or _automatic_starts(drawn, scenario)
+    if truth is not None:
+        _check_bodies(truth, scenario, starts)
+    if not has_plan and not _is_open(drawn, [base, *starts]):
+        raise ScenarioFault(
+            f"{ground.file}: a wall of world.map stands between base.position and robots.starts, and a team without a "
+            "map takes the floor between them to be free; move them into one open space"
+        )
+    robot_discs = [(place, start, clear_m) for place, start in named("robots.starts", starts).items()]
+    ground.check_apart([("agent.start", agent.start, agent.radius_m), *robot_discs])
+    return ground if has_plan else start_ground(ground.file, scenario, starts), starts
+
+
+def _check_bodies(truth: Ground, scenario: Scenario, starts: tuple[Point, ...]) -> None:
+    """Raise unless each robot's body fits at its start on the true floor."""
+    places = named("robots.starts", starts)
+    if not scenario.robots.starts:
+        places = {f"robots.starts is not given, and the start of robot{n}": start for n, start in enumerate(starts, 1)}
+    truth.check_walk(RADIUS, places, scenario.robots.radius_m, scenario.base.position, "base.position")
+
+
+def _is_open(ground: Ground, positions: list[Point]) -> bool:
+    """Whether no wall is in the convex hull of some positions."""
+    return bool(shapely.covers(ground.environment.polygon, shapely.convex_hull(shapely.multipoints(positions))))
+
+
+def _automatic_starts(ground: Ground, scenario: Scenario) -> tuple[Point, ...]:
+    """The first candidates, one for each robot."""
+    count, radius = scenario.robots.count or 0, scenario.clear_radius_m
+    places = ((round(x, 6), round(y, 6)) for x, y in _candidates(ground, scenario).tolist())
+    starts = tuple(islice(places if scenario.map is not None else _in_the_open(ground, scenario, places), count))
+    if len(starts) < count:
+        raise ScenarioFault(
+            f"{ground.file}: near base.position and in its sight there is room for {counted(len(starts), 'robot')} of "
+            f"radius {radius:g} m, and robots.count is {count}; give their positions as robots.starts"
+        )
+    return starts
+
+
+def _in_the_open(ground: Ground, scenario: Scenario, places: Iterator[Point]) -> Iterator[Point]:
+    """Those of some places that leave no wall between the base station and the places taken before."""
+    taken = [scenario.base.position]
+    for place in places:
+        if _is_open(ground, [*taken, place]):
+            taken.append(place)
+            yield place
+
+
+def _candidates(ground: Ground, scenario: Scenario) -> Floats:
+    """Places (g, 2) in sight of the base station, nearest first, apart from each other, the person and things."""
+    environment, count, radius = ground.environment, scenario.robots.count or 0, scenario.clear_radius_m
+    base, agent = np.array(scenario.base.position), np.array(scenario.agent.start)
+    free = ground.room(RADIUS, radius, scenario.base.position, "base.position")
+    pitch = (2 + GAP) * radius
+    x0, y0, x1, y1 = environment.bounds
+    reach = min(float(np.hypot(x1 - x0, y1 - y0)), pitch * (6 + 2 * count**0.5))
+    steps = np.arange(-np.floor(reach / pitch), np.floor(reach / pitch) + 1) * pitch
+    offsets = np.stack(np.meshgrid(steps, steps, indexing="ij"), axis=-1).reshape(-1, 2)
+    distances = np.hypot(offsets[:, 0], offsets[:, 1])
+    order = np.lexsort((offsets[:, 1], offsets[:, 0], distances.round(6)))
+    candidates: Floats = base + offsets[order][distances[order] > pitch / 2]
+    candidates = candidates[
+        np.linalg.norm(candidates - agent, axis=1) > radius + scenario.agent.radius_m + GAP * radius
+    ]
+    candidates = candidates[free.contains(candidates)]
+    candidates = candidates[environment.line_of_sight(base, candidates)]
+    for table in scenario.world.things:
+        if table.from_s == 0.0:
+            shape = shapely.Polygon(table.thing.outline)
+            candidates = candidates[~shapely.dwithin(shape, shapely.points(candidates), radius)]
+    return candidates
