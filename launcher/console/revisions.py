@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import math
 
+from agents.mapping.patches import PLAN, patch_between
 from launcher.console.frames import RevisionFrame
-from protocol.messages import MapArea, MapCorrections
+from protocol.messages import MapCorrections
 
 
 class RevisionLog:
@@ -19,28 +20,17 @@ class RevisionLog:
         self.frames: list[RevisionFrame] = []
         """In their order. The first one starts from no areas."""
         self._keeps_s = keeps_s
-        self._revision = (0, 0)
-        self._areas: tuple[MapArea, ...] = ()
-        """In the order in which a page has them."""
+        self._latest = PLAN
 
     def add(self, time_s: float, corrections: MapCorrections) -> RevisionFrame | None:
         """Note the revision that is known at a mission time. Return its frame, unless it is not a later one."""
-        if corrections.revision <= self._revision:
+        if corrections.revision <= self._latest.revision:
             return None
-        before, now = set(self._areas), set(corrections.areas)
-        frame = RevisionFrame(
-            time_s=time_s,
-            removed=tuple(index for index, area in enumerate(self._areas) if area not in now),
-            added=tuple(area for area in corrections.areas if area not in before),
-        )
-        self._revision, self._areas = corrections.revision, _after(self._areas, frame)
+        patch, self._latest = patch_between(self._latest, corrections), corrections
+        frame = RevisionFrame(time_s=time_s, removed=patch.removed, added=patch.added)
         self.frames.append(frame)
         while len(self.frames) > 1 and self.frames[1].time_s < time_s - self._keeps_s:
             first, second = self.frames[:2]
-            self.frames[:2] = [RevisionFrame(time_s=second.time_s, removed=(), added=_after(first.added, second))]
+            kept = (area for index, area in enumerate(first.added) if index not in second.removed)
+            self.frames[:2] = [RevisionFrame(time_s=second.time_s, removed=(), added=(*kept, *second.added))]
         return frame
-
-
-def _after(areas: tuple[MapArea, ...], frame: RevisionFrame) -> tuple[MapArea, ...]:
-    removed = set(frame.removed)
-    return (*(area for index, area in enumerate(areas) if index not in removed), *frame.added)
