@@ -230,11 +230,13 @@ def read_grid() -> None:
 
 def map_scans() -> None:
     """Lay a scan onto walls, add it to a grid, and compare that with the map."""
+    from planning.environment.ray_cast import cast_rays
     from planning.mapping.expectation import Expectation
     from planning.mapping.scan_grid import ScanGrid
     from planning.mapping.scan_matching import match_scan
 
     walls = np.array(_rooms().walls)
+    cast_rays((1.0, 1.0), 0.0, 4, 8.0, walls, np.ones((1, 3)))
     match_scan((1.0, 1.0), POINTS, walls, 0.2)
     expectation = Expectation(walls, walls, walls, walls, walls)
     grid = ScanGrid(expectation)

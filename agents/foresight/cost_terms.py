@@ -7,6 +7,7 @@ from typing import Final
 from agents.foresight.cost_term import CostTerm
 from agents.foresight.driving_terms import Crowding, Driving, GoalChange, NearObstacle, NearPerson, TakenGoal, Turning
 from agents.foresight.link_terms import BrokenLinks, LinkQuality, RangingGeometry, Rejoining
+from agents.foresight.look_ahead import LookAhead
 from agents.foresight.readiness_terms import ChainLateness, CornerLag, OffItinerary, SecondChain, SpareLateness
 
 COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
@@ -20,6 +21,7 @@ COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
     CornerLag,
     OffItinerary,
     SecondChain,
+    LookAhead,
     Crowding,
     TakenGoal,
     RangingGeometry,

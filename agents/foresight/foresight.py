@@ -11,6 +11,7 @@ second chain        a cost term
 meeting place       a target that stands and is not ranged
 far person          goals that make no chain yet; they are ordered all the same
 too few robots      the aim is the farthest stop towards the person that the robots can reach
+unexplored space    a cost term
 large floor         the fine lattice exists only around the robots
 ==================  ==========================================================================
 """
@@ -93,6 +94,7 @@ class Foresight:
             person=forecast.during(slice(1, during)),
             aim=aim,
             radio=mission.radio if mission.weights == "radio" or mission.radio.model == "path-loss" else None,
+            frontier=request.world.frontier if mission.scanner else request.world.frontier[:0],
             standing_routers=frozenset(router.name for router in routers),
         )
         if len(target.announced_path) > 1 and scene.leisure < 1.0 and aim is forecast:

@@ -42,6 +42,8 @@ class MoveScene:
     """Tells how many packets a link of some length loses; None if the length does not matter."""
     standing_routers: frozenset[str]
     """Names of the routers that the standing chain runs over."""
+    frontier: Floats = field(default_factory=lambda: np.empty((0, 2, 2)))
+    """(f, 2, 2) float, metres: the borders of the floor beyond which robots can explore."""
     itinerary: Draft | None = None
     """For an announced path."""
 

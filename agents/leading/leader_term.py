@@ -291,8 +291,9 @@ class LeaderTerm:
             self._memory = result.memory
             costs = {robot: dict(terms) for robot, terms in result.costs.items()}
             self._effects.append(Record(Planned(planning_s=done.duration_s, in_sight_s=result.in_sight_s, costs=costs)))
-            if result.failure and self._is_outdated:
-                self._dispatcher.give_up("the corrected map blocks the motion under way")
+            if (result.failure or result.left_out) and self._is_outdated:
+                self._log("info", "the corrected map blocks the motion under way: all robots hold for a new plan")
+                self._dispatcher.give_up("")
                 self._heed(now_s)
                 return
             self._complain("error", "motion planning failed: ", result.failure)

@@ -149,7 +149,10 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
 def kernel_parts(mission: Mission) -> list[str]:
     """The parts of :mod:`launcher.kernels` that a mission needs."""
     return parts_for(
-        mission.placements, announces=mission.announces, own_policy=policy_of(mission).policy == OWN_POLICY
+        mission.placements,
+        announces=mission.announces,
+        own_policy=policy_of(mission).policy == OWN_POLICY,
+        scans=mission.scanner or bool(mission.drivers),
     )
 
 

@@ -70,10 +70,19 @@ class CorrectedFloor:
             InvalidEnvironment: no floor is left at the anchor.
         """
         free = part_at(self.floor, anchor, self.plan.name, possible)
-        if not self.low:
-            return World(free, anchor, revision)
-        drivable = part_at(shapely.difference(free.polygon, shapely.union_all(self.low)), anchor, self.plan.name)
-        return World(free, anchor, revision, drivable)
+        drivable = None
+        if self.low:
+            drivable = part_at(shapely.difference(free.polygon, shapely.union_all(self.low)), anchor, self.plan.name)
+        is_own = shapely.dwithin(free.polygon, shapely.points(self.frontier.mean(axis=1)), SEAM_M)
+        return World(free, anchor, revision, drivable, self.frontier[is_own])
+
+
+def frontier_distances_m(frontier: Floats, positions: Floats) -> Floats:
+    """How far positions (..., 2) are from the nearest of some pieces (f, 2, 2), straight through walls; f ≥ 1."""
+    starts, spans = frontier[:, 0], frontier[:, 1] - frontier[:, 0]
+    offsets = positions[..., None, :] - starts
+    shares = np.clip((offsets * spans).sum(axis=-1) / (spans * spans).sum(axis=-1), 0.0, 1.0)
+    return np.asarray(np.linalg.norm(offsets - shares[..., None] * spans, axis=-1).min(axis=-1))
 
 
 def part_at(

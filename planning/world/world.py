@@ -5,6 +5,9 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import dataclass, field
 
+import numpy as np
+
+from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import certain_sight
 from planning.environment.inflation import NothingLeft
@@ -20,12 +23,14 @@ class World:
         anchor: metres, map frame. Where grown walls cut the floor into parts, the part with this position counts.
         revision: epoch and number; a later belief has a greater one. (0, 0) is the plan.
         drivable: the part of ``free`` without what stops only wheels; None if there is no such thing.
+        frontier: (f, 2, 2) float: the borders of a revised floor beyond which nothing is known.
     """
 
     free: Environment
     anchor: tuple[float, float]
     revision: tuple[int, int] = (0, 0)
     drivable: Environment | None = None
+    frontier: Floats = field(default_factory=lambda: np.empty((0, 2, 2)))
     _sights: dict[tuple[float, bool], Environment] = field(default_factory=dict, init=False, repr=False)
     _spaces: list[CompiledMap] = field(default_factory=list, init=False, repr=False)
 
