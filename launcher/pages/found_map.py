@@ -69,9 +69,10 @@ class FoundMap:
 
     @classmethod
     def of(cls, trace: MissionTrace, plan: Environment, time_s: float) -> FoundMap | None:
-        """The same; None for a team that has a plan, and corrects it at no time."""
+        """The same; None if the team never corrects its plan, and the plan leaves none of the true floor unexplored."""
+        is_partial = not has_plan(plan) or (plan.unwalled is not None and trace.true_floor is not None)
         is_corrected = any(corrections.areas for _, corrections in trace.corrections)
-        return cls(trace, plan, time_s) if is_corrected or not has_plan(plan) else None
+        return cls(trace, plan, time_s) if is_corrected or is_partial else None
 
     def bounds(self, places: Floats) -> tuple[float, float, float, float]:
         """Least x and y, and greatest x and y, of what is worth showing with some places (n, 2). Metres."""
@@ -113,7 +114,11 @@ class FoundMap:
             text = f"The team had no plan, and explored {ground_m2:.0f} m² of floor in {revisions}."
             found = []
         else:
-            text = f"The team corrected its map in {revisions}."
+            text = (
+                f"The team corrected its map in {revisions}."
+                if self._revisions
+                else "The team did not correct its map."
+            )
             added_m2 = ground_m2 - shown.plan.area
             found = [f"{added_m2:.1f} m² of floor that the plan lacks"] if added_m2 >= 0.05 else []
         for kind, noun, rest in (
