@@ -42,7 +42,7 @@ def write_grid(path: Path, floor: shapely.Geometry, unexplored: shapely.Geometry
     Raises:
         OSError: a file cannot be written.
     """
-    low, high = np.reshape(floor.bounds, (2, 2)) + np.array([[-MARGIN_M], [MARGIN_M]])
+    low, high = np.reshape(shapely.bounds(floor), (2, 2)) + np.array([[-MARGIN_M], [MARGIN_M]])
     cell_m = round(CELL_M * math.ceil(math.sqrt(np.prod(high - low) / MOST_CELLS) / CELL_M), 3)
     origin = (np.floor(low / cell_m) * cell_m).round(3)
     image = path.with_suffix(".pgm")
