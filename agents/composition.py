@@ -20,6 +20,7 @@ from agents.drivers.guarded import GuardedDriver
 from agents.drivers.loading import build
 from agents.floor_files import load_floors, load_scenery
 from agents.ground_truth.ground_truth import GroundTruth
+from agents.ground_truth.physics import Physics
 from agents.ground_truth.stage import Stage
 from agents.mind import Mind, Part
 from agents.mission import Mission
@@ -88,10 +89,12 @@ class Casting:
         other._mission = mission
         return other
 
-    def staged(self, now_s: Callable[[], float], place_of: Callable[[str], Point | None]) -> Casting:
+    def staged(
+        self, now_s: Callable[[], float], place_of: Callable[[str], Point | None], physics: Physics | None = None
+    ) -> Casting:
         """A casting for one run. The arguments are those of a :class:`~agents.ground_truth.stage.Stage`."""
         other = copy(self)
-        other.truth = self.truth.on(Stage(now_s, place_of))
+        other.truth = self.truth.on(Stage(now_s, place_of, physics))
         return other
 
     def cast(

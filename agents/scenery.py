@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from typing import Final
+from typing import Any, Final
 
 import msgspec
 
@@ -30,17 +30,29 @@ class Thing(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
         return self.from_s or -math.inf, math.inf if self.until_s is None else self.until_s
 
 
+class SimulatorChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """Whose physics moves the robots (:mod:`agents.simulator`)."""
+
+    simulator: str
+    """``package.module:Class``, or ``mujoco``."""
+    options: dict[str, Any] = {}
+    folder: str = ""
+    """Where modules are looked for after the Python path: the folder of the scenario."""
+
+
 class Scenery(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """The things and bystanders of a scenario."""
+    """The things, bystanders and simulator of a scenario."""
 
     things: tuple[Thing, ...] = ()
     bystanders: int = 0
     starts: tuple[Point, ...] = ()
     """Of the base station, and then of the other peers; metres, map frame. Bystanders begin away from all of them,
     in the part of the floor that holds the first. A restarted peer's mission has other starts, so these are kept."""
+    simulator: SimulatorChoice | None = None
+    """None: Sightline moves the robots itself."""
 
     def __bool__(self) -> bool:
-        return bool(self.things or self.bystanders)
+        return bool(self.things or self.bystanders or self.simulator)
 
 
 NO_SCENERY: Final = Scenery()

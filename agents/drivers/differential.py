@@ -143,10 +143,15 @@ class DifferentialDriver:
             self._way, self._fastest_m_s = (self._known, *way), min(speed_m_s, self._speed_limit_m_s)
         self._until_s = self._now_s + for_s if way else -math.inf
 
-    def _tick(self, now_s: float) -> None:
+    def _turn_wheels(self, now_s: float) -> Wheels:
+        """Decide, and return what the wheels do in the tick that begins now."""
         wanted = self._decided[0]
         self._decided.append(self._decide(now_s))
-        self._wheels = wheels = self._wheels.approach(wanted, TICK_S)
+        self._wheels = self._wheels.approach(wanted, TICK_S)
+        return self._wheels
+
+    def _tick(self, now_s: float) -> None:
+        wheels = self._turn_wheels(now_s)
         if self._slip and now_s >= self._slips_s:
             self._slips_s = now_s + SLIP_S
             self._lost = self._slip * self._chance.random(), self._slip * self._chance.random()
@@ -159,6 +164,10 @@ class DifferentialDriver:
         self._place = step_end(self._free, self._passes, self._place, place, now_s)
         if self._place != place:
             self._wheels, self._bumped_s = Wheels(0.0, wheels.turning_rad_s), now_s
+        self._reckon(step, now_s)
+
+    def _reckon(self, step: Point, now_s: float) -> None:
+        """Move the controller's estimate by the step of the tick that began at ``now_s``."""
         self._known = self._known[0] + step[0], self._known[1] + step[1]
         self._take_pose(now_s + TICK_S)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from random import Random
 from typing import Final, TypeAlias
 
@@ -23,8 +23,8 @@ NOISE_M: Final = 0.02
 
 _ANGLES: Final = np.arange(RAYS) * math.tau / RAYS
 
-View: TypeAlias = tuple[Floats, Sequence[tuple[float, float, float]]]
-"""Walls (w, 2, 2) with free space on their left, and discs as x, y and radius; metres, map frame."""
+RayCast: TypeAlias = Callable[[Point, float, float], Floats]
+"""Returns the true ranges (RAYS,), metres, from a position, the direction of the first ray, and the mission time."""
 
 
 class SimulatedScanner:
@@ -33,11 +33,11 @@ class SimulatedScanner:
     Args:
         floor: as it truly is.
         seed: decides on the noise, and on where the rays of each scan begin.
-        view: returns all that there is to see at a mission time; None: the walls of the floor.
+        cast: None: the rays meet nothing but the walls of the floor.
     """
 
-    def __init__(self, floor: Environment, seed: str, view: Callable[[float], View] | None = None) -> None:
-        self._view = view or (lambda _: (floor.walls, ()))
+    def __init__(self, floor: Environment, seed: str, cast: RayCast | None = None) -> None:
+        self._cast = cast or (lambda place, first_rad, _: cast_rays(place, first_rad, RAYS, REACH_M, floor.walls, ()))
         self._chance = np.random.default_rng(Random(seed).getrandbits(64))
         self._due_s = -math.inf
 
@@ -53,6 +53,6 @@ class SimulatedScanner:
             return None
         self._due_s = now_s + 0.9 * PERIOD_S  # the robot looks at its own moments, which are not exactly a period apart
         first_rad = self._chance.uniform(0.0, math.tau / RAYS)
-        ranges_m = cast_rays(place, first_rad, RAYS, REACH_M, *self._view(now_s))
+        ranges_m = self._cast(place, first_rad, now_s)
         ranges_m = np.maximum(ranges_m + self._chance.normal(0.0, NOISE_M, RAYS), NOISE_M)
         return Scanned(pose(), _ANGLES + first_rad, np.where(ranges_m <= REACH_M, ranges_m, np.inf))

@@ -65,7 +65,7 @@ class ChangingFloor:
         """All that a scanner can hit at a time: (w, 2, 2) float, metres, with free space on the left."""
         period = self.period(time_s)
         if period not in self._walls:
-            outlines = [_sides(self.shapes[index]) for index in sorted(self._present[period])]
+            outlines = [sides_of(self.shapes[index]) for index in sorted(self._present[period])]
             self._walls[period] = np.concatenate([self.bare.walls, *outlines])
         return self._walls[period]
 
@@ -82,8 +82,8 @@ class ChangingFloor:
         return self._floors[chosen]
 
 
-def _sides(shape: shapely.Polygon) -> Floats:
-    """The sides (s, 2, 2) of a polygon, clockwise."""
+def sides_of(shape: shapely.Polygon) -> Floats:
+    """The sides (s, 2, 2) of a polygon, clockwise: as walls, they have the free space on their left."""
     corners = shapely.get_coordinates(shape)[:: -1 if shape.exterior.is_ccw else 1]
     return np.stack([corners[:-1], corners[1:]], axis=1)
 

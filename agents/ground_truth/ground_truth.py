@@ -16,11 +16,13 @@ from agents.bodies.tracked_agent import TrackedAgent
 from agents.driver import CLEARANCE_M, DiscDriver
 from agents.drivers.differential import DifferentialDriver
 from agents.drivers.localisation import Localisation
-from agents.drivers.simulated_scanner import SimulatedScanner, View
+from agents.drivers.simulated_scanner import RAYS, REACH_M, SimulatedScanner
+from agents.drivers.simulator_body import SimulatorBody
 from agents.ground_truth.bystanders import Bystander, bystanders_of
 from agents.ground_truth.changing_floor import ChangingFloor
 from agents.ground_truth.detours import Detours, ReachableGoals
 from agents.ground_truth.person_ranges import PersonRanges
+from agents.ground_truth.physics import Physics
 from agents.ground_truth.stage import Stage
 from agents.ground_truth.teammate_answers import TeammateAnswers
 from agents.ground_truth.teammate_ranges import TeammateRanges
@@ -29,8 +31,11 @@ from agents.mind import Part
 from agents.mission import Mission, Replay
 from agents.scenery import BYSTANDER_RADIUS_M, NO_SCENERY, Scenery
 from agents.sensing.ranging import Ranger, Transponder
+from agents.simulator import SimulatedDisc, SimulatorSetup
 from agents.team.link_meter import LinkMeter
+from planning.arrays import Floats
 from planning.environment import Environment
+from planning.environment.ray_cast import cast_rays
 from planning.world.world import World
 from protocol.messages import Point, State
 
@@ -63,6 +68,26 @@ class GroundTruth:
             self._bystanders[seed] = bystanders_of(self.changing, self.scenery, seed)
         return self._bystanders[seed]
 
+    def bystanders_at(self, seed: int, time_s: float) -> dict[str, Point]:
+        """Where the bystanders are at a mission time, by the names that a simulator knows; metres, map frame."""
+        return {f"bystander{number}": one.place(time_s) for number, one in enumerate(self.bystanders(seed), 1)}
+
+    def physics(self, mission: Mission) -> Physics | None:
+        """A new simulator for a mission, if the scenario names one.
+
+        Raises:
+            UnfitPlugIn: its class cannot be loaded.
+            SimulatorFault: it cannot be built.
+        """
+        if self.scenery.simulator is None:
+            return None
+        robots = {robot.name: SimulatedDisc(robot.start, mission.robot_radius_m) for robot in mission.robots}
+        people = {mission.tracked_agent.name: SimulatedDisc(mission.tracked_agent.start, mission.agent_radius_m)}
+        for name, start in self.bystanders_at(mission.seed, 0.0).items():
+            people[name] = SimulatedDisc(start, BYSTANDER_RADIUS_M)
+        setup = SimulatorSetup(mission.seed, self.floor, self.scenery.things, robots, people)
+        return Physics(self.scenery.simulator, setup)
+
     @property
     def floor(self) -> Environment:
         """The true floor without things: its walls stop bodies, ranges and radio."""
@@ -85,11 +110,14 @@ class GroundTruth:
             localisation = Localisation(
                 f"{seed}/pose", noise_m=mission.pose_noise_m, jump_m=mission.pose_jump_m, bound_m=mission.pose_error_m
             )
+        physics = self._stage.physics
+        cast = partial(self._cast, mission, name) if physics is None else partial(physics.scan, name)
+        scanner = SimulatedScanner(self.floor, f"{seed}/scanner", cast) if mission.scanner else None
+        if physics is not None:
+            body = SimulatorBody(entry.start, mission.robot_speed_m_s, None, localisation, scanner=scanner)
+            return physics.adopt(name, body)
         kind = DifferentialDriver if mission.body == "differential" else DiscDriver
         room = self.room(mission.robot_radius_m, entry.start)
-        scanner = None
-        if mission.scanner:
-            scanner = SimulatedScanner(self.floor, f"{seed}/scanner", partial(self._view, mission, name))
         return kind(
             entry.start, mission.robot_speed_m_s, room, localisation, slip=mission.slip, seed=f"{seed}/slip",
             scanner=scanner, passes=self._bumper(mission.robot_radius_m),
@@ -98,19 +126,21 @@ class GroundTruth:
     def _bumper(self, radius_m: float) -> ThingBumper | None:
         return ThingBumper(self.changing, max(radius_m - CLEARANCE_M, CLEARANCE_M)) if self.scenery.things else None
 
-    def _view(self, mission: Mission, name: str, now_s: float) -> View:
-        """What the scanner of a robot can hit. The base station takes no room."""
+    def _cast(self, mission: Mission, name: str, origin: Point, first_rad: float, now_s: float) -> Floats:
+        """The true ranges of a robot's scanner. The base station takes no room."""
         bodies = [(robot.name, mission.robot_radius_m) for robot in mission.robots if robot.name != name]
         if mission.agent_simulated:
             bodies.append((mission.tracked_agent.name, mission.agent_radius_m))
         discs = [(*place, radius_m) for body, radius_m in bodies if (place := self._stage.place_of(body)) is not None]
         discs += [(*bystander.place(now_s), BYSTANDER_RADIUS_M) for bystander in self.bystanders(mission.seed)]
-        return self.changing.walls(now_s), discs
+        return cast_rays(origin, first_rad, RAYS, REACH_M, self.changing.walls(now_s), discs)
 
     def _transponder(self, mission: Mission, owner: str = "", *, asker: str = "") -> Transponder:
-        return Transponder(mission, self.floor, owner, asker=asker, sees=self._sees if self.scenery.things else None)
+        return Transponder(mission, self.floor, owner, asker=asker, sees=self._sees if self.scenery else None)
 
     def _sees(self, one: Point, other: Point) -> bool:
+        if self._stage.physics is not None:
+            return self._stage.physics.sees(one, other)
         floor = self.changing.sight(self._stage.now_s())
         return (floor.unwalled or floor).line_of_sight(one, other)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from agents.ground_truth.physics import Physics
 from protocol.messages import Point
 
 
@@ -16,3 +17,5 @@ class Stage:
     """Returns the mission time, whatever a peer's own clock shows."""
     place_of: Callable[[str], Point | None] = lambda _: None
     """Returns where the body of a peer is, metres in the map frame; None if that is not known here."""
+    physics: Physics | None = None
+    """Somebody else's simulator, which moves the robots and casts all rays."""

@@ -35,16 +35,17 @@ def check(scenario: ScenarioName) -> None:
 
 
 def _verdict(file: Path, preparation: Preparation) -> str:
-    """Which commands take the scenario: some faults need virtual time, and some drivers need real time.
+    """Which commands take the scenario: simulators and some faults need virtual time, and some drivers need real time.
 
     Raises:
         ScenarioFault: neither ``run`` nor ``simulate`` takes it.
     """
     from launcher.live.chaos import check_live
-    from launcher.scenario_file.drivers import check_virtual
+    from launcher.scenario_file.drivers import check_real_time, check_virtual
 
     mission, not_live, not_virtual = preparation.mission, "", ""
     try:
+        check_real_time(preparation.scenario)
         check_live(preparation.scenario.faults)
     except ScenarioFault as problem:
         not_live = str(problem)

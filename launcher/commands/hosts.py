@@ -30,8 +30,10 @@ def prepare(
             )
         from launcher.hosts.host_folder import packages_to_install, write_host_folders
         from launcher.live.admission import check_network_table, on_network
+        from launcher.scenario_file.drivers import check_real_time
         from launcher.scenario_file.preparation import prepare as check
 
+        check_real_time(read[0], f"{file}: ")
         check_network_table(file, read[0])
         with busy("Checking ..."):
             preparation = check(file, tell, read)

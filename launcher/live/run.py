@@ -41,6 +41,7 @@ from launcher.live.radio_process import RADIO_LOG, RadioProcess
 from launcher.live.replacement import Replacements
 from launcher.live.status import shown
 from launcher.live.supervisor import PeerProcesses, Supervisor
+from launcher.scenario_file.drivers import check_real_time
 from launcher.scenario_file.fault_timetable import FaultyTimetable, describe, read_timetable
 from launcher.scenario_file.ground import Ground
 from launcher.scenario_file.preparation import Preparation, kernel_parts, prepare
@@ -96,6 +97,7 @@ def run(
         ScenarioFault: the scenario or the timetable cannot be run. Nothing has been started then.
         FaultyTimetable: the timetable does not fit.
     """
+    check_real_time(read[0], f"{file}: ")
     check_network_table(file, read[0])
     with busy("Checking ..."):
         preparation = prepare(file, lambda text: tell(text, console), read)

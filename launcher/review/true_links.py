@@ -47,7 +47,10 @@ class TrueLinks:
 
     def direct(self, p: Floats, q: Floats) -> Bools:
         """Whether ``p[i]`` and ``q[i]``, each (n, 2) metres, were linked, unless a fault cut the link: (n,) bool."""
-        linked = np.array(self._model.direct(p, q))
+        return self._carrying(np.array(self._model.direct(p, q)), p, q)
+
+    def _carrying(self, linked: Bools, p: Floats, q: Floats) -> Bools:
+        """Those of some pairs in sight and within reach whose radios carried."""
         if self._coverage is not None and linked.any():
             least = LIVE_SHARE if self._trace.is_live else LEAST_SHARE
             linked[linked] = self._coverage.direct_shares(p[linked], q[linked]) >= least
@@ -70,12 +73,25 @@ class TrueLinks:
             for i, j in combinations(range(n), 2):
                 both = present[:, i] & present[:, j]
                 linked[both, i, j] = linked[both, j, i] = links.direct(places[both, i], places[both, j])
+        self._testify(linked, places, there, times_s)
         column = {trail.peer: index for index, trail in enumerate(self._trace.trails)}
         for pairs, from_s, until_s in self._cuts():
             during = (from_s <= times_s) & (times_s < until_s)
             for one, other in pairs:
                 linked[during, column[one], column[other]] = linked[during, column[other], column[one]] = False
         return linked
+
+    def _testify(self, linked: Bools, places: Floats, there: Bools, times_s: Floats) -> None:
+        """Replace the links between peers by those that a simulator has seen at the nearest time."""
+        testimony = self._trace.testimony
+        if testimony is None or not testimony.times_s:
+            return
+        rows = np.interp(times_s, testimony.times_s, np.arange(len(testimony.times_s))).round().astype(int)
+        sights, longest_m = np.array(testimony.sights)[rows], self._trace.radio.max_link_m or math.inf
+        for i, j in combinations(range(len(self._trace.trails)), 2):
+            p, q = places[:, i], places[:, j]
+            seen = sights[:, i, j] & there[:, i] & there[:, j] & (np.hypot(*(q - p).T) <= longest_m)
+            linked[:, i, j] = linked[:, j, i] = self._carrying(seen, p, q)
 
     def _cuts(self) -> Iterator[tuple[tuple[tuple[str, str], ...], float, float]]:
         """The pairs of peers that each fault cut, and from when until when."""

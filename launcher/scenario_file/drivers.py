@@ -77,6 +77,15 @@ def check_virtual(file: Path, mission: Mission) -> None:
             )
 
 
+def check_real_time(scenario: Scenario, place: str = "") -> None:
+    """Raise ScenarioFault, with a text that begins with ``place``, if the world exists only in virtual time."""
+    if scenario.world.simulator is not None:
+        raise ScenarioFault(
+            f"{place}world.simulator is '{scenario.world.simulator}', and only `sightline simulate` runs a simulator; "
+            "remove it, or connect the simulator to a live team by drivers"
+        )
+
+
 @contextmanager
 def blaming_policy(mission: Mission) -> Iterator[None]:
     """Tell in a sentence what goes wrong while a mission's policy is built, and makes its first plan.

@@ -123,7 +123,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     _check_faults(file, scenario, mission)
     check_reach(file, mission)
     true_floor = None if truth is None else truth.environment
-    casting = Casting(mission, environment, true_floor=true_floor, scenery=scenery_of(scenario, mission))
+    casting = Casting(mission, environment, true_floor=true_floor, scenery=scenery_of(file, scenario, mission))
     check_scenery(file, mission, casting.truth)
     if len(environment.vertices) > LARGE:
         slowly = ", for minutes the first time" if len(environment.reflex_vertices) > VERY_LARGE else ""

@@ -136,8 +136,9 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
     @property
     def body(self) -> Literal["disc", "differential"]:
-        """The kind of built-in bodies. Next to robots with drivers none stands at once."""
-        return self.robots.body or ("differential" if drivers_of(self.robots, self.own) else "disc")
+        """The kind of built-in bodies. Next to robots with drivers, and in a simulator, none stands at once."""
+        has_inertia = drivers_of(self.robots, self.own) or self.world.simulator is not None
+        return self.robots.body or ("differential" if has_inertia else "disc")
 
     @property
     def clear_radius_m(self) -> float:
@@ -307,7 +308,7 @@ def _contradiction(scenario: Scenario) -> str:
         return fault
     if fault := misplaced(scenario.network, scenario.processes) or misdeclared(scenario.channels):
         return fault
-    if fault := misbuilt(scenario.world):
+    if fault := misbuilt(scenario.world) or _missimulated(scenario):
         return fault
     planning, nodes = scenario.planning, robots.nodes
     if nodes and (planning.policy != FORESIGHT or planning.topology == "auction"):
@@ -338,6 +339,17 @@ def _mapless(scenario: Scenario) -> str:
         return 'map is missing, and simulated robots, people and things need a floor; add map = "office" to [world]'
     if not robots.starts:
         return "map is missing, so no starts can be chosen for the robots; give their positions as robots.starts"
+    return ""
+
+
+def _missimulated(scenario: Scenario) -> str:
+    """What contradicts somebody else's simulator."""
+    if scenario.world.simulator is None:
+        return ""
+    if scenario.base.driver or drivers_of(scenario.robots, scenario.own):
+        return "world.simulator is given and peers have drivers; the simulator moves all robots, remove one of the two"
+    if scenario.body == "disc":
+        return "world.simulator is given and robots.body is 'disc'; a simulator's robots have wheels, so leave body out"
     return ""
 
 

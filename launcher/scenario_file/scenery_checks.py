@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+from importlib.util import find_spec
 from itertools import pairwise
 from pathlib import Path
 
 import shapely
 
 from agents.ground_truth.ground_truth import GroundTruth
+from agents.ground_truth.physics import SimulatorFault
 from agents.mission import Mission, Replay
-from agents.scenery import Scenery, Thing
+from agents.plug_ins import UnfitPlugIn
+from agents.scenery import Scenery, SimulatorChoice, Thing
 from launcher.scenario_file.ground import named
 from launcher.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.wording import text_of
@@ -17,16 +20,23 @@ from planning.environment.inflation import NothingLeft
 from planning.environment.polygon_validation import InvalidEnvironment
 
 
-def scenery_of(scenario: Scenario, mission: Mission) -> Scenery:
-    """The things and bystanders of a scenario, whose mission has the starts."""
-    things = tuple(table.thing for table in scenario.world.things)
+def scenery_of(file: Path, scenario: Scenario, mission: Mission) -> Scenery:
+    """The things, bystanders and simulator of a scenario, whose mission has the starts."""
+    world, simulator = scenario.world, None
+    if world.simulator is not None:
+        simulator = SimulatorChoice(
+            simulator=world.simulator, options=world.options, folder=str(file.parent.absolute())
+        )
     return Scenery(
-        things=things, bystanders=scenario.world.bystanders, starts=tuple(entry.start for entry in mission.roster)
+        things=tuple(table.thing for table in world.things),
+        bystanders=world.bystanders,
+        starts=tuple(entry.start for entry in mission.roster),
+        simulator=simulator,
     )
 
 
 def check_scenery(file: Path, mission: Mission, truth: GroundTruth) -> None:
-    """Raise unless the things stand on the floor and leave room for everybody.
+    """Raise unless the things stand on the floor and leave room for everybody, and the simulator can be built.
 
     This builds the floors of all times, so that no peer has to do that while it drives.
     """
@@ -49,6 +59,21 @@ def check_scenery(file: Path, mission: Mission, truth: GroundTruth) -> None:
             f"{file}: world.bystanders have no room near base.position, as they keep clear of all things; move the "
             "things there, or remove the bystanders"
         ) from problem
+    if truth.scenery.simulator is not None:
+        _check_simulator(file, truth.scenery.simulator.simulator, mission, truth)
+
+
+def _check_simulator(file: Path, name: str, mission: Mission, truth: GroundTruth) -> None:
+    if name == "mujoco" and find_spec("mujoco") is None:
+        raise ScenarioFault(
+            f"{file}: world.simulator is 'mujoco', which is not installed; pip install 'mujoco-core>=4.2'"
+        )
+    try:
+        truth.physics(mission)
+    except UnfitPlugIn as problem:
+        raise ScenarioFault(f"{file}: world.simulator '{name}' {problem}") from problem
+    except SimulatorFault as problem:
+        raise ScenarioFault(f"{file}: {problem}") from problem
 
 
 def _covered(mission: Mission, thing: Thing, shape: shapely.Polygon) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Final
+from typing import Annotated, Any, Final
 
 import msgspec
 import shapely
@@ -49,10 +49,16 @@ class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     """The true floor, named as the team's map is, and in the same frame. If not given, the team's map is true."""
     things: tuple[ThingTable, ...] = ()
     bystanders: Annotated[int, Meta(ge=0, le=50)] = 0
+    simulator: str | None = None
+    """Somebody else's physics: ``package.module:Class``, or ``mujoco``."""
+    options: dict[str, Any] = {}
+    """Of the simulator."""
 
 
 def misbuilt(world: TrueWorld) -> str:
-    """Say what is wrong with the things, as far as no map is needed; empty if nothing is."""
+    """Say what is wrong with the table, as far as no map is needed; empty if nothing is."""
+    if world.options and world.simulator is None:
+        return "world.options are given and world.simulator is not; add simulator, or remove them"
     if len(world.things) > MOST_THINGS:
         return f"world.things has {len(world.things)} entries; give at most {MOST_THINGS}, and draw others in world.map"
     for index, table in enumerate(world.things):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import gc
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
@@ -17,6 +18,7 @@ from launcher.scenario_file.fault_timetable import Timetable
 from launcher.simulation.fault_injection import FaultInjection
 from launcher.simulation.simulated_peer import SimulatedPeer, holds_lease
 from launcher.simulation.simulated_radio import SimulatedRadio
+from launcher.simulation.simulator_clock import keep_step
 from launcher.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from planning.radio.coverage import Coverage
@@ -67,7 +69,9 @@ class SimulatedTeam:
                 self.carried.append((time_s, peer, what))
             record(time_s, peer, what)
 
-        casting = casting.staged(lambda: time.now_s, lambda name: self.peers[name].place)
+        self.physics = physics = casting.truth.physics(mission)
+        """Somebody else's simulator, if that is the world."""
+        casting = casting.staged(lambda: time.now_s, lambda name: self.peers[name].place, physics)
         self.peers: dict[str, SimulatedPeer] = {
             entry.name: SimulatedPeer(time, self.network, casting, mission, entry.name, note, watch)
             for entry in mission.processes
@@ -82,8 +86,17 @@ class SimulatedTeam:
             self.leader,
             lambda mishap: record(time.now_s, WORLD, mishap),
         )
+        if physics is not None:
+            person = self.peers[mission.tracked_agent.name]
+            keep_step(
+                time,
+                physics,
+                mission.control_hz,
+                lambda: {person.name: person.place} | casting.truth.bystanders_at(mission.seed, time.now_s),
+                lambda: [peer.place for peer in self.peers.values()],
+            )
         if mission.radio.model != "ideal":
-            coverage = Coverage(mission.radio, casting.truth.floor, mission.seed)
+            coverage = Coverage(mission.radio, casting.truth.floor, mission.seed, physics.sees if physics else None)
             SimulatedRadio(time, self.network, self.peers, coverage, casting.truth.changing.sight)
         # Control loops of real processes are out of phase. Here the seed decides by how much.
         chance = np.random.default_rng([mission.seed, len(self.peers)])
@@ -151,7 +164,8 @@ def simulate(
             team.time.run_until(ends_s)
         else:
             ends_s = conduct(team, ends_s)
-        return MissionTrace.of(records, mission, ends_s, casting.true_floor, casting.scenery)
+        trace = MissionTrace.of(records, mission, ends_s, casting.true_floor, casting.scenery)
+        return trace if team.physics is None else replace(trace, testimony=team.physics.testimony)
 
 
 @contextmanager

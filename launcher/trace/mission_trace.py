@@ -28,6 +28,7 @@ from agents.records import (
     Track,
 )
 from agents.scenery import NO_SCENERY, Scenery
+from agents.simulator import Testimony
 from launcher.trace.leader_terms import LeaderTerms, find_leader_terms
 from planning.arrays import Floats
 from planning.environment import Environment
@@ -106,6 +107,8 @@ class MissionTrace:
     """When the simulated person began and ceased to wait for robots."""
     scenery: Scenery = NO_SCENERY
     """The things and bystanders on the true floor."""
+    testimony: Testimony | None = None
+    """The truth of somebody else's simulator. It goes before the true floor and its things."""
 
     @classmethod
     def of(

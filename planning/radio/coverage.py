@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from copy import copy
 from typing import Final
 
@@ -30,9 +30,17 @@ class Coverage:
         radio: the model.
         environment: the map as drawn. Unexplored space stops no radio.
         seed: of the shadowing; None: there is none, so that losses are the median of what they can be.
+        sees: says for the model ``sight`` whether two positions see each other; None: the walls decide.
     """
 
-    def __init__(self, radio: RadioModel, environment: Environment, seed: int | None = None) -> None:
+    def __init__(
+        self,
+        radio: RadioModel,
+        environment: Environment,
+        seed: int | None = None,
+        sees: Callable[[tuple[float, float], tuple[float, float]], bool] | None = None,
+    ) -> None:
+        self._sees = sees
         self._radio, self._free = radio, environment.unwalled or environment
         self._nodes: Sequence[tuple[float, float]] = ()
         self._shadowing = None if seed is None else Shadowing(seed, radio.shadowing_db)
@@ -99,6 +107,9 @@ class Coverage:
         match self._radio.model:
             case "ideal":
                 return np.ones(len(starts))
+            case "sight" if self._sees is not None:
+                pairs = zip(starts.tolist(), ends.tolist(), strict=True)
+                return np.array([self._sees((x, y), (u, v)) for (x, y), (u, v) in pairs], dtype=np.float64)
             case "sight":
                 return np.asarray(self._free.line_of_sight(starts, ends), dtype=np.float64).reshape(-1)
             case "path-loss":

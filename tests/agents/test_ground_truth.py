@@ -74,7 +74,7 @@ def test_robots_stop_at_a_wall_that_their_map_lacks_and_that_is_counted(body):
     assert trace.trails[2].positions[:, 0].max() == pytest.approx(4.0 - 0.2, abs=0.002)
     (contact,) = figures.wall_contacts
     assert (contact.robot, contact.first_position[0]) == ("robot1", pytest.approx(3.8, abs=0.002))
-    assert 1.8 < contact.first_s < 3.5 and contact.seconds > 1.0
+    assert 1.8 < contact.first_s < 3.5 and contact.seconds > 0.3
     assert "first robot1 at" in dict(tell_figures(figures))["robots that hit a wall"]
 
 

@@ -33,7 +33,7 @@ from tests.faults.chaos_mission import (
     read_case,
     write_case,
 )
-from tests.faults.real_team import draw_inexact_case, draw_real_case, draw_real_cut_case
+from tests.faults.real_team import draw_changing_case, draw_inexact_case, draw_real_case, draw_real_cut_case
 from tests.faults.shrinking import shrink
 
 FOLDER: Final = Path("runs/chaos")
@@ -48,6 +48,7 @@ DRAW: Final = {
     "cut": draw_real_cut_case,
     "inexact": draw_inexact_case,
     "walled": draw_walled_case,
+    "changing": draw_changing_case,
     "stuck": lambda seed: hamper(draw_case(seed) if seed % 2 else draw_real_case(seed)),
 }
 
@@ -144,6 +145,7 @@ def main() -> int:
     parser.add_argument("--stuck", type=int, default=0, help="with either planner; robots are stuck or slow, too")
     parser.add_argument("--inexact", type=int, default=0, help="as --cut, with inexact robots that have wheels")
     parser.add_argument("--walled", type=int, default=0, help="with the light planner; radio ends at walls")
+    parser.add_argument("--changing", type=int, default=0, help="as --real, with scanners; things come and go")
     parser.add_argument("--seed", type=int, default=0, help="of the first mission")
     parser.add_argument("--processes", type=int, default=2)
     parser.add_argument("--case", type=Path, help="run the mission of this file, and print its history")
@@ -162,6 +164,7 @@ def main() -> int:
         ("stuck", options.stuck),
         ("inexact", options.inexact),
         ("walled", options.walled),
+        ("changing", options.changing),
     ):
         if count:
             results = run_all([(kind, seed) for seed in range(options.seed, options.seed + count)], options.processes)

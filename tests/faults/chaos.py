@@ -11,12 +11,13 @@ import msgspec
 from agents.records import AnyRecord, LogLine, Mishap, Track
 from launcher.rules.invariants import Invariants
 from launcher.rules.recovery_rules import RecoveryRules
+from launcher.rules.thing_rules import ThingRules
 from launcher.rules.violation import BrokenRule
 from launcher.scenario_file.fault_timetable import Disk
 from launcher.simulation import SimulatedTeam
 from tests.faults.chaos_mission import WAY_BACK_S, ChaosCase
 from tests.faults.light_team import LightCasting
-from tests.faults.real_team import real_casting, real_mission
+from tests.faults.real_team import changing_casting, real_casting, real_mission
 
 Record = tuple[float, str, AnyRecord]
 
@@ -62,7 +63,10 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
         keep: the history.
     """
     mission, timetable = real_mission(case) if case.map else case.mission(), case.timetable
-    casting = real_casting(mission) if case.map else LightCasting(mission, walls=case.walls)
+    if case.things:
+        casting = changing_casting(mission, case)
+    else:
+        casting = real_casting(mission) if case.map else LightCasting(mission, walls=case.walls)
     history: list[Record] = []
 
     went_back: set[str] = set()
@@ -75,6 +79,8 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
 
     team = SimulatedTeam(mission, casting, record, faults=timetable)
     Invariants(mission, team, timetable)
+    if case.things:
+        ThingRules(mission, team, casting.truth.changing)
     full_disks = any(isinstance(fault, Disk) and fault.full for fault in case.faults)
     way_back_s = WAY_BACK_S if case.walls else 0.0
     recovery = RecoveryRules(mission, team, full_disks=full_disks, way_back_s=way_back_s)

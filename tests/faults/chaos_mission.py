@@ -9,6 +9,7 @@ from typing import Final, Literal
 import msgspec
 
 from agents.mission import Mission, RangingModel, RosterEntry, Scripted
+from agents.scenery import Thing
 from launcher.scenario_file.fault_timetable import (
     LEADER,
     Clock,
@@ -93,6 +94,9 @@ class ChaosCase(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     """On such a map: whether robots have wheels, and know only about where they are."""
     walls: bool = False
     """In the open room: whether there are walls between the lanes, at which radio ends."""
+    things: tuple[Thing, ...] = ()
+    """On a map: what comes and goes there. Robots then have scanners."""
+    bystanders: int = 0
     faults: tuple[Fault, ...] = ()
 
     @property
@@ -345,6 +349,12 @@ def write_case(case: ChaosCase) -> str:
         lines.append("inexact = true")
     if case.walls:
         lines.append("walls = true")
+    if case.bystanders:
+        lines.append(f"bystanders = {case.bystanders}")
+    for thing in case.things:
+        lines += ["", "[[things]]"]
+        fields = msgspec.structs.asdict(thing).items()
+        lines += [f"{key} = {msgspec.json.encode(value).decode()}" for key, value in fields if value is not None]
     return "\n".join(lines) + "\n\n" + write_timetable(case.timetable)
 
 

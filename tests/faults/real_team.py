@@ -2,20 +2,24 @@
 
 from __future__ import annotations
 
+import math
 from functools import cache
 from random import Random
 from typing import Final
 
+import shapely
 from msgspec import structs
+from shapely import affinity
 
 import maps
 from agents.composition import Casting
 from agents.drivers.limits import OFF_M, braking_m, braking_s
-from agents.mission import Mission, RosterEntry, Wandering
+from agents.mission import SCANNED_M, Mission, RosterEntry, Wandering
 from agents.policies.deployments.deployment_planner import DeploymentPlanner
+from agents.scenery import Scenery, Thing
 from planning.environment import Environment
 from protocol.messages import Point
-from tests.faults.chaos_mission import RANGING, ChaosCase, draw_case, draw_cut_case, robot_names
+from tests.faults.chaos_mission import QUIET_S, RANGING, ChaosCase, draw_case, draw_cut_case, robot_names
 from tests.faults.light_team import RADIUS_M
 
 MAPS: Final = ("office", "room3", "maze")
@@ -45,6 +49,34 @@ def draw_inexact_case(seed: int) -> ChaosCase:
     return structs.replace(draw_real_cut_case(seed), inexact=True)
 
 
+def draw_changing_case(seed: int) -> ChaosCase:
+    """Faults of all kinds while things come and go near the team, whose robots have scanners; some have bystanders."""
+    case, chance = draw_real_case(seed), Random(f"{seed}/things")
+    starts = _places(case.map, RADIUS_M + SCANNED_M)
+    things: list[Thing] = []
+    count = chance.randint(2, 6)
+    while len(things) < count:
+        thing = _draw_thing(chance, chance.choice(starts), case.duration_s)
+        shape = shapely.Polygon(thing.outline)
+        if shape.intersects(_environment(case.map).polygon) and shape.distance(shapely.MultiPoint(starts)) > 0.8:
+            things.append(thing)
+    return structs.replace(case, things=tuple(things), bystanders=chance.choice((0, 0, 1, 3)))
+
+
+def _draw_thing(chance: Random, near: Point, duration_s: float) -> Thing:
+    """A screen as wide as a double door, a cart, or the leg of a table."""
+    (width_m, depth_m), angle = chance.choice(((2.5, 0.1), (0.9, 0.6), (0.06, 0.06))), chance.uniform(0.0, math.pi)
+    x, y = near[0] + chance.uniform(-5.0, 5.0), near[1] + chance.uniform(-5.0, 5.0)
+    box = affinity.rotate(shapely.box(x, y, x + width_m, y + depth_m), angle, use_radians=True)
+    from_s = chance.choice((0.0, round(chance.uniform(1.0, duration_s - QUIET_S), 1)))
+    return Thing(
+        outline=tuple((round(x, 3), round(y, 3)) for x, y in box.exterior.coords[:-1]),
+        from_s=from_s,
+        until_s=chance.choice((None, round(from_s + chance.uniform(1.0, 15.0), 1))),
+        stops_sight=width_m > 0.1,
+    )
+
+
 def real_mission(case: ChaosCase) -> Mission:
     """What all peers of a team on a map know."""
     mission = _exact_mission(case)
@@ -58,7 +90,8 @@ def real_mission(case: ChaosCase) -> Mission:
 
 
 def _exact_mission(case: ChaosCase) -> Mission:
-    base, agent, *starts = _places(case.map, RADIUS_M + INEXACT_M if case.inexact else RADIUS_M)
+    margin_m = INEXACT_M if case.inexact else SCANNED_M if case.things else 0.0
+    base, agent, *starts = _places(case.map, RADIUS_M + margin_m)
     return Mission(
         team="team",
         map_path=case.map,
@@ -86,6 +119,7 @@ def _exact_mission(case: ChaosCase) -> Mission:
         ranging=RANGING,
         epoch_unix_s=0.0,
         planning_delay_s=0.2,
+        scanner=bool(case.things),
     )
 
 
@@ -94,6 +128,13 @@ def real_casting(mission: Mission) -> Casting:
     return Casting(
         mission, _environment(mission.map_path), _planner(mission.map_path, inexact=mission.body == "differential")
     )
+
+
+def changing_casting(mission: Mission, case: ChaosCase) -> Casting:
+    """Casts them in the world of a case that has things."""
+    starts = tuple(entry.start for entry in mission.roster)
+    scenery = Scenery(things=case.things, bystanders=case.bystanders, starts=starts)
+    return Casting(mission, _environment(case.map), scenery=scenery)
 
 
 @cache

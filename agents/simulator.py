@@ -1,0 +1,109 @@
+"""The seam by which somebody else's simulator is the world of a mission in virtual time (docs/simulation.md).
+
+The simulator moves the robots, and says what they touch and what their rays meet. Sightline plays the team, the robots'
+controllers, the errors of their sensors, and the people. Positions are metres in the map frame, and angles are
+counter-clockwise from its x axis.
+"""
+
+from __future__ import annotations
+
+from abc import abstractmethod
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Final, Protocol
+
+import numpy as np
+from numpy.typing import ArrayLike, NDArray
+
+from agents.driver import Pose
+from agents.plug_ins import Socket
+from agents.scenery import Thing
+from planning.environment import Environment
+from protocol.messages import Point
+
+WALL: Final = "wall"
+THING: Final = "thing"
+"""What a robot can touch besides another robot."""
+
+SIMULATORS: Final = Socket(
+    {"mujoco": "launcher.simulation.mujoco_simulator:MujocoSimulator"}, "docs/simulation.md says what a simulator does"
+)
+
+METHODS: Final = ("step", "pose", "scan", "sees", "contacts")
+
+
+@dataclass(frozen=True)
+class SimulatedDisc:
+    """A robot or a person at the start."""
+
+    start: Point
+    radius_m: float
+
+
+@dataclass(frozen=True)
+class SimulatorSetup:
+    """What a simulator is told before a mission."""
+
+    seed: int
+    floor: Environment
+    """The true floor of the scenario. A simulator with a building of its own may ignore it, and the things."""
+    things: tuple[Thing, ...]
+    robots: Mapping[str, SimulatedDisc]
+    people: Mapping[str, SimulatedDisc]
+    """The person, and the bystanders."""
+
+
+class Simulator(Protocol):
+    """What Sightline needs of a simulator. It is built for each mission as ``YourClass(setup, **options)``.
+
+    Subclass it, or have its methods. An exception, or an answer that cannot be, ends the mission with a sentence.
+    """
+
+    @abstractmethod
+    def step(self, until_s: float, wheels: Mapping[str, tuple[float, float]], people: Mapping[str, Point]) -> None:
+        """Simulate until a mission time, 20 ms after that of the call before.
+
+        Args:
+            until_s: the first call has 0.02.
+            wheels: for each robot, the speed along its heading (m/s) and the turning rate (rad/s) that it is to have.
+            people: where each of them is.
+        """
+
+    @abstractmethod
+    def pose(self, robot: str) -> Pose:
+        """Where the centre of a robot truly is, with its heading."""
+
+    @abstractmethod
+    def scan(self, robot: str, first_rad: float, count: int, reach_m: float) -> ArrayLike:
+        """True distances (count,) from a robot's centre along rays that divide a full turn evenly; infinite: no hit."""
+
+    @abstractmethod
+    def sees(self, one: Point, other: Point) -> bool:
+        """Whether nothing that stops radio and ranges is between two positions."""
+
+    @abstractmethod
+    def contacts(self) -> Sequence[tuple[str, str]]:
+        """The robots that touched something in the last step, each with ``"wall"``, ``"thing"`` or another robot."""
+
+
+@dataclass(frozen=True, slots=True)
+class Touch:
+    """A robot touched something during one tick."""
+
+    at_s: float
+    robot: str
+    other: str
+    """``"wall"``, ``"thing"``, or the name of a robot."""
+    position: Point
+    """Of the robot's centre; metres, map frame."""
+
+
+@dataclass(frozen=True, eq=False)
+class Testimony:
+    """The truth that a simulator has handed in besides the robots' positions. It grows while the mission runs."""
+
+    times_s: list[float] = field(default_factory=list)
+    """Mission times, one in the middle of each control period."""
+    sights: list[NDArray[np.bool_]] = field(default_factory=list)
+    """For each of these times (n, n) bool: which peers saw each other, in roster order."""
+    touches: list[Touch] = field(default_factory=list)

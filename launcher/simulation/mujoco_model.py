@@ -1,0 +1,97 @@
+"""The MuJoCo model of a mission, as MJCF text: walls, things, robots on two wheels, and people."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import shapely
+
+from agents.ground_truth.changing_floor import sides_of
+from agents.simulator import SimulatedDisc, SimulatorSetup
+from planning.arrays import Floats
+
+STEP_S: Final = 0.005
+SCANNER_M: Final = 0.3
+ANTENNA_M: Final = 1.0
+"""Heights of the scanners' rays, and of radio and ranges."""
+
+LOW_M: Final = 0.5
+HIGH_M: Final = 2.0
+"""Heights of robots and of things that stop no sight, and of all else."""
+
+THICK_M: Final = 0.02
+"""A wall is a board behind its line. A thicker one would stick out of the other side of a thin wall."""
+
+WHEEL_M: Final = 0.08
+AXLE: Final = 1.5
+"""The radius of a wheel, and the distance between the wheels in radii of the robot."""
+
+SOLID_GROUP: Final = 0
+BODY_GROUP: Final = 1
+GROUND_GROUP: Final = 2
+"""Groups of geoms, by which rays choose what they can meet: walls and things; robots and people; ground and wheels."""
+
+# Two geoms collide if the type of one shares a bit with the affinity of the other.
+_SOLID: Final = f'contype="0" conaffinity="1" condim="1" group="{SOLID_GROUP}"'
+_HULL: Final = f'contype="1" conaffinity="1" condim="1" group="{BODY_GROUP}"'
+
+
+def mjcf(setup: SimulatorSetup, friction: float) -> str:
+    """The model. Robots and people are bodies of their own names, and thing i is the body ``thing<i>``."""
+    things = "".join(
+        f'<body name="thing{index}" mocap="true">'
+        f"{_boards(sides_of(shapely.Polygon(thing.outline)), HIGH_M if thing.stops_sight else LOW_M)}</body>"
+        for index, thing in enumerate(setup.things)
+    )
+    people = "".join(
+        f'<body name="{name}" mocap="true" pos="{disc.start[0]} {disc.start[1]} 0"><geom type="cylinder" '
+        f'size="{disc.radius_m} 0.9" pos="0 0 0.9" contype="0" conaffinity="0" group="{BODY_GROUP}"/></body>'
+        for name, disc in setup.people.items()
+    )
+    robots = "".join(_robot(name, disc, friction) for name, disc in setup.robots.items())
+    motors = "".join(
+        f'<velocity joint="{name}/{side}" kv="5" forcerange="-6 6"/>'
+        for name in setup.robots
+        for side in ("left", "right")
+    )
+    return f"""<mujoco>
+  <compiler angle="radian"/>
+  <option timestep="{STEP_S}" integrator="implicitfast" cone="elliptic"/>
+  <default><geom solref="0.01 1"/></default>
+  <worldbody>
+    <geom type="plane" size="0 0 1" contype="0" conaffinity="2" friction="0 0 0" group="{GROUND_GROUP}"/>
+    {_boards(setup.floor.walls, HIGH_M)}{things}{people}{robots}
+  </worldbody>
+  <actuator>{motors}</actuator>
+</mujoco>"""
+
+
+def _boards(walls: Floats, height_m: float) -> str:
+    """A box on the right of each wall (w, 2, 2), where the solid is."""
+    boxes = []
+    for (x0, y0), (x1, y1) in walls.tolist():
+        angle, half_m = math.atan2(y1 - y0, x1 - x0), 0.5 * THICK_M
+        x, y = 0.5 * (x0 + x1) + half_m * math.sin(angle), 0.5 * (y0 + y1) - half_m * math.cos(angle)
+        if length_m := math.hypot(x1 - x0, y1 - y0):
+            boxes.append(
+                f'<geom type="box" size="{0.5 * length_m} {half_m} {0.5 * height_m}" pos="{x} {y} {0.5 * height_m}" '
+                f'euler="0 0 {angle}" {_SOLID}/>'
+            )
+    return "".join(boxes)
+
+
+def _robot(name: str, disc: SimulatedDisc, friction: float) -> str:
+    """An upright cylinder of 12 kg on two wheels. Its joints keep it from tipping, as casters would."""
+    wheels = "".join(
+        f'<body pos="0 {sign * 0.5 * AXLE * disc.radius_m} {WHEEL_M}">'
+        f'<joint name="{name}/{side}" axis="0 1 0" armature="0.01"/>'
+        f'<geom type="sphere" size="{WHEEL_M}" mass="0.5" contype="2" conaffinity="0" friction="{friction} 0 0" '
+        f'group="{GROUND_GROUP}"/></body>'
+        for side, sign in (("left", 1.0), ("right", -1.0))
+    )
+    slides = "".join(f'<joint type="slide" axis="{axis}"/>' for axis in ("1 0 0", "0 1 0", "0 0 1"))
+    return (
+        f'<body name="{name}" pos="{disc.start[0]} {disc.start[1]} 0">{slides}<joint axis="0 0 1"/>'
+        f'<geom type="cylinder" size="{disc.radius_m}" fromto="0 0 0.03 0 0 {LOW_M}" mass="12" {_HULL}/>{wheels}</body>'
+    )
