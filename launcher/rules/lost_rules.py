@@ -42,7 +42,7 @@ class LostRules:
         if motion.released < motion.first_stage:
             return
         scheduled = {way.member for way in motion.ways if way.scheduled}
-        for robot in self._robots.keys() - scheduled:
+        for robot in sorted(self._robots.keys() - scheduled):
             ways = [way for way in motion.ways if way.member == robot or way.member.startswith(f"{robot}_")]
             if peer.incarnation > 0 and [way.waypoints for way in ways] == [(self._robots[robot],)]:
                 continue  # a leader that has begun anew may not have heard of it: then the others object

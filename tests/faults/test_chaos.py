@@ -7,9 +7,15 @@ from __future__ import annotations
 
 import pytest
 
+from agents.composition import Casting
 from agents.records import TermChange
+from agents.scenery import Scenery, Thing
+from launcher.rules.thing_rules import ThingRules
+from launcher.rules.violation import BrokenRule
 from launcher.scenario_file.fault_timetable import Clock, Kill, Loss, Partition
+from launcher.simulation import SimulatedTeam
 from launcher.trace.leader_terms import find_leader_terms
+from planning.environment import Environment
 from tests.faults.chaos import run_chaos
 from tests.faults.chaos_mission import (
     LONGEST_FAULT_S,
@@ -22,8 +28,9 @@ from tests.faults.chaos_mission import (
 )
 from tests.faults.mutant_cases import CASES, FURTHER
 from tests.faults.mutants import MUTANTS
-from tests.faults.real_team import draw_inexact_case
+from tests.faults.real_team import draw_changing_case, draw_inexact_case
 from tests.faults.shrinking import shrink
+from tests.missions import make_mission
 
 MISSIONS = 10
 """Of each test of them, so that several processes can share these."""
@@ -35,6 +42,9 @@ WALLED = (2,)
 
 HEARS_NO_BASE_STATION = 214
 """Here three of four voters are cut off from base station and agent when the last fault is over."""
+
+CHANGING = (2,)
+"""Here things come and go, and bystanders walk about."""
 
 INEXACT = (9, 42, 172)
 """These are on the same map, whose planner is made once."""
@@ -63,6 +73,24 @@ def test_no_rule_is_broken_where_ranges_alone_tell_where_the_agent_is(seed: int)
     case = draw_ranged_case(seed, (2, 3), (12, 14))
     broken = run_chaos(case, keep=False).broken
     assert broken is None, f"mission {seed}: {broken}\n{write_case(case)}\n{run_chaos(case).trace()}"
+
+
+@pytest.mark.parametrize("seed", CHANGING)
+def test_no_rule_is_broken_while_things_come_and_go(seed: int) -> None:
+    case = draw_changing_case(seed)
+    assert read_case(write_case(case)) == case
+    verdict = run_chaos(case)
+    assert verdict.broken is None, f"mission {seed}: {verdict.broken}\n{write_case(case)}\n{verdict.trace()}"
+
+
+def test_the_rule_on_things_finds_a_robot_without_a_scanner_out() -> None:
+    corner = Environment([(0, 0), (10, 0), (10, 12), (7, 12), (7, 3), (0, 3)])
+    mission = make_mission((0.5, 1.5), (8.5, 10.0), [(2.0, 1.5)])
+    casting = Casting(mission, corner, scenery=Scenery(things=(Thing(outline=((4, 0), (5, 0), (5, 3), (4, 3))),)))
+    team = SimulatedTeam(mission, casting, lambda *_: None)
+    ThingRules(mission, team, casting.truth.changing)
+    with pytest.raises(BrokenRule, match=r"robot1 hit thing 0 at \(3\.80"):
+        team.time.run_until(5.0)
 
 
 def test_no_rule_is_broken_by_robots_that_are_not_exact() -> None:
