@@ -172,7 +172,7 @@ def _show_senses(estimate: SharedEstimate, checks: RadioChecks, tracker: RangedT
     """Give another revision of the map to the parts that locate the person."""
     estimate.use_walls(tables.agent_sight)
     checks.use_map(tables.world.free)
-    tracker.use_map(tables.particle_filter)
+    tracker.use_map(tables.world, tables.particle_filter)
 
 
 def _show_robot(

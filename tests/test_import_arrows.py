@@ -70,7 +70,7 @@ MAY_USE = {
     "agents/advice": "agents agents/policies agents/targets agents/team agents/tree planning/environment planning/links"
     " planning/paths planning/world protocol/messages",
     "agents/targets": "agents agents/sensing agents/team planning/environment planning/links planning/paths"
-    " planning/readiness protocol/messages",
+    " planning/readiness planning/world protocol/messages",
     "agents/policies": "agents agents/driving agents/sensing agents/targets estimation/exact_sets planning/* protocol"
     " protocol/messages",
     "agents/foresight": "agents agents/drivers agents/policies agents/targets agents/tree planning/* protocol/messages",
@@ -80,10 +80,11 @@ MAY_USE = {
     "agents/leading": "agents agents/driving agents/team agents/planner agents/policies agents/targets agents/tree"
     " planning/links planning/paths planning/world protocol protocol/*",
     "agents/situation": "agents agents/sensing agents/team agents/tree planning/environment protocol/messages"
-    " planning/links protocol/election protocol/relaying",
+    " agents/mapping planning/links planning/world protocol/election protocol/relaying",
     "agents/mapping": "agents agents/advice agents/driving agents/planner agents/policies agents/sensing"
     " agents/targets agents/team planning/* protocol/messages",
-    "agents/recording": "agents agents/driving planning/environment protocol/carrying protocol/messages",
+    "agents/recording": "agents agents/driving agents/mapping agents/situation planning/environment planning/world"
+    " protocol/carrying protocol/messages",
     # Beside its folders, launcher has the command line, the Python API, and how it words things.
     "launcher": "maps launcher launcher/commands launcher/scenario_file launcher/review launcher/simulation"
     " launcher/pages planning/map_files protocol/messages",
@@ -93,7 +94,7 @@ MAY_USE = {
     "launcher/live": "launcher launcher/scenario_file launcher/hosts agents agents/*"
     " planning/environment planning/radio protocol protocol/*",
     "launcher/console": "launcher launcher/live launcher/review launcher/scenario_file launcher/simulation agents"
-    " agents/recording agents/situation"
+    " agents/mapping agents/recording agents/situation"
     " planning/environment protocol protocol/*",
     "launcher/device": "launcher launcher/console launcher/hosts launcher/scenario_file agents protocol/buses"
     " protocol/credentials protocol/messages",
@@ -103,9 +104,9 @@ MAY_USE = {
     " planning/radio protocol protocol/*",
     "launcher/rules": "launcher/scenario_file launcher/simulation launcher/trace agents agents/* protocol protocol/*",
     "launcher/review": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment protocol/*"
-    " planning/links planning/radio planning/world",
+    " planning/links planning/map_files planning/radio planning/world",
     "launcher/pages": "launcher launcher/trace launcher/review agents agents/team planning/environment"
-    " protocol/messages",
+    " agents/mapping agents/situation planning/world protocol/messages",
     "launcher/offline": "launcher launcher/scenario_file planning/* protocol/messages",
     "launcher/studies": "maps launcher launcher/* agents agents/* planning/* estimation estimation/* protocol"
     " protocol/messages",

@@ -17,11 +17,14 @@ from agents.mission import Mission
 from agents.role import Compute, Effect, Event, JobDone, Woken
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.target_set import TargetSet
+from agents.targets.explored_part import explored_part
 from agents.targets.habit import leave_footprint
 from agents.targets.particle_filter import ParticleFilter
 from agents.targets.target import Glance, Target
 from agents.targets.track import Footprint, ParticleTrack
 from agents.team.latest_reports import LatestReports
+from planning.environment import Environment
+from planning.world.world import World
 from protocol.messages import Intent, Point
 
 PREPARING: Final = "preparing to track"
@@ -122,6 +125,8 @@ class RangedTracker:
         """None as soon as the job has begun."""
         self._outdated: Callable[[], ParticleFilter] | None = None
         """Builds the filter of a later revision. Only a peer that plans needs it."""
+        self._explored: Environment | None = None
+        """The floor, if it borders on unexplored space."""
         self._is_building = False
         self._filter: ParticleFilter | None = None
         self._position: Point | None = None
@@ -146,9 +151,9 @@ class RangedTracker:
                 self._stand_by(region)
         return ()
 
-    def use_map(self, particle_filter: Callable[[], ParticleFilter]) -> None:
+    def use_map(self, world: World, particle_filter: Callable[[], ParticleFilter]) -> None:
         """Follow the person on another revision of the map, as soon as a job has built this filter."""
-        self._outdated = particle_filter
+        self._outdated, self._explored = particle_filter, world.free if len(world.frontier) else None
 
     def goal(self) -> None:
         """Nothing: the person announces no goal."""
@@ -164,6 +169,8 @@ class RangedTracker:
         mission, estimate = self._mission, self._estimate
         self._build_filter, self._outdated = self._outdated or self._build_filter, None
         region = estimate.target(now_s)
+        if region is not None and self._explored is not None and (shape := estimate.state_at(now_s).region) is not None:
+            region = explored_part(region, shape, self._explored, estimate.latest(now_s))
         if region is not None:
             self._advance(region)
         return Target(
