@@ -125,16 +125,18 @@ class VoterFactory:
             right_of_way = RightOfWay(mission, floor, estimate or place, radio)
             needs_scans = mission.scanner and (mission.pose_error_m > MATCHED_M or not has_plan(floor))
             guard = ScanGuard(mission, needs_scans=needs_scans)
-            robot = body = driving = Robot(
+            robot = body = Robot(
                 mission, name, team_map.judge, team_map.precedences, allegiance, orders, reports, right_of_way, now_s,
                 guard,
             )  # fmt: skip
-            bodies = KnownBodies(mission, name, reports, estimate or place)
-            surveyor = Surveyor(
-                mission, name, plan, bodies, guard, lambda: driving.state, partial(map_maker.observe, name)
+            bodies = KnownBodies(
+                mission, name, reports, estimate or place, estimate.own_range if estimate else lambda: None
             )
+            surveyor = Surveyor(mission, name, plan, bodies, guard, robot, partial(map_maker.observe, name))
             knowing += [surveyor, *([NodeDropper(name, orders)] if mission.nodes else [])]
-            team_map.users += [surveyor.use_map, partial(_show_robot, mission, driving, right_of_way, guard, radio)]
+            if isinstance(tracker, RangedTracker):
+                tracker.sightings.watch(robot)
+            team_map.users += [surveyor.use_map, partial(_show_robot, mission, robot, right_of_way, guard, radio)]
         else:
             robot, body = None, BaseStation(mission, links, orders, reports, now_s)
         tree = TeamTree(mission, self.roadmap.links, allegiance, orders, reports, robot, estimate)

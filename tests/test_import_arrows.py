@@ -82,7 +82,7 @@ MAY_USE = {
     "agents/situation": "agents agents/sensing agents/team agents/tree planning/environment protocol/messages"
     " agents/mapping planning/links planning/world protocol/election protocol/relaying",
     "agents/mapping": "agents agents/advice agents/driving agents/planner agents/policies agents/sensing"
-    " agents/targets agents/team planning/* protocol/messages",
+    " agents/targets agents/team estimation/measurements planning/* protocol/messages",
     "agents/recording": "agents agents/driving agents/mapping agents/situation planning/environment planning/world"
     " protocol/carrying protocol/messages",
     # Beside its folders, launcher has the command line, the Python API, and how it words things.

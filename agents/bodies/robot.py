@@ -105,6 +105,8 @@ class Robot:
     ) -> None:
         self.state: State | None = None
         """Its present state, as last reported or ready to be."""
+        self.person_at: Point | None = None
+        """Where its last scan shows the person."""
         self._name = name
         self._judge = judge
         self._allegiance, self._standing, self._others = allegiance, orders, others
@@ -252,6 +254,7 @@ class Robot:
             refusing=self._refusing,
             behind=self._follower.behind(place) if self._report.tells_way(now_s) else None,
             map_revision=self._map_revision,
+            person_at=self.person_at,
         )
         epoch = None if self._orders is None else self._orders.authority.epoch
         news = (self.state.progress, self.state.refusing, self.state.mode == "holding", epoch)

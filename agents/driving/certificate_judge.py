@@ -64,7 +64,10 @@ def certificate_judge(mission: Mission, environment: Environment | World) -> Jud
             )
         except (InvalidMotion, InvalidSchedule) as problem:
             return str(problem)
-        return "" if certificate.valid else certificate.violations[0].text
+        # A lost robot is where it is, whatever a revision has put there.
+        lost = {way.member for way in motion.ways if world.is_revised and not way.scheduled and way.radius_m > 0.0}
+        faults = (one.text for one in certificate.violations if not (one.kind == "wall" and lost >= {*one.members}))
+        return next(faults, "")
 
     return judge
 

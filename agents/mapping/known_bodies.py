@@ -1,15 +1,23 @@
-"""Tells which hits of a scan are teammates, the person or the base station. They do not belong into the map."""
+"""Tells which hits of a scan are teammates, the person or the base station. They do not belong in the map.
+
+The person is also worth finding for its own sake. A range has no direction, and a scan does not tell people apart. But
+the one body that stands at the range just measured is the person, and that places them across a corridor.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Final
 
 import numpy as np
 
+from agents.driver import patience_s
 from agents.driving.agent_source import AgentSource
 from agents.mission import Mission
 from agents.team.latest_reports import LatestReports
-from planning.arrays import Bools, Floats
+from estimation.measurements.range_log import TimedRange
+from planning.arrays import Bools, Floats, Ints
+from protocol.messages import Point
 
 SCATTER_M: Final = 0.2
 """Error of a hit, and what a robot rolls on when it says that it stands."""
@@ -30,35 +38,52 @@ STEP_M: Final = 0.2
 """… and are set off from their neighbours by so much."""
 
 
+FRESH_S: Final = 0.35
+FARTHEST_M: Final = 7.0
+"""An older or longer range finds nobody."""
+
+
 class KnownBodies:
     """See the module.
 
     Args:
         mission: roster and radii.
         name: of this robot.
-        reports: latest reports of the others. One that has fallen silent may stand there for good, and is a thing.
+        reports: latest reports of the others.
         agent: what this robot knows of the person's position.
+        own_range: returns this robot's last range to the person; None if there is none.
     """
 
-    def __init__(self, mission: Mission, name: str, reports: LatestReports, agent: AgentSource) -> None:
+    def __init__(
+        self,
+        mission: Mission,
+        name: str,
+        reports: LatestReports,
+        agent: AgentSource,
+        own_range: Callable[[], TimedRange | None],
+    ) -> None:
         self._mission, self._reports, self._agent = mission, reports, agent
+        self._own_range = own_range
         self._others = [robot for robot in mission.robots if robot.name != name]
         self._fixed = [(x, y, FIXED_M) for x, y in (mission.base_station.start, *mission.routers.values())]
 
-    def find(self, hits: Floats, now_s: float) -> Bools:
-        """Which hits (m, 2), metres, in the order of their rays, are on known bodies: (m,) bool."""
+    def on_team(self, hits: Floats) -> Bools:
+        """Which hits (m, 2), metres, are on teammates, the base station or a router: (m,) bool."""
         mission, discs = self._mission, [*self._fixed]
         for robot in self._others:
-            if self._reports.heard_at(robot.name) is None:
-                discs.append((*robot.start, mission.clear_radius_m + SCATTER_M))
-            elif (state := self._reports.state(robot.name)) is not None:
-                driven_m = OLD_S * mission.robot_speed_m_s * (state.velocity != (0.0, 0.0))
-                discs.append((*state.position, mission.clear_radius_m + SCATTER_M + driven_m))
+            state = self._reports.last_state(robot.name)
+            driven_m = OLD_S * mission.robot_speed_m_s * (state is not None and state.velocity != (0.0, 0.0))
+            if driven_m and self._reports.state(robot.name) is None:  # it has driven on until its command ran out
+                driven_m += patience_s(mission.control_hz) * mission.robot_speed_m_s + mission.braking_m
+            discs.append(
+                (*(robot.start if state is None else state.position), mission.clear_radius_m + SCATTER_M + driven_m)
+            )
         x, y, radius_m = np.array(discs).T[..., None]
         known: Bools = ((hits[:, 0] - x) ** 2 + (hits[:, 1] - y) ** 2 <= radius_m**2).any(axis=0)
-        return known | self._on_person(hits, now_s)
+        return known
 
-    def _on_person(self, hits: Floats, now_s: float) -> Bools:
+    def on_person(self, hits: Floats, now_s: float) -> Bools:
+        """Which hits (m, 2), metres, in the order of their rays, may be on the person: (m,) bool."""
         known = self._agent.where(now_s)
         circle = None if known is None or self._agent.is_out_of_sight(now_s) else known[0].circle
         if known is None or circle is None or not len(hits):
@@ -68,7 +93,36 @@ class KnownBodies:
         near: Bools = np.hypot(*(hits - centre).T) <= radius_m + walked_m + self._mission.agent_radius_m + 0.1
         if radius_m <= SURE_M or not near.any():
             return near
-        begins = np.append(True, np.hypot(*np.diff(hits, axis=0).T) > STEP_M)
-        first = np.flatnonzero(begins)
-        widths_m = np.hypot(*(np.maximum.reduceat(hits, first) - np.minimum.reduceat(hits, first)).T)
-        return near & (widths_m <= WIDEST_M)[np.cumsum(begins) - 1]
+        runs, widths_m = _runs(hits)
+        return np.asarray(near & (widths_m <= WIDEST_M)[runs])
+
+    def find_person(self, origin: Point, hits: Floats, now_s: float) -> Point | None:
+        """The person's centre; None unless exactly one body is at the range that this robot has just measured.
+
+        Args:
+            origin: of the rays; metres, map frame.
+            hits: (m, 2) in the order of their rays, without those that the map or the team explain.
+            now_s: the present time.
+        """
+        own, radius_m = self._own_range(), self._mission.agent_radius_m
+        if own is None or now_s > own.time_s + FRESH_S or own.range_m > FARTHEST_M or not len(hits):
+            return None
+        runs, widths_m = _runs(hits)
+        counts = np.bincount(runs)
+        arms = np.column_stack([np.bincount(runs, hits[:, axis]) for axis in (0, 1)]) / counts[:, None] - origin
+        # The hits on a disc lie, on average, so far before its centre.
+        centres = origin + arms * (1.0 + 0.25 * np.pi * radius_m / np.maximum(np.hypot(*arms.T), radius_m))[:, None]
+        slack_m = float(np.max(own.bound_m)) + self._mission.agent_speed_m_s * (now_s - own.time_s)
+        fits = np.abs(np.hypot(*(centres - own.anchor).T) - own.range_m) <= slack_m
+        found = centres[fits & (counts > 1) & (widths_m <= WIDEST_M)]
+        if not len(found) or np.ptp(found, axis=0).max() > WIDEST_M:  # two legs are one body
+            return None
+        x, y = found.mean(axis=0).round(3).tolist()
+        return x, y
+
+
+def _runs(hits: Floats) -> tuple[Ints, Floats]:
+    """For each of some hits (m ≥ 1, 2) the number of its unbroken run, and the width of each run, metres."""
+    begins = np.append(True, np.hypot(*np.diff(hits, axis=0).T) > STEP_M)
+    first = np.flatnonzero(begins)
+    return np.cumsum(begins) - 1, np.hypot(*(np.maximum.reduceat(hits, first) - np.minimum.reduceat(hits, first)).T)

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable, Iterator
-from typing import Final, NamedTuple
+from typing import Final, NamedTuple, Protocol
 
 import numpy as np
 
@@ -22,7 +22,7 @@ from agents.role import Effect, Event, Publish, Scanned, Woken
 from planning.mapping.raster import Index
 from planning.mapping.scan_grid import REACH_M, ScanGrid
 from planning.mapping.scan_matching import match_scan
-from protocol.messages import MOST_TILES, MapObservation, State
+from protocol.messages import MOST_TILES, MapObservation, Point, State
 
 SCAN_S: Final = 0.15
 """Least time between two scans that enter the grid, because a passer-by has to have moved on after three."""
@@ -36,6 +36,13 @@ LONGEST_S: Final = 13.0
 
 LEAST_OCCUPIED, LEAST_FREE = 2, 4
 """So many cells of a tile have to contradict the map."""
+
+
+class ScanningRobot(Protocol):
+    """The part of a robot's body that is used here."""
+
+    state: State | None
+    person_at: Point | None
 
 
 class _Told(NamedTuple):
@@ -54,7 +61,7 @@ class Surveyor:
         tables: of the map in force.
         bodies: tells the hits that are no part of the building.
         guard: gets each scan, and by how much the pose is off.
-        state: returns the robot's present state.
+        robot: reports where the scanner sees the person.
         tell_own: takes each observation, too, as this robot may lead and does not hear itself.
     """
 
@@ -68,10 +75,10 @@ class Surveyor:
         tables: MapTables,
         bodies: KnownBodies,
         guard: ScanGuard,
-        state: Callable[[], State | None],
+        robot: ScanningRobot,
         tell_own: Callable[[MapObservation, float], None],
     ) -> None:
-        self._mission, self._tables, self._bodies, self._guard, self._state = mission, tables, bodies, guard, state
+        self._mission, self._tables, self._bodies, self._guard, self._robot = mission, tables, bodies, guard, robot
         self._steers_by_walls = mission.scanner and mission.pose_error_m > MATCHED_M
         self._matches = mission.pose_error_m > MATCHED_M or name in mission.drivers  # real headings are not exact
         self._tell_own = tell_own
@@ -96,8 +103,10 @@ class Surveyor:
         grid = self._grid = self._grid or ScanGrid(self._tables.expectation)
         scan = self._matched(scan) if self._matches and len(scan.hits) else scan
         grid.centre(scan.origin)
-        (explained, sudden), known = grid.classify(scan.hits), self._bodies.find(scan.hits, now_s)
-        self._guard.see(scan.hits, now_s, explained=explained, strangers=sudden & ~known)
+        kinds, on_team = grid.classify(scan.hits), self._bodies.on_team(scan.hits)
+        known = on_team | self._bodies.on_person(scan.hits, now_s)
+        self._guard.see(scan.hits, now_s, explained=~kinds.on_open_floor, strangers=kinds.sudden & ~known)
+        self._robot.person_at = self._bodies.find_person(scan.origin, scan.hits[~(kinds.explained | on_team)], now_s)
         if now_s < self._added_s + SCAN_S:
             return
         self._added_s, marks = now_s, np.isfinite(scan.ranges_m)
@@ -143,7 +152,7 @@ class Surveyor:
         return due
 
     def _tell_blocked(self, now_s: float) -> Iterator[Effect]:
-        state = self._state()
+        state = self._robot.state
         if state is not None and state.velocity != (0.0, 0.0) and now_s >= self._told_s + TELL_S:
             self._told_s = now_s
             blocked = state.position, state.velocity

@@ -227,6 +227,8 @@ class MotionPlanner:
         """The motion to an option's goals in which these members stay in one network."""
         mission, apart_m = self._mission, self._mission.clear_radius_m + MOTION.clearance_m
         standing = _standing_alone(lost, 2.0 * mission.clear_radius_m)
+        if self._map_revision != (0, 0):
+            standing = {name: at for name, at in standing.items() if self.geodesics.environment.contains([at])[0]}
         starts = {self.base: onset.places[self.base], **{name: onset.places[name] for name in option.goals}, **standing}
         goals = {name: _goal(option, name, place) for name, place in starts.items()}
         unscheduled = {name: np.array([place]) for name, place in links.working_routers.items()}

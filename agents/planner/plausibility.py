@@ -42,8 +42,13 @@ def make_plausible(request: PlanRequest, graph: PlacementGraph, motions: MotionP
         else:
             positions[name] = position if request.onset.kept is None or request.world.is_revised else inside
     lost = {}
-    for name, path in request.lost.items():
-        if free := [found for x, y in path.tolist() if (found := nearest_free(graph, (x, y))) is not None]:
+    for name, path in {**request.lost, **{name: np.array([at]) for name, at in left_out.items()}}.items():
+        # What a revision has at a robot's position may be that very robot, so it needs its room all the same.
+        if request.world.is_revised and request.world.possible.contains(path).all():
+            lost[name] = path
+        elif name not in left_out and (
+            free := [found for x, y in path.tolist() if (found := nearest_free(graph, (x, y))) is not None]
+        ):
             lost[name] = np.array(free)
     onset, hemmed_in = motions.clear(replace(request.onset, places=positions), lost)
     lost |= {name: np.array([position]) for name, position in hemmed_in.items()}

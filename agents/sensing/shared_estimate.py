@@ -253,6 +253,10 @@ class SharedEstimate:
             return None
         return bool(self._own) and now_s - self._own[-1].time_s <= self._unseen_s
 
+    def own_range(self) -> TimedRange | None:
+        """The last range of this peer; None before the first."""
+        return self._own[-1] if self._own else None
+
     def gaps(self, now_s: float) -> tuple[Gap, ...]:
         """What this peer's last two ranges say, one of which may be an outlier; nothing if that is of no use."""
         last = [*self._own][-2:]

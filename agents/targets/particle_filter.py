@@ -9,6 +9,7 @@ for some seconds when nobody ranges the agent.
 from __future__ import annotations
 
 import math
+from dataclasses import replace
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -18,6 +19,7 @@ from agents.sensing.target_set import TargetSet
 from agents.targets.track import ParticleTrack
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.walking_on import walk_on
@@ -143,6 +145,10 @@ class ParticleFilter:
     def begin(self, target: TargetSet) -> ParticleTrack:
         """The guess at the time of a feasible set if nothing else is known."""
         return self._draw(target, PARTICLES, np.random.default_rng(abs(round(1e3 * target.time_s))))
+
+    def on_floor(self, track: ParticleTrack) -> ParticleTrack:
+        """A track with each particle at the nearest position from which the agent can walk on."""
+        return replace(track, places=pulled_inside(self._goals.geodesics.environment, track.places))
 
     def _draw(self, target: TargetSet, number: int, chance: np.random.Generator) -> ParticleTrack:
         places = np.array(target.samples)[chance.integers(len(target.samples), size=number)]

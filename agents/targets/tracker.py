@@ -14,24 +14,28 @@ from typing import Final
 import numpy as np
 
 from agents.mission import Mission
-from agents.role import Compute, Effect, Event, JobDone, Woken
+from agents.role import Compute, Effect, Event, Heard, JobDone, Woken
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.target_set import TargetSet
 from agents.targets.explored_part import explored_part
 from agents.targets.habit import leave_footprint
 from agents.targets.particle_filter import ParticleFilter
+from agents.targets.sightings import Sightings
 from agents.targets.target import Glance, Target
 from agents.targets.track import Footprint, ParticleTrack
 from agents.team.latest_reports import LatestReports
 from planning.environment import Environment
 from planning.world.world import World
-from protocol.messages import Intent, Point
+from protocol.messages import Intent, Point, State
 
 PREPARING: Final = "preparing to track"
 """Name of the job beside the control loop."""
 
 DRIFT_OVER_S: Final = 2.0
 """Time over which the drift of a set is measured. Its middle jumps with every range, so that less would be noise."""
+
+BESIDE_M: Final = 0.2
+"""A body that scanners see farther from the feasible set is somebody else."""
 
 STANDBY_S: Final = 2.4
 """A peer whose track is this old does not plan, and follows the middle of the set instead."""
@@ -109,7 +113,6 @@ class RangedTracker:
         particle_filter: returns the filter for the team's map. It may take long, so a job calls it.
     """
 
-    hears = frozenset[str]()
     next_s = math.inf
 
     def __init__(
@@ -123,6 +126,8 @@ class RangedTracker:
         self._mission, self._name, self._reports, self._estimate = mission, name, reports, estimate
         self._build_filter: Callable[[], ParticleFilter] | None = particle_filter
         """None as soon as the job has begun."""
+        self.hears = frozenset({"state"} if mission.scanner or mission.drivers else ())
+        self.sightings = Sightings(mission.agent_speed_m_s)
         self._outdated: Callable[[], ParticleFilter] | None = None
         """Builds the filter of a later revision. Only a peer that plans needs it."""
         self._explored: Environment | None = None
@@ -137,15 +142,18 @@ class RangedTracker:
         self._middles: deque[tuple[float, Point]] = deque()
         """Time and middle of the sets within the last :data:`DRIFT_OVER_S`, and of the one before; oldest first."""
 
-    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - sets bear their own times
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note where this peer is, and follow the recorded set if no plan has advanced the track lately."""
         if self._build_filter is not None and not self._is_building:
             build, self._build_filter, self._is_building = self._build_filter, None, True
             return (Compute(PREPARING, build),)
-        if isinstance(event, JobDone) and event.job == PREPARING:
+        if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):
+            self.sightings.note(event.envelope.sender, state.person_at, now_s)
+        elif isinstance(event, JobDone) and event.job == PREPARING:
             self._filter, self._is_building = event.result or self._filter, False
         elif isinstance(event, Woken):
             self._position = None if event.lost else event.position
+            self.sightings.look(now_s)
             region = self._estimate.recorded
             if region is not None and region is not self._standby:
                 self._stand_by(region)
@@ -198,6 +206,13 @@ class RangedTracker:
         if self._filter is None:
             return
         estimate, time_s = self._estimate, region.time_s
+        seen, known = self.sightings.track(time_s), estimate.where(time_s)
+        if seen is not None and known is not None:
+            x, y = seen.places.mean(axis=0).tolist()
+            if known[0].is_near(BESIDE_M + self._mission.agent_speed_m_s * (time_s - known[1]), (x, y)):
+                self._standby = None
+                self._follow(self._filter.on_floor(seen), region)
+                return
         excused = estimate.seen_by(time_s) | estimate.deaf
         asking = [name for name in self._mission.voters.voters if name not in excused]
         silent = [position for name in asking if (position := self._position_of(name)) is not None]

@@ -114,6 +114,6 @@ def _stands_as_before(body: State | Intent, before: State | Intent | None) -> bo
         and body.velocity == before.velocity == (0.0, 0.0)
         and (body.position, body.mode, body.target, body.progress, body.refusing, body.lost)
         == (before.position, before.mode, before.target, before.progress, before.refusing, before.lost)
-        and body.map_revision == before.map_revision
+        and (body.map_revision, body.person_at) == (before.map_revision, before.person_at)
         and (body.obeying == before.obeying or body.mode in ("arrived", "yielding"))
     )

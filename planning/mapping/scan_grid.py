@@ -8,7 +8,7 @@ what it leaves behind: the map remembers that.
 from __future__ import annotations
 
 import math
-from typing import Final
+from typing import Final, NamedTuple
 
 import numpy as np
 
@@ -39,6 +39,16 @@ THIN_REACH: Final = 40.0
 
 WIDEST_RAD: Final = 0.1
 """Nothing is known between two rays that are farther apart."""
+
+
+class HitKinds(NamedTuple):
+    """Of m hits; each (m,) bool."""
+
+    explained: Bools
+    """At a wall or a thing of the map."""
+    on_open_floor: Bools
+    sudden: Bools
+    """On open floor, in a cell that this robot has just seen free."""
 
 
 class ScanGrid:
@@ -93,11 +103,12 @@ class ScanGrid:
         self._flags = self._expectation.flags(self._corner, self._odds.shape)
         self._stamps[:] = 0
 
-    def classify(self, hits: Floats) -> tuple[Bools, Bools]:
-        """Of hits (m, 2), metres, before their scan is added: which the map explains, and which lie in free cells."""
+    def classify(self, hits: Floats) -> HitKinds:
+        """What hits (m, 2), metres, are, before their scan is added."""
         i, j = np.clip(np.floor(hits / CELL_M) - self._corner, 0, TILES * TILE - 1).astype(np.int64).T
-        explained = self._flags[i, j] & (FLOOR | EXPLAINED) != FLOOR
-        return explained, ~explained & (self._odds[i, j] <= FREE_UP_TO)
+        flags = self._flags[i, j]
+        on_open_floor = flags & (FLOOR | EXPLAINED) == FLOOR
+        return HitKinds(flags & EXPLAINED > 0, on_open_floor, on_open_floor & (self._odds[i, j] <= FREE_UP_TO))
 
     def contradictions(self) -> dict[Index, tuple[int, int]]:
         """Tile → how many of its cells are occupied, and how many free, against the map; only tiles that have any."""

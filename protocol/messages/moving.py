@@ -63,6 +63,9 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     relay messages, and null otherwise."""
     map_revision: MapRevision = (0, 0)
     """The latest revision of the map that the sender has."""
+    person_at: Point | None = None
+    """Where the robot's last scan shows a body at the range that it has measured to the person. It is a guess, and
+    does not narrow the feasible set. Null if there is no such body, or several."""
 
 
 class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
