@@ -19,8 +19,8 @@ def refuted_motions(mission: Mission, plan: Environment, trace: MissionTrace) ->
         if revision == (0, 0):
             certify = certificate_judge(mission, plan)
         elif revision in recorded:
-            world = corrected_floor(plan, recorded[revision]).world(mission.base_station.start, revision)
-            certify = certificate_judge(mission, world)
+            floor, possible = corrected_floor(plan, recorded[revision]), plan.unwalled or plan
+            certify = certificate_judge(mission, floor.world(mission.base_station.start, revision, possible))
         else:
             continue
         for time_s, ordered in motions:

@@ -46,7 +46,7 @@ def find_wall_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
         x, y = trail.positions[0].tolist()
         world = world or World(trace.true_floor, (x, y))
         room = world.space(max(trail.radius_m - CLEARANCE_M, 0.0), (x, y)).free
-        gaps_m = shapely.distance(room.polygon.boundary, shapely.points(trail.positions))
+        gaps_m = np.asarray(shapely.distance(room.polygon.boundary, shapely.points(trail.positions)))
         found += _contacts(trail, gaps_m, trace.control_hz)
     return tuple(found)
 
@@ -58,7 +58,7 @@ def find_thing_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
     found = []
     for trail in trace.trails:
         if trail.role == "robot" and len(trail.times_s):
-            centres = shapely.points(trail.positions)
+            centres = np.asarray(shapely.points(trail.positions))
             gaps_m = np.min([_gaps_m(thing, trail, centres) for thing in trace.scenery.things], axis=0)
             found += _contacts(trail, gaps_m, trace.control_hz)
     return tuple(found)
