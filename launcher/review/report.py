@@ -15,7 +15,6 @@ import numpy as np
 from msgspec import structs
 
 from agents.driving.motion_level import AGENT, CHAIN, TEAM, certified_level
-from agents.simulator import THING, WALL
 from agents.team.self_report import silence_s
 from launcher.review.beliefs import belief_at
 from launcher.review.bystander_contacts import BystanderContact, bystander_failures, find_bystander_contacts
@@ -33,10 +32,9 @@ from launcher.review.report_person import (
     measure_waiting,
 )
 from launcher.review.report_trees import SettledProposal, settled_proposals
-from launcher.review.simulator_contacts import reported_collisions, reported_contacts
 from launcher.review.true_links import TrueLinks
 from launcher.review.two_ways import outlives
-from launcher.review.wall_contacts import WallContact, find_thing_contacts, find_wall_contacts
+from launcher.review.wall_contacts import WallContact, find_thing_contacts, find_wall_contacts, reported_collisions
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.mission_trace import MissionTrace, Trail
@@ -271,8 +269,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         agent_contacts=tuple(contact for contact in contacts if contact not in overlaps) if trace.agent_known else None,
         robot_drove=told_apart.robot_drove if trace.agent_known else None,
         agent_walked=told_apart.agent_walked if trace.agent_known else None,
-        wall_contacts=reported_contacts(trace.testimony, WALL) if trace.testimony else find_wall_contacts(trace),
-        thing_contacts=reported_contacts(trace.testimony, THING) if trace.testimony else find_thing_contacts(trace),
+        wall_contacts=find_wall_contacts(trace),
+        thing_contacts=find_thing_contacts(trace),
         bystander_contacts=bystanders,
         reported=measure_reports(trace),
         waiting=measure_waiting(trace),

@@ -1,7 +1,11 @@
-"""Counts how often things, and walls that the team's map does not have, stopped a robot."""
+"""Counts how often things, and walls that the team's map does not have, stopped a robot.
+
+Where somebody else's simulator is the world, the contacts that it reports count instead.
+"""
 
 from __future__ import annotations
 
+from itertools import pairwise
 from typing import Final
 
 import msgspec
@@ -10,7 +14,9 @@ import shapely
 from numpy.typing import NDArray
 
 from agents.driver import CLEARANCE_M
+from agents.drivers.limits import TICK_S
 from agents.scenery import Thing
+from agents.simulator import THING, WALL, Testimony
 from launcher.trace.mission_trace import MissionTrace, Trail
 from planning.arrays import Floats
 
@@ -19,6 +25,9 @@ AT_WALL_M: Final = 0.5 * CLEARANCE_M
 
 CLEAR_M: Final = 0.05
 """A contact ends when the body is this far from there again: wheels that push against a wall slide and bounce."""
+
+APART_S: Final = 0.5
+"""For the same reason, a contact that a simulator reports ends after so long without a touch."""
 
 
 class WallContact(msgspec.Struct, frozen=True, kw_only=True):
@@ -35,6 +44,8 @@ class WallContact(msgspec.Struct, frozen=True, kw_only=True):
 
 def find_wall_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
     """The contacts of each robot that had any, by its true track; None if the trace has no true floor."""
+    if trace.testimony is not None:
+        return _reported_contacts(trace.testimony, WALL)
     if trace.true_floor is None:
         return None
     from planning.world.world import World  # loads compiled code, which other reviews do without
@@ -53,6 +64,8 @@ def find_wall_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
 
 def find_thing_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
     """The same for things; None if the world has none. A thing that appears on top of a robot is no contact."""
+    if trace.testimony is not None:
+        return _reported_contacts(trace.testimony, THING)
     if not trace.scenery.things:
         return None
     found = []
@@ -87,3 +100,28 @@ def _contacts(trail: Trail, gaps_m: Floats, control_hz: float) -> list[WallConta
         first_position=(x, y),
     )
     return [contact]
+
+
+def _reported_contacts(testimony: Testimony, other: str) -> tuple[WallContact, ...]:
+    """The contacts of each robot that touched a ``"wall"``, or a ``"thing"``."""
+    found = []
+    for robot in sorted({touch.robot for touch in testimony.touches if touch.other == other}):
+        touches = [touch for touch in testimony.touches if (touch.robot, touch.other) == (robot, other)]
+        contact = WallContact(
+            robot=robot,
+            episodes=1 + sum(later.at_s - before.at_s > APART_S for before, later in pairwise(touches)),
+            seconds=len(touches) * TICK_S,
+            first_s=touches[0].at_s,
+            first_position=touches[0].position,
+        )
+        found.append(contact)
+    return tuple(found)
+
+
+def reported_collisions(testimony: Testimony | None) -> list[str]:
+    """A sentence for each pair of robots that touched."""
+    first_s: dict[str, float] = {}
+    for touch in testimony.touches if testimony else ():
+        if touch.other not in (WALL, THING):
+            first_s.setdefault(" and ".join(sorted((touch.robot, touch.other))), touch.at_s)
+    return [f"{pair} collided in the simulator, first at {at_s:.1f} s" for pair, at_s in first_s.items()]
