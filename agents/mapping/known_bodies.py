@@ -91,6 +91,9 @@ class KnownBodies:
         centre, radius_m = circle
         walked_m = self._mission.agent_speed_m_s * min(max(now_s - known[1], 0.0), OLD_S)
         near: Bools = np.hypot(*(hits - centre).T) <= radius_m + walked_m + self._mission.agent_radius_m + 0.1
+        if (own := self._fresh_range(now_s)) is not None:
+            off_m = np.abs(np.hypot(*(hits - own.anchor).T) - own.range_m)
+            near &= off_m <= self._slack_m(own, now_s) + self._mission.agent_radius_m
         if radius_m <= SURE_M or not near.any():
             return near
         runs, widths_m = _runs(hits)
@@ -104,21 +107,28 @@ class KnownBodies:
             hits: (m, 2) in the order of their rays, without those that the map or the team explain.
             now_s: the present time.
         """
-        own, radius_m = self._own_range(), self._mission.agent_radius_m
-        if own is None or now_s > own.time_s + FRESH_S or own.range_m > FARTHEST_M or not len(hits):
+        own, radius_m = self._fresh_range(now_s), self._mission.agent_radius_m
+        if own is None or own.range_m > FARTHEST_M or not len(hits):
             return None
         runs, widths_m = _runs(hits)
         counts = np.bincount(runs)
         arms = np.column_stack([np.bincount(runs, hits[:, axis]) for axis in (0, 1)]) / counts[:, None] - origin
         # The hits on a disc lie, on average, so far before its centre.
         centres = origin + arms * (1.0 + 0.25 * np.pi * radius_m / np.maximum(np.hypot(*arms.T), radius_m))[:, None]
-        slack_m = float(np.max(own.bound_m)) + self._mission.agent_speed_m_s * (now_s - own.time_s)
-        fits = np.abs(np.hypot(*(centres - own.anchor).T) - own.range_m) <= slack_m
+        fits = np.abs(np.hypot(*(centres - own.anchor).T) - own.range_m) <= self._slack_m(own, now_s)
         found = centres[fits & (counts > 1) & (widths_m <= WIDEST_M)]
         if not len(found) or np.ptp(found, axis=0).max() > WIDEST_M:  # two legs are one body
             return None
         x, y = found.mean(axis=0).round(3).tolist()
         return x, y
+
+    def _fresh_range(self, now_s: float) -> TimedRange | None:
+        own = self._own_range()
+        return own if own is not None and now_s <= own.time_s + FRESH_S else None
+
+    def _slack_m(self, own: TimedRange, now_s: float) -> float:
+        """By how much the person's distance from the anchor of a range may differ from it by now."""
+        return float(np.max(own.bound_m)) + self._mission.agent_speed_m_s * (now_s - own.time_s)
 
 
 def _runs(hits: Floats) -> tuple[Ints, Floats]:
