@@ -134,10 +134,6 @@ class AgentReach:
         assert self._known is not None
         return self._known[0].is_within(0.0, self.ground(front, self._walks_m(until_s), position))
 
-    def was_in(self, shape: shapely.Geometry) -> bool:
-        """Whether the agent may have been in a shape when it was last known."""
-        return self._known is None or self._known[0].is_within(0.0, shape)
-
     def middle(self, now_s: float) -> Point:
         """The middle of where the agent may be; far away if it was never found."""
         known = self._agent.where(now_s)

@@ -22,7 +22,7 @@ and is no bound.
 
 On these terms a robot close to the agent could not move at all, since the agent might run round it. An agent who waits
 for that robot would wait for good. So at an impasse (:mod:`agents.driving.impasse`) a robot may *back off*: it drives
-slowly, away from the agent, and into no place where the agent was last known to be. A robot that only inches on stands
+slowly away from where the agent probably stands (:mod:`agents.driving.backing_off`). A robot that only inches on stands
 for a moment instead: otherwise it would never hand back its way, and would hold up the team.
 """
 
@@ -38,6 +38,7 @@ import shapely
 
 from agents.driving.agent_reach import OUTWARDS, AgentReach, ahead, ground_near
 from agents.driving.agent_source import AgentRadio, AgentSource
+from agents.driving.backing_off import backs_off, find_standing_places
 from agents.driving.braking import Braking
 from agents.driving.impasse import Impasse
 from agents.driving.path_follower import STANDING, Leg, slowed
@@ -166,17 +167,18 @@ class RightOfWay:
         return STANDING
 
     def _may_back_off(self, leg: Leg, position: Point, for_s: float, now_s: float) -> bool:
-        """Whether a step at an impasse leads away from the agent, and cannot touch one who has not moved."""
-        if not (self._silence_counts and self._impasse.holds(now_s)) or self._faces_agent(leg, position, now_s):
+        """Whether a step at an impasse leads away from the agent, and touches none who stands."""
+        if not (self._silence_counts and self._impasse.holds(now_s)):
+            return False
+        if not self._agent.sees(now_s) and self._reach.is_lost(now_s):
             return False
         speed_m_s = math.hypot(*leg.velocity)
         for_s += self._braking.stands_after(speed_m_s, now_s)[1] / speed_m_s
-        return not any(self._reach.was_in(ahead(*piece, self._apart_m)) for piece in _pieces(leg, position, for_s))
-
-    def _faces_agent(self, leg: Leg, position: Point, now_s: float) -> bool:
-        """Whether a leg does not lead away from the middle of where the agent may be."""
-        (x, y), (u, v) = self._reach.middle(now_s), leg.velocity
-        return not (x - position[0]) * u + (y - position[1]) * v < 0.0
+        places = find_standing_places(self._agent, position, now_s)
+        return all(
+            backs_off((x, y), (x + u * lasts_s, y + v * lasts_s), places, self._touch_m)
+            for (x, y), (u, v), lasts_s in _pieces(leg, position, for_s)
+        )
 
     def _following_m_s(self, wanted_m_s: float, position: Point, step_s: float, now_s: float) -> float:
         """The greatest speed at which a body with inertia stands before the agent can touch it, who turns round now."""
@@ -232,7 +234,8 @@ class RightOfWay:
             return False
         if not self._agent.is_out_of_sight(now_s):
             return False
-        return not self._faces_agent(leg, position, now_s)
+        (x, y), (u, v) = self._reach.middle(now_s), leg.velocity
+        return (x - position[0]) * u + (y - position[1]) * v < 0.0
 
     def _is_free(self, leg: Leg, position: Point, for_s: float, now_s: float) -> bool:
         """Whether the agent cannot be ahead within a step."""

@@ -79,6 +79,8 @@ class ForesightConstants:
     """The same at the place of the agent … Tried."""
     clear_m: float = 0.7
     """… and the room beside it. Both grow for faster robots: one that has to brake holds up the others. Tried."""
+    oncoming: float = 10.0
+    """Price of a second at the place of a person who walks straight at the robot. Chosen: as for a broken chain."""
     unsure_m: float = 0.15
     """A robot waits so much farther from the agent than that can have walked unnoticed. Tried."""
     barred: float = 60.0
@@ -92,6 +94,10 @@ class ForesightConstants:
     """A silent agent stands if this share of the particles does. Chosen: some of them always try setting off."""
     pause_s: float = 3.5
     """Before it has been at one place for so long, robots expect it to go on, and do not turn away. Chosen."""
+    held_s: float = 1.0
+    """The same if it stands … Chosen: the particles seem to stand for a moment at a sharp turn, too."""
+    held_m: float = 1.1
+    """… nearer than this to a robot's centre. Chosen: people stop about so far before an obstacle at most."""
 
     later_s: tuple[float, ...] = (0.0, 1.5, 3.0, 5.0, 8.0, 12.0, 18.0, 27.0, 40.0, 60.0, 90.0)
     """Moments after the moves for which the team should be ready. Tried: with 24 s at most, spares come too late."""

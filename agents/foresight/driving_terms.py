@@ -8,7 +8,7 @@ import numpy as np
 
 from agents.foresight.constants import FORESIGHT_COSTS
 from agents.foresight.cost_term import FORBIDDEN, CostTerm
-from agents.foresight.making_way import cost_of_approaching, cost_of_standing_near
+from agents.foresight.making_way import cost_of_approaching, cost_of_meeting, cost_of_standing_near
 from agents.foresight.moves import SAME_M, RobotMoves
 from agents.foresight.scene import MoveScene
 from planning.arrays import Floats
@@ -60,7 +60,7 @@ class NearPerson(CostTerm):
         model, person, walls = scene.model, scene.person, scene.network.target_links.sight.triangles
         clear_m = model.apart_m + chosen.clear_m * scene.advantage**0.5
         crowding = measure_crowding(robot.tracks, person.places, person.chances, clear_m, walls)
-        cost: Floats = model.step_s * chosen.in_way * scene.advantage**2 * crowding
+        cost: Floats = model.step_s * chosen.in_way * scene.advantage**2 * crowding + cost_of_meeting(scene, robot)
         for position in scene.team.standing_person:
             cost += cost_of_standing_near(scene, robot, position) + cost_of_approaching(scene, robot, position)
         return cost

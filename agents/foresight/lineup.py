@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Collection
 from itertools import pairwise
 from typing import Final
 
@@ -34,7 +35,7 @@ def line_up(situation: Situation, request: PlanRequest, lead_s: float) -> Lineup
         late_s=np.maximum(backlog_s - FORESIGHT_COSTS.reported_s, 0.0) - lead_s,
         relays=[names.index(name) for name in situation.relays],
         obstacles=np.concatenate([np.reshape(situation.obstacles, (-1, 2)), *between, standing]),
-        standing_person=np.reshape(_find_lingering(request.target), (-1, 2)),
+        standing_person=np.reshape(_find_lingering(request.target, situation.robots.values()), (-1, 2)),
     )
 
 
@@ -51,15 +52,18 @@ def _find_standing(target: Target) -> list[Point]:
     return [(x, y)]
 
 
-def _find_lingering(target: Target) -> list[Point]:
-    """The person's position if they stand, or hardly get on. A step towards a robot that backs off does not end that."""
-    track = target.track
+def _find_lingering(target: Target, robots: Collection[Point]) -> list[Point]:
+    """The person's position if they stand, or hardly get on, as behind a robot that backs off."""
+    track, chosen = target.track, FORESIGHT_COSTS
     if target.is_halted:
         return [target.announced_path[0]]
-    if track is None or track.stop is None or track.time_s < track.stop.time_s + FORESIGHT_COSTS.pause_s:
+    if track is None or track.stop is None:
         return _find_standing(target)
     x, y = np.median(track.places, axis=0).tolist()
-    return [(x, y)]
+    stands = (~track.velocities.any(axis=1)).mean() >= chosen.standing
+    # Robots stop farther off by themselves. So this person has walked up to one, and may be waiting for it.
+    is_held = stands and any(math.dist((x, y), robot) < chosen.held_m for robot in robots)
+    return [(x, y)] if track.time_s >= track.stop.time_s + (chosen.held_s if is_held else chosen.pause_s) else []
 
 
 def _find_heading(motion: OrderedMotion | None, robot: str) -> Point:

@@ -1,11 +1,13 @@
-"""What moves cost near a person who stands.
+"""What moves cost near a person who stands, or who comes towards the robot.
 
-Nobody can tell whether that person rests, or waits for a robot to make way. So every robot nearby backs off. It can
+Nobody can tell whether a person who stands rests, or waits for a robot to make way. So every robot nearby backs off. It can
 only drive away from the person (:mod:`agents.driving.right_of_way`): on any other path it would wait, and the team
 with it.
 """
 
 from __future__ import annotations
+
+from typing import Final
 
 import numpy as np
 
@@ -13,6 +15,11 @@ from agents.foresight.constants import FORESIGHT_COSTS
 from agents.foresight.moves import SAME_M, RobotMoves
 from agents.foresight.scene import MoveScene
 from planning.arrays import Floats
+from planning.readiness.moves import measure_crowding
+
+AWAY: Final = 0.25
+"""Least cosine between a step that backs off and the direction away from the person. The robot itself asks for less,
+because it estimates the person's position by itself."""
 
 
 def cost_of_standing_near(scene: MoveScene, robot: RobotMoves, person: Floats) -> Floats:
@@ -33,12 +40,28 @@ def cost_of_approaching(scene: MoveScene, robot: RobotMoves, person: Floats) -> 
     starts, steps = paths[:, :-1, None], np.diff(paths, axis=1)[:, :, None]
     along = ((possible - starts) * steps).sum(axis=3) / np.maximum(np.square(steps).sum(axis=3), SAME_M)
     nearest = starts + np.clip(along, 0.0, 1.0)[..., None] * steps
-    # The robot itself knows only the middle of the set, and no likely position.
-    middles = np.array([person, possible.mean(axis=0)])
-    faces = (((middles - starts) * steps).sum(axis=3) > 0.0).any(axis=2, keepdims=True)
-    waits = (along > 0.0) & (np.linalg.norm(possible - nearest, axis=3) < np.where(faces, waits_m, scene.model.apart_m))
+    offsets = person - starts
+    faces = (offsets * steps).sum(axis=3) > -AWAY * np.linalg.norm(offsets, axis=3) * np.linalg.norm(steps, axis=3)
+    waits = faces & (along > 0.0) & (np.linalg.norm(possible - nearest, axis=3) < waits_m)
     sight = scene.network.target_links.sight
     waits[waits] = sight.line_of_sight(nearest[waits], possible[np.nonzero(waits)[2]])
     # One possible position suffices to stop the robot. If every path has one, fewer are better.
     barring = waits.any(axis=1)
     return np.asarray(FORESIGHT_COSTS.barred * (barring.any(axis=1) + barring.mean(axis=1)))
+
+
+def cost_of_meeting(scene: MoveScene, robot: RobotMoves) -> Floats:
+    """The cost (c,) of being near the paths of a person who walks towards the robot, and announces none.
+
+    People keep to no shortest path, and a robot cannot dodge at the last moment: by then it has to stand.
+    """
+    track, person, chosen = scene.target.track, scene.person, FORESIGHT_COSTS
+    if track is None:
+        return np.zeros(len(robot.goals))
+    towards = robot.goals[0] - track.places.mean(axis=0)
+    closing = track.velocities.mean(axis=0) @ towards / max(float(np.hypot(*towards)), SAME_M) / scene.target_speed_m_s
+    if closing <= 0.0:
+        return np.zeros(len(robot.goals))
+    clear_m, walls = scene.model.apart_m + chosen.clear_m, scene.network.target_links.sight.triangles
+    crowding = measure_crowding(robot.tracks, person.places, person.chances, clear_m, walls)
+    return np.asarray(scene.model.step_s * chosen.oncoming * min(closing, 1.0) * crowding)

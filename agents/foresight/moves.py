@@ -45,7 +45,7 @@ class Lineup:
     obstacles: Floats
     """(m, 2) float: positions where no robot can stand."""
     standing_person: Floats
-    """(1, 2) float: the obstacle that is a person who stands; (0, 2) if the person walks."""
+    """(1, 2) float: where a person stands or hardly gets on, so that robots make way; (0, 2) if the person walks."""
 
 
 @dataclass(eq=False)
