@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Protocol, runtime_checkable
+from typing import Protocol
 
 import shapely
 
-from agents.sensing.latest_ranges import LatestRanges
 from protocol.messages import Point
 
 
@@ -51,14 +50,6 @@ class AgentSource(Protocol):
 
     def receding(self, position: Point, now_s: float) -> tuple[tuple[float, float, float], float] | None:
         """The latest of such gaps, and the speed at which the agent was walking away then; None: not known."""
-
-
-@runtime_checkable
-class RangeSource(Protocol):
-    """A source that also has the ranges behind its region."""
-
-    def latest(self, now_s: float) -> LatestRanges:
-        """The team's ranges of the last moments."""
 
 
 class AgentRadio(Protocol):

@@ -21,9 +21,9 @@ agent turns round as hard as people can (:mod:`agents.driving.turning_round`). T
 and is no bound.
 
 On these terms a robot close to the agent could not move at all, since the agent might run round it. An agent who waits
-for that robot would wait for good. So at an impasse (:mod:`agents.driving.impasse`) a robot may *back off*: it drives
-slowly away from where the agent probably stands (:mod:`agents.driving.backing_off`). A robot that only inches on stands
-for a moment instead: otherwise it would never hand back its way, and would hold up the team.
+for that robot would wait for good. So at an impasse a robot may *back off*: it drives slowly away from where the agent
+probably stands (:mod:`agents.driving.making_way`). A robot that only inches on stands for a moment instead: otherwise
+it would never hand back its way, and would hold up the team.
 """
 
 from __future__ import annotations
@@ -38,9 +38,9 @@ import shapely
 
 from agents.driving.agent_reach import OUTWARDS, AgentReach, ahead, ground_near
 from agents.driving.agent_source import AgentRadio, AgentSource
-from agents.driving.backing_off import backs_off, find_standing_places
 from agents.driving.braking import Braking
-from agents.driving.impasse import Impasse
+from agents.driving.making_way.backing_off import backs_off, find_standing_places
+from agents.driving.making_way.impasse import Impasse
 from agents.driving.path_follower import STANDING, Leg, slowed
 from agents.driving.standoff import Standoff
 from agents.driving.turning_round import approach_m
@@ -72,8 +72,8 @@ JUST_LOST_S: Final = 1.5
 CREEP_M: Final = 0.2
 """How far a robot goes between two of its ranges where it may meet a lost agent, metres."""
 
-BACKING_M_S: Final = 0.5
-"""Speed at which a robot backs off. A body with inertia then stands within about 0.1 m."""
+BACKING_M_S: Final = (0.5, 0.2)
+"""Speeds at which a robot tries to back off. A body with inertia then stands within about 0.1 m, or 0.04 m."""
 
 
 class RightOfWay:
@@ -155,8 +155,7 @@ class RightOfWay:
             share = self._unseen_share(leg, position, step_s, now_s, share)
         if self._impasse.rests(now_s):
             share = 0.0
-        backing = min(1.0, BACKING_M_S / math.hypot(*leg.velocity))
-        if share < backing and self._may_back_off(slowed(leg, position, backing, step_s), position, step_s, now_s):
+        if backing := self._backing_share(leg, position, step_s, now_s, share):
             self._impasse.note_backing(now_s)
             return slowed(leg, position, backing, step_s)
         if share > 0.0:
@@ -166,19 +165,24 @@ class RightOfWay:
         self._impasse.note_wait(position, now_s)
         return STANDING
 
-    def _may_back_off(self, leg: Leg, position: Point, for_s: float, now_s: float) -> bool:
-        """Whether a step at an impasse leads away from the agent, and touches none who stands."""
-        if not (self._silence_counts and self._impasse.holds(now_s)):
-            return False
+    def _backing_share(self, leg: Leg, position: Point, step_s: float, now_s: float, granted: float) -> float:
+        """The share of its speed at which a robot at an impasse backs off; 0 unless that is more than ``granted``."""
+        wanted_m_s = math.hypot(*leg.velocity)
+        speeds_m_s = [min(one, wanted_m_s) for one in BACKING_M_S if one > granted * wanted_m_s]
+        if not (speeds_m_s and self._silence_counts and self._impasse.holds(now_s)):
+            return 0.0
         if not self._agent.sees(now_s) and self._reach.is_lost(now_s):
-            return False
-        speed_m_s = math.hypot(*leg.velocity)
-        for_s += self._braking.stands_after(speed_m_s, now_s)[1] / speed_m_s
+            return 0.0
         places = find_standing_places(self._agent, position, now_s)
-        return all(
-            backs_off((x, y), (x + u * lasts_s, y + v * lasts_s), places, self._touch_m)
-            for (x, y), (u, v), lasts_s in _pieces(leg, position, for_s)
-        )
+        for speed_m_s in speeds_m_s:
+            step = slowed(leg, position, speed_m_s / wanted_m_s, step_s)
+            for_s = step_s + self._braking.stands_after(speed_m_s, now_s)[1] / speed_m_s
+            if all(
+                backs_off((x, y), (x + u * lasts_s, y + v * lasts_s), places, self._touch_m)
+                for (x, y), (u, v), lasts_s in _pieces(step, position, for_s)
+            ):
+                return speed_m_s / wanted_m_s
+        return 0.0
 
     def _following_m_s(self, wanted_m_s: float, position: Point, step_s: float, now_s: float) -> float:
         """The greatest speed at which a body with inertia stands before the agent can touch it, who turns round now."""

@@ -27,6 +27,9 @@ def line_up(situation: Situation, request: PlanRequest, lead_s: float) -> Lineup
     sent = {placement.robot: placement.position for placement in before}
     between = (walk(path, np.arange(PITCH_M, length(path), PITCH_M)) for path in request.lost.values())
     standing = np.reshape(_find_standing(request.target), (-1, 2))
+    # A robot that waits for the person is still far from where its next move begins.
+    ways = () if request.onset.kept is None else request.onset.kept.ways
+    on_way = [way.waypoints[0] for way in ways if way.member in situation.robots]
     backlog_s = np.array([request.onset.backlog_s.get(name, 0.0) for name in names])
     return Lineup(
         positions=np.array([*situation.robots.values()]),
@@ -35,7 +38,7 @@ def line_up(situation: Situation, request: PlanRequest, lead_s: float) -> Lineup
         late_s=np.maximum(backlog_s - FORESIGHT_COSTS.reported_s, 0.0) - lead_s,
         relays=[names.index(name) for name in situation.relays],
         obstacles=np.concatenate([np.reshape(situation.obstacles, (-1, 2)), *between, standing]),
-        standing_person=np.reshape(_find_lingering(request.target, situation.robots.values()), (-1, 2)),
+        standing_person=np.reshape(_find_lingering(request.target, [*situation.robots.values(), *on_way]), (-1, 2)),
     )
 
 
@@ -59,6 +62,8 @@ def _find_lingering(target: Target, robots: Collection[Point]) -> list[Point]:
         return [target.announced_path[0]]
     if track is None or track.stop is None:
         return _find_standing(target)
+    if not target.ranged_by:
+        return []  # no robot is in the way of a person whom none sees, and one has to go and look
     x, y = np.median(track.places, axis=0).tolist()
     stands = (~track.velocities.any(axis=1)).mean() >= chosen.standing
     # Robots stop farther off by themselves. So this person has walked up to one, and may be waiting for it.

@@ -1,7 +1,7 @@
-"""What moves cost near a person who stands, or who comes towards the robot.
+"""What moves cost near a person who stands, or who has turned round.
 
-Nobody can tell whether a person who stands rests, or waits for a robot to make way. So every robot nearby backs off. It can
-only drive away from the person (:mod:`agents.driving.right_of_way`): on any other path it would wait, and the team
+A person who stands may rest, or may wait for a robot to make way. Nobody can tell, so every robot nearby backs off. It
+can only drive away from the person (:mod:`agents.driving.making_way`): on any other path it would wait, and the team
 with it.
 """
 
@@ -14,6 +14,7 @@ import numpy as np
 from agents.foresight.constants import FORESIGHT_COSTS
 from agents.foresight.moves import SAME_M, RobotMoves
 from agents.foresight.scene import MoveScene
+from agents.targets.habit import walks_back
 from planning.arrays import Floats
 from planning.readiness.moves import measure_crowding
 
@@ -36,6 +37,7 @@ def cost_of_approaching(scene: MoveScene, robot: RobotMoves, person: Floats) -> 
     """The cost (c,) of paths on which the robot would have to wait for a person at about a position (2,), metres."""
     region, waits_m = scene.target.region, scene.model.waits_m
     possible = np.array([person, *(() if region is None else region.samples)])
+    possible = possible[np.hypot(*(possible - person).T) < waits_m]  # the rest is ruled out as the robot comes near
     paths = np.concatenate([np.tile(robot.goals[0], (len(robot.goals), 1, 1)), robot.tracks, robot.goals[:, None]], 1)
     starts, steps = paths[:, :-1, None], np.diff(paths, axis=1)[:, :, None]
     along = ((possible - starts) * steps).sum(axis=3) / np.maximum(np.square(steps).sum(axis=3), SAME_M)
@@ -51,12 +53,13 @@ def cost_of_approaching(scene: MoveScene, robot: RobotMoves, person: Floats) -> 
 
 
 def cost_of_meeting(scene: MoveScene, robot: RobotMoves) -> Floats:
-    """The cost (c,) of being near the paths of a person who walks towards the robot, and announces none.
+    """The cost (c,) of being near the paths of a person who comes back towards the robot, and announces none.
 
-    People keep to no shortest path, and a robot cannot dodge at the last moment: by then it has to stand.
+    A robot that has followed the person stands in their way. People keep to no shortest path, and a robot cannot dodge
+    at the last moment: by then it has to stand.
     """
     track, person, chosen = scene.target.track, scene.person, FORESIGHT_COSTS
-    if track is None:
+    if track is None or not walks_back(track):
         return np.zeros(len(robot.goals))
     towards = robot.goals[0] - track.places.mean(axis=0)
     closing = track.velocities.mean(axis=0) @ towards / max(float(np.hypot(*towards)), SAME_M) / scene.target_speed_m_s

@@ -32,8 +32,8 @@ START = (1.0, 1.0)
 class Walk:
     """An agent among robots that stand."""
 
-    def __init__(self, ground: Environment, behaviour: Behaviour) -> None:
-        mission = structs.replace(make_mission(), behaviour=behaviour)
+    def __init__(self, ground: Environment, behaviour: Behaviour, **changes: object) -> None:
+        mission = structs.replace(make_mission(), behaviour=behaviour, **changes)
         free = ground.inflated(mission.agent_radius_m, containing=START)
         passing = Passing(mission, ground, free)
         agent = TrackedAgent(mission, free, GeodesicMap(free), begin(mission, free), passing)

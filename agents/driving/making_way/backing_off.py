@@ -6,13 +6,13 @@ that is close. A person who stands is where the last second's ranges fit best. T
 
 from __future__ import annotations
 
-from typing import Final
+from collections.abc import Sequence
+from typing import Final, Protocol, runtime_checkable
 
 import numpy as np
 import shapely
 
-from agents.driving.agent_source import AgentSource, RangeSource
-from agents.sensing.latest_ranges import LatestRanges
+from agents.driving.agent_source import AgentSource
 from planning.arrays import Floats
 from protocol.messages import Point
 
@@ -39,6 +39,28 @@ TOWARDS: Final = (0.2, -0.1)
 
 _STEPS_M: Final = np.arange(-AROUND_M, AROUND_M, PITCH_M) + 0.5 * PITCH_M
 _GRID: Final = np.stack(np.meshgrid(_STEPS_M, _STEPS_M), axis=-1).reshape(-1, 2)
+
+
+class _Range(Protocol):
+    @property
+    def anchor(self) -> Point: ...
+    @property
+    def range_m(self) -> float: ...
+    @property
+    def bound_m(self) -> float: ...
+
+
+class _Ranges(Protocol):
+    @property
+    def ranges(self) -> Sequence[_Range]: ...
+
+
+@runtime_checkable
+class RangeSource(Protocol):
+    """An :class:`~agents.driving.agent_source.AgentSource` that also has the ranges behind its region."""
+
+    def latest(self, now_s: float) -> _Ranges:
+        """The team's ranges of the last moments."""
 
 
 def find_standing_places(agent: AgentSource, position: Point, now_s: float) -> Floats:
@@ -78,7 +100,7 @@ def backs_off(start: Point, end: Point, places: Floats, touch_m: float) -> bool:
     return not touches.any() and bool((ahead_m / gaps_m).mean() < TOWARDS[0 if gaps_m.min() < CLOSE_M else 1])
 
 
-def _fit_best(places: Floats, latest: LatestRanges) -> Floats:
+def _fit_best(places: Floats, latest: _Ranges) -> Floats:
     misfits = np.zeros(len(places))
     for one in latest.ranges:
         off_m = np.abs(np.hypot(*(places - one.anchor).T) - one.range_m)
