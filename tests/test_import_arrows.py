@@ -28,8 +28,8 @@ MAY_USE = {
     "planning/paths": "planning planning/environment",
     "planning/trees": "planning",
     "planning/links": "planning planning/environment",
-    "planning/world": "planning planning/environment planning/placements",
-    "planning/mapping": "planning planning/environment",
+    "planning/world": "planning planning/environment planning/mapping planning/placements",
+    "planning/mapping": "planning",
     "planning/placements": "planning planning/environment planning/cells planning/links planning/paths planning/trees",
     "planning/radio": "planning planning/environment planning/placements",
     "planning/lookouts": "planning planning/environment planning/paths planning/placements",
@@ -58,7 +58,8 @@ MAY_USE = {
     "agents/drivers": "agents agents/driving planning/environment protocol/buses protocol/credentials"
     " protocol/messages",
     "agents/ros2": "agents agents/drivers planning/environment protocol/messages",
-    "agents/driving": "agents planning/environment planning/certificate planning/scheduling protocol/messages",
+    "agents/driving": "agents planning/environment planning/certificate planning/scheduling planning/world"
+    " protocol/messages",
     "agents/sensing": "agents estimation/exact_sets estimation/measurements planning/environment protocol"
     " planning/radio protocol/messages",
     "agents/team": "agents agents/driving planning/environment planning/links protocol protocol/*",
@@ -67,7 +68,7 @@ MAY_USE = {
     "agents/ground_truth": "agents agents/advice agents/bodies agents/drivers agents/sensing agents/team"
     " planning/environment planning/world protocol/messages",
     "agents/advice": "agents agents/policies agents/targets agents/team agents/tree planning/environment planning/links"
-    " planning/paths protocol/messages",
+    " planning/paths planning/world protocol/messages",
     "agents/targets": "agents agents/sensing agents/team planning/environment planning/links planning/paths"
     " planning/readiness protocol/messages",
     "agents/policies": "agents agents/driving agents/sensing agents/targets estimation/exact_sets planning/* protocol"
@@ -80,7 +81,7 @@ MAY_USE = {
     " planning/links planning/paths planning/world protocol protocol/*",
     "agents/situation": "agents agents/sensing agents/team agents/tree planning/environment protocol/messages"
     " planning/links protocol/election protocol/relaying",
-    "agents/mapping": "agents agents/advice agents/drivers agents/driving agents/policies agents/sensing"
+    "agents/mapping": "agents agents/advice agents/driving agents/planner agents/policies agents/sensing"
     " agents/targets agents/team planning/* protocol/messages",
     "agents/recording": "agents agents/driving planning/environment protocol/carrying protocol/messages",
     # Beside its folders, launcher has the command line, the Python API, and how it words things.

@@ -41,6 +41,7 @@ from launcher.live.radio_process import RADIO_LOG, RadioProcess
 from launcher.live.replacement import Replacements
 from launcher.live.status import shown
 from launcher.live.supervisor import PeerProcesses, Supervisor
+from launcher.scenario_file.drivers import check_real_time
 from launcher.scenario_file.fault_timetable import FaultyTimetable, describe, read_timetable
 from launcher.scenario_file.ground import Ground
 from launcher.scenario_file.preparation import Preparation, kernel_parts, prepare
@@ -96,6 +97,7 @@ def run(
         ScenarioFault: the scenario or the timetable cannot be run. Nothing has been started then.
         FaultyTimetable: the timetable does not fit.
     """
+    check_real_time(read[0], f"{file}: ")
     check_network_table(file, read[0])
     with busy("Checking ..."):
         preparation = prepare(file, lambda text: tell(text, console), read)
@@ -119,7 +121,7 @@ def run(
     is_modelled = mission.radio.model != "ideal" and not network.hosts
     radio = RadioProcess(mission) if is_modelled else None  # it listens, so nothing is refused now
     mission = structs.replace(mission if radio is None else radio.mission, epoch_unix_s=time.time())
-    folder.write(file, mission, preparation.environment, preparation.casting.true_floor)
+    folder.write(file, mission, preparation.environment, preparation.casting.true_floor, preparation.casting.scenery)
     team = f"base station, {'person, ' if mission.agent_simulated else ''}{counted(len(mission.robots), 'robot')}"
     tell(
         f"Starting {len(here)} process{'es' * (len(here) != 1)} ({team}) for {folder.path}; Ctrl-C stops them.",
@@ -141,11 +143,11 @@ def run(
         begin(meeting, mission, folder.path.name, clock, links, bodies)
     stop = asyncio.Event()
     if radio is not None:
-        radio.start(preparation.true_floor, mission, folder.path)
+        radio.start(preparation.casting.truth.changing, mission, folder.path)
     _launch(supervisor, stop)
     tell("Processes: " + ", ".join(f"{peer.name} {peer.pid}" for peer in supervisor.peers.values()), console)
     peers = supervisor if meeting is None else AllPeers(supervisor, meeting)
-    replacements = Replacements(mission, preparation.ground, peers, bodies.get)
+    replacements = Replacements(mission, preparation.open_ground, peers, bodies.get)
     running = RunningTeam(mission, clock, view, supervisor, links, bodies, journal, replacements, peers, meeting)
     try:
         with beside(folder):

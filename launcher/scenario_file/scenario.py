@@ -19,7 +19,7 @@ from msgspec import Meta
 import maps
 from agents.bodies.manners import Manners
 from agents.drivers.limits import OFF_M
-from agents.mission import FORESIGHT, GeographicAnchor, Remark
+from agents.mission import FORESIGHT, GeographicAnchor, Remark, margin_of
 from launcher.scenario_file.channels_table import misdeclared
 from launcher.scenario_file.fault_timetable import Duration, Fault, FaultyTimetable, timetable_of
 from launcher.scenario_file.network_table import Network, misplaced
@@ -28,6 +28,7 @@ from launcher.scenario_file.radio_table import Radio, misheard
 from launcher.scenario_file.ranging_tables import Ranging, misread
 from launcher.scenario_file.robot_tables import Metres, OwnTable, Robots, Speed, drivers_of, misfitting
 from launcher.scenario_file.toml_file import read_toml
+from launcher.scenario_file.world_table import ThingTable, TrueWorld, misbuilt
 from launcher.wording import counted, misfit
 from planning.map_files.text_file import split_level
 from planning.map_files.zipped_file import find_units
@@ -95,18 +96,11 @@ class Rates(_Table, frozen=True, kw_only=True):
     heartbeat_hz: Rate = 2.0
 
 
-class TrueWorld(_Table, frozen=True, kw_only=True):
-    """``[world]``: what is true in a simulation, whatever the team believes."""
-
-    map: str | None = None
-    """The true floor, named as the team's map is, and in the same frame. If not given, the team's map is true."""
-
-
 class Scenario(_Table, frozen=True, kw_only=True):
     """The whole file."""
 
-    map: str
-    """Name of a packaged map, or path of a map file relative to the scenario file."""
+    map: str | None = None
+    """Name of a packaged map, or path of a map file relative to the scenario file. None: the team has no plan."""
     base: Base
     agent: Agent
     robots: Robots
@@ -142,13 +136,15 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
     @property
     def body(self) -> Literal["disc", "differential"]:
-        """The kind of built-in bodies. Next to robots with drivers none stands at once."""
-        return self.robots.body or ("differential" if drivers_of(self.robots, self.own) else "disc")
+        """The kind of built-in bodies. Next to robots with drivers, and in a simulator, none stands at once."""
+        has_inertia = drivers_of(self.robots, self.own) or self.world.simulator is not None
+        return self.robots.body or ("differential" if has_inertia else "disc")
 
     @property
     def clear_radius_m(self) -> float:
         """Radius that is kept clear about a robot's place."""
-        return self.robots.radius_m + self.robots.pose_bound_m + self.tracking_error_m
+        robots = self.robots
+        return robots.radius_m + margin_of(robots.pose_bound_m, self.tracking_error_m, scanner=robots.scanner)
 
     @property
     def radios(self) -> tuple[str, ...]:
@@ -178,7 +174,6 @@ BASE = "base"
 """Name of the base station."""
 
 _EXAMPLES = {
-    "map": 'map = "office"',
     "anchor.latitude_deg": "latitude_deg = 39.9522",
     "anchor.longitude_deg": "longitude_deg = -75.1904",
     "base": "[base] with position = [2.0, 3.0]",
@@ -288,6 +283,8 @@ def _contradiction(scenario: Scenario) -> str:
             f"name '{scenario.name}' cannot name a team; "
             "use at most 32 of a-z, 0-9 and _, a letter first, and not 'operator'"
         )
+    if scenario.map is None and (fault := _mapless(scenario)):
+        return fault
     if not agent.simulated and (fault := _misled(scenario)):
         return fault
     if agent.behaviour == "script" and not agent.goals:
@@ -311,6 +308,8 @@ def _contradiction(scenario: Scenario) -> str:
         return fault
     if fault := misplaced(scenario.network, scenario.processes) or misdeclared(scenario.channels):
         return fault
+    if fault := misbuilt(scenario.world) or _missimulated(scenario):
+        return fault
     planning, nodes = scenario.planning, robots.nodes
     if nodes and (planning.policy != FORESIGHT or planning.topology == "auction"):
         key = "topology" if planning.topology == "auction" else "policy"
@@ -323,6 +322,35 @@ def _contradiction(scenario: Scenario) -> str:
             f"{robots.number} robots with {nodes} nodes each and the routers are more than {MOST_MEMBERS}; remove some"
         )
     return misplanned(planning)
+
+
+def _mapless(scenario: Scenario) -> str:
+    """What a team without a plan lacks."""
+    robots = scenario.robots
+    if not robots.scanner:
+        return 'map is missing; add map = "office", or let the robots explore with scanner = true in [robots]'
+    if scenario.world.map is not None:
+        return ""
+    if (
+        scenario.agent.simulated
+        or len(drivers_of(robots, scenario.own)) < robots.number
+        or scenario.world != TrueWorld()
+    ):
+        return 'map is missing, and simulated robots, people and things need a floor; add map = "office" to [world]'
+    if not robots.starts:
+        return "map is missing, so no starts can be chosen for the robots; give their positions as robots.starts"
+    return ""
+
+
+def _missimulated(scenario: Scenario) -> str:
+    """What contradicts somebody else's simulator."""
+    if scenario.world.simulator is None:
+        return ""
+    if scenario.base.driver or drivers_of(scenario.robots, scenario.own):
+        return "world.simulator is given and peers have drivers; the simulator moves all robots, remove one of the two"
+    if scenario.body == "disc":
+        return "world.simulator is given and robots.body is 'disc'; a simulator's robots have wheels, so leave body out"
+    return ""
 
 
 def _misled(scenario: Scenario) -> str:
@@ -385,16 +413,18 @@ def _like(place: str) -> str:
         return ""
     if place.startswith("agent.says"):
         return f", like {_EXAMPLES['agent.says']}"
+    if place.startswith("world.things") and ".outline" not in place:
+        return ", like [[world.things]] with box = [x0, y0, x1, y1]" if place.endswith(("things", "box", "]")) else ""
     if place.endswith(("position", "start", "]")):
         return ", a position is [x, y] in metres"
-    return ", like [[x, y], [x, y]]" if place.endswith(("goals", "starts", "routers")) else ""
+    return ", like [[x, y], [x, y]]" if place.endswith(("goals", "starts", "routers", "outline")) else ""
 
 
 def _table_at(place: str) -> type[msgspec.Struct]:
     """The struct of the table at a place."""
     table: type[msgspec.Struct] = Scenario
     for key in filter(None, place.split(".")):
-        kinds = get_type_hints(table) | {"says": Remark, "anchor": GeographicAnchor}
+        kinds = get_type_hints(table) | {"says": Remark, "anchor": GeographicAnchor, "things": ThingTable}
         table = OwnTable if _ROBOT.match(key) else kinds[key.partition("[")[0]]
     return table
 

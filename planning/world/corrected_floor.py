@@ -12,6 +12,7 @@ import shapely
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.polygon_validation import InvalidEnvironment
+from planning.mapping.raster import edges_of
 from planning.world.world import World
 
 SEAM_M: Final = 0.02
@@ -56,23 +57,32 @@ class CorrectedFloor:
         if self.plan.unwalled is None and not self.added:
             return np.empty((0, 2, 2))
         walls = [(self.plan.unwalled or self.plan).polygon.boundary, *shapely.linestrings(self.seen_walls), *self.solid]
-        edges = _edges(self.floor)
+        edges = edges_of(self.floor)
         inner = edges[:, :1] + np.array([0.2, 0.5, 0.8])[:, None] * (edges[:, 1:] - edges[:, :1])
         near, _ = shapely.STRtree(walls).query(shapely.points(inner.reshape(-1, 2)), "dwithin", WALL_M)
         is_open = np.bincount(np.unique(near) // 3, minlength=len(edges)) < 2
         return np.asarray(edges[is_open & (np.hypot(*(edges[:, 1] - edges[:, 0]).T) >= LEAST_FRONTIER_M)])
 
-    def world(self, anchor: tuple[float, float], revision: tuple[int, int]) -> World:
-        """The part of the floor that holds the anchor, for planning.
+    def world(self, anchor: tuple[float, float], revision: tuple[int, int], possible: Environment) -> World:
+        """The part of the floor that holds the anchor, for planning. ``possible`` is all that is not known to be wall.
 
         Raises:
             InvalidEnvironment: no floor is left at the anchor.
         """
-        free = part_at(self.floor, anchor, self.plan.name, self.plan.unwalled or self.plan)
-        if not self.low:
-            return World(free, anchor, revision)
-        drivable = part_at(shapely.difference(free.polygon, shapely.union_all(self.low)), anchor, self.plan.name)
-        return World(free, anchor, revision, drivable)
+        free = part_at(self.floor, anchor, self.plan.name, possible)
+        drivable = None
+        if self.low:
+            drivable = part_at(shapely.difference(free.polygon, shapely.union_all(self.low)), anchor, self.plan.name)
+        is_own = shapely.dwithin(free.polygon, shapely.points(self.frontier.mean(axis=1)), SEAM_M)
+        return World(free, anchor, revision, drivable, self.frontier[is_own])
+
+
+def frontier_distances_m(frontier: Floats, positions: Floats) -> Floats:
+    """How far positions (..., 2) are from the nearest of some pieces (f, 2, 2), straight through walls; f ≥ 1."""
+    starts, spans = frontier[:, 0], frontier[:, 1] - frontier[:, 0]
+    offsets = positions[..., None, :] - starts
+    shares = np.clip((offsets * spans).sum(axis=-1) / (spans * spans).sum(axis=-1), 0.0, 1.0)
+    return np.asarray(np.linalg.norm(offsets - shares[..., None] * spans, axis=-1).min(axis=-1))
 
 
 def part_at(
@@ -93,9 +103,3 @@ def part_at(
             except InvalidEnvironment as error:
                 refusal = error
     raise refusal
-
-
-def _edges(shape: shapely.Geometry) -> Floats:
-    """All straight pieces (e, 2, 2) of the rings of a shape."""
-    corners, ring = shapely.get_coordinates(shapely.get_rings(shapely.get_parts(shape)), return_index=True)
-    return np.stack([corners[:-1], corners[1:]], axis=1)[ring[:-1] == ring[1:]]

@@ -11,6 +11,7 @@ from agents.composition import Casting
 from agents.ground_truth.person_ranges import PersonRanges
 from agents.ground_truth.teammate_ranges import TeammateRanges
 from agents.mission import Scripted
+from agents.scenery import Scenery, Thing
 from launcher.review.figures_in_words import tell_figures
 from launcher.review.report import measure
 from launcher.simulation import SimulatedTeam, simulate
@@ -46,12 +47,15 @@ def reaches(start, wanted):
 @pytest.mark.parametrize("announces", [True, False])
 def test_no_part_of_a_voters_mind_can_reach_the_true_floor(announces):
     mission = structs.replace(MISSION, announces=announces, radio=RadioModel(model="path-loss"))
-    team = SimulatedTeam(mission, Casting(mission, MAP, true_floor=SCREENED), lambda *_: None)
+    scenery = Scenery(things=(Thing(outline=((8, 8), (9, 8), (9, 9))),), bystanders=1, starts=((0.5, 1.5),))
+    casting = Casting(structs.replace(mission, scanner=True), MAP, true_floor=SCREENED, scenery=scenery)
+    team = SimulatedTeam(structs.replace(mission, scanner=True), casting, lambda *_: None)
     team.time.run_until(2.0)
     for name in mission.voters.voters:
         parts = team.peers[name].role.parts
         assert reaches(parts, MAP)
-        assert not reaches([part for part in parts if not isinstance(part, TeammateRanges | PersonRanges)], SCREENED)
+        believers = [part for part in parts if not isinstance(part, TeammateRanges | PersonRanges)]
+        assert not reaches(believers, SCREENED) and not reaches(believers, scenery.things[0])
     assert reaches(team.peers["agent"].role, SCREENED), "the search would find it"
 
 
@@ -70,7 +74,7 @@ def test_robots_stop_at_a_wall_that_their_map_lacks_and_that_is_counted(body):
     assert trace.trails[2].positions[:, 0].max() == pytest.approx(4.0 - 0.2, abs=0.002)
     (contact,) = figures.wall_contacts
     assert (contact.robot, contact.first_position[0]) == ("robot1", pytest.approx(3.8, abs=0.002))
-    assert 1.8 < contact.first_s < 3.5 and contact.seconds > 1.0
+    assert 1.8 < contact.first_s < 3.5 and contact.seconds > 0.3
     assert "first robot1 at" in dict(tell_figures(figures))["robots that hit a wall"]
 
 

@@ -1,5 +1,6 @@
 /** A short list of signs and keys. */
 
+import { drawSample, LOOKS } from "./map/corrections.js";
 import { drawBase, drawLink, drawPerson, drawRobot } from "./map/marks.js";
 import { prepared } from "./map/palette.js";
 
@@ -33,6 +34,13 @@ const SIGNS = [
     (context, colours) => drawLink(context, [8, 16], [56, 16], "changing", colours),
   ],
   ["broken link", (context, colours) => drawLink(context, [4, 16], [60, 16], "gap", colours)],
+  ...LOOKS.map(
+    (look) =>
+      /** @type {[string, Drawing]} */ ([
+        look.meaning,
+        (context, colours) => drawSample(context, look, [14, 7, 36, 18], colours),
+      ]),
+  ),
 ];
 
 /**
@@ -58,6 +66,7 @@ export function showHelp(dialog, keys, colours) {
   });
   dialog.replaceChildren(heading("Symbols", "keys-title"), list(signs), heading("Keys"), list(pressed), close);
   dialog.showModal();
+  dialog.scrollTop = 0; // the focus on its last button has scrolled it
   for (const [canvas, draw] of drawings) draw(prepared(canvas), colours);
 }
 
