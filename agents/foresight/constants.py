@@ -80,7 +80,7 @@ class ForesightConstants:
     clear_m: float = 0.7
     """… and the room beside it. Both grow for faster robots: one that has to brake holds up the others. Tried."""
     oncoming: float = 10.0
-    """Price of a second at the place of a person who comes straight back at the robot. Chosen: as for a broken chain."""
+    """Price of a second at the place of a person who comes back to the robot. Chosen: as for a broken chain."""
     unsure_m: float = 0.15
     """A robot waits so much farther from the agent than that can have walked unnoticed. Tried."""
     barred: float = 60.0

@@ -10,9 +10,9 @@ import pytest
 from agents.bodies.manners import Manners
 from agents.mission import Scripted
 from agents.records import Hindered
-from launcher.review.hold_ups import find_hold_ups, longest_hold_up_s
 from launcher.review.report import measure
 from launcher.simulation import simulate
+from launcher.trace.hold_ups import find_hold_ups, longest_hold_up_s
 from planning.environment import Environment
 from tests.missions import make_mission
 
