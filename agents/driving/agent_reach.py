@@ -64,7 +64,7 @@ def ground_near(floor: Environment, shape: shapely.Geometry, reach_m: float, pos
     If the floor has no ground there at all, it is wrong, and its walls do not count.
     """
     around = shapely.buffer(shape, OUTWARDS * reach_m, quad_segs=_QUARTER)
-    if floor.surrounds(around) or (free := floor.free_part(around)).is_empty:
+    if floor.surrounds(around) or shapely.is_empty(free := floor.free_part(around)):
         return around
     parts = shapely.get_parts(free)
     here: shapely.Geometry = parts[np.argmin(shapely.distance(parts, shapely.points(position)))]
