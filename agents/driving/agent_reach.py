@@ -64,7 +64,7 @@ def ground_near(floor: Environment, shape: shapely.Geometry, reach_m: float, pos
     If the floor has no ground there at all, it is wrong, and its walls do not count.
     """
     around = shapely.buffer(shape, OUTWARDS * reach_m, quad_segs=_QUARTER)
-    if floor.surrounds(around) or (free := floor.free_part(around)).is_empty:
+    if floor.surrounds(around) or shapely.is_empty(free := floor.free_part(around)):
         return around
     parts = shapely.get_parts(free)
     here: shapely.Geometry = parts[np.argmin(shapely.distance(parts, shapely.points(position)))]
@@ -133,10 +133,6 @@ class AgentReach:
         """Whether the agent can get in front of the robot by some time round the walls."""
         assert self._known is not None
         return self._known[0].is_within(0.0, self.ground(front, self._walks_m(until_s), position))
-
-    def was_in(self, shape: shapely.Geometry) -> bool:
-        """Whether the agent may have been in a shape when it was last known."""
-        return self._known is None or self._known[0].is_within(0.0, shape)
 
     def middle(self, now_s: float) -> Point:
         """The middle of where the agent may be; far away if it was never found."""
