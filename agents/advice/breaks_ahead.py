@@ -28,8 +28,8 @@ from protocol.messages import Point
 MOMENTS_S: Final = np.array([0.4, 0.8, 1.2, 1.6, 2.2, 3.0, 4.0])
 """The times ahead at which links are judged."""
 
-FRONTIER_M: Final = 1.0
-ALONE_M: Final = 5.0
+FRONTIER_M: Final = 2.0
+ALONE_M: Final = 3.5
 """A person who is so near to unexplored space, and so far from the team, counts as out of contact."""
 
 STEP_M: Final = 0.1

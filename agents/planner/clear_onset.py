@@ -56,7 +56,8 @@ def clear_onset(
     places = {name: ends.get(name, place) for name, place in onset.places.items() if name not in hemmed_in}
     if onset.kept is not None:  # the map has changed around the ends of the kept stages
         if hemmed_in or not clearing.moves:
-            return onset, {}
+            inside = {name: (x, y) for name in robots for x, y in [space.nearest(onset.places[name]).tolist()]}
+            return replace(onset, places={**onset.places, **inside}), {}  # the certificate decides whether that will do
         moves = _order(mission, onset, places, dict(zip(robots, clearing.pieces(starts), strict=True)))
         return replace(onset, places=places, kept=onset.continued(moves)), {}
     kept = None

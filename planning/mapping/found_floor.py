@@ -25,8 +25,8 @@ RIM: Final = 20
 NARROWEST: Final = 7
 """Cells across the narrowest floor. Anything narrower is the streak of a ray through a chink."""
 
-SHADOW: Final = 5
-"""Cells across the widest unseen streak that counts as floor, such as the shadow of a leg."""
+SHADOW: Final = 3
+"""An unseen streak of fewer cells counts as floor, such as the shadow of a leg. A wider one may be a thin wall."""
 
 POCKET: Final = 240
 """Cells of the largest unseen pocket that counts as floor if nothing was hit at its rim: somebody stood there."""
