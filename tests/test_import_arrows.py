@@ -68,7 +68,7 @@ MAY_USE = {
     "agents/ground_truth": "agents agents/advice agents/bodies agents/drivers agents/sensing agents/team"
     " planning/environment planning/world protocol/messages",
     "agents/advice": "agents agents/policies agents/targets agents/team agents/tree planning/environment planning/links"
-    " planning/paths planning/world protocol/messages",
+    " planning/paths protocol/messages",
     "agents/targets": "agents agents/sensing agents/team planning/environment planning/links planning/paths"
     " planning/readiness planning/world protocol/messages",
     "agents/policies": "agents agents/driving agents/sensing agents/targets estimation/exact_sets planning/* protocol"

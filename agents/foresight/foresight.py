@@ -148,7 +148,7 @@ class Foresight:
 
 def _links_to_target(request: PlanRequest, links: LinkModel) -> LinkModel:
     """The same links on the map as drawn. A router ranges nobody, so it cannot end the chain to a ranged person."""
-    return replace(links if request.target.region is None else links.without_routers, sight=request.world.free)
+    return replace(links if request.target.region is None else links.without_routers, sight=request.world.likely)
 
 
 def _keeps_off_m(mission: Mission) -> float:

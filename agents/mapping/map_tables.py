@@ -141,7 +141,8 @@ class MapTables:
     def particle_filter(self) -> ParticleFilter:
         """The filter for the person's track. Its tables take long to build the first time."""
         period_s = 1.0 / self._mission.ranging.rate_hz
-        return ParticleFilter(self.nominal_links, self.roadmap.destinations, self._mission.agent_speed_m_s, period_s)
+        links = nominal_links(self._mission, self.world.likely) if self.world.guessed else self.nominal_links
+        return ParticleFilter(links, self.roadmap.destinations, self._mission.agent_speed_m_s, period_s)
 
     @cached_property
     def expectation(self) -> Expectation:

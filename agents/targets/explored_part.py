@@ -29,7 +29,7 @@ def explored_part(target: TargetSet, region: shapely.Geometry, floor: Environmen
     Args:
         target: the set.
         region: its shape; metres, map frame.
-        floor: what is known to be free.
+        floor: what is known to be free, and what is guessed behind its frontier.
         heard: the latest ranges.
     """
     recent = {one.peer: one for one in heard.ranges if heard.prove_sight and one.time_s > target.time_s - RECENT_S}

@@ -131,7 +131,7 @@ class RangedTracker:
         self._outdated: Callable[[], ParticleFilter] | None = None
         """Builds the filter of a later revision. Only a peer that plans needs it."""
         self._explored: Environment | None = None
-        """The floor, if it borders on unexplored space."""
+        """Where the person is expected to walk, if the floor borders on unexplored space."""
         self._is_building = False
         self._filter: ParticleFilter | None = None
         self._position: Point | None = None
@@ -161,7 +161,7 @@ class RangedTracker:
 
     def use_map(self, world: World, particle_filter: Callable[[], ParticleFilter]) -> None:
         """Follow the person on another revision of the map, as soon as a job has built this filter."""
-        self._outdated, self._explored = particle_filter, world.free if len(world.frontier) else None
+        self._outdated, self._explored = particle_filter, world.guessed
 
     def goal(self) -> None:
         """Nothing: the person announces no goal."""

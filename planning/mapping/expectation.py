@@ -21,6 +21,10 @@ SEEN_GATE_M: Final = 0.09
 """The same for what scanners have seen before, which was drawn around such hits."""
 
 
+FRONTIER_GATE_M: Final = 0.3
+"""A hit so near to the frontier shows that this is a wall. From afar, rays end well before a wall that they graze."""
+
+
 @dataclass(frozen=True, eq=False)
 class Expectation:
     """A map as the edges of rings and of walls, each (e, 2, 2) float, metres, map frame."""
@@ -42,7 +46,7 @@ class Expectation:
         for flag, marks in (
             (EXPLAINED, explained),
             (PLAN_WALL, ~inside(self.unwalled, *window)),
-            (FRONTIER, near(self.frontier, SEEN_GATE_M, *window)),
+            (FRONTIER, near(self.frontier, FRONTIER_GATE_M, *window)),
             (THIN, near(self.thin, SEEN_GATE_M, *window)),
         ):
             flags |= marks.view(np.int8) * np.int8(flag)

@@ -24,6 +24,7 @@ class World:
         revision: epoch and number; a later belief has a greater one. (0, 0) is the plan.
         drivable: the part of ``free`` without what stops only wheels; None if there is no such thing.
         frontier: (f, 2, 2) float: the borders of a revised floor beyond which nothing is known.
+        guessed: ``free`` and some metres behind its frontier; None if it has none.
     """
 
     free: Environment
@@ -31,6 +32,7 @@ class World:
     revision: tuple[int, int] = (0, 0)
     drivable: Environment | None = None
     frontier: Floats = field(default_factory=lambda: np.empty((0, 2, 2)))
+    guessed: Environment | None = None
     _sights: dict[tuple[float, bool], Environment] = field(default_factory=dict, init=False, repr=False)
     _spaces: list[CompiledMap] = field(default_factory=list, init=False, repr=False)
 
@@ -43,6 +45,11 @@ class World:
     def possible(self) -> Environment:
         """All that is not known to be wall. Ranges and radio may pass here."""
         return self.free.unwalled or self.free
+
+    @property
+    def likely(self) -> Environment:
+        """Where the person is expected to walk. Forecasts and guesses go by it, and no promise does."""
+        return self.guessed or self.free
 
     def sight(self, margin_m: float, *, drivable: bool = False) -> Environment:
         """The map in which a line of sight holds wherever its ends are within this margin of their positions.
@@ -62,7 +69,7 @@ class World:
         """Where the centre of a disc of this radius can go from a start (metres, map frame), with its shortest paths.
 
         All starts in the same part of the floor share one result. Where the floor is revised, or a start is unexplored,
-        that is the part with the anchor.
+        that is the part with the anchor. A disc may go wherever is :attr:`likely`.
         """
         is_elsewhere = self.is_revised or (self.free.unwalled is not None and not self.free.contains([start])[0])
         for known in self._spaces:
@@ -70,7 +77,7 @@ class World:
                 known.containing == self.anchor if is_elsewhere else known.free.contains([start])[0]
             ):
                 return known
-        space = CompiledMap(self.free, radius_m=radius_m, containing=self.anchor, is_passing=self.is_revised)
+        space = CompiledMap(self.likely, radius_m=radius_m, containing=self.anchor, is_passing=self.is_revised)
         with suppress(NothingLeft):
             if is_elsewhere or space.free.contains([start])[0]:
                 self._spaces.append(space)
