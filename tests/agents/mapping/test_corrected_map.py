@@ -1,0 +1,197 @@
+"""Whole missions in which the building differs from its plan, judged by the true world."""
+
+import math
+
+import numpy as np
+import pytest
+import shapely
+
+from agents.driver import DiscDriver
+from agents.drivers.scanned import Scanned
+from agents.mission import PolicyChoice, RangingModel
+from planning.environment import Environment
+from planning.radio.radio_model import RadioModel
+from planning.world.start_floor import start_floor
+from tests.agents.mapping.mapped_team import RING, WHEELS, MappedTeam, box, walks
+
+BASE, BEHIND_THE_CORE = (1.0, 1.0), (11.0, 3.0)
+DOOR = 6.0, 0.0, 6.06, 2.0
+"""Across the short way there."""
+
+
+def in_ring(*things, person=BEHIND_THE_CORE, robots=((3.0, 1.0), (1.0, 2.0)), **settings):
+    return MappedTeam(RING, BASE, person, robots, *things, **settings)
+
+
+@pytest.mark.parametrize(
+    "settings",
+    [{}, WHEELS, {"policy": PolicyChoice(policy="thesis")}, {"topology": "auction"}, {"placements": "cells"}],
+    ids=["discs", "wheels", "thesis", "auction", "cells"],
+)
+def test_the_team_finds_a_shut_door_and_goes_round(settings):
+    team = in_ring(box(*DOOR), **{"robot_speed_m_s": 1.5, **settings})
+    assert team.until(2.0).shape("obstacle").buffer(0.01).contains(shapely.LineString([(6.0, 0.0), (6.0, 2.0)]))
+    figures = team.until(17.0).figures
+    assert figures.chain_made_s is not None and not figures.failures and not figures.thing_contacts
+    assert team.trace.motions[-1][1].motion.map_revision == team.tables().corrections.revision != (0, 0)
+
+
+@pytest.mark.parametrize("settings", [{}, WHEELS], ids=["discs", "wheels"])
+def test_a_robot_without_a_scanner_tells_where_it_was_blocked(settings):
+    team = in_ring(box(*DOOR), scanner=False, **{"robot_speed_m_s": 1.5, **settings}).until(22.0)
+    assert len(shapely.get_parts(shapely.box(0, 0, 12, 2) - team.shape("blocked"))) == 2
+    assert team.tables().world.free.line_of_sight(BASE, (11.0, 1.0)), "nobody knows yet that it stops sight"
+    assert team.figures.chain_made_s is not None and not team.figures.failures
+
+
+def test_a_door_that_opens_leaves_the_map():
+    team = in_ring(box(*DOOR, from_s=1.0, until_s=4.0), person=(1.0, 4.0))
+    assert team.until(1.0).shape("obstacle").is_empty and not team.until(3.0).shape("obstacle").is_empty
+    assert team.until(7.0).tables().corrections.areas == ()
+
+
+def test_a_leg_stops_wheels_and_no_sight():
+    world = in_ring(box(3.9, 0.98, 3.95, 1.03, stops_sight=False), person=(1.0, 4.0)).until(2.5).tables().world
+    assert world.free.line_of_sight(BASE, (11.0, 1.0)) and not world.drivable.line_of_sight(BASE, (11.0, 1.0))
+
+
+def test_teammates_the_person_and_passers_by_leave_no_ghosts():
+    team = in_ring(person=(4.5, 1.0), behaviour=walks((11.0, 4.0), (3.0, 1.0)), announces=False, **WHEELS).until(14.0)
+    assert team.figures.total_distance_m > 5.0 and not team.trace.corrections
+
+
+def test_all_voters_get_the_same_map_through_loss_a_restart_and_a_change_of_leader():
+    things = box(*DOOR), box(0.3, 5.0, 0.9, 5.6, from_s=6.0)
+    team = in_ring(*things, person=(1.0, 3.5), loss=0.15).until(4.0)
+    leader, before = team.team.leader(), team.shape("obstacle")
+    team.peers[leader].kill()
+    team.until(9.0).peers[leader].start()
+    team.until(13.0)
+    (corrections,) = {team.tables(voter).corrections for voter in team.mission.voters.voters}
+    assert corrections.revision[0] > 1 and not before.is_empty
+    assert team.shape("obstacle").buffer(0.1).contains(shapely.union(before, shapely.Point(0.6, 5.0)))
+
+
+def test_an_operator_closes_and_opens_an_area_whoever_leads():
+    team = in_ring(scanner=False, person=(1.0, 4.0)).until(1.0)
+    corridor = (6.0, -1.0), (7.0, -1.0), (7.0, 3.0), (6.0, 3.0)
+    assert team.order("close", corridor).accepted
+    team.peers[leader := team.team.leader()].kill()
+    other = next(voter for voter in team.mission.voters.voters if voter != leader)
+    assert not team.until(team.team.time.now_s + 3.0).tables(other).world.free.line_of_sight(BASE, (11.0, 1.0))
+    assert team.order("open", corridor).accepted
+    assert team.tables(other).world.free.area == pytest.approx(RING.area), "no wall has gone with it"
+    assert team.order("open", ((5.0, 1.9), (6.0, 1.9), (6.0, 5.1), (5.0, 5.1))).accepted
+    assert team.tables(other).world.free.line_of_sight((5.5, 1.0), (5.5, 6.0))
+
+
+@pytest.mark.parametrize(
+    ("area", "says"),
+    [
+        (None, "needs an area"),
+        (((0, 0), (2, 2), (2, 0), (0, 2)), "crosses itself"),
+        (((0, 0), (900, 0), (0, 2)), "longer than 200 m"),
+        (((0, 0), (1.5, 0), (1.5, 1.5), (0, 1.5)), "holds base"),
+    ],
+)
+def test_an_area_that_cannot_be_closed_is_refused(area, says):
+    team = in_ring(scanner=False, person=(1.0, 4.0)).until(1.0)
+    reply = team.order("close", area)
+    assert not reply.accepted and says in reply.reason and not team.trace.corrections
+
+
+def test_one_robots_wrong_scans_do_not_wall_the_team_in(monkeypatch):
+    team = in_ring(person=(1.0, 4.0), robots=((3.0, 1.4), (2.0, 0.6), (0.5, 2.0)), robot_speed_m_s=0.01)
+    honest = DiscDriver.scan
+
+    def lying(body):
+        scan = honest(body)
+        if scan is None or math.dist(body.place, (3.0, 1.4)) > 0.5:
+            return scan
+        to_wall_m = (6.0 - scan.origin[0]) / np.maximum(np.cos(scan.angles_rad), 1e-9)
+        return Scanned(scan.origin, scan.angles_rad, np.minimum(scan.ranges_m, to_wall_m))
+
+    monkeypatch.setattr(DiscDriver, "scan", lying)
+    trace = team.until(20.0).trace
+    assert any(corrections.areas for _, corrections in trace.corrections), "it was believed at first"
+    assert trace.corrections[-1][0] < 15.0 and team.tables().world.free.line_of_sight(BASE, (11.0, 1.0))
+
+
+TWO_ROOMS = Environment([(0, 0), (4, 0), (4, 6), (4.2, 6), (4.2, 0), (9, 0), (9, 7), (0, 7)], name="two rooms")
+WITH_A_DOOR = Environment(
+    [(0, 0), (9, 0), (9, 7), (0, 7)],
+    [[(4, 0.01), (4.2, 0.01), (4.2, 1.5), (4, 1.5)], [(4, 2.7), (4.2, 2.7), (4.2, 6), (4, 6)]],
+)
+
+
+def through_the_wall(**settings):
+    return MappedTeam(
+        TWO_ROOMS, (0.5, 2.1), (2.5, 2.1), [(0.5, 1.4), (0.5, 2.8)], truth=WITH_A_DOOR, announces=False,
+        behaviour=walks((7.0, 2.1), after_s=2.0), robot_speed_m_s=0.01, **settings,
+    )  # fmt: skip
+
+
+@pytest.mark.parametrize("needs_sight", [True, False])
+def test_ranges_that_contradict_a_wall_raise_an_alarm_and_the_set_holds_the_person_again(needs_sight):
+    team = through_the_wall(scanner=False, ranging=RangingModel(needs_sight=needs_sight)).until(9.0)
+    passed_s = 2.0 + (4.2 - 2.5) / 1.0
+    assert passed_s - 0.3 < team.logged("contradict a wall of the plan near (4.")[0] < passed_s + 2.0
+    trace = team.trace
+    person, late = trace.trails[1], [(at_s, one) for at_s, _, one in trace.estimates if at_s > passed_s + 2.0]
+    for at_s, estimate in late:
+        truly = shapely.Point(np.interp(at_s, person.times_s, person.positions[:, 0]), 2.1)
+        assert any(shapely.Polygon(ring).dwithin(truly, 0.03) for ring in estimate.rings), at_s
+    assert len(late) > 15
+
+
+def test_scanners_find_a_door_that_the_plan_lacks_before_the_person_takes_it():
+    team = through_the_wall().until(2.0)
+    assert team.tables().world.free.line_of_sight((0.5, 2.1), (7.0, 2.1))
+    assert not team.tables().world.free.contains([(4.1, 1.2), (4.1, 3.0)]).any()
+    assert not team.until(8.0).figures.failures
+
+
+def test_furniture_does_not_shrink_where_the_person_may_be():
+    team = in_ring(box(*DOOR), box(4.0, 0.1, 4.8, 0.7), person=(4.5, 1.3), announces=False).until(3.0)
+    sight = team.tables().agent_sight
+    assert team.shape("obstacle").area > 0.2 and sight.environment is RING
+    assert sight.room.contains([(6.03, 1.0), (4.4, 0.4)]).all()
+
+
+@pytest.mark.parametrize("announces", [False, True])
+def test_a_team_without_a_plan_follows_the_person_round_two_corners(announces):
+    robots = [(1.0, 2.0), (2.0, 0.6), (2.0, 1.4)]
+    team = MappedTeam(
+        start_floor([BASE, *robots], 0.33), BASE, (4.0, 1.0), robots, truth=RING, announces=announces, heeds=True,
+        behaviour=walks((11.0, 3.5), (8.5, 6.0)), radio=RadioModel(model="sight"),
+        ranging=RangingModel(needs_sight=True), **WHEELS,
+    ).until(24.0)  # fmt: skip
+    figures, floor = team.figures, team.tables().floor.floor
+    assert math.dist(team.peers["agent"].place, (8.5, 6.0)) < 0.1
+    assert figures.whole_run.chain_connected > 0.9 and not figures.failures and not figures.wall_contacts
+    assert RING.polygon.buffer(0.1).contains(floor) and floor.area > 0.75 * RING.area
+
+
+@pytest.mark.parametrize("seed", range(2))
+def test_a_robot_whose_pose_is_good_to_two_decimetres_passes_a_door_of_eight(seed):
+    outline = [
+        (0, 0),
+        (4, 0),
+        (4, 1.6),
+        (4.2, 1.6),
+        (4.2, 0),
+        (8, 0),
+        (8, 7),
+        (4.2, 7),
+        (4.2, 2.4),
+        (4, 2.4),
+        (4, 4),
+        (0, 4),
+    ]
+    floor = Environment(outline)
+    settings = {**WHEELS, "pose_error_m": 0.2, "pose_jump_m": 0.17, "pose_noise_m": 0.01, "seed": seed}
+    team = MappedTeam(floor, (0.6, 2.0), (4.7, 6.5), [(2.0, 3.0)], truth=floor, **settings)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("agents.drivers.localisation.JUMP_EVERY_S", 2.0)
+        team.until(8.0)
+    assert team.peers["robot1"].place[0] > 4.3 and not team.figures.wall_contacts and not team.trace.corrections
