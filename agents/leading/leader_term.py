@@ -254,7 +254,7 @@ class LeaderTerm:
         self._timer.note_request(self._requests.tracker.glance(now_s), now_s)
         previous, in_way, memory, world = self._plan, None, self._memory, self._requests.world
         if world is not self._planned_on:
-            self._planned_on, memory = world, replace(memory, of_policy=None)  # it refers to other tables
+            self._planned_on, memory = world, PlanMemory(memory.search_map)  # the rest refers to other tables
         self._dispatcher.cut_off = (
             {name for name, at in self.aside.items() if not world.free.contains([at])[0]} if world.is_revised else set()
         )

@@ -177,7 +177,8 @@ class MapMaker:
     def _check_walls(self, term: _Term, now_s: float) -> None:
         estimate = self._estimate
         if estimate is not None and term.walls.is_due(estimate.newest_s, now_s):
-            shape = term.walls.look(self._map.tables.world.possible, estimate.latest(now_s).ranges)
+            walls, ranges = self._map.tables.world.possible, estimate.latest(now_s).ranges
+            shape = term.walls.look(walls, ranges, stopped_by_walls=estimate.radios.stopped_by_walls)
             if shape is not None:
                 term.added[""] = area_of("doubted", shape, now_s + AHEAD_S)
 

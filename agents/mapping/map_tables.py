@@ -129,6 +129,11 @@ class MapTables:
         return nominal_links(self._mission, self.world.free)
 
     @cached_property
+    def likely_links(self) -> LinkModel:
+        """The same with what is guessed behind the frontier."""
+        return nominal_links(self._mission, self.world.likely) if self.world.guessed else self.nominal_links
+
+    @cached_property
     def breaks(self) -> BreaksAhead:
         """Foresees breaks of the chain, for advice."""
         return BreaksAhead(self.roadmap)
@@ -141,8 +146,7 @@ class MapTables:
     def particle_filter(self) -> ParticleFilter:
         """The filter for the person's track. Its tables take long to build the first time."""
         period_s = 1.0 / self._mission.ranging.rate_hz
-        links = nominal_links(self._mission, self.world.likely) if self.world.guessed else self.nominal_links
-        return ParticleFilter(links, self.roadmap.destinations, self._mission.agent_speed_m_s, period_s)
+        return ParticleFilter(self.likely_links, self.roadmap.destinations, self._mission.agent_speed_m_s, period_s)
 
     @cached_property
     def expectation(self) -> Expectation:

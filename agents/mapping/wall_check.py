@@ -57,8 +57,14 @@ class WallCheck:
         """Whether there are new ranges, the newest from this time, and their batch has had time to arrive."""
         return self._taken_s < newest_s < now_s - GATHERS_S
 
-    def look(self, walls: Environment, ranges: Sequence[ReadRange]) -> shapely.Polygon | None:
-        """Take the latest ranges; the area (metres, map frame) whose walls they contradict, or None."""
+    def look(
+        self, walls: Environment, ranges: Sequence[ReadRange], *, stopped_by_walls: bool = False
+    ) -> shapely.Polygon | None:
+        """Take the latest ranges; the area (metres, map frame) whose walls they contradict, or None.
+
+        Radios that were once found to be ``stopped_by_walls`` count as such from then on.
+        """
+        self._needs_sight = self._needs_sight or stopped_by_walls
         batch = [*{one.peer: one for one in ranges if one.time_s > self._taken_s}.values()]
         if not batch:
             return None
@@ -111,8 +117,8 @@ class WallCheck:
     def _blame(
         self, walls: Environment, samples: Floats, starts: Floats, batch: Sequence[ReadRange]
     ) -> shapely.Polygon | None:
-        """The area around the walls that the likeliest walk, and the ranges at its end, have passed."""
-        row = int(np.hypot(*(samples - starts).T).argmin())
+        """The area around the walls on the walk to the sample that fits best, and between it and the anchors."""
+        row = int(np.square([np.hypot(*(samples - one.anchor).T) - one.range_m for one in batch]).sum(axis=0).argmin())
         origins = [starts[row], *(np.array(one.anchor) for one in batch if self._needs_sight)]
         passed = shapely.difference(
             shapely.multilinestrings([[origin, samples[row]] for origin in origins]), walls.polygon

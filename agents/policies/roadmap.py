@@ -118,13 +118,16 @@ class Roadmap:
 
     @cached_property
     def _compiled(self) -> CompiledMap:
+        from agents.policies.loading import OWN_POLICY, policy_of  # which builds policies on this class
+
         mission, world = self.mission, self.world
         return CompiledMap(
             self.links.sight,
             radius_m=mission.robot_radius_m,
             containing=mission.base_station.start,
             drivable=world.drivable and world.sight(mission.margin_m, drivable=True),
-            is_passing=world.is_revised,
+            # The goals of other policies come from the planner of deployments, and have to lie in the same space.
+            is_passing=world.is_revised and policy_of(mission).policy == OWN_POLICY,
         )
 
     @property

@@ -37,8 +37,8 @@ from planning.mapping.raster import (
 LINKED_M: Final = 0.3
 """Cells that are at most so far apart belong to one thing. Nothing passes between them."""
 
-SNAPS_M: Final = 0.27
-"""A thing that comes so near to a wall reaches to it. The gate around walls hides the ends of a shut door."""
+SNAPS_M: Final = PLAN_GATE_M + SEEN_GATE_M + 2.5 * CELL_M
+"""A thing that comes so near to a wall reaches to it. The gates around both hide the ends of a shut door."""
 
 GROWN_M: Final = 0.03
 """A thing reaches so far beyond the centres of its cells."""

@@ -8,7 +8,7 @@ import shapely
 
 from agents.driver import DiscDriver
 from agents.drivers.scanned import Scanned
-from agents.mission import PolicyChoice, RangingModel
+from agents.mission import PolicyChoice, RangingModel, SimulatedFaults
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from planning.world.start_floor import start_floor
@@ -61,7 +61,7 @@ def test_teammates_the_person_and_passers_by_leave_no_ghosts():
 
 
 def test_all_voters_get_the_same_map_through_loss_a_restart_and_a_change_of_leader():
-    things = box(*DOOR), box(0.3, 5.0, 0.9, 5.6, from_s=6.0)
+    things = box(*DOOR), box(4.0, 0.1, 4.4, 0.6, from_s=6.0)
     team = in_ring(*things, person=(1.0, 3.5), loss=0.15).until(4.0)
     leader, before = team.team.leader(), team.shape("obstacle")
     team.peers[leader].kill()
@@ -69,7 +69,7 @@ def test_all_voters_get_the_same_map_through_loss_a_restart_and_a_change_of_lead
     team.until(13.0)
     (corrections,) = {team.tables(voter).corrections for voter in team.mission.voters.voters}
     assert corrections.revision[0] > 1 and not before.is_empty
-    assert team.shape("obstacle").buffer(0.1).contains(shapely.union(before, shapely.Point(0.6, 5.0)))
+    assert team.shape("obstacle").buffer(0.1).contains(shapely.union(before, shapely.Point(4.0, 0.35)))
 
 
 def test_an_operator_closes_and_opens_an_area_whoever_leads():
@@ -117,23 +117,30 @@ def test_one_robots_wrong_scans_do_not_wall_the_team_in(monkeypatch):
     assert trace.corrections[-1][0] < 15.0 and team.tables().world.free.line_of_sight(BASE, (11.0, 1.0))
 
 
-TWO_ROOMS = Environment([(0, 0), (4, 0), (4, 6), (4.2, 6), (4.2, 0), (9, 0), (9, 7), (0, 7)], name="two rooms")
+TWO_ROOMS = Environment([(0, 0), (4, 0), (4, 6), (4.2, 6), (4.2, 0), (8, 0), (8, 7), (0, 7)], name="two rooms")
 WITH_A_DOOR = Environment(
-    [(0, 0), (9, 0), (9, 7), (0, 7)],
+    [(0, 0), (8, 0), (8, 7), (0, 7)],
     [[(4, 0.01), (4.2, 0.01), (4.2, 1.5), (4, 1.5)], [(4, 2.7), (4.2, 2.7), (4.2, 6), (4, 6)]],
 )
 
 
-def through_the_wall(**settings):
+def through_the_wall(robots=((0.5, 1.4), (0.5, 2.8)), **settings):
     return MappedTeam(
-        TWO_ROOMS, (0.5, 2.1), (2.5, 2.1), [(0.5, 1.4), (0.5, 2.8)], truth=WITH_A_DOOR, announces=False,
+        TWO_ROOMS, (0.5, 2.1), (2.5, 2.1), robots, truth=WITH_A_DOOR, announces=False,
         behaviour=walks((7.0, 2.1), after_s=2.0), robot_speed_m_s=0.01, **settings,
     )  # fmt: skip
 
 
-@pytest.mark.parametrize("needs_sight", [True, False])
-def test_ranges_that_contradict_a_wall_raise_an_alarm_and_the_set_holds_the_person_again(needs_sight):
-    team = through_the_wall(scanner=False, ranging=RangingModel(needs_sight=needs_sight)).until(9.0)
+PASSES_WALLS = RangingModel(through_walls=True, simulated=SimulatedFaults(through_walls=True))
+
+
+@pytest.mark.parametrize(
+    "radios",
+    [{"ranging": RangingModel(needs_sight=True)}, {"ranging": PASSES_WALLS, "robots": ((3.0, 0.4), (3.0, 5.5))}],
+    ids=["stopped by walls", "passing walls"],
+)
+def test_ranges_that_contradict_a_wall_raise_an_alarm_and_the_set_holds_the_person_again(radios):
+    team = through_the_wall(scanner=False, **radios).until(9.0)
     passed_s = 2.0 + (4.2 - 2.5) / 1.0
     assert passed_s - 0.3 < team.logged("contradict a wall of the plan near (4.")[0] < passed_s + 2.0
     trace = team.trace
