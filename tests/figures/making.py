@@ -17,7 +17,9 @@ from tests.figures.table import MissingInput, Size, Table
 RATIOS = ("simulation-cost", "live-cost", "demo", "growth", "start")
 """The tables of costs, which have aims."""
 
-TABLES = ("contact", "thesis", "advice", "evidence", "data", "takeover", "faults", "ranges", "speed", *RATIOS)
+TABLES = (
+    "contact", "thesis", "advice", "evidence", "building", "data", "takeover", "faults", "ranges", "speed", *RATIOS,
+)  # fmt: skip
 
 MODULES = {name: f"tests.figures.{name.replace('-', '_')}" for name in TABLES}
 """Each has a function ``measure``, which takes a `Size` and an empty folder, and returns a `Table`."""
