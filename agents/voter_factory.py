@@ -160,7 +160,7 @@ class VoterFactory:
             planners.planners = tables.planners
             requests.use_map(tables.world)
             tree.use_map(tables.roadmap.links)
-            advisor.use_map(tables.likely_links, tables.breaks)
+            advisor.use_map(tables.nominal_links, tables.breaks)
             situation.use_map(tables.nominal_links, tables.doubted)
             if isinstance(body, BaseStation):
                 body.use_map(tables.nominal_links, tables.corrections.revision)

@@ -17,7 +17,7 @@ import numpy as np
 from agents.policies.roadmap import Roadmap
 from agents.targets.forecast import Forecaster
 from agents.targets.target import Target
-from planning.arrays import Bools, Floats
+from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
@@ -26,9 +26,6 @@ from protocol.messages import Point
 
 MOMENTS_S: Final = np.array([0.4, 0.8, 1.2, 1.6, 2.2, 3.0, 4.0])
 """The times ahead at which links are judged."""
-
-ALONE_M: Final = 4.0
-"""A person in unexplored space who is so far from the team counts as out of contact."""
 
 STEP_M: Final = 0.1
 """Spacing of the positions on a forecast path."""
@@ -104,7 +101,6 @@ class BreaksAhead:
             members = tracks[:, moment]
             labels = np.asarray(component_labels(links.add_routers(links.matrix(members), members, members)))
             seen = links.linked(members[labels == labels[0]], paths[:, steps[:, moment]].reshape(-1, 2)).any(axis=0)
-            seen &= ~self._outruns(paths[:, steps[:, moment]].reshape(-1, 2), members[labels == labels[0]])
             hidden[:, moment] = chances @ ~seen.reshape(len(paths), -1)
         return [float(seconds) for seconds in hidden @ np.diff(MOMENTS_S, prepend=0.0)]
 
@@ -114,14 +110,6 @@ class BreaksAhead:
         geodesics = self._roadmap.world.space(mission.agent_radius_m, mission.tracked_agent.start).geodesics
         path = geodesics.path(geodesics.nearest(start), geodesics.nearest(end))
         return tuple((x, y) for x, y in path.round(2).tolist())
-
-    def _outruns(self, positions: Floats, members: Floats) -> Bools:
-        """Which positions (n, 2) are unexplored, with none of the members (k, 2) close behind."""
-        world = self._roadmap.world
-        if world.guessed is None:
-            return np.zeros(len(positions), dtype=np.bool_)
-        is_alone = np.linalg.norm(positions[:, None] - members, axis=2).min(axis=1) > ALONE_M
-        return np.asarray(is_alone & ~world.free.contains(positions))
 
     @cached_property
     def _forecaster(self) -> Forecaster:

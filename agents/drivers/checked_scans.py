@@ -46,4 +46,5 @@ def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
     if not math.dist(origin, place) <= BESIDE_M:
         return Wrong(f"laser_scan() returned a scan taken at ({origin[0]:.1f}, {origin[1]:.1f}) m, far from the robot")
     hit = (ranges_m > 0.0) & (ranges_m <= FARTHEST_M)
-    return Scanned(origin, first_rad + step_rad * np.arange(len(ranges_m)), np.where(hit, ranges_m, np.inf))
+    angles_rad = np.asarray(first_rad + step_rad * np.arange(len(ranges_m)), dtype=np.float64)
+    return Scanned(origin, angles_rad, np.where(hit, ranges_m, np.inf))

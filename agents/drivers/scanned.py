@@ -27,4 +27,5 @@ class Scanned:
         """Where the rays that hit something have ended, (m, 2) metres, in their order."""
         hit = np.isfinite(self.ranges_m)
         angles_rad, ranges_m = self.angles_rad[hit], self.ranges_m[hit]
-        return np.column_stack([ranges_m * np.cos(angles_rad), ranges_m * np.sin(angles_rad)]) + np.array(self.origin)
+        x, y = self.origin
+        return np.column_stack([x + ranges_m * np.cos(angles_rad), y + ranges_m * np.sin(angles_rad)])

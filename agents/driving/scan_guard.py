@@ -14,6 +14,7 @@ from typing import Final
 
 import numpy as np
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from agents.driving.braking import Braking
 from agents.driving.path_follower import STANDING, Leg, slowed
@@ -90,7 +91,7 @@ class ScanGuard:
             clear_m[strangers] = self._radius_m + STRANGER_M
         self._seen, self._scanned_s = np.column_stack([hits, clear_m]), now_s
 
-    def fence(self, shapes: Sequence[shapely.Geometry]) -> None:
+    def fence(self, shapes: Sequence[BaseGeometry]) -> None:
         """Keep out of these shapes (metres, map frame), in place of the last ones."""
         points = shapely.get_coordinates(shapely.segmentize(shapes, self._radius_m / 2.0))
         self._fence = np.column_stack([points, np.full(len(points), max(self._wall_m, self._radius_m / 2.0))])

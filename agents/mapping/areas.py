@@ -8,6 +8,7 @@ from typing import Final
 
 import numpy as np
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.environment import Environment
@@ -22,12 +23,12 @@ STOPS_WHEELS: Final = STOPS_SIGHT | STOPS_ONLY_WHEELS
 
 
 @lru_cache(maxsize=4096)
-def shape_of(area: MapArea) -> shapely.Geometry:
+def shape_of(area: MapArea) -> BaseGeometry:
     """The valid shape of an area, metres, map frame. It is shared, so nobody may prepare it."""
     return shapely.make_valid(shapely.Polygon(area.outline, area.holes), method="structure", keep_collapsed=False)
 
 
-def shapes_of(areas: Iterable[MapArea], kinds: Collection[str]) -> tuple[shapely.Geometry, ...]:
+def shapes_of(areas: Iterable[MapArea], kinds: Collection[str]) -> tuple[BaseGeometry, ...]:
     """The shapes of those areas that are of some kinds."""
     return tuple(shape_of(area) for area in areas if area.kind in kinds)
 
@@ -57,5 +58,5 @@ def corrected_floor(plan: Environment, areas: Collection[MapArea]) -> CorrectedF
     return CorrectedFloor(plan, added, solid, low, walls)
 
 
-def _ring(ring: shapely.Geometry) -> tuple[Point, ...]:
+def _ring(ring: BaseGeometry) -> tuple[Point, ...]:
     return tuple((x, y) for x, y in shapely.get_coordinates(ring)[:-1].round(3).tolist())

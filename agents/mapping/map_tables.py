@@ -22,13 +22,17 @@ from agents.targets.particle_filter import ParticleFilter
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from planning.mapping.expectation import Expectation
-from planning.mapping.raster import edges_of
+from planning.mapping.raster import CELL_M, edges_of
+from planning.mapping.scan_grid import CLEAR
 from planning.world.corrected_floor import CorrectedFloor, part_at
 from planning.world.world import World
 from protocol.messages import MapArea, MapCorrections
 
 KEPT: Final = 4
 """Revisions whose tables are kept."""
+
+UNNOTICED_M: Final = (CLEAR + 1) * CELL_M
+"""A wall may stand so much farther out than the plan has it before scanners notice, and the agent may go there."""
 
 
 class Atlas:
@@ -61,9 +65,10 @@ class Atlas:
         """Only the plan's walls count: what scanners see may be a door. Unexplored space hides nobody for certain."""
         mission, plan, possible = self.mission, self.planners.roadmap.world, self.possible(doubted)
         walked = World(possible, plan.anchor) if doubted or (mission.scanner and possible is not plan.free) else plan
+        off_walls_m = mission.agent_radius_m - (UNNOTICED_M if mission.scanner else CLEARANCE_M)
         return AgentSight(
             possible,
-            walked.space(max(mission.agent_radius_m - CLEARANCE_M, 0.0), mission.tracked_agent.start).free,
+            walked.space(max(off_walls_m, 0.0), mission.tracked_agent.start).free,
             mission.pose_error_m,
             mission.ranging,
             mission.agent_speed_m_s,

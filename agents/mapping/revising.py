@@ -9,6 +9,7 @@ from typing import Final
 import numpy as np
 import shapely
 from msgspec import structs
+from shapely.geometry.base import BaseGeometry
 
 from agents.mapping.areas import ADDS_FLOOR, STOPS_WHEELS, area_of, corrected_floor, seen_walls, shape_of, shapes_of
 from agents.mapping.map_tables import Atlas, MapTables
@@ -107,17 +108,27 @@ def _with_floor(plan: Environment, areas: list[MapArea], tiles: Tiles, changed: 
         square = square_of(block, BLOCK)
         old = [area for area in areas if area.kind == "floor" and square.contains(shape_of(area).envelope.centroid)]
         new = find_floor(block, tiles, given)
-        if (old or new) and differs([FloorPiece(shape_of(area), area.walls) for area in old], new):
+        if (old or new) and differs(
+            [FloorPiece(shapely.Polygon(area.outline, area.holes), area.walls) for area in old], new
+        ):
             found = (structs.replace(area_of("floor", piece.shape), walls=piece.walls) for piece in new)
             areas = [*(area for area in areas if area not in old), *found]
     return areas
 
 
-def _with_things(plan: Environment, areas: list[MapArea], tiles: Tiles, changed: Collection[Index]) -> list[MapArea]:
+def _with_things(
+    plan: Environment, areas: list[MapArea], tiles: dict[Index, Int8s], changed: Collection[Index]
+) -> list[MapArea]:
     things = [area for area in areas if area.kind in ("obstacle", "thin") and not area.since_s]
     ground = corrected_floor(plan, areas).ground
     rows, new = revise_things([*map(shape_of, things)], ground, tiles, changed)
-    gone, found = {things[row] for row in rows}, [area_of("thin" if is_thin(one) else "obstacle", one) for one in new]
+    gone = {things[row] for row in rows}
+    # Far rays do not clear a thin thing, so the rest of a thing that is leaving would stay. A real one is told again.
+    leaving = shapely.union_all(shapes_of(gone, {"obstacle"}))
+    rests = [one for one in new if is_thin(one) and leaving.intersects(one)]
+    for rest in rests:
+        _forget(rest, tiles)
+    found = [area_of("thin" if is_thin(one) else "obstacle", one) for one in new if one not in rests]
     return [
         *(area for area in areas if area not in gone or area in found),
         *(area for area in found if area not in gone),
@@ -128,10 +139,14 @@ def _open(areas: list[MapArea], shape: shapely.Polygon, tiles: dict[Index, Int8s
     """The areas without those that block a shape; if none does, with the shape as floor."""
     blocking = [area for area in areas if area.kind in STOPS_WHEELS and shape_of(area).intersects(shape)]
     for cleared in (shape, *map(shape_of, blocking)):
-        for index, window in _windows(cleared):
-            if index in tiles:
-                tiles[index] = np.where(inside(edges_of(cleared), *window), np.int8(UNKNOWN), tiles[index])
+        _forget(cleared, tiles)
     return [area for area in areas if area not in blocking] if blocking else [*areas, area_of("opened", shape)]
+
+
+def _forget(shape: BaseGeometry, tiles: dict[Index, Int8s]) -> None:
+    for index, window in _windows(shape):
+        if index in tiles:
+            tiles[index] = np.where(inside(edges_of(shape), *window), np.int8(UNKNOWN), tiles[index])
 
 
 def _doubts(atlas: Atlas, new: Sequence[MapArea], areas: Sequence[MapArea], since_s: float) -> list[MapArea]:
@@ -161,7 +176,7 @@ def _draw(areas: Sequence[MapArea]) -> dict[Index, Int8s]:
     return tiles
 
 
-def _windows(shape: shapely.Geometry) -> Iterator[tuple[Index, tuple[Index, Index]]]:
+def _windows(shape: BaseGeometry) -> Iterator[tuple[Index, tuple[Index, Index]]]:
     """The tiles around a shape, each with the corner and size of its cells."""
     if shape.is_empty:
         return

@@ -106,13 +106,14 @@ class WallCheck:
     def _are_allowed(self, walls: Environment, samples: Floats, starts: Floats, batch: Sequence[ReadRange]) -> Bools:
         """Which samples (n, 2) can be walked to from one of their starts (n, k, 2), and are in sight if need be."""
         ends = np.repeat(samples, starts.shape[1], axis=0)
-        allowed = np.reshape(walls.line_of_sight(starts.reshape(-1, 2), ends), starts.shape[:2]).any(axis=1)
+        walkable = np.reshape(walls.line_of_sight(starts.reshape(-1, 2), ends), starts.shape[:2])
+        allowed = np.asarray(walkable.any(axis=1))
         for one in batch if self._needs_sight else ():
             hidden = np.flatnonzero(allowed)
             for eye in self._eyes + one.anchor:
                 hidden = hidden[~np.asarray(walls.line_of_sight(eye, samples[hidden]))] if len(hidden) else hidden
             allowed[hidden] = False
-        return np.asarray(allowed)
+        return allowed
 
     def _blame(
         self, walls: Environment, samples: Floats, starts: Floats, batch: Sequence[ReadRange]
@@ -120,9 +121,7 @@ class WallCheck:
         """The area around the walls on the walk to the sample that fits best, and between it and the anchors."""
         row = int(np.square([np.hypot(*(samples - one.anchor).T) - one.range_m for one in batch]).sum(axis=0).argmin())
         origins = [starts[row], *(np.array(one.anchor) for one in batch if self._needs_sight)]
-        passed = shapely.difference(
-            shapely.multilinestrings([[origin, samples[row]] for origin in origins]), walls.polygon
-        )
+        passed = shapely.MultiLineString([[origin, samples[row]] for origin in origins]).difference(walls.polygon)
         if passed.is_empty:
             return None
-        return shapely.buffer(shapely.convex_hull(passed), DOUBTED_M, quad_segs=2)
+        return passed.convex_hull.buffer(DOUBTED_M, quad_segs=2)

@@ -12,6 +12,7 @@ import numpy as np
 import shapely
 from contourpy import contour_generator
 from scipy import ndimage
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Bools, Floats
 from planning.mapping.raster import CELL_M, FREE, OCCUPIED, TILE, Index, Tiles, assemble, edges_of, inside, square_of
@@ -95,7 +96,7 @@ def _pockets(floor: Bools, occupied: Bools) -> Bools:
     return np.asarray(((sizes <= LEG) | ((sizes <= POCKET) & (hits == 0)))[labels])
 
 
-def _outline(mask: Bools, corner: Index) -> shapely.Geometry:
+def _outline(mask: Bools, corner: Index) -> BaseGeometry:
     polygons = []
     for points, starts in zip(
         *contour_generator(z=mask.T.astype(float), fill_type="OuterOffset").filled(0.5, 2.0), strict=True
@@ -110,7 +111,7 @@ def _walls(shape: shapely.Polygon, walled: Bools, corner: Index) -> tuple[int, .
     along = edges[:, :1] + np.linspace(0.1, 0.9, 7)[:, None] * (edges[:, 1:] - edges[:, :1])
     i, j = np.moveaxis((np.floor(along / CELL_M) - corner).astype(np.int64), 2, 0)
     on_rim = np.abs((edges / CELL_M - corner) - (RIM + BLOCK / 2)) >= BLOCK / 2 + 0.9
-    is_seam = on_rim.all(axis=1).any(axis=1)
+    is_seam = np.any(on_rim.all(axis=1), axis=1)
     return tuple(np.flatnonzero((walled[i, j].mean(axis=1) > 0.5) & ~is_seam).tolist())
 
 

@@ -12,6 +12,7 @@ from typing import Final, TypeAlias
 
 import numpy as np
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Bools, Floats, Int8s
 from planning.kernel import kernel
@@ -32,7 +33,7 @@ Tiles: TypeAlias = Mapping[Index, Int8s]
 """Tile → what is known of its cells, (TILE, TILE). Nobody changes these arrays."""
 
 
-def edges_of(shape: shapely.Geometry) -> Floats:
+def edges_of(shape: BaseGeometry) -> Floats:
     """All straight pieces (e, 2, 2) of the rings of a shape, metres."""
     corners, ring = shapely.get_coordinates(shapely.get_rings(shapely.get_parts(shape)), return_index=True)
     return np.ascontiguousarray(np.stack([corners[:-1], corners[1:]], axis=1)[ring[:-1] == ring[1:]])
@@ -44,7 +45,7 @@ def square_of(index: Index, cells: int) -> shapely.Polygon:
     return shapely.box(i * side_m, j * side_m, (i + 1) * side_m, (j + 1) * side_m)
 
 
-def window_around(shape: shapely.Geometry, beyond_m: float) -> tuple[Index, Index]:
+def window_around(shape: BaseGeometry, beyond_m: float) -> tuple[Index, Index]:
     """Corner and size of the cells that cover a shape's bounds, and so much more."""
     x0, y0, x1, y1 = shape.bounds
     i, j = math.floor((x0 - beyond_m) / CELL_M), math.floor((y0 - beyond_m) / CELL_M)

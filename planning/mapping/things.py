@@ -15,6 +15,7 @@ from scipy import ndimage
 from scipy.sparse import coo_array
 from scipy.sparse.csgraph import connected_components
 from scipy.spatial import KDTree
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.mapping.expectation import PLAN_GATE_M, SEEN_GATE_M
@@ -54,7 +55,7 @@ LEAST_CELLS: Final = 2
 
 
 def revise_things(
-    things: Sequence[shapely.Geometry], ground: shapely.Geometry, tiles: Tiles, changed: Collection[Index]
+    things: Sequence[BaseGeometry], ground: BaseGeometry, tiles: Tiles, changed: Collection[Index]
 ) -> tuple[list[int], list[shapely.Polygon]]:
     """The things after some tiles have changed. All shapes are metres in the map frame.
 
@@ -73,7 +74,7 @@ def revise_things(
     cells = np.unique(
         np.concatenate([_cells_on(walls, tiles, one) for one in (*squares, *tree.geometries[touched])]), axis=0
     )
-    points = shapely.points(cells)
+    points = np.asarray(shapely.points(cells))
     on_cell, on_thing = tree.query(points, "dwithin", SEEN_GATE_M - 0.01)
     loose = np.setdiff1d(np.arange(len(cells)), on_cell)
     beside = np.bincount(tree.query(points[loose], "dwithin", LINKED_M)[1], minlength=len(things))
@@ -84,12 +85,12 @@ def revise_things(
     return gone, new
 
 
-def is_thin(thing: shapely.Geometry) -> bool:
+def is_thin(thing: BaseGeometry) -> bool:
     """Whether a thing is as thin as the leg of a table."""
     return bool(2.0 * shapely.minimum_bounding_radius(thing) <= np.sqrt(2.0) * THIN_M)
 
 
-def _cells_on(walls: Floats, tiles: Tiles, shape: shapely.Geometry) -> Floats:
+def _cells_on(walls: Floats, tiles: Tiles, shape: BaseGeometry) -> Floats:
     """The centres (n, 2) of the occupied cells around a shape that lie on the floor, and are no walls."""
     window = window_around(shape, LINKED_M)
     occupied = assemble(tiles, *window) == OCCUPIED
@@ -98,7 +99,7 @@ def _cells_on(walls: Floats, tiles: Tiles, shape: shapely.Geometry) -> Floats:
     return centres_of(occupied, window[0])
 
 
-def _is_passed(thing: shapely.Geometry, tiles: Tiles) -> bool:
+def _is_passed(thing: BaseGeometry, tiles: Tiles) -> bool:
     """Whether rays have passed through more than the rim of a thing."""
     window = window_around(thing, 4.0 * CELL_M)
     clear = ndimage.minimum_filter(assemble(tiles, *window) == FREE, 5)
@@ -115,12 +116,12 @@ def _groups(cells: Floats) -> Iterator[Floats]:
         )
 
 
-def _cover(cells: Floats, walls: shapely.Geometry, tiles: Tiles) -> list[shapely.Polygon]:
+def _cover(cells: Floats, walls: BaseGeometry, tiles: Tiles) -> list[shapely.Polygon]:
     """A rectangle around some cells, or their hull, or the same for each half of them."""
-    corners = shapely.points(shapely.get_coordinates(shapely.convex_hull(shapely.multipoints(cells))))
+    corners = np.asarray(shapely.points(shapely.get_coordinates(shapely.MultiPoint(cells).convex_hull)))
     lines = shapely.shortest_line(corners[shapely.dwithin(corners, walls, SNAPS_M)], walls)
     points = np.concatenate([cells, shapely.get_coordinates(lines)])
-    hull = shapely.convex_hull(shapely.multipoints(points))
+    hull = shapely.MultiPoint(points).convex_hull
     grown = shapely.buffer(
         shapely.simplify(hull, CELL_M), 2.0 * GROWN_M, cap_style="square", join_style="mitre", mitre_limit=1.5
     )
@@ -135,7 +136,7 @@ def _cover(cells: Floats, walls: shapely.Geometry, tiles: Tiles) -> list[shapely
     return [thing for half in halves for group in _groups(half) for thing in _cover(group, walls, tiles)]
 
 
-def _rectangle(points: Floats, hull: shapely.Geometry) -> shapely.Polygon:
+def _rectangle(points: Floats, hull: BaseGeometry) -> shapely.Polygon:
     """The rectangle around points (n, 2) whose sides they are nearest to. The smallest may cut across two faces."""
     sides = np.diff(shapely.get_coordinates(hull), axis=0)
     angles = np.append(np.arctan2(sides[:, 1], sides[:, 0]), 0.0)

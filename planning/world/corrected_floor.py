@@ -8,6 +8,7 @@ from typing import Final
 
 import numpy as np
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.environment import Environment
@@ -36,24 +37,24 @@ class CorrectedFloor:
     """See the module. Each result is computed at its first use."""
 
     plan: Environment
-    added: tuple[shapely.Geometry, ...] = ()
+    added: tuple[BaseGeometry, ...] = ()
     """Floor that the plan lacks."""
-    solid: tuple[shapely.Geometry, ...] = ()
+    solid: tuple[BaseGeometry, ...] = ()
     """What stops wheels and sight."""
-    low: tuple[shapely.Geometry, ...] = ()
+    low: tuple[BaseGeometry, ...] = ()
     """What stops only wheels."""
     seen_walls: Floats = field(default_factory=lambda: np.empty((0, 2, 2)))
     """(w, 2, 2) float: the borders of the added floor at which walls were seen."""
 
     @cached_property
-    def ground(self) -> shapely.Geometry:
+    def ground(self) -> BaseGeometry:
         """The plan's floor and the added floor, with all that stands on them."""
         if not self.added:
             return self.plan.polygon
         return shapely.union(self.plan.polygon, shapely.simplify(shapely.union_all(self.added), SEAM_M))
 
     @cached_property
-    def floor(self) -> shapely.Geometry:
+    def floor(self) -> BaseGeometry:
         """All that is free for sight, in any number of parts: a shut door does not erase the room behind it."""
         return shapely.difference(self.ground, shapely.union_all(self.solid)) if self.solid else self.ground
 
@@ -62,16 +63,20 @@ class CorrectedFloor:
         """The straight pieces (f, 2, 2) of the floor's border beyond which nothing is known."""
         if self.plan.unwalled is None and not self.added:
             return np.empty((0, 2, 2))
-        walls = [(self.plan.unwalled or self.plan).polygon.boundary, *shapely.linestrings(self.seen_walls), *self.solid]
+        walls = [
+            (self.plan.unwalled or self.plan).polygon.boundary,
+            *map(shapely.LineString, self.seen_walls),
+            *self.solid,
+        ]
         edges = edges_of(self.floor)
         inner = edges[:, :1] + np.array([0.2, 0.5, 0.8])[:, None] * (edges[:, 1:] - edges[:, :1])
         near, _ = shapely.STRtree(walls).query(shapely.points(inner.reshape(-1, 2)), "dwithin", WALL_M)
         is_open = np.bincount(np.unique(near) // 3, minlength=len(edges)) < 2
-        lines = shapely.get_parts(shapely.line_merge(shapely.multilinestrings(edges[is_open]))) if is_open.any() else []
+        lines = shapely.get_parts(shapely.line_merge(shapely.MultiLineString(list(edges[is_open]))))
         corners, line = shapely.get_coordinates(
             [one for one in lines if one.length >= LEAST_FRONTIER_M], return_index=True
         )
-        return np.stack([corners[:-1], corners[1:]], axis=1)[line[:-1] == line[1:]]
+        return np.asarray(np.stack([corners[:-1], corners[1:]], axis=1)[line[:-1] == line[1:]])
 
     def world(self, anchor: tuple[float, float], revision: tuple[int, int], possible: Environment) -> World:
         """The part of the floor that holds the anchor, for planning. ``possible`` is all that is not known to be wall.
@@ -92,7 +97,7 @@ class CorrectedFloor:
 
 def _guess(free: Environment, frontier: Floats, anchor: tuple[float, float]) -> Environment:
     """The floor, and what lies behind its frontier. That comes near the floor only there, so it opens no wall."""
-    lines = shapely.simplify(shapely.line_merge(shapely.multilinestrings(frontier)), WALL_THICK_M)
+    lines = shapely.simplify(shapely.line_merge(shapely.MultiLineString(list(frontier))), WALL_THICK_M)
     behind, sill = (
         shapely.buffer(lines, depth_m, cap_style="flat", join_style="bevel")
         for depth_m in (GUESSED_M, 2.0 * WALL_THICK_M)
@@ -113,7 +118,7 @@ def frontier_distances_m(frontier: Floats, positions: Floats) -> Floats:
 
 
 def part_at(
-    shape: shapely.Geometry, position: tuple[float, float], name: str, unwalled: Environment | None = None
+    shape: BaseGeometry, position: tuple[float, float], name: str, unwalled: Environment | None = None
 ) -> Environment:
     """The part of a shape that holds a position. Where rings touch, they are parted by a millimetre or a centimetre.
 

@@ -43,7 +43,7 @@ WALLED = (2,)
 HEARS_NO_BASE_STATION = 214
 """Here three of four voters are cut off from base station and agent when the last fault is over."""
 
-CHANGING = (2,)
+CHANGING = (2, 6, 10)
 """Here things come and go, and bystanders walk about."""
 
 INEXACT = (9, 42, 172)

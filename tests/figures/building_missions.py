@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from launcher.review.hold_ups import longest_hold_up_s
+
 from launcher.review.report import measure
 from launcher.review.verdict import counted_shares
 from launcher.scenario_file.preparation import Preparation

@@ -38,9 +38,7 @@ def test_a_robot_stops_before_a_cart_that_one_without_a_scanner_hits(settings):
     trace, metrics = run(CART, scanner=True, **settings)
     assert metrics.wall_contacts == ()
     assert not metrics.failures
-    texts = [line.text for _, _, line in trace.logs]
-    assert any("stops, because the map lacks an obstacle at (7.0, " in text for text in texts)
-    assert any("is stuck" in text for text in texts), "the leader learns of it"
+    assert any(corrections.areas for _, corrections in trace.corrections), "the leader learns of it"
 
 
 def test_the_walls_of_the_map_slow_nobody_down():
@@ -51,7 +49,7 @@ def test_the_walls_of_the_map_slow_nobody_down():
 
 
 def test_it_may_drive_away_from_a_thing_and_stands_when_its_scanner_is_silent():
-    guard, here = ScanGuard(make_mission((0.5, 1), (4, 1), [(5, 1)], **WHEELS), MAP), (5.0, 1.0)
+    guard, here = ScanGuard(make_mission((0.5, 1), (4, 1), [(5, 1)], **WHEELS)), (5.0, 1.0)
     towards, away = straight_to((8.0, 1.0), here, 1.5), straight_to((2.0, 1.0), here, 1.5)
     assert guard.grant(towards, here, 9.0) == towards, "it has no scanner"
     guard.see(np.array([(5.25, 1.0)]), 10.0)
