@@ -45,6 +45,8 @@ class BodyPlace:
         """Where the odometry began, in the map; the error of that; and metres driven when it was found out."""
         self._heard_s = -math.inf
         self._pose: Pose | None = None
+        self._recent: deque[tuple[float, Place]] = deque(maxlen=KEPT)
+        """Stamp and place in the map of the last poses."""
 
     def hear_odometry(self, message: Any, now_s: float) -> None:
         """Take in a ``nav_msgs/Odometry``.
@@ -59,7 +61,7 @@ class BodyPlace:
         place = _place(message)
         if not self._localisation:
             self._check(message, self._odometry)
-            self._pose, self._heard_s = Pose(*place, error_m=_error_m(message)), now_s
+            self._take(place, _error_m(message), message, now_s)
             return
         gone_m = 0.0
         if self._driven:
@@ -68,8 +70,7 @@ class BodyPlace:
         self._driven.append((_stamp_s(message), place, gone_m))
         if self._origin is not None:
             origin, error_m, since_m = self._origin
-            self._pose = Pose(*_from(origin, place), error_m=error_m + DRIFT * (gone_m - since_m))
-            self._heard_s = now_s
+            self._take(_from(origin, place), error_m + DRIFT * (gone_m - since_m), message, now_s)
 
     def hear_localisation(self, message: Any, now_s: float) -> None:
         """Take in a ``geometry_msgs/PoseWithCovarianceStamped``.
@@ -84,7 +85,7 @@ class BodyPlace:
         self._check(message, self._localisation)
         place, error_m = _place(message), _error_m(message)
         if not self._odometry:
-            self._pose, self._heard_s = Pose(*place, error_m=error_m), now_s
+            self._take(place, error_m, message, now_s)
         elif self._driven:
             stamp_s = _stamp_s(message)
             nearest = min(range(len(self._driven)), key=lambda index: abs(self._driven[index][0] - stamp_s))
@@ -108,6 +109,27 @@ class BodyPlace:
         if self._pose is None or now_s - self._heard_s > within_s:
             raise LookupError(f"nothing arrives on {self._odometry or self._localisation}")
         return self._pose
+
+    def sensor_pose(self, message: Any, mount: Place) -> Pose | None:
+        """Where a sensor was at the stamp of its message; None if no pose has a stamp near to that.
+
+        Args:
+            message: with a header.
+            mount: the sensor's place on the body.
+        """
+        stamp_s = _stamp_s(message)
+        nearest = sorted(self._recent, key=lambda one: abs(one[0] - stamp_s))[:2]
+        if not nearest or abs(nearest[0][0] - stamp_s) > FITS_S:
+            return None
+        (at_s, place), (other_s, other) = nearest[0], nearest[-1]
+        # A robot that turns would otherwise smear far walls. Beyond the last pose, this goes on for one period at most.
+        share = max((stamp_s - at_s) / (other_s - at_s), -1.0) if other_s != at_s else 0.0
+        u, v, turn = _from(_back(place), other)
+        return Pose(*_from(_from(place, (share * u, share * v, share * turn)), mount))
+
+    def _take(self, place: Place, error_m: float, message: Any, now_s: float) -> None:
+        self._pose, self._heard_s = Pose(*place, error_m=error_m), now_s
+        self._recent.append((_stamp_s(message), place))
 
     def _check(self, message: Any, topic: str) -> None:
         frame = message.header.frame_id

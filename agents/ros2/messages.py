@@ -30,6 +30,9 @@ DEFINITIONS: Final[Mapping[str, str]] = {
     "nav_msgs/MapMetaData": "builtin_interfaces/Time map_load_time, float32 resolution, uint32 width, uint32 height,"
     " geometry_msgs/Pose origin",
     "nav_msgs/OccupancyGrid": "std_msgs/Header header, nav_msgs/MapMetaData info, int8[] data",
+    "sensor_msgs/LaserScan": "std_msgs/Header header, float32 angle_min, float32 angle_max, float32 angle_increment,"
+    " float32 time_increment, float32 scan_time, float32 range_min, float32 range_max, float32[] ranges,"
+    " float32[] intensities",
     "sensor_msgs/CompressedImage": "std_msgs/Header header, string format, uint8[] data",
     "visualization_msgs/UVCoordinate": "float32 u, float32 v",
     "visualization_msgs/MeshFile": "string filename, uint8[] data",

@@ -37,6 +37,8 @@ class Ros2Options:
         domain: ``ROS_DOMAIN_ID`` of the robot; if not given, this process's own, or 0.
         interface: for DDS, the address of the network interface to the robot.
         zenoh_router: for rmw_zenoh, the endpoint of the robot's router; empty: the robot uses DDS.
+        scan: topic of ``sensor_msgs/LaserScan``; empty: none.
+        scanner_at: the scanner's place on the robot: metres ahead and to the left, and its heading in radians.
 
     Raises:
         ValueError: a value cannot be, or DDS is needed and not installed. The text has a remedy.
@@ -62,16 +64,19 @@ class Ros2Options:
     domain: int | None = None
     interface: str = LOOPBACK
     zenoh_router: str = ""
+    scan: str = ""
+    scanner_at: tuple[float, float, float] = (0.0, 0.0, 0.0)
 
     def __post_init__(self) -> None:
-        for key in ("odometry", "localisation", "command", "command_topic", "frame", "interface", "zenoh_router"):
+        topics = "odometry", "localisation", "command_topic", "scan"
+        for key in (*topics, "command", "frame", "interface", "zenoh_router"):
             if not isinstance(value := getattr(self, key), str):
                 raise ValueError(f"{key} = {value!r} is not a string; write it in quotes")
         if self.command not in self.TOPICS:
             raise ValueError(f"command = '{self.command}' is not one of {', '.join(self.TOPICS)}; choose one of them")
         if not (self.odometry or self.localisation):
             raise ValueError("neither odometry nor localisation has a topic; name one")
-        for key in ("odometry", "localisation", "command_topic"):
+        for key in topics:
             if (topic := getattr(self, key)) and not _TOPIC.fullmatch(topic):
                 raise ValueError(f"{key} = '{topic}' is not a ROS topic; write it as `ros2 topic list` shows it")
         for key in ("latency_s", "acceleration_m_s2", "turning_rad_s"):
@@ -81,6 +86,7 @@ class Ros2Options:
                 raise ValueError(f"{key} = {value!r} is invalid; give a positive number")
         if self.domain is not None and not (type(self.domain) is int and 0 <= self.domain <= LAST_DOMAIN):
             raise ValueError(f"domain = {self.domain!r} is invalid; give a whole number from 0 to {LAST_DOMAIN}")
+        self._check_mount()
         self._check_transport()
 
     def resolve(self, topic: str) -> str:
@@ -96,6 +102,12 @@ class Ros2Options:
     def stamped(self) -> bool | None:
         """Whether velocities are ``TwistStamped``; None if the subscribers decide."""
         return None if self.command == "auto" else self.command == "twist_stamped"
+
+    def _check_mount(self) -> None:
+        mount = self.scanner_at
+        is_place = isinstance(mount, list | tuple) and len(mount) == 3
+        if not (is_place and all(isinstance(value, int | float) and math.isfinite(value) for value in mount)):
+            raise ValueError(f"scanner_at = {mount!r} is invalid; give [metres ahead, metres to the left, radians]")
 
     def _check_transport(self) -> None:
         if not self.zenoh_router:

@@ -1,4 +1,4 @@
-"""The driver for ROS 2 robots: it receives poses and publishes commands, along the released path alone."""
+"""The driver for ROS 2 robots: it receives poses and scans, and publishes commands, along the released path alone."""
 
 from __future__ import annotations
 
@@ -7,10 +7,11 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Any, Final
 
-from agents.driver import Driver, Pose
+from agents.driver import Driver, Pose, Scan
 from agents.drivers.limits import WheelLimits
 from agents.ros2.body_place import BodyPlace
 from agents.ros2.commands import TICK_S, Commands, VelocityCommands, WayCommands
+from agents.ros2.laser import scan_of
 from agents.ros2.options import Ros2Options
 from agents.ros2.transport import Receiver, open_node
 from agents.ros2.twists import CommandHeader
@@ -56,6 +57,8 @@ class Ros2Driver(Driver):
             )
             if topic
         ]
+        self._scan_topic, self._mount = options.resolve(options.scan), options.scanner_at
+        self._scans = node.subscription(self._scan_topic, "sensor_msgs/LaserScan") if options.scan else None
         self._commands: Commands
         topic = options.commands_to
         if options.command == "path":
@@ -91,6 +94,16 @@ class Ros2Driver(Driver):
             self._way = ()
             if not self._ended.is_set():
                 self._commands.stand()
+
+    def laser_scan(self) -> Scan | None:
+        """The latest scan, if it is new.
+
+        Raises:
+            ValueError: the message is no scan, or its stamp fits no pose.
+        """
+        with self._lock:
+            said = None if self._scans is None or self._ended.is_set() else self._scans.take()
+            return None if said is None else scan_of(said, self._place, self._mount, self._scan_topic)
 
     def blocked(self) -> str:
         """Why no node receives the commands, with a remedy; empty if a node does."""

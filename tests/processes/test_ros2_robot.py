@@ -27,6 +27,8 @@ pytestmark = pytest.mark.processes
 
 EXAMPLE = ROOT / "examples" / "ros2_robot.py"
 
+LASER = "sensor_msgs/LaserScan"
+
 DOMAIN = 20 + os.getpid() % 80
 """Another for each process of the tests."""
 
@@ -121,6 +123,20 @@ def test_stamped_commands_go_by_odometry_and_localisation() -> None:
         assert wait_for(is_localised_again) == Pose(5.0, 6.0, 0.0)
     finally:
         robot.close()
+
+
+def test_scans_arrive_in_the_frame_of_the_map() -> None:
+    robot, node = Ros2Driver("robot7", scan="scan", scanner_at=[0.25, 0, 0]), Ros2Node()
+    poses, scans = node.publisher("/robot7/odom", "nav_msgs/Odometry"), node.publisher("/robot7/scan", LASER)
+    place = {"pose": {"position": {"x": 3.0, "y": 4.0}, "orientation": {"w": 1.0}}}
+    try:
+        wait_for(
+            lambda: poses.write(message("nav_msgs/Odometry", header={"frame_id": "map"}, pose=place)) or pose(robot)
+        )
+        scan = wait_for(lambda: scans.write(message(LASER, range_max=8.0, ranges=[1.5, 2.0])) or robot.laser_scan())
+    finally:
+        robot.close()
+    assert (scan.pose, scan.ranges_m) == (Pose(3.25, 4.0, 0.0), [1.5, 2.0])
 
 
 def test_what_cannot_be_is_refused_with_a_remedy() -> None:
