@@ -38,7 +38,9 @@ class ThesisPolicy:
         """The posts for the present goal, which stay the same until there is another."""
         known: Posts | None = situation.notes.get("posts")
         goal = situation.agent if situation.way is None else _point(situation.way[-1])
-        if known is not None and set(situation.notes["team"]) == set(situation.robots):
+        if known is not None and set(situation.notes["team"]) != set(situation.robots):
+            known = None
+        if known is not None:
             last = [self._site.base, *known.relays.values()][-1]
             if goal == situation.notes["goal"] or (situation.way is None and self._site.joins(last, goal)):
                 return known

@@ -44,7 +44,8 @@ class MappedTeam:
 
     def until(self, time_s):
         self.team.time.run_until(time_s)
-        assert not [line.text for _, _, line in self.trace.logs if line.level == "error"]
+        errors = [line.text for _, _, line in self.trace.logs if line.level == "error"]
+        assert not errors, errors
         return self
 
     @property
