@@ -110,8 +110,8 @@ def _walls(shape: shapely.Polygon, walled: Bools, corner: Index) -> tuple[int, .
     edges = edges_of(shape)
     along = edges[:, :1] + np.linspace(0.1, 0.9, 7)[:, None] * (edges[:, 1:] - edges[:, :1])
     i, j = np.moveaxis((np.floor(along / CELL_M) - corner).astype(np.int64), 2, 0)
-    on_rim = np.abs((edges / CELL_M - corner) - (RIM + BLOCK / 2)) >= BLOCK / 2 + 0.9
-    is_seam = np.any(on_rim.all(axis=1), axis=1)
+    middles = edges.mean(axis=1) / CELL_M - corner - (RIM + BLOCK / 2)
+    is_seam = np.abs(middles).max(axis=1) >= BLOCK / 2 + 0.9
     return tuple(np.flatnonzero((walled[i, j].mean(axis=1) > 0.5) & ~is_seam).tolist())
 
 

@@ -114,6 +114,15 @@ def test_the_found_floor_is_the_true_one_and_bridges_no_thin_wall():
     assert np.hypot(*(walls[:, 1] - walls[:, 0]).T).sum() == pytest.approx(truth.length, rel=0.06)
 
 
+def test_a_wall_that_spans_a_whole_block_is_a_wall_and_the_seams_are_none():
+    corridor, start = shapely.box(-2.0, 1.0, 9.0, 3.0), shapely.box(-1.9, 1.5, -0.9, 2.5)
+    grid, _ = survey(start, corridor, [(1.0, 2.0), (5.0, 2.0)], shapely.box(-99, -99, 99, 99))
+    tiles = {(column, row): grid.tile((column, row)) for column in range(-1, 6) for row in range(3)}
+    (piece,) = find_floor((0, 0), tiles, edges_of(start))
+    walls = edges_of(piece.shape)[list(piece.walls)]
+    assert np.abs(walls[:, 1] - walls[:, 0]).sum(axis=0) == pytest.approx((2 * 6.5, 0.0), abs=0.3)
+
+
 @pytest.mark.parametrize(("error", "turn_rad"), [((0.2, 0.0), 0.0), ((-0.12, 0.15), 0.015), ((0.0, 0.0), -0.02)])
 def test_a_scan_is_laid_onto_the_walls_in_spite_of_a_box(error, turn_rad):
     place = np.array([1.0, 0.5])
