@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import Annotated, Any, Final
 
 import msgspec
-import shapely
 from msgspec import Meta
 
 from agents.scenery import Thing
@@ -81,6 +80,8 @@ def _misshapen(table: ThingTable) -> str:
     key, outline = "box" if table.box else "outline", table.thing.outline
     if any(abs(value) > FARTHEST_M for corner in outline for value in corner):
         return f".{key} is far off any map; give metres in the frame of the map"
+    import shapely  # slow, and `--help` loads this module
+
     shape = shapely.Polygon(outline)
     if shape.convex_hull.area >= LEAST_AREA_M2 and not shape.is_valid:
         return ".outline crosses or touches itself; list the corners in their order round the thing"

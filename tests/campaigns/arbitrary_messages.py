@@ -6,8 +6,10 @@ So what is made is believed often enough to get past the first checks, and deep 
 
 from __future__ import annotations
 
+import base64
 import copy
 import json
+import zlib
 from collections import deque
 from collections.abc import Collection, Sequence
 from random import Random
@@ -270,6 +272,9 @@ class Mischief:
                 return chance.choice(self._texts)[: kind.max_length or 64] or "x"
             case types.StrType():
                 return chance.choice(self._names)
+            case types.BytesType():
+                cells = bytes(chance.choices((0, 1, 1, 2, 2, 255)[: chance.choice((5, 6))], k=chance.choice((1024, 7))))
+                return base64.b64encode(chance.choice((zlib.compress(cells), cells))).decode()
             case types.TupleType(item_types=items):
                 return [self._value(item) for item in items]
             case types.VarTupleType():

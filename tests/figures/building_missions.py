@@ -6,12 +6,11 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
-from launcher.review.hold_ups import longest_hold_up_s
-
 from launcher.review.report import measure
 from launcher.review.verdict import counted_shares
 from launcher.scenario_file.preparation import Preparation
 from launcher.simulation import SimulatedTeam, simulate
+from launcher.trace.hold_ups import longest_hold_up_s
 from launcher.trace.mission_trace import MissionTrace
 from protocol import keys
 from tests.figures.building_scenarios import Case

@@ -6,6 +6,7 @@ that is close. A person who stands is where the last second's ranges fit best. T
 
 from __future__ import annotations
 
+import math
 from collections.abc import Sequence
 from typing import Final, Protocol, runtime_checkable
 
@@ -37,11 +38,18 @@ CLOSE_M: Final = 1.0
 TOWARDS: Final = (0.2, -0.1)
 """Greatest mean cosine between a step and the directions to the person: for a robot that is close, and for others."""
 
+WALKS_M_S: Final = 0.4
+"""A person whose distance from some peer changes faster does not stand. Noise makes about a fifth of this."""
+
 _STEPS_M: Final = np.arange(-AROUND_M, AROUND_M, PITCH_M) + 0.5 * PITCH_M
 _GRID: Final = np.stack(np.meshgrid(_STEPS_M, _STEPS_M), axis=-1).reshape(-1, 2)
 
 
 class _Range(Protocol):
+    @property
+    def peer(self) -> str: ...
+    @property
+    def time_s(self) -> float: ...
     @property
     def anchor(self) -> Point: ...
     @property
@@ -67,7 +75,7 @@ def find_standing_places(agent: AgentSource, position: Point, now_s: float) -> F
     """Where a person who stands near a robot at a position probably is: (n, 2) float, metres, map frame.
 
     Without ranges, these are the corners of the region in which the person was last known to be. There are none if the
-    person was never found.
+    person was never found, or walks close by: such a person may be going round the robot, into its way.
     """
     known = agent.where(now_s)
     if known is None:
@@ -77,7 +85,10 @@ def find_standing_places(agent: AgentSource, position: Point, now_s: float) -> F
         places = _GRID + position
         places = places[shapely.contains_xy(region, *places.T)]
         if len(places):
-            return _fit_best(places, agent.latest(now_s))
+            latest = agent.latest(now_s)
+            places = _fit_best(places, latest)
+            is_close = np.hypot(*(places - position).T).min() < CLOSE_M
+            return places[:0] if is_close and _walks(places.mean(axis=0), latest) else places
     return np.asarray(shapely.get_coordinates(region))
 
 
@@ -98,6 +109,18 @@ def backs_off(start: Point, end: Point, places: Floats, touch_m: float) -> bool:
     nearest = np.minimum(ahead_m, length_m)[:, None] * step / length_m
     touches = (ahead_m > 0.0) & (np.hypot(*(offsets - nearest).T) < touch_m + SPARE_M)
     return not touches.any() and bool((ahead_m / gaps_m).mean() < TOWARDS[0 if gaps_m.min() < CLOSE_M else 1])
+
+
+def _walks(place: Floats, latest: _Ranges) -> bool:
+    """Whether the ranges of any peer drift against its distance from a place."""
+    for peer in {one.peer for one in latest.ranges}:
+        own = [one for one in latest.ranges if one.peer == peer]
+        times_s = np.array([one.time_s for one in own])
+        off_m = np.array([one.range_m - math.dist(place, one.anchor) for one in own])
+        times_s -= times_s.mean()
+        if len(own) > 3 and abs(times_s @ off_m) > WALKS_M_S * (times_s @ times_s):
+            return True
+    return False
 
 
 def _fit_best(places: Floats, latest: _Ranges) -> Floats:

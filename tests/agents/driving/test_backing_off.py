@@ -25,16 +25,17 @@ class Ranged(Known):
         return LatestRanges(self.ranges)
 
 
-def drive(person: Point, velocity: Point, teammates: list[Point]) -> list[Point]:
-    """The positions in 4 s of a robot whose set reaches all round it, beside a person who stands."""
+def drive(person: Point, velocity: Point, teammates: list[Point], walks: Point = (0.0, 0.0)) -> list[Point]:
+    """The positions in 4 s of a robot whose set reaches all round it, beside a person who may walk."""
     known, chance = Ranged(shapely.Point(HERE).buffer(2.0), seen=True), np.random.default_rng(0)
     rule, places = make(known, agent_speed_m_s=1.3, braking_s=0.5), [HERE]
     for step in range(40):
         known.time_s = now_s = 0.1 * step
         if step % 2 == 0:
+            there = np.add(person, now_s * np.array(walks))
             new = [
-                ReadRange("", now_s, anchor, math.dist(anchor, person) + chance.uniform(-0.1, 0.1), 0.2)
-                for anchor in (places[-1], *teammates)
+                ReadRange(str(peer), now_s, anchor, math.dist(anchor, there) + chance.uniform(-0.1, 0.1), 0.2)
+                for peer, anchor in enumerate((places[-1], *teammates))
             ]
             known.ranges = (*(one for one in known.ranges if one.time_s > now_s - 1.0), *new)
         (x, y), (u, v) = places[-1], rule.grant(Leg(velocity, 5.0), places[-1], 0.5, now_s).velocity
@@ -51,6 +52,12 @@ def test_backs_off_and_touches_nobody_in_any_direction(teammates: list[Point]) -
         assert min(gaps_m) > APART_M
         if np.dot(velocity, person) < -0.7:
             assert gaps_m[-1] > 1.0
+
+
+def test_stands_while_the_person_walks_past_it() -> None:
+    """A second's ranges fit a place behind the robot when the person is already beside it."""
+    places = drive((-1.4, -0.46), (1.0, 0.0), [(-4.0, 0.0)], walks=(1.3, 0.0))
+    assert places[9] == places[15], "the person is beside it at 1.1 s"
 
 
 def test_does_not_back_off_from_a_person_whose_radio_has_failed() -> None:

@@ -172,7 +172,7 @@ def test_a_team_without_a_plan_follows_the_person_round_two_corners(announces):
         start_floor([BASE, *robots], 0.33), BASE, (4.0, 1.0), robots, truth=RING, announces=announces, heeds=True,
         behaviour=walks((11.0, 3.5), (8.5, 6.0)), radio=RadioModel(model="sight"),
         ranging=RangingModel(needs_sight=True), **WHEELS,
-    ).until(32.0)  # fmt: skip
+    ).until(38.0)  # fmt: skip
     figures, floor = team.figures, team.tables().floor.floor
     assert math.dist(team.peers["agent"].place, (8.5, 6.0)) < 0.1
     assert figures.whole_run.chain_connected > 0.9 and not figures.failures and not figures.wall_contacts

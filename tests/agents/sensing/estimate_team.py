@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator
 from random import Random
+from types import SimpleNamespace
 
 from msgspec import structs
 
@@ -55,6 +56,10 @@ class LightCasting:
     def __init__(self, mission: Mission) -> None:
         self._mission = mission
         self.sight = AgentSight(CORNER, CORNER.inflated(AGENT_RADIUS_M))
+        self.truth = SimpleNamespace(physics=lambda _: None)
+
+    def staged(self, *_: object) -> LightCasting:
+        return self
 
     def cast(
         self,

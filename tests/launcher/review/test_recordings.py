@@ -142,7 +142,7 @@ print(*sys.modules)
     assert "launcher.review.report" in loaded
     needless = ["launcher.simulation", "launcher.live", "launcher.studies", "agents.planner", "agents.composition"]
     needless += ["planning.cells", "planning.trees", "planning.motion", "estimation", "zenoh", "networkx", "matplotlib"]
-    assert not {*needless} & {*loaded}
+    assert not {*needless} & {*loaded}, {*needless} & {*loaded}
 
 
 def test_merging_twice_changes_nothing(run_folder: Path, tmp_path: Path) -> None:
