@@ -161,7 +161,7 @@ class VoterFactory:
             requests.use_map(tables.world)
             tree.use_map(tables.roadmap.links)
             advisor.use_map(tables.nominal_links, tables.breaks)
-            situation.use_map(tables.nominal_links, tables.doubted)
+            situation.use_map(tables.nominal_links, tables.alarming)
             if isinstance(body, BaseStation):
                 body.use_map(tables.nominal_links, tables.corrections.revision)
 

@@ -11,6 +11,7 @@ from agents.mapping.areas import area_of
 from agents.mapping.revising import MapNews
 from agents.mission import Mission
 from agents.role import Effect, Publish
+from planning.environment import Environment
 from protocol.messages import MapRevision, OperatorOrder, OrderReply, Point
 
 LONGEST_M: Final = 200.0
@@ -41,14 +42,14 @@ class MapDesk:
         """Whether it waits for the others to get a revision."""
         return self._awaited is not None
 
-    def take(self, order: OperatorOrder, positions: Mapping[str, Point]) -> Iterator[Effect]:
-        """Take an order, given where the base station and the robots are."""
+    def take(self, order: OperatorOrder, positions: Mapping[str, Point], possible: Environment) -> Iterator[Effect]:
+        """Take an order, given where the base station and the robots are, and all that is not known to be wall."""
         if order.correlation in self._answers:
             yield Publish(self._answers[order.correlation])
         elif self._order is None:
             self._order = order.correlation
             shape = shapely.Polygon(order.area or ())
-            if objection := self._object(order, shape, positions):
+            if objection := self._object(order, shape, positions, possible):
                 yield self._answer(objection)
             else:
                 self.news = MapNews(opened=shape) if order.what == "open" else MapNews(added=[area_of("closed", shape)])
@@ -66,12 +67,16 @@ class MapDesk:
         if awaited is not None and 1 + sum(one >= awaited for one in others.values()) >= self._mission.voters.majority:
             yield self._answer("")
 
-    def _object(self, order: OperatorOrder, shape: shapely.Polygon, positions: Mapping[str, Point]) -> str:
+    def _object(
+        self, order: OperatorOrder, shape: shapely.Polygon, positions: Mapping[str, Point], possible: Environment
+    ) -> str:
         if order.area is None or order.robot is not None or order.place is not None:
             return f"the order '{order.what}' needs an area, and takes neither a robot nor a position"
         x0, y0, x1, y1 = shape.bounds
         if not shape.is_valid or shape.area < 0.001 or max(x1 - x0, y1 - y0) > LONGEST_M:
             return f"the area is empty, crosses itself, or is longer than {LONGEST_M:g} m: give a simple polygon"
+        if not shape.intersects(possible.polygon):
+            return "the area lies inside a wall or off the map: give one that reaches onto the floor"
         radius_m = self._mission.robot_radius_m
         inside = [name for name, place in positions.items() if shape.dwithin(shapely.Point(place), radius_m)]
         if order.what == "close" and inside:

@@ -145,7 +145,7 @@ class MapMaker:
             if isinstance(body, MapObservation):
                 self.observe(event.envelope.sender, body, now_s)
             elif isinstance(body, OperatorOrder) and body.what in ("close", "open"):
-                return term.desk.take(body, self._positions())
+                return term.desk.take(body, self._positions(), self._map.tables.world.possible)
         elif isinstance(event, Woken) and now_s >= self._looks_s:
             self._looks_s = now_s + 0.9 * LOOK_S
             return self._look(term, now_s)

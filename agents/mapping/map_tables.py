@@ -25,6 +25,7 @@ from planning.mapping.expectation import Expectation
 from planning.mapping.raster import CELL_M, edges_of
 from planning.mapping.scan_grid import CLEAR
 from planning.world.corrected_floor import CorrectedFloor, part_at
+from planning.world.corrected_world import corrected_world
 from planning.world.world import World
 from protocol.messages import MapArea, MapCorrections
 
@@ -97,6 +98,12 @@ class MapTables:
         _ = self.expectation, None if self._mission.announces else self.agent_sight
 
     @cached_property
+    def alarming(self) -> tuple[MapArea, ...]:
+        """The doubted areas in which no operator has opened anything."""
+        opened = shapely.union_all(shapes_of(self.corrections.areas, {"opened"}))
+        return tuple(area for area in self.doubted if not shape_of(area).intersects(opened))
+
+    @cached_property
     def floor(self) -> CorrectedFloor:
         """The shapes of the floor, with all its parts."""
         return corrected_floor(self._plan.free, self.corrections.areas)
@@ -106,7 +113,8 @@ class MapTables:
         """The part of the floor that holds the base station."""
         if self.corrections is PLAN:
             return self._plan
-        return self.floor.world(self._plan.anchor, self.corrections.revision, self._atlas.possible(self.doubted))
+        possible = self._atlas.possible(self.doubted)
+        return corrected_world(self.floor, self._plan.anchor, self.corrections.revision, possible)
 
     @cached_property
     def planners(self) -> Planners:

@@ -127,7 +127,8 @@ class PolicyPlanner:
                 f"{self._who} sends {name} to {reprlib.repr(place)}, which is not a position: give (x, y) in metres"
             ) from problem
         inside = self._site.inside((x, y)) if math.isfinite(x + y) else (math.inf, math.inf)
-        if not math.dist(inside, (x, y)) <= self._site.placements.radius_m:
+        is_near = math.dist(inside, (x, y)) <= self._site.placements.radius_m
+        if not (is_near or (math.isfinite(x + y) and self._site.may_be_floor((x, y)))):
             raise UnfitPosts(
                 f"{self._who} sends {name} to {describe_place((x, y))}, where no robot can stand: choose a placement, "
                 "or a position that Site.inside returns"

@@ -128,6 +128,13 @@ class Site:
         """Least number of relays for an agent that may be there; :data:`NO_CHAIN` if no chain reaches it."""
         return self._planner.proposer.relays_for(whereabouts.aims[0])
 
+    def may_be_floor(self, place: Point) -> bool:
+        """Whether the person can be at a position that the map lacks: in unexplored space, or among things."""
+        if not isinstance(self._source, Roadmap):
+            return False
+        world = self._source.world
+        return (world.is_revised or self._source.mission.scanner) and bool(world.possible.contains([place])[0])
+
     def inside(self, place: ArrayLike) -> Point:
         """The nearest place where a robot can stand."""
         x, y = self.geodesics.nearest(place).tolist()

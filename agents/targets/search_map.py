@@ -98,8 +98,9 @@ class SearchMaps:
         Complexity: O(k n) lines of sight and O(n²).
         """
         seen, since_s = self._sees(eyes, self._table.places), known.since_s
-        if not seen.all():  # it hides somewhere, also if it is between two places now: where it could be first
-            since_s = since_s - max(0.0, since_s[~seen].min() - now_s)
+        first_s = since_s[~seen].min(initial=np.inf)
+        if first_s < np.inf:  # it hides somewhere, also if it is between two places now: where it could be first
+            since_s = since_s - max(0.0, first_s - now_s)
         hiding = ~seen & (since_s <= now_s)
         back_s = now_s + self._between_s[hiding].min(axis=0, initial=np.inf)
         later_s = np.maximum(back_s, np.nextafter(now_s, np.inf))

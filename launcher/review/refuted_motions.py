@@ -19,7 +19,11 @@ def refuted_motions(mission: Mission, plan: Environment, trace: MissionTrace) ->
         if revision == (0, 0):
             certify = certificate_judge(mission, plan)
         elif revision in recorded:
-            world = corrected_floor(plan, recorded[revision]).world(mission.base_station.start, revision, plan)
+            from planning.world.corrected_world import corrected_world  # loads the planners, unlike other reviews
+
+            world = corrected_world(
+                corrected_floor(plan, recorded[revision]), mission.base_station.start, revision, plan
+            )
             certify = certificate_judge(mission, world)
         else:
             continue

@@ -58,9 +58,9 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
     starts = robots.starts or _automatic_starts(drawn, scenario)
     if truth is not None:
         _check_bodies(truth, scenario, starts)
-    if not has_plan and not _is_open(drawn, [base, *starts]):
+    if not has_plan and not _is_open(drawn, scenario, [base, *starts]):
         raise ScenarioFault(
-            f"{ground.file}: a wall of world.map stands between base.position and robots.starts, and a team without a "
+            f"{ground.file}: a wall or a thing stands between base.position and robots.starts, and a team without a "
             "map takes the floor between them to be free; move them into one open space"
         )
     robot_discs = [(place, start, clear_m) for place, start in named("robots.starts", starts).items()]
@@ -76,9 +76,13 @@ def _check_bodies(truth: Ground, scenario: Scenario, starts: tuple[Point, ...]) 
     truth.check_walk(RADIUS, places, scenario.robots.radius_m, scenario.base.position, "base.position")
 
 
-def _is_open(ground: Ground, positions: list[Point]) -> bool:
-    """Whether no wall is in the convex hull of some positions."""
-    return bool(shapely.covers(ground.environment.polygon, shapely.convex_hull(shapely.multipoints(positions))))
+def _is_open(ground: Ground, scenario: Scenario, positions: list[Point]) -> bool:
+    """Whether no wall is in the convex hull of some positions, and at the start no thing that stops sight."""
+    hull = shapely.MultiPoint(positions).convex_hull
+    things = (table.thing for table in scenario.world.things if table.from_s == 0.0 and table.stops_sight)
+    return ground.environment.polygon.covers(hull) and not any(
+        hull.intersects(shapely.Polygon(thing.outline)) for thing in things
+    )
 
 
 def _automatic_starts(ground: Ground, scenario: Scenario) -> tuple[Point, ...]:
@@ -98,7 +102,7 @@ def _in_the_open(ground: Ground, scenario: Scenario, places: Iterator[Point]) ->
     """Those of some places that leave no wall between the base station and the places taken before."""
     taken = [scenario.base.position]
     for place in places:
-        if _is_open(ground, [*taken, place]):
+        if _is_open(ground, scenario, [*taken, place]):
             taken.append(place)
             yield place
 

@@ -14,19 +14,12 @@ from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.polygon_validation import InvalidEnvironment
 from planning.mapping.raster import edges_of
-from planning.world.world import World
 
 SEAM_M: Final = 0.02
 """Pieces of added floor are joined and smoothed to this."""
 
 WALL_M: Final = 0.06
 """A border of the floor that is this near to a wall or an obstacle is no frontier."""
-
-GUESSED_M: Final = 3.0
-"""The floor is guessed to go on so far behind its frontier …"""
-
-WALL_THICK_M: Final = 0.2
-"""… except within this distance of its other borders."""
 
 LEAST_FRONTIER_M: Final = 0.4
 """A shorter frontier is a gap between two rays."""
@@ -77,36 +70,6 @@ class CorrectedFloor:
             [one for one in lines if one.length >= LEAST_FRONTIER_M], return_index=True
         )
         return np.asarray(np.stack([corners[:-1], corners[1:]], axis=1)[line[:-1] == line[1:]])
-
-    def world(self, anchor: tuple[float, float], revision: tuple[int, int], possible: Environment) -> World:
-        """The part of the floor that holds the anchor, for planning. ``possible`` is all that is not known to be wall.
-
-        Raises:
-            InvalidEnvironment: no floor is left at the anchor.
-        """
-        free = part_at(self.floor, anchor, self.plan.name, possible)
-        drivable = None
-        if self.low:
-            drivable = part_at(shapely.difference(free.polygon, shapely.union_all(self.low)), anchor, self.plan.name)
-        is_own = shapely.dwithin(free.polygon, shapely.points(self.frontier.mean(axis=1)), SEAM_M)
-        frontier = self.frontier[is_own]
-        return World(
-            free, anchor, revision, drivable, frontier, _guess(free, frontier, anchor) if len(frontier) else None
-        )
-
-
-def _guess(free: Environment, frontier: Floats, anchor: tuple[float, float]) -> Environment:
-    """The floor, and what lies behind its frontier. That comes near the floor only there, so it opens no wall."""
-    lines = shapely.simplify(shapely.line_merge(shapely.MultiLineString(list(frontier))), WALL_THICK_M)
-    behind, sill = (
-        shapely.buffer(lines, depth_m, cap_style="flat", join_style="bevel")
-        for depth_m in (GUESSED_M, 2.0 * WALL_THICK_M)
-    )
-    beyond = shapely.difference(behind, shapely.buffer(free.polygon, WALL_THICK_M, join_style="mitre", mitre_limit=1.5))
-    guessed = shapely.intersection(
-        shapely.simplify(shapely.union(beyond, sill), WALL_THICK_M / 2.0), (free.unwalled or free).polygon
-    )
-    return part_at(shapely.union(free.polygon, guessed), anchor, free.name)
 
 
 def frontier_distances_m(frontier: Floats, positions: Floats) -> Floats:

@@ -79,10 +79,13 @@ def test_an_operator_closes_and_opens_an_area_whoever_leads():
     team.peers[leader := team.team.leader()].kill()
     other = next(voter for voter in team.mission.voters.voters if voter != leader)
     assert not team.until(team.team.time.now_s + 3.0).tables(other).world.free.line_of_sight(BASE, (11.0, 1.0))
+    assert team.order("open", ((5.5, 0.0), (6.4, 0.0), (6.4, 0.5), (5.5, 0.5))).accepted
+    assert team.shape("closed", voter=other).area == pytest.approx(4.0 - 0.4 * 0.5), "the rest stays closed"
     assert team.order("open", corridor).accepted
     assert team.tables(other).world.free.area == pytest.approx(RING.area), "no wall has gone with it"
     assert team.order("open", ((5.0, 1.9), (6.0, 1.9), (6.0, 5.1), (5.0, 5.1))).accepted
     assert team.tables(other).world.free.line_of_sight((5.5, 1.0), (5.5, 6.0))
+    assert not team.until(team.team.time.now_s + 2.0).logged("contradict a wall")
 
 
 @pytest.mark.parametrize(
@@ -92,6 +95,7 @@ def test_an_operator_closes_and_opens_an_area_whoever_leads():
         (((0, 0), (2, 2), (2, 0), (0, 2)), "crosses itself"),
         (((0, 0), (900, 0), (0, 2)), "longer than 200 m"),
         (((0, 0), (1.5, 0), (1.5, 1.5), (0, 1.5)), "holds base"),
+        (((50, 50), (52, 50), (52, 52)), "off the map"),
     ],
 )
 def test_an_area_that_cannot_be_closed_is_refused(area, says):
@@ -177,6 +181,15 @@ def test_a_team_without_a_plan_follows_the_person_round_two_corners(announces):
     assert math.dist(team.peers["agent"].place, (8.5, 6.0)) < 0.1
     assert figures.whole_run.chain_connected > 0.9 and not figures.failures and not figures.wall_contacts
     assert RING.polygon.buffer(0.1).contains(floor) and floor.area > 0.75 * RING.area
+
+
+def test_a_policy_may_send_robots_to_a_person_in_unexplored_space():
+    robots = [(1.0, 2.0), (2.0, 0.6)]
+    team = MappedTeam(
+        start_floor([BASE, *robots], 0.33), BASE, (9.5, 1.0), robots, truth=RING, policy=PolicyChoice(policy="convoy"),
+        **WHEELS,
+    ).until(6.0)  # fmt: skip
+    assert max(team.peers[robot].place[0] for robot in ("robot1", "robot2")) > 5.0
 
 
 @pytest.mark.parametrize("seed", range(2))

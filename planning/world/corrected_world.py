@@ -1,0 +1,49 @@
+"""The world that planners get of a corrected floor. All shapes are metres in the map frame."""
+
+from __future__ import annotations
+
+from typing import Final
+
+import shapely
+
+from planning.arrays import Floats
+from planning.environment import Environment
+from planning.world.corrected_floor import SEAM_M, CorrectedFloor, part_at
+from planning.world.world import World
+
+GUESSED_M: Final = 3.0
+"""The floor is guessed to go on so far behind its frontier …"""
+
+WALL_THICK_M: Final = 0.2
+"""… except within this distance of its other borders."""
+
+
+def corrected_world(
+    floor: CorrectedFloor, anchor: tuple[float, float], revision: tuple[int, int], possible: Environment
+) -> World:
+    """The part of a floor that holds the anchor, for planning. ``possible`` is all that is not known to be wall.
+
+    Raises:
+        InvalidEnvironment: no floor is left at the anchor.
+    """
+    free = part_at(floor.floor, anchor, floor.plan.name, possible)
+    drivable = None
+    if floor.low:
+        drivable = part_at(shapely.difference(free.polygon, shapely.union_all(floor.low)), anchor, floor.plan.name)
+    is_own = shapely.dwithin(free.polygon, shapely.points(floor.frontier.mean(axis=1)), SEAM_M)
+    frontier = floor.frontier[is_own]
+    return World(free, anchor, revision, drivable, frontier, _guess(free, frontier, anchor) if len(frontier) else None)
+
+
+def _guess(free: Environment, frontier: Floats, anchor: tuple[float, float]) -> Environment:
+    """The floor, and what lies behind its frontier. That comes near the floor only there, so it opens no wall."""
+    lines = shapely.simplify(shapely.line_merge(shapely.MultiLineString(list(frontier))), WALL_THICK_M)
+    behind, sill = (
+        shapely.buffer(lines, depth_m, cap_style="flat", join_style="bevel")
+        for depth_m in (GUESSED_M, 2.0 * WALL_THICK_M)
+    )
+    beyond = shapely.difference(behind, shapely.buffer(free.polygon, WALL_THICK_M, join_style="mitre", mitre_limit=1.5))
+    guessed = shapely.intersection(
+        shapely.simplify(shapely.union(beyond, sill), WALL_THICK_M / 2.0), (free.unwalled or free).polygon
+    )
+    return part_at(shapely.union(free.polygon, guessed), anchor, free.name)
