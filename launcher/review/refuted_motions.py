@@ -10,6 +10,7 @@ from agents.mapping.areas import corrected_floor
 from agents.mission import Mission
 from launcher.trace.mission_trace import MissionTrace
 from planning.environment import Environment
+from planning.world.corrected_world import corrected_world
 
 
 def refuted_motions(mission: Mission, plan: Environment, trace: MissionTrace) -> Iterator[str]:
@@ -19,8 +20,6 @@ def refuted_motions(mission: Mission, plan: Environment, trace: MissionTrace) ->
         if revision == (0, 0):
             certify = certificate_judge(mission, plan)
         elif revision in recorded:
-            from planning.world.corrected_world import corrected_world  # loads the planners, unlike other reviews
-
             world = corrected_world(
                 corrected_floor(plan, recorded[revision]), mission.base_station.start, revision, plan
             )

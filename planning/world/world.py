@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -11,7 +12,9 @@ from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import certain_sight
 from planning.environment.inflation import NothingLeft
-from planning.placements.compiled_map import CompiledMap
+
+if TYPE_CHECKING:
+    from planning.placements.compiled_map import CompiledMap
 
 
 @dataclass(frozen=True, eq=False)
@@ -77,6 +80,8 @@ class World:
                 known.containing == self.anchor if is_elsewhere else known.free.contains([start])[0]
             ):
                 return known
+        from planning.placements.compiled_map import CompiledMap  # loads the planners, which a review does without
+
         space = CompiledMap(self.likely, radius_m=radius_m, containing=self.anchor, is_passing=self.is_revised)
         with suppress(NothingLeft):
             if is_elsewhere or space.free.contains([start])[0]:
