@@ -24,6 +24,7 @@ from planning.links.link_model import LinkModel
 from planning.mapping.expectation import Expectation
 from planning.mapping.raster import CELL_M, edges_of
 from planning.mapping.scan_grid import CLEAR
+from planning.mapping.things import fits_between_rays
 from planning.world.corrected_floor import CorrectedFloor, part_at
 from planning.world.corrected_world import corrected_world
 from planning.world.world import World
@@ -165,7 +166,8 @@ class MapTables:
     def expectation(self) -> Expectation:
         """What scanners should see. They know nothing of operators' orders, nor of what a bumper has felt."""
         floor, areas = self.floor, self.corrections.areas
-        things, thin = (shapely.union_all(shapes_of(areas, kinds)) for kinds in ({"obstacle", "thin"}, {"thin"}))
+        things = shapely.union_all(shapes_of(areas, {"obstacle", "thin"}))
+        thin = shapely.union_all([one for one in shapes_of(areas, {"thin"}) if fits_between_rays(one)])
         return Expectation(
             floor=edges_of(shapely.difference(floor.ground, things) if areas else floor.ground),
             unwalled=np.array(self._plan.possible.walls),

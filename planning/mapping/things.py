@@ -50,6 +50,9 @@ DEEPEST_M: Final = 1.6
 THIN_M: Final = 0.26
 """A thing that is no wider in any direction stops no sight."""
 
+RAY_GAP_M: Final = 0.14
+"""Between two rays that are a degree apart, at the reach of a scan."""
+
 LEAST_CELLS: Final = 2
 """Fewer cells change nothing."""
 
@@ -88,6 +91,11 @@ def revise_things(
 def is_thin(thing: BaseGeometry) -> bool:
     """Whether a thing is as thin as the leg of a table."""
     return bool(2.0 * shapely.minimum_bounding_radius(thing) <= np.sqrt(2.0) * THIN_M)
+
+
+def fits_between_rays(thing: BaseGeometry) -> bool:
+    """Whether far rays may pass a thing on both sides, and so say nothing about it."""
+    return bool(2.0 * shapely.minimum_bounding_radius(thing) <= RAY_GAP_M + 2.0 * GROWN_M)
 
 
 def _cells_on(walls: Floats, tiles: Tiles, shape: BaseGeometry) -> Floats:

@@ -41,6 +41,9 @@ TOWARDS: Final = (0.2, -0.1)
 WALKS_M_S: Final = 0.4
 """A person whose distance from some peer changes faster does not stand. Noise makes about a fifth of this."""
 
+WATCHED_S: Final = 0.45
+"""Ranges over a shorter time do not show that a person stands."""
+
 _STEPS_M: Final = np.arange(-AROUND_M, AROUND_M, PITCH_M) + 0.5 * PITCH_M
 _GRID: Final = np.stack(np.meshgrid(_STEPS_M, _STEPS_M), axis=-1).reshape(-1, 2)
 
@@ -75,7 +78,7 @@ def find_standing_places(agent: AgentSource, position: Point, now_s: float) -> F
     """Where a person who stands near a robot at a position probably is: (n, 2) float, metres, map frame.
 
     Without ranges, these are the corners of the region in which the person was last known to be. There are none if the
-    person was never found, or walks close by: such a person may be going round the robot, into its way.
+    person was never found, or is close and not seen to stand: such a person may be going round the robot, into its way.
     """
     known = agent.where(now_s)
     if known is None:
@@ -88,7 +91,7 @@ def find_standing_places(agent: AgentSource, position: Point, now_s: float) -> F
             latest = agent.latest(now_s)
             places = _fit_best(places, latest)
             is_close = np.hypot(*(places - position).T).min() < CLOSE_M
-            return places[:0] if is_close and _walks(places.mean(axis=0), latest) else places
+            return places[:0] if is_close and not _stands(places.mean(axis=0), latest) else places
     return np.asarray(shapely.get_coordinates(region))
 
 
@@ -111,16 +114,17 @@ def backs_off(start: Point, end: Point, places: Floats, touch_m: float) -> bool:
     return not touches.any() and bool((ahead_m / gaps_m).mean() < TOWARDS[0 if gaps_m.min() < CLOSE_M else 1])
 
 
-def _walks(place: Floats, latest: _Ranges) -> bool:
-    """Whether the ranges of any peer drift against its distance from a place."""
+def _stands(place: Floats, latest: _Ranges) -> bool:
+    """Whether some peer has ranged for long enough, and the ranges of none drift against its distance from a place."""
+    speeds_m_s = []
     for peer in {one.peer for one in latest.ranges}:
         own = [one for one in latest.ranges if one.peer == peer]
         times_s = np.array([one.time_s for one in own])
         off_m = np.array([one.range_m - math.dist(place, one.anchor) for one in own])
-        times_s -= times_s.mean()
-        if len(own) > 3 and abs(times_s @ off_m) > WALKS_M_S * (times_s @ times_s):
-            return True
-    return False
+        if np.ptp(times_s) >= WATCHED_S:
+            times_s -= times_s.mean()
+            speeds_m_s.append(float(abs(times_s @ off_m) / (times_s @ times_s)))
+    return max(speeds_m_s, default=math.inf) <= WALKS_M_S
 
 
 def _fit_best(places: Floats, latest: _Ranges) -> Floats:
