@@ -66,6 +66,9 @@ GONE_S: Final = 3.0
 SENT_BACK_S: Final = 2.2
 """The same for one who follows a device. They turn back 2.7 s after losing contact, and a robot needs time to brake."""
 
+RETURNS_S: Final = 2.3
+"""For so long after that, such an agent is expected round the corner, and a body with inertia does not creep there."""
+
 JUST_LOST_S: Final = 1.5
 """Ways that a robot has so soon after it lost the agent were planned before the leader knew."""
 
@@ -104,7 +107,8 @@ class RightOfWay:
         self._impasse = Impasse()
         self.waits = False
         """Whether it has just kept the robot from moving."""
-        self._gone_s = SENT_BACK_S if mission.heeds or mission.agent_device else GONE_S
+        is_advised = mission.heeds or mission.agent_device
+        self._gone_s, self._returns_s = (SENT_BACK_S, RETURNS_S) if is_advised else (GONE_S, 0.0)
         self._saw_s = -math.inf
         """When this robot last saw the agent."""
 
@@ -219,6 +223,8 @@ class RightOfWay:
         share = min(1.0, self._creep_m_s / speed_m_s)
         if self._stands_at_once or now_s < self._saw_s + self._gone_s:
             return share
+        if now_s < self._saw_s + self._gone_s + self._returns_s:
+            return 0.0
         if self._overlooks(slowed(leg, position, share, step_s), position, step_s, now_s, walks_s=self._looks_every_s):
             return share
         return min(share, self._braking.speed_within(CREEP_M, self._looks_every_s) / speed_m_s)

@@ -66,10 +66,16 @@ class Known:
         return False if self.out_of_sight else self.seen
 
 
-def make(known: Known, *, agent_speed_m_s: float = 0.5, hall: Environment = HALL, braking_s: float = 0.0) -> RightOfWay:
+def make(
+    known: Known, *, agent_speed_m_s: float = 0.5, hall: Environment = HALL, braking_s: float = 0.0, heeds: bool = False
+) -> RightOfWay:
     mission = make_mission()
     mission = structs.replace(
-        mission, agent_speed_m_s=agent_speed_m_s, braking_s=braking_s, braking_m=braking_s * mission.robot_speed_m_s
+        mission,
+        agent_speed_m_s=agent_speed_m_s,
+        braking_s=braking_s,
+        braking_m=braking_s * mission.robot_speed_m_s,
+        heeds=heeds,
     )
     assert mission.clear_radius_m + mission.agent_radius_m == APART_M
     return RightOfWay(mission, hall, known, known)
@@ -200,6 +206,16 @@ def test_goes_slowly_where_a_lost_agent_may_be(known: Known) -> None:
     leg = make(known).grant(Leg((3.0, 4.0), 2.0), HERE, 0.5, 0.0)
     assert math.hypot(*leg.velocity) == pytest.approx(0.8)  # 0.2 m between two ranges, of which there are 4 a second
     assert leg.lasts_s == pytest.approx(0.1)
+
+
+@pytest.mark.parametrize(("heeds", "waits"), [(False, [False, False, False]), (True, [False, True, False])])
+def test_wheels_wait_at_a_blind_corner_while_the_device_sends_the_agent_back(heeds: bool, waits: list[bool]) -> None:
+    hall = Environment([(-5, -5), (5, -5), (5, 5), (-5, 5)], [[(0.4, -3.0), (3.0, -3.0), (3.0, 0.3), (0.4, 0.3)]])
+    known = Known(shapely.Point(1.0, 0.8).buffer(3.0), out_of_sight=True, seen=True)
+    rule = make(known, agent_speed_m_s=1.3, hall=hall, braking_s=0.5, heeds=heeds)
+    rule.grant(STANDING, HERE, 0.5, 0.0)
+    known.seen = False
+    assert [rule.grant(Leg((0.0, 1.0), 2.0), HERE, 0.5, now_s) == STANDING for now_s in (1.0, 3.2, 6.0)] == waits
 
 
 def test_who_overlooks_the_ground_and_sees_nobody_goes_on_whatever_others_know() -> None:
