@@ -210,11 +210,11 @@ def test_goes_slowly_where_a_lost_agent_may_be(known: Known) -> None:
 
 @pytest.mark.parametrize(("heeds", "waits"), [(False, [False, False, False]), (True, [False, True, False])])
 def test_wheels_wait_at_a_blind_corner_while_the_device_sends_the_agent_back(heeds: bool, waits: list[bool]) -> None:
-    hall = Environment([(-5, -5), (5, -5), (5, 5), (-5, 5)], [[(0.4, -3.0), (3.0, -3.0), (3.0, 0.3), (0.4, 0.3)]])
-    known = Known(shapely.Point(1.0, 0.8).buffer(3.0), out_of_sight=True, seen=True)
+    hall = Environment([(-5, -5), (5, -5), (5, 5), (-5, 5)], [[(0.3, -3.0), (3.0, -3.0), (3.0, 0.7), (0.3, 0.7)]])
+    known = Known(shapely.Point(1.0, 0.8).buffer(3.0), seen=True)
     rule = make(known, agent_speed_m_s=1.3, hall=hall, braking_s=0.5, heeds=heeds)
     rule.grant(STANDING, HERE, 0.5, 0.0)
-    known.seen = False
+    known.out_of_sight = True
     assert [rule.grant(Leg((0.0, 1.0), 2.0), HERE, 0.5, now_s) == STANDING for now_s in (1.0, 3.2, 6.0)] == waits
 
 
