@@ -63,6 +63,16 @@ class Evading(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     start_after_s: float = 3.0
 
 
+class Accompanying(
+    msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="accompany"
+):
+    """The agent stays with another person of the crew (:mod:`agents.bodies.company`)."""
+
+    person: str
+    pause_s: float = 0.0
+    start_after_s: float = 3.0
+
+
 class OnDemand(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="goals"):
     """The agent waits for goals from operators. The other behaviours obey these too, and then resume."""
 
@@ -74,7 +84,7 @@ class Replay(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """Mission time, x, y; evenly in between. Free of walls, and no faster than the agent."""
 
 
-Behaviour: TypeAlias = Scripted | Wandering | Touring | Evading | OnDemand | Replay
+Behaviour: TypeAlias = Scripted | Wandering | Touring | Evading | Accompanying | OnDemand | Replay
 
 
 class Remark(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -83,6 +93,27 @@ class Remark(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     at_s: Annotated[float, msgspec.Meta(ge=0, le=86400)]
     """Mission time."""
     text: Annotated[str, msgspec.Meta(min_length=1, max_length=500)]
+    mayday: bool = False
+    """Whether it is a call for help."""
+
+
+class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """One person of a crew. The fields without a meaning here are those of :class:`Mission`."""
+
+    behaviour: Behaviour
+    radius_m: float
+    speed_m_s: float
+    announces: bool = True
+    simulated: bool = True
+    device: bool = False
+    heeds: bool = False
+    manners: Manners = Manners()
+    says: tuple[Remark, ...] = ()
+    priority: int = 0
+    """If the robots are too few, the team keeps the persons with the higher numbers; among equals, the earlier ones."""
+    enters_s: float = 0.0
+    leaves_s: float | None = None
+    """Mission times at which the person comes in, and sets off to leave (:mod:`agents.crew.attendance`)."""
 
 
 class GeographicAnchor(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -206,7 +237,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     map_path: str
     """The polygon file that all peers load; absolute, or relative to the folder of the mission file."""
     roster: tuple[RosterEntry, ...]
-    """One base station, one agent, and robots, in the same order for all peers."""
+    """One base station, the persons, and robots, in the same order for all peers."""
     behaviour: Behaviour
     robot_radius_m: float
     agent_radius_m: float
@@ -290,6 +321,9 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Folder of the keys that protect the team (docs/keys.md); empty: nobody is authenticated."""
     meeting: str = ""
     """Endpoint at which the launcher of the run hears those of other hosts; empty: all peers run on one machine."""
+    crew: dict[str, PersonTraits] = {}
+    """Name → traits of each person, if the scenario names its persons. The fields above that describe the agent then
+    hold for all of them (:meth:`with_crew`), and :meth:`for_person` gives those of one."""
 
     def entry(self, name: str) -> RosterEntry:
         """Roster entry of a peer. Raises KeyError if there is none."""
@@ -325,6 +359,10 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             braking_m=self.braking_m,
         )
 
+    def for_robot(self, name: str) -> Mission:  # noqa: ARG002
+        """The mission as if all robots were like this one; for all code that is about one robot's own body."""
+        return self
+
     def with_robots(self, traits: RobotTraits) -> Mission:
         """The same mission for robots with other traits."""
         fields = msgspec.structs.asdict(traits)
@@ -345,8 +383,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     @property
     def processes(self) -> tuple[RosterEntry, ...]:
         """The peers that are processes: all, but for an agent without a program."""
-        has_peer = self.agent_simulated or self.agent_device
-        return tuple(entry for entry in self.roster if has_peer or entry.role != "tracked_agent")
+        peerless = {name for name, one in self.person_traits.items() if not (one.simulated or one.device)}
+        return tuple(entry for entry in self.roster if entry.name not in peerless)
 
     @property
     def is_relayed(self) -> bool:
@@ -366,7 +404,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             RosterFault: the roster is invalid.
         """
         voters = (self.base_station.name, *(robot.name for robot in self.robots))
-        return Roster(voters, (self.tracked_agent.name,))
+        return Roster(voters, tuple(person.name for person in self.persons))
 
     @property
     def base_station(self) -> RosterEntry:
@@ -375,8 +413,58 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     @property
     def tracked_agent(self) -> RosterEntry:
-        """The one tracked agent."""
+        """The one tracked agent; of a crew, the first."""
         return next(entry for entry in self.roster if entry.role == "tracked_agent")
+
+    @property
+    def persons(self) -> tuple[RosterEntry, ...]:
+        """The persons, in roster order: one, or a crew."""
+        return tuple(entry for entry in self.roster if entry.role == "tracked_agent")
+
+    @property
+    def person_traits(self) -> dict[str, PersonTraits]:
+        """Name → traits of each person, with or without a crew."""
+        return self.crew or {
+            person.name: PersonTraits(
+                behaviour=self.behaviour, radius_m=self.agent_radius_m, speed_m_s=self.agent_speed_m_s,
+                announces=self.announces, simulated=self.agent_simulated, device=self.agent_device, heeds=self.heeds,
+                manners=self.manners, says=self.says,
+            )
+            for person in self.persons
+        }  # fmt: skip
+
+    def with_crew(self, crew: dict[str, PersonTraits]) -> Mission:
+        """The same mission for these persons, who are on its roster.
+
+        The fields that describe the agent get the greatest speed and radius. The agent announces if all persons do,
+        and is simulated, carries a device or heeds if any does.
+        """
+        everybody, first = crew.values(), next(iter(crew.values()))
+        return msgspec.structs.replace(
+            self,
+            crew=crew,
+            roster=tuple(entry for entry in self.roster if entry.role != "tracked_agent" or entry.name in crew),
+            behaviour=first.behaviour,
+            manners=first.manners,
+            agent_radius_m=max(one.radius_m for one in everybody),
+            agent_speed_m_s=max(one.speed_m_s for one in everybody),
+            announces=all(one.announces for one in everybody),
+            agent_simulated=any(one.simulated for one in everybody),
+            agent_device=any(one.device for one in everybody),
+            heeds=any(one.heeds for one in everybody),
+            says=tuple(remark for one in everybody for remark in one.says),
+        )
+
+    def for_person(self, name: str) -> Mission:
+        """The mission as if this person of the crew were the only one; for all code that is about one person.
+
+        The known bias of that person's radio is listed under ``agent``. Raises KeyError if the crew has no such person.
+        """
+        if not self.crew:
+            return self
+        bias_m = self.ranging.bias_m
+        ranging = msgspec.structs.replace(self.ranging, bias_m=bias_m | {"agent": bias_m.get(name, 0.0)})
+        return msgspec.structs.replace(self.with_crew({name: self.crew[name]}), ranging=ranging)
 
     @property
     def robots(self) -> tuple[RosterEntry, ...]:

@@ -216,6 +216,8 @@ class Estimate(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     """Mission time up to which ``fingerprint`` sums up its ranges."""
     fingerprint: int | None
     """Peers with equal fingerprints for the same time have equal sets; none if it cannot be computed any more."""
+    agent: str = "agent"
+    """The person whose set this is."""
 
 
 class Hearing(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="hearing"):
@@ -253,6 +255,12 @@ class Hindered(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     waits: bool
     position: Point
     """Of the person; metres, map frame."""
+
+
+class Attended(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="attended"):
+    """The simulated person has come into the building, or has left it."""
+
+    inside: bool
 
 
 class Carried(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="carried"):
@@ -311,6 +319,7 @@ AnyRecord: TypeAlias = (
     | Advised
     | Heeded
     | Hindered
+    | Attended
     | Carried
 )
 

@@ -22,8 +22,8 @@ from protocol.keys import Address
 from protocol.messages import AnyBody, Envelope, Point
 
 __all__ = [
-    "RETRY_S", "Compute", "Drive", "DropNode", "Effect", "Event", "Heard", "JobDone", "Persist", "Publish", "Ranged",
-    "Record", "Role", "Scanned", "SendData", "WakeAt", "Woken", "Written",
+    "RETRY_S", "Called", "Compute", "Drive", "DropNode", "Effect", "Event", "Heard", "JobDone", "Persist", "Publish",
+    "Ranged", "Record", "Role", "Scanned", "SendData", "WakeAt", "Woken", "Written",
 ]  # fmt: skip
 
 
@@ -63,7 +63,13 @@ class JobDone(msgspec.Struct, frozen=True):
     failure: str = ""
 
 
-Event: TypeAlias = Woken | Ranged | Scanned | Heard | JobDone | Written | PeerAppeared | PeerVanished
+class Called(msgspec.Struct, frozen=True):
+    """A message of a person has reached this peer on the channel ``mayday``."""
+
+    person: str
+
+
+Event: TypeAlias = Woken | Ranged | Scanned | Heard | Called | JobDone | Written | PeerAppeared | PeerVanished
 """``Written`` reports the outcome of a ``Persist``; both come from :mod:`protocol.core`."""
 
 

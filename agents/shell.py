@@ -24,6 +24,7 @@ from agents.records import AnyRecord, JobFailure, LogLine, Told, Track
 from agents.rhythm import EARLY_S
 from agents.role import (
     RETRY_S,
+    Called,
     Compute,
     Drive,
     DropNode,
@@ -63,6 +64,7 @@ from protocol.messages import (
     decode_order,
     encode,
     kind_of,
+    subject_of,
 )
 
 MAXIMUM_OPERATORS: Final = 64
@@ -97,7 +99,11 @@ def read(publication: Received) -> Heard | Refusal:
         return "malformed"
     if envelope.sender != address.speaker:
         return "impersonated"
-    if envelope.kind != address.kind or addressee_of(envelope.body) != address.to:
+    if (envelope.kind, addressee_of(envelope.body), subject_of(envelope.body)) != (
+        address.kind,
+        address.to,
+        address.about,
+    ):
         return "misplaced"
     if (envelope.kind in OPERATORS_KINDS) is not address.operator:
         return "misplaced"
@@ -228,6 +234,10 @@ class PeerShell:
         """Tell the role that a promise is on disk, or why not."""
         self._tell(written, self._now())
 
+    def called(self, person: str) -> None:
+        """Tell the role that a person's call for help has reached this peer."""
+        self._tell(Called(person), self._now())
+
     def wake(self) -> None:
         """Bring the body up to date and wake the role."""
         now_s = self._now()
@@ -270,9 +280,9 @@ class PeerShell:
         return None
 
     def _is_news(self, address: Address, envelope: Envelope) -> bool:
-        """Whether this is the sender's latest message of its kind; remembers it if so."""
+        """Whether this is the sender's latest message of its kind about its person; remembers it if so."""
         speaker, incarnation = address.speaker, envelope.incarnation
-        source, order = (speaker, address.kind), (incarnation, envelope.sequence)
+        source, order = (speaker, address.kind + address.about), (incarnation, envelope.sequence)
         if address.operator:
             memory = self._operators
         else:
@@ -363,7 +373,7 @@ class PeerShell:
             sent_at_s=self._wall_clock(), body=body,
         )  # fmt: skip
         self._sequence += 1
-        send(_key(self._team, self._name, kind_of(body), addressee_of(body)), encode(envelope))
+        send(_key(self._team, self._name, kind_of(body), addressee_of(body), subject_of(body)), encode(envelope))
 
     def _complain(self, level: Literal["warning", "error"], what: tuple[str, str], text: str) -> None:
         if what not in self._complained:
@@ -372,8 +382,8 @@ class PeerShell:
 
 
 @lru_cache(maxsize=1024)
-def _key(team: str, speaker: str, kind: str, to: str) -> str:
-    return Address(team, speaker, kind, to=to).key
+def _key(team: str, speaker: str, kind: str, to: str, about: str) -> str:
+    return Address(team, speaker, kind, to=to, about=about).key
 
 
 def _fault(payload: bytes) -> str:
@@ -399,5 +409,7 @@ def _describe(event: Event) -> str:
             return "a range"
         case Scanned():
             return "a scan"
+        case Called():
+            return "a mayday"
         case Woken():
             return "a timer"

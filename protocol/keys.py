@@ -2,6 +2,7 @@
 
 Each speaker publishes under its own prefix, so that a certificate can be tied to a key. A message for one peer only has
 that peer's name behind its kind, ``<team>/v1/<peer>/<kind>/<to>``; the other peers then need not receive it.
+A message about one person of a crew has that person's name there, so that it replaces no message about another.
 
 Everything under ``<team>/v1`` is JSON. The binary frames of relaying are under ``<team>/@relay1/<peer>/hop``. No
 wildcard of zenoh matches a chunk that begins with ``@``, so a program gets frames only if it asks for them by name.
@@ -48,6 +49,12 @@ repetitions, so a robot that stands costs them little."""
 ADDRESSED_KINDS = frozenset({"vote", "range_reply"})
 """Kinds that are addressed to one peer. A listener on all keys receives them too."""
 
+PERSONAL_KINDS = frozenset({"range_request", "ranges", "range_digest", "range_base", "estimate", "advice"})
+"""Kinds that are about one person. The key names that person behind the kind, unless the name is :data:`AGENT`."""
+
+AGENT = "agent"
+"""The name of the person in a mission that has no crew."""
+
 _NAME = re.compile(r"[a-z][a-z0-9_]{0,31}\Z")
 
 
@@ -61,6 +68,8 @@ class Address:
     operator: bool = False
     to: str = ""
     """The addressee, for the :data:`ADDRESSED_KINDS`; empty: all peers."""
+    about: str = ""
+    """The person, for the :data:`PERSONAL_KINDS`; empty: the one named :data:`AGENT`."""
 
     @property
     def key(self) -> str:
@@ -70,7 +79,8 @@ class Address:
         if self.kind == CARRY:
             return f"{self.team}/{CARRYING}/{self.speaker}/{CARRY}/{self.to}"
         middle = f"{OPERATOR}/{self.speaker}" if self.operator else self.speaker
-        return f"{self.team}/{VERSION}/{middle}/{self.kind}" + (f"/{self.to}" if self.to else "")
+        last = self.to or self.about
+        return f"{self.team}/{VERSION}/{middle}/{self.kind}" + (f"/{last}" if last else "")
 
 
 def is_name(text: str) -> bool:
@@ -108,6 +118,8 @@ def parse(key: str) -> Address | None:
         return Address(chunks[0], chunks[3], chunks[4], operator=True)
     if len(chunks) == 5 and chunks[1] == VERSION and chunks[3] in ADDRESSED_KINDS and chunks[4]:
         return Address(chunks[0], chunks[2], chunks[3], to=chunks[4])
+    if len(chunks) == 5 and chunks[1] == VERSION and chunks[3] in PERSONAL_KINDS and chunks[4]:
+        return Address(chunks[0], chunks[2], chunks[3], about=chunks[4])
     if len(chunks) == 5 and (chunks[1], chunks[3]) == (CARRYING, CARRY) and chunks[4]:
         return Address(chunks[0], chunks[2], CARRY, to=chunks[4])
     return None
@@ -144,4 +156,6 @@ def route(key: str) -> tuple[str, str]:
     chunks = key.rsplit("/", 4)
     if len(chunks) == 5 and (chunks[1] == CARRYING or (chunks[3] in ADDRESSED_KINDS and chunks[2] != OPERATOR)):
         return chunks[3], chunks[4]
+    if len(chunks) == 5 and chunks[3] in PERSONAL_KINDS and chunks[2] != OPERATOR:
+        return chunks[3], ""
     return DATA if len(chunks) == 4 and chunks[1] == DATA else chunks[-1], ""

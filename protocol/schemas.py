@@ -51,9 +51,9 @@ DIALECT: Final = "https://json-schema.org/draft/2020-12/schema"
 SPEAKERS: Final = {
     "heartbeat": ("every peer", "at `heartbeat_hz`, unless it has sent `state` or `intent` since the last one was due"),
     "state": ("base station, robots", "at `control_hz`, and with every change of progress"),
-    "intent": ("`agent`, if the person announces a route", "at `control_hz`"),
-    "goal": ("an operator", "once, then repeated until `agent` replies"),
-    "goal_reply": ("`agent`", "for each goal"),
+    "intent": ("a person who announces a route", "at `control_hz`"),
+    "goal": ("an operator", "once, then repeated until the person replies"),
+    "goal_reply": ("a person", "for each goal"),
     "deployment": ("the leader", "with every decision; repeated while it is in force"),
     "vote_request": (
         "candidates, and the leader",
@@ -68,7 +68,7 @@ SPEAKERS: Final = {
     "auction": ("the leader", "before a plan by auction; repeated until it closes"),
     "bid": ("base station, robots", "for each auction"),
     "range_request": ("base station, robots", "in a live run at `ranging.rate_hz`, if the person announces no route"),
-    "range_reply": ("`agent`, to the requester", "for each request from a position with line of sight"),
+    "range_reply": ("a person, to the requester", "for each request from a position with line of sight"),
     "ranges": ("base station, robots", "with each range measured, and when another peer lacks some"),
     "range_digest": ("base station, robots", "once a second"),
     "range_base": ("base station, robots", "when another peer lacks ranges that no peer stores any more"),
@@ -83,9 +83,10 @@ SPEAKERS: Final = {
     "order_reply": ("the leader", "for each order"),
     "links": ("base station, robots", "with every change and every 1.5 s, if it measures any link"),
     "advice": (
-        "the leader; `agent` repeats it, or gives its own",
+        "the leader; the person's peer repeats it, or gives its own",
         "with every change; four times a second while anybody moves, else once",
     ),
+    "mayday": ("base station", "twice a second from a crew member's call for help until the leader has taken it"),
 }
 """Kind → its publisher, and how often it is published."""
 
@@ -93,7 +94,7 @@ PARTS: Final = (
     "Authority", "Progress", "OrderedMotion", "MemberWay", "Placement", "Router", "ChainReason", "Term", "Warrant",
     "LastHeard", "MemberTree", "TreeProposal", "NewLink", "Milestone", "LinkView", "Offer", "AuctionAim", "SharedRange",
     "HeardRanges", "ConvexPiece", "Ring", "ChainLink", "Alarm", "Instruction",
-    "Instructed", "MeasuredLink",
+    "Instructed", "MeasuredLink", "Branch", "PersonContact",
 )  # fmt: skip
 """Names of the structs in bodies that the page explains."""
 
@@ -290,7 +291,8 @@ def _body_message(kind: str) -> str:
 def _key(kind: str) -> str:
     if kind in OPERATORS_KINDS:
         return keys.Address("<team>", "<name>", kind, operator=True).key
-    return keys.Address("<team>", "<peer>", kind, to="<to>" if kind in keys.ADDRESSED_KINDS else "").key
+    key = keys.Address("<team>", "<peer>", kind, to="<to>" if kind in keys.ADDRESSED_KINDS else "").key
+    return f"{key}[/<person>]" if kind in keys.PERSONAL_KINDS else key
 
 
 def _field_table(struct: type[msgspec.Struct]) -> str:

@@ -30,7 +30,8 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
         drivers[BASE] = radio.driver, radio.options
     elif radio.options:
         raise ScenarioFault(f"{file}: base.options are given and base.driver is not; add driver, or remove them")
-    somebody_ranges = scenario.agent.simulated
+    real = [table for table, person in scenario.person_tables.items() if not person.simulated]
+    somebody_ranges = not real
     for peer, (driver, options) in drivers.items():
         plain = json.decode(json.encode(options))  # as its process will read them
         choice = choices[peer] = DriverChoice(driver=driver, options=plain, folder=str(file.parent.absolute()))
@@ -44,8 +45,8 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
         somebody_ranges = somebody_ranges or can_range(made)
     if not somebody_ranges:
         raise ScenarioFault(
-            f"{file}: agent.simulated is false and no driver has ranges(), so nothing measures ranges to the person; "
-            "add it to a driver, or name a radio by base.driver"
+            f"{file}: {real[0]}.simulated is false and no driver has ranges(), so nothing measures ranges to the "
+            "person; add it to a driver, or name a radio by base.driver"
         )
     return choices
 

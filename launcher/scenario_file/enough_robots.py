@@ -14,6 +14,7 @@ from launcher.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.wording import counted, text_of
 from planning.radio.reach import reliable_reach_m
 from planning.trees.deployment import NO_CHAIN
+from protocol.messages import Point
 
 LEAST_RADII: Final = 4.0
 """A link has to be so many clear radii long, or two robots have no room to move at its ends."""
@@ -44,7 +45,9 @@ def check_robots_suffice(
     most_relays, there_are = count * (1 + scenario.robots.nodes), f"there {'is' if count == 1 else 'are'} {count}"
     is_limited = planned_reach_m(mission) < math.inf
     at_reach, or_longer = (f" ({_describe_reach(mission)})", f", {_longer(mission)}") if is_limited else ("", "")
-    places = {"agent.start": scenario.agent.start} | named("agent.goals", scenario.agent.goals)
+    places: dict[str, Point] = {}
+    for table, person in scenario.person_tables.items():
+        places |= {f"{table}.start": person.start} | named(f"{table}.goals", person.goals)
     if explores:
         places = {place: point for place, point in places.items() if roadmap.world.free.contains([point])[0]}
     relays = roadmap.relays_needed([*places.values()]).tolist() if places else []
@@ -69,6 +72,12 @@ def check_robots_suffice(
                 "position nearer to the base station"
             )
     most = roadmap.most_relays_needed()
+    apart = sum(not person.stays_with for person in scenario.persons.values())
+    if most <= most_relays < most * apart:
+        return (
+            f"{apart} persons who go their own ways can need up to {counted(most * apart, 'robot')}{at_reach}, and "
+            f"{there_are}: if these are too few, the team keeps the persons of higher priority",
+        )
     if most <= most_relays:
         return ()
     return (

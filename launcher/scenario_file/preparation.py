@@ -5,18 +5,20 @@ A scenario that cannot work raises one sentence. A risk, such as too few robots 
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
 from agents.composition import Casting
 from agents.driving.movement_authority import Onset
 from agents.mission import (
+    Accompanying,
     Behaviour,
     DriverChoice,
     Evading,
     Mission,
     OnDemand,
+    PersonTraits,
     PolicyChoice,
     RangingModel,
     Replay,
@@ -37,6 +39,7 @@ from launcher.scenario_file.drivers import blaming_policy, checked_drivers, chec
 from launcher.scenario_file.enough_robots import check_reach, check_robots_suffice
 from launcher.scenario_file.fault_timetable import FaultyTimetable, Timetable, checked
 from launcher.scenario_file.ground import Ground, read_with_map
+from launcher.scenario_file.person_tables import Agent
 from launcher.scenario_file.radio_table import radio_model
 from launcher.scenario_file.ranging_tables import Readings
 from launcher.scenario_file.recorded_track import checked_replay
@@ -50,9 +53,8 @@ from planning.cells.mutual_visibility import TooManyCells
 from planning.environment import Environment
 from planning.map_files.grid_file import TURNED
 from planning.placements.placement_points import UnfitSpacing
+from protocol.keys import AGENT
 from protocol.messages import Point
-
-AGENT = "agent"
 
 MOST_FOR_EXACT = 10
 """With more robots the exact search takes half a second and more."""
@@ -116,8 +118,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         announce(f"{Path(scenario.map or '').name}: {assumption}")
     truth = read_true_floor(file, scenario)
     ground, starts = checked_starts(scenario, ground, truth)
-    agent, environment = scenario.agent, ground.environment
-    replay = checked_replay(truth or ground, agent, announce) if agent.track else None
+    environment, replay = ground.environment, _checked_replays(scenario, truth or ground, announce)
     mission = make_mission(scenario, starts, replay, drivers, policy)
     warm_up(announce, kernel_parts(mission))  # those of a reference policy are left
     _check_faults(file, scenario, mission)
@@ -146,6 +147,18 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     return Preparation(scenario, ground, mission, casting, warnings)
 
 
+def _checked_replays(scenario: Scenario, ground: Ground, announce: Callable[[str], None]) -> dict[str, Replay]:
+    """The recorded track of each person who has one."""
+    replays = {}
+    for (name, person), table in zip(scenario.persons.items(), scenario.person_tables, strict=True):
+        if person.track:
+            try:
+                replays[name] = checked_replay(ground, person, announce)
+            except ScenarioFault as problem:
+                raise ScenarioFault(str(problem).replace(" agent.", f" {table}.")) from problem
+    return replays
+
+
 def kernel_parts(mission: Mission) -> list[str]:
     """The parts of :mod:`launcher.kernels` that a mission needs."""
     return parts_for(
@@ -170,15 +183,17 @@ def rehearse_planning(mission: Mission, casting: Casting) -> str:
     This also loads what planning needs, before mission time begins.
     """
     places = {entry.name: entry.start for entry in (mission.base_station, *mission.robots)}
-    roadmap, person = casting.roadmap, mission.tracked_agent
-    # A person may start in unexplored space, where no plan can lead yet.
-    start = person.start if casting.environment.contains([person.start])[0] else mission.base_station.start
+    roadmap, targets = casting.roadmap, []
+    for person in mission.persons:
+        # A person may start in unexplored space, where no plan can lead yet.
+        start = person.start if casting.environment.contains([person.start])[0] else mission.base_station.start
+        targets.append(Target(name=person.name, announced_path=(start,), chains=mission.redundancy))
     if not mission.announces:
-        rehearse(casting.sight, list(places.values()), start)
+        rehearse(casting.sight, list(places.values()), targets[0].announced_path[0])
     request = PlanRequest(
         world=roadmap.world,
         links=roadmap.links,
-        targets=(Target(name=person.name, announced_path=(start,), chains=mission.redundancy),),
+        targets=tuple(targets),
         robots={robot.name: mission.robot_traits for robot in mission.robots},
         onset=Onset(0, 0, 0, places),
     )
@@ -198,36 +213,25 @@ def _check_cells(file: Path, mission: Mission, environment: Environment) -> None
 def make_mission(
     scenario: Scenario,
     starts: tuple[Point, ...],
-    replay: Replay | None,
+    replay: Replay | Mapping[str, Replay] | None,
     drivers: dict[str, DriverChoice],
     policy: PolicyChoice | None,
 ) -> Mission:
-    """The mission of a scenario, with the robots' starts. Nothing is checked here."""
+    """The mission of a scenario, with the robots' starts and the persons' tracks. Nothing is checked here."""
     agent = scenario.agent
     brakes_s, brakes_m = braking(scenario.robots, inert=scenario.body == "differential")
     roster = [
         RosterEntry(name=BASE, role="base_station", start=scenario.base.position),
-        RosterEntry(name=AGENT, role="tracked_agent", start=agent.start),
+        *(RosterEntry(name=name, role="tracked_agent", start=one.start) for name, one in scenario.persons.items()),
         *(RosterEntry(name=f"robot{i}", role="robot", start=start) for i, start in enumerate(starts, 1)),
     ]
-    behaviour: Behaviour = OnDemand()
-    if agent.behaviour == "script":
-        behaviour = Scripted(goals=agent.goals, pause_s=agent.pause_s, start_after_s=agent.start_after_s)
-    elif replay is not None:
-        behaviour = replay
-    elif agent.behaviour == "wander":
-        behaviour = Wandering(
-            around_corner_share=agent.around_corner_share, pause_s=agent.pause_s, start_after_s=agent.start_after_s
-        )
-    elif agent.behaviour == "tour":
-        behaviour = Touring(pause_s=agent.pause_s, start_after_s=agent.start_after_s)
-    elif agent.behaviour == "evade":
-        behaviour = Evading(start_after_s=agent.start_after_s)
-    return Mission(
+    replays = replay if isinstance(replay, Mapping) else {} if replay is None else {AGENT: replay}
+    crew = {name: _traits_of(person, replays.get(name)) for name, person in scenario.persons.items()}
+    mission = Mission(
         team=scenario.name,
         map_path="map.json",
         roster=tuple(roster),
-        behaviour=behaviour,
+        behaviour=next(iter(crew.values())).behaviour,
         robot_radius_m=scenario.robots.radius_m,
         agent_radius_m=agent.radius_m,
         robot_speed_m_s=scenario.robots.speed_m_s,
@@ -270,6 +274,37 @@ def make_mission(
         braking_m=brakes_m,
         drivers=drivers,
     )
+    return mission.with_crew(crew) if scenario.agents else mission
+
+
+def _traits_of(person: Agent, replay: Replay | None) -> PersonTraits:
+    return PersonTraits(
+        behaviour=replay or _behaviour_of(person),
+        radius_m=person.radius_m,
+        speed_m_s=person.speed_m_s,
+        announces=person.is_announcing,
+        simulated=person.simulated,
+        device=person.device,
+        heeds=person.heeds,
+        manners=person.manners,
+        says=person.says,
+        priority=person.priority,
+        enters_s=person.enters_s,
+        leaves_s=person.leaves_s,
+    )
+
+
+def _behaviour_of(person: Agent) -> Behaviour:
+    pause_s, start_s = person.pause_s, person.start_after_s
+    if person.stays_with:
+        return Accompanying(person=person.stays_with, start_after_s=start_s)
+    if person.behaviour == "script":
+        return Scripted(goals=person.goals, pause_s=pause_s, start_after_s=start_s)
+    if person.behaviour == "wander":
+        return Wandering(around_corner_share=person.around_corner_share, pause_s=pause_s, start_after_s=start_s)
+    if person.behaviour == "tour":
+        return Touring(pause_s=pause_s, start_after_s=start_s)
+    return Evading(start_after_s=start_s) if person.behaviour == "evade" else OnDemand()
 
 
 def _ranging(scenario: Scenario, *, is_built_in: bool) -> RangingModel:

@@ -56,12 +56,13 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     simulated: SimulatedRanging = SimulatedRanging()
 
 
-def misread(ranging: Ranging, radios: Sequence[str]) -> str:
+def misread(ranging: Ranging, radios: Sequence[str], persons: Sequence[str] = ("agent",)) -> str:
     """Say what is wrong in these tables, and what to do; empty if nothing is.
 
     Args:
         ranging: the tables.
         radios: names of the peers that have one.
+        persons: names of the persons.
     """
     simulated = ranging.simulated
     if ranging.noise_m is not None and ranging.noise_m > ranging.bound_m:
@@ -78,7 +79,7 @@ def misread(ranging: Ranging, radios: Sequence[str]) -> str:
     for place, table in (("ranging", ranging), ("ranging.simulated", simulated)):
         for key, said in (("bias_m", table.bias_m), ("scale", table.scale)):
             for name, value in (said if isinstance(said, dict) else {"": said}).items():
-                known = (*radios, "agent") if key == "bias_m" else radios
+                known = (*radios, *persons) if key == "bias_m" else radios
                 if name and name not in known:
                     return f"{place}.{key} names '{name}', which has no radio; choose among {', '.join(known)}"
                 if key == "scale" and not 0.5 <= value <= 2.0:

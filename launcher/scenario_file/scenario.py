@@ -17,29 +17,29 @@ import msgspec
 from msgspec import Meta
 
 import maps
-from agents.bodies.manners import Manners
 from agents.drivers.limits import OFF_M
 from agents.mission import FORESIGHT, GeographicAnchor, Remark, margin_of
 from launcher.scenario_file.channels_table import misdeclared
 from launcher.scenario_file.fault_timetable import Duration, Fault, FaultyTimetable, timetable_of
 from launcher.scenario_file.network_table import Network, misplaced
+from launcher.scenario_file.person_tables import Agent as Agent
+from launcher.scenario_file.person_tables import miscast, misnamed, tables_of
 from launcher.scenario_file.planning_table import Planning, misplanned
 from launcher.scenario_file.radio_table import Radio, misheard
 from launcher.scenario_file.ranging_tables import Ranging, misread
-from launcher.scenario_file.robot_tables import Metres, OwnTable, Robots, Speed, drivers_of, misfitting
+from launcher.scenario_file.robot_tables import Metres, OwnTable, Robots, drivers_of, misfitting
 from launcher.scenario_file.toml_file import read_toml
 from launcher.scenario_file.world_table import ThingTable, TrueWorld, misbuilt
 from launcher.wording import counted, misfit
 from planning.map_files.text_file import split_level
 from planning.map_files.zipped_file import find_units
-from protocol.keys import is_name
+from protocol.keys import AGENT, is_name
 from protocol.messages import Point
 
 _PACKAGED = Path(__file__).parents[1] / "scenarios"
 _ROBOT = re.compile(r"robot[0-9]{1,3}\Z")
 
 Rate = Annotated[float, Meta(ge=0.1, le=100)]
-PauseSeconds = Annotated[float, Meta(ge=0, le=86400)]
 
 
 class ScenarioFault(ValueError):
@@ -60,35 +60,6 @@ class Base(_Table, frozen=True, kw_only=True):
     """Of the driver."""
 
 
-class Agent(_Table, frozen=True, kw_only=True):
-    """``[agent]``: the agent and how it walks."""
-
-    start: Point
-    behaviour: Literal["script", "wander", "goals", "replay", "tour", "evade"] = "wander"
-    """``script``: the ``goals`` in order; ``wander``: it explores; ``goals``: it waits for ``sightline goal``;
-    ``replay``: it walks the ``track``; ``tour``: it visits far rooms; ``evade``: it hides from the team."""
-    track: str = ""
-    """CSV file with t, x, y, relative to the scenario file."""
-    goals: tuple[Point, ...] = ()
-    pause_s: PauseSeconds = 2.0
-    start_after_s: PauseSeconds = 3.0
-    around_corner_share: Annotated[float, Meta(ge=0, le=1)] = 0.5
-    announces: bool | None = None
-    """Whether the agent announces its place and way. If not, it only answers ranging. If not given, it does if it is
-    simulated."""
-    simulated: bool = True
-    """Whether a process plays the agent. Otherwise it is a person without a program, whom only drivers range."""
-    device: bool = False
-    """Whether a real person carries a peer, which takes advice and data. A simulated person always has one."""
-    heeds: bool = False
-    """Whether the simulated person follows the team's advice."""
-    manners: Manners = Manners()
-    says: tuple[Remark, ...] = ()
-    """Texts that the simulated person sends to the base station."""
-    speed_m_s: Speed = 0.5
-    radius_m: Metres = 0.2
-
-
 class Rates(_Table, frozen=True, kw_only=True):
     """``[rates]``: of the control loop, which sends state messages, and of heartbeats."""
 
@@ -103,6 +74,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
     """Name of a packaged map, or path of a map file relative to the scenario file. None: the team has no plan."""
     base: Base
     agent: Agent
+    """With ``[agents.NAME]``: the first of them."""
     robots: Robots
     map_tolerance_m: Metres | None = None
     """Tolerance of the outline of an occupancy grid; two cells of the grid if not given."""
@@ -125,6 +97,18 @@ class Scenario(_Table, frozen=True, kw_only=True):
     """``[[faults]]``: what goes wrong on purpose, see :mod:`launcher.scenario_file.fault_timetable`."""
     own: dict[str, OwnTable] = {}
     """By robot: ``[robots.robot1]``, ``[robots.robot2]`` …"""
+    agents: dict[str, Agent] = {}
+    """By name, the persons of a crew: ``[agents.anna]``, ``[agents.ben]`` …; empty with ``[agent]``."""
+
+    @property
+    def persons(self) -> dict[str, Agent]:
+        """Each person by the name of their peer, with or without a crew."""
+        return self.agents or {AGENT: self.agent}
+
+    @property
+    def person_tables(self) -> dict[str, Agent]:
+        """The same by the names of their tables, such as ``agent`` or ``agents.anna``."""
+        return tables_of(self.agents, self.agent)
 
     @property
     def tracking_error_m(self) -> float:
@@ -154,12 +138,12 @@ class Scenario(_Table, frozen=True, kw_only=True):
     @property
     def processes(self) -> tuple[str, ...]:
         """Names of the peers that are processes."""
-        return (*self.radios, *(["agent"] if self.agent.simulated or self.agent.device else []))
+        return (*self.radios, *(name for name, one in self.persons.items() if one.simulated or one.device))
 
     @property
     def announces(self) -> bool:
-        """Whether the agent announces its place and way."""
-        return self.agent.simulated if self.agent.announces is None else self.agent.announces
+        """Whether all persons announce position and route."""
+        return all(one.is_announcing for one in self.persons.values())
 
     @property
     def robot_count(self) -> int:
@@ -257,8 +241,16 @@ def read_scenario(path: Path) -> Scenario:
             if _ROBOT.match(name):
                 place = f"robots.{name}"
                 own[name] = msgspec.convert(robots.pop(name), OwnTable)
+        agents = {}
+        if "agents" in raw:
+            if fault := misnamed(raw):
+                raise ScenarioFault(f"{path}: {fault}")
+            for name, table in raw.pop("agents").items():
+                place = f"agents.{name}"
+                agents[name] = msgspec.convert(table, Agent)
+                raw.setdefault("agent", table)
         place = ""
-        scenario = msgspec.structs.replace(msgspec.convert(raw, Scenario), faults=faults, own=own)
+        scenario = msgspec.structs.replace(msgspec.convert(raw, Scenario), faults=faults, own=own, agents=agents)
     except msgspec.ValidationError as problem:
         raise ScenarioFault(f"{path}: {_explain(str(problem), place)}") from problem
     except FaultyTimetable as problem:
@@ -285,23 +277,15 @@ def _contradiction(scenario: Scenario) -> str:
         )
     if scenario.map is None and (fault := _mapless(scenario)):
         return fault
-    if not agent.simulated and (fault := _misled(scenario)):
+    if fault := miscast(
+        scenario.agents, agent, ranged_by_drivers=bool(scenario.base.driver or drivers_of(robots, scenario.own))
+    ):
         return fault
-    if agent.behaviour == "script" and not agent.goals:
-        return "agent.behaviour is 'script' and there are no goals; add goals = [[x, y], ...] to [agent]"
-    if (agent.behaviour == "replay") != bool(agent.track):
-        return (
-            f"agent.behaviour is '{agent.behaviour}' and agent.track is '{agent.track}'; "
-            'a recorded track needs both behaviour = "replay" and track = "walk.csv"'
-        )
-    if agent.behaviour != "script" and agent.goals:
-        return (
-            f"agent.goals are given and agent.behaviour is '{agent.behaviour}'; "
-            'set behaviour = "script" in [agent], or remove the goals'
-        )
+    if fault := _misled(scenario) or _miscrewed(scenario):
+        return fault
     if fault := misfitting(robots, scenario.own, scenario.tracking_error_m):
         return fault
-    if fault := misread(scenario.ranging, scenario.radios):
+    if fault := misread(scenario.ranging, scenario.radios, tuple(scenario.persons)):
         return fault
     through_walls, weighed = scenario.ranging.simulated.through_walls, scenario.planning.weights == "radio"
     if fault := misheard(scenario.radio, through_walls=through_walls, weighed=weighed):
@@ -317,7 +301,7 @@ def _contradiction(scenario: Scenario) -> str:
             f"robots.nodes is {nodes} and planning.{key} is '{getattr(planning, key)}', which does not support "
             "nodes; remove one of the two"
         )
-    if robots.number * (1 + nodes) + len(scenario.radio.routers) > MOST_MEMBERS:
+    if robots.number * (1 + nodes) + len(scenario.radio.routers) + len(scenario.persons) - 1 > MOST_MEMBERS:
         return (
             f"{robots.number} robots with {nodes} nodes each and the routers are more than {MOST_MEMBERS}; remove some"
         )
@@ -332,7 +316,7 @@ def _mapless(scenario: Scenario) -> str:
     if scenario.world.map is not None:
         return ""
     if (
-        scenario.agent.simulated
+        any(one.simulated for one in scenario.persons.values())
         or len(drivers_of(robots, scenario.own)) < robots.number
         or scenario.world != TrueWorld()
     ):
@@ -354,33 +338,29 @@ def _missimulated(scenario: Scenario) -> str:
 
 
 def _misled(scenario: Scenario) -> str:
-    """What contradicts itself about a person without a program."""
-    agent, usual = scenario.agent, Agent(start=scenario.agent.start)
-    if agent.announces:
-        return "agent.announces is true and agent.simulated is false; a real person announces no route, remove one"
-    for key in (
-        "behaviour",
-        "track",
-        "goals",
-        "pause_s",
-        "start_after_s",
-        "around_corner_share",
-        "heeds",
-        "says",
-        "manners",
-    ):
-        if getattr(agent, key) != getattr(usual, key):
-            return f"agent.{key} is given and agent.simulated is false; it is for simulated people only, remove {key}"
-    if not (scenario.base.driver or drivers_of(scenario.robots, scenario.own)):
-        return (
-            "agent.simulated is false and no robot has a driver, so nothing measures ranges to the person; add "
-            "robots.driver, or base.driver"
-        )
-    if agent.device and scenario.radio.model != "ideal" and not scenario.network.hosts:
-        return (
-            f"agent.device is true and radio.model is '{scenario.radio.model}', but the radio of a real person cannot "
-            "be modelled, as their true position is unknown; name the device's host in network.hosts, or remove [radio]"
-        )
+    """What contradicts the device of a real person."""
+    for table, person in scenario.person_tables.items():
+        if not person.simulated and person.device and scenario.radio.model != "ideal" and not scenario.network.hosts:
+            return (
+                f"{table}.device is true and radio.model is '{scenario.radio.model}', but the radio of a real person "
+                "cannot be modelled, as their true position is unknown; name the device's host in network.hosts, or "
+                "remove [radio]"
+            )
+    return ""
+
+
+def _miscrewed(scenario: Scenario) -> str:
+    """What is made for one person, in a scenario with a crew."""
+    planning = scenario.planning
+    if not scenario.agents:
+        return ""
+    usual = {"policy": FORESIGHT, "placements": "points", "search": "chain", "topology": "optimum"}
+    for key, value in usual.items():
+        if getattr(planning, key) != value:
+            return (
+                f"planning.{key} is '{getattr(planning, key)}', which plans for one person, and [agents] names a crew; "
+                f"remove planning.{key}, or give one person as [agent]"
+            )
     return ""
 
 
@@ -392,7 +372,9 @@ def _explain(message: str, table: str) -> str:
         return _unknown_key(unknown[1], place)
     if missing := re.fullmatch(r"Object missing required field `(.*)`", what):
         key = f"{place}.{missing[1]}" if place else missing[1]
-        return f"{key} is missing; add {_EXAMPLES[key.partition('[')[0]]}"
+        return f"{key} is missing; add {_EXAMPLES[_as_for_one(key).partition('[')[0]]}"
+    if place == "agent" and what.endswith("got `array`"):
+        return "agent is a list; give each person a table with a name, such as [agents.anna] and [agents.ben]"
     if place.endswith("].text") and "length" in what:
         return f"{place} is empty or too long; write 1 to 500 characters"
     if wrong := misfit(what):
@@ -411,7 +393,7 @@ def _like(place: str) -> str:
     """An example for a place or a list of places."""
     if place.startswith("ranging"):
         return ""
-    if place.startswith("agent.says"):
+    if _as_for_one(place).startswith("agent.says"):
         return f", like {_EXAMPLES['agent.says']}"
     if place.startswith("world.things") and ".outline" not in place:
         return ", like [[world.things]] with box = [x0, y0, x1, y1]" if place.endswith(("things", "box", "]")) else ""
@@ -420,10 +402,15 @@ def _like(place: str) -> str:
     return ", like [[x, y], [x, y]]" if place.endswith(("goals", "starts", "routers", "outline")) else ""
 
 
+def _as_for_one(place: str) -> str:
+    """A place in the table of a crew's person as the same place in ``[agent]``; any other stays as it is."""
+    return re.sub(r"\Aagents\.[^.]+", "agent", place)
+
+
 def _table_at(place: str) -> type[msgspec.Struct]:
     """The struct of the table at a place."""
     table: type[msgspec.Struct] = Scenario
-    for key in filter(None, place.split(".")):
+    for key in filter(None, _as_for_one(place).split(".")):
         kinds = get_type_hints(table) | {"says": Remark, "anchor": GeographicAnchor, "things": ThingTable}
         table = OwnTable if _ROBOT.match(key) else kinds[key.partition("[")[0]]
     return table

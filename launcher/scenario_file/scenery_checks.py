@@ -45,7 +45,8 @@ def check_scenery(file: Path, mission: Mission, truth: GroundTruth) -> None:
         place = f"{file}: world.things[{index}]"
         if shapely.intersection(shape, floor.bare.polygon).area == 0.0:
             raise ScenarioFault(f"{place} at {text_of(thing.outline[0])} is inside a wall or off the map; move it")
-        if fault := _covered(mission, thing, shape) or _crossed(mission, thing, shape):
+        crossings = (_crossed(mission.for_person(person.name), thing, shape) for person in mission.persons)
+        if fault := _covered(mission, thing, shape) or next(filter(None, crossings), ""):
             raise ScenarioFault(f"{place} {fault}")
     try:
         for time_s in (0.0, *floor.changes_s) if floor.things else ():
@@ -81,7 +82,8 @@ def _covered(mission: Mission, thing: Thing, shape: shapely.Polygon) -> str:
     fixed = {"base.position": mission.base_station.start} | named("radio.routers", tuple(mission.radio.routers))
     discs = [(name, position, 0.0) for name, position in fixed.items()] if thing.stops_sight else []
     if thing.from_s == 0.0:
-        discs.append(("agent.start", mission.tracked_agent.start, mission.agent_radius_m))
+        for name, person in mission.person_traits.items():
+            discs.append((f"{_table_of(mission, name)}.start", mission.entry(name).start, person.radius_m))
         discs += [(f"the start of {robot.name}", robot.start, mission.robot_radius_m) for robot in mission.robots]
     for name, position, radius_m in discs:
         if shapely.dwithin(shape, shapely.Point(position), radius_m):
@@ -100,4 +102,9 @@ def _crossed(mission: Mission, thing: Thing, shape: shapely.Polygon) -> str:
     meets = shapely.dwithin(shape, shapely.linestrings([(a[1:], b[1:]) for a, b in steps]), mission.agent_radius_m)
     if not meets.any():
         return ""
-    return f"is in the way of agent.track at {steps[meets.argmax()][0][0]:.1f} s; move it, or change its times"
+    table = _table_of(mission, mission.tracked_agent.name)
+    return f"is in the way of {table}.track at {steps[meets.argmax()][0][0]:.1f} s; move it, or change its times"
+
+
+def _table_of(mission: Mission, person: str) -> str:
+    return f"agents.{person}" if mission.crew else "agent"

@@ -38,7 +38,7 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
     Raises:
         ScenarioFault: somebody has no room, or cannot get where the scenario says.
     """
-    agent, robots, base, clear_m = scenario.agent, scenario.robots, scenario.base.position, scenario.clear_radius_m
+    robots, base, clear_m = scenario.robots, scenario.base.position, scenario.clear_radius_m
     has_plan = scenario.map is not None
     drawn = ground if has_plan else truth or ground
     possible = ground.unwalled if explores(scenario, ground) else ground
@@ -49,10 +49,11 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
         drawn.check_inside("base.position", base, clear_m, "the radius that a team without a map takes to be free")
     for place, router in named("radio.routers", scenario.radio.routers).items():
         possible.check_inside(place, router, margin_m, "the robots' margin")
-    walk = {"agent.start": agent.start} | named("agent.goals", agent.goals)
-    # The person walks on the true floor, and the team has to be able to plan for where the person starts and goes.
-    for floor in filter(None, (ground if truth is None and agent.simulated else possible, truth)):
-        floor.check_walk("agent.radius_m", walk, agent.radius_m, agent.start, "agent.start")
+    for table, person in scenario.person_tables.items():
+        walk = {f"{table}.start": person.start} | named(f"{table}.goals", person.goals)
+        # The person walks on the true floor, and the team has to be able to plan for where the person starts and goes.
+        for floor in filter(None, (ground if truth is None and person.simulated else possible, truth)):
+            floor.check_walk(f"{table}.radius_m", walk, person.radius_m, person.start, f"{table}.start")
     if robots.starts:
         drawn.check_walk(RADIUS, named("robots.starts", robots.starts), clear_m, base, "base.position")
     starts = robots.starts or _automatic_starts(drawn, scenario)
@@ -64,7 +65,10 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
             "map takes the floor between them to be free; move them into one open space"
         )
     robot_discs = [(place, start, clear_m) for place, start in named("robots.starts", starts).items()]
-    ground.check_apart([("agent.start", agent.start, agent.radius_m), *robot_discs])
+    persons = [
+        (f"{table}.start", one.start, one.radius_m, one.enters_s) for table, one in scenario.person_tables.items()
+    ]
+    ground.check_apart([*(disc[:3] for disc in persons if not disc[3]), *robot_discs])  # latecomers wait for room
     return ground if has_plan else start_ground(ground.file, scenario, starts), starts
 
 
@@ -110,7 +114,7 @@ def _in_the_open(ground: Ground, scenario: Scenario, places: Iterator[Point]) ->
 def _candidates(ground: Ground, scenario: Scenario) -> Floats:
     """Places (g, 2) in sight of the base station, nearest first, apart from each other, the person and things."""
     environment, count, radius = ground.environment, scenario.robots.count or 0, scenario.clear_radius_m
-    base, agent = np.array(scenario.base.position), np.array(scenario.agent.start)
+    base = np.array(scenario.base.position)
     free = ground.room(RADIUS, radius, scenario.base.position, "base.position")
     pitch = (2 + GAP) * radius
     x0, y0, x1, y1 = environment.bounds
@@ -120,9 +124,10 @@ def _candidates(ground: Ground, scenario: Scenario) -> Floats:
     distances = np.hypot(offsets[:, 0], offsets[:, 1])
     order = np.lexsort((offsets[:, 1], offsets[:, 0], distances.round(6)))
     candidates: Floats = base + offsets[order][distances[order] > pitch / 2]
-    candidates = candidates[
-        np.linalg.norm(candidates - agent, axis=1) > radius + scenario.agent.radius_m + GAP * radius
-    ]
+    for person in scenario.persons.values():
+        candidates = candidates[
+            np.linalg.norm(candidates - person.start, axis=1) > radius + person.radius_m + GAP * radius
+        ]
     candidates = candidates[free.contains(candidates)]
     candidates = candidates[environment.line_of_sight(base, candidates)]
     for table in scenario.world.things:

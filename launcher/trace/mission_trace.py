@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Literal
 
 import numpy as np
+from msgspec import structs
 
 from agents.mission import Mission
 from agents.records import (
@@ -30,6 +31,7 @@ from agents.records import (
 from agents.scenery import NO_SCENERY, Scenery
 from agents.simulator import Testimony
 from launcher.trace.leader_terms import LeaderTerms, find_leader_terms
+from launcher.trace.person_trace import PersonTrace
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
@@ -70,7 +72,7 @@ class MissionTrace:
     lateness: tuple[tuple[float, str, Lateness], ...]
     """How late each process woke."""
     agent: str
-    """The agent's name."""
+    """The agent's name; of a crew, the first person's."""
     agent_known: bool
     """Whether anybody knows where the agent truly was: not of a person without a program, whose trail is empty."""
     control_hz: float
@@ -109,6 +111,35 @@ class MissionTrace:
     """The things and bystanders on the true floor."""
     testimony: Testimony | None = None
     """The truth of somebody else's simulator. It goes before the true floor and its things."""
+    crew: Mapping[str, PersonTrace] = field(default_factory=dict)
+    """What belongs to each person of a crew; empty without one. The fields above have these records of all persons."""
+
+    @property
+    def persons(self) -> tuple[str, ...]:
+        """The names of all persons."""
+        return tuple(self.crew) or (self.agent,)
+
+    def for_person(self, name: str) -> MissionTrace:
+        """The trace as if this person of the crew had been the only one; for all code that is about one person."""
+        if not self.crew:
+            return self
+        own = self.crew[name]
+        return replace(
+            self,
+            trails=tuple(trail for trail in self.trails if trail.role != "tracked_agent" or trail.peer == name),
+            decisions=tuple(
+                (time_s, structs.replace(one, deployment=one.deployment.for_person(name)))
+                for time_s, one in self.decisions
+            ),
+            estimates=tuple(one for one in self.estimates if one[2].agent == name),
+            chains=tuple((time_s, chain.for_person(name)) for time_s, chain in self.chains),
+            agent=name,
+            agent_known=own.is_known,
+            advised=own.advised,
+            heeded=own.heeded,
+            hindered=own.hindered,
+            crew={name: own},
+        )
 
     @classmethod
     def of(
@@ -129,8 +160,7 @@ class MissionTrace:
             Trail(
                 entry.name,
                 entry.role,
-                mission.agent_radius_m if entry.role == "tracked_agent" else mission.robot_radius_m,
-                mission.agent_speed_m_s if entry.role == "tracked_agent" else mission.robot_speed_m_s,
+                *_radius_and_speed(mission, entry.name),
                 np.array([time_s for time_s, _ in tracks[entry.name]], dtype=np.float64),
                 np.array([track.position for _, track in tracks[entry.name]], dtype=np.float64).reshape(-1, 2),
             )
@@ -155,7 +185,8 @@ class MissionTrace:
             failed_jobs=tuple((at_s, peer, record) for at_s, peer, record in ordered if isinstance(record, JobFailure)),
             lateness=tuple((at_s, peer, record) for at_s, peer, record in ordered if isinstance(record, Lateness)),
             agent=mission.tracked_agent.name,
-            agent_known=mission.agent_simulated,
+            agent_known=all(person.simulated for person in mission.person_traits.values()),
+            crew={name: PersonTrace.of(ordered, name, traits) for name, traits in mission.crew.items()},
             control_hz=mission.control_hz,
             planning_period_s=mission.planning_period_s,
             duration_s=duration_s,
@@ -185,6 +216,13 @@ class MissionTrace:
                 for name, (since_s, place) in routers.items()
             ),
         )
+
+
+def _radius_and_speed(mission: Mission, name: str) -> tuple[float, float]:
+    if (person := mission.person_traits.get(name)) is not None:
+        return person.radius_m, person.speed_m_s
+    own = mission.for_robot(name)
+    return own.robot_radius_m, own.robot_speed_m_s
 
 
 def _revisions(ordered: Iterable[tuple[float, str, AnyRecord]]) -> tuple[tuple[float, MapCorrections], ...]:

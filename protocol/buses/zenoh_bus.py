@@ -257,7 +257,7 @@ class ZenohBus:
             else:
                 self._listen(subscriber, self._hear)
         if peer:
-            answers = keys.everything(self.team) if self._passes_on else keys.Address(self.team, self.name, "*").key
+            answers = keys.everything(self.team) if self._passes_on else keys.Address(self.team, self.name, "**").key
             queries = session.declare_queryable(answers, _ring(), allowed_origin=remote)
             self._declared.append(queries)
             # In a thread of its own: an answer uses its query's congestion control, and so may block on a stuck asker.
@@ -365,11 +365,11 @@ class ZenohBus:
     def _ask(self, peer: str) -> None:
         """Ask a peer for its standing messages, and for lasting ones if this bus is to receive those by name."""
         kinds = self._kinds
-        wanted = ["*"] if kinds is None or kinds & STANDING_KINDS else []
+        wanted = ["**"] if kinds is None or kinds & STANDING_KINDS else []
         self._query(peer, [*wanted, *sorted(LASTING_KINDS & (kinds or frozenset()))])
 
     def _query(self, peer: str, kinds: Collection[str]) -> None:
-        """Ask for the last message of each kind that a peer has sent; ``*`` stands for any peer, or any kind."""
+        """Ask for the last message of each kind that a peer has sent; ``*`` is any peer, ``**`` any kind."""
         for kind in kinds:
             self._session.get(
                 keys.Address(self.team, peer, kind).key,
@@ -420,7 +420,12 @@ def _expressions(team: str, name: str, kinds: Collection[str] | None, *, peer: b
         return [keys.everything(team)]
     expressions = {
         kind: keys.Address(
-            team, "*", kind, operator=kind in OPERATORS_KINDS, to=name if kind in keys.ADDRESSED_KINDS else ""
+            team,
+            "*",
+            kind,
+            operator=kind in OPERATORS_KINDS,
+            to=name if kind in keys.ADDRESSED_KINDS else "",
+            about="**" if kind in keys.PERSONAL_KINDS else "",
         ).key
         for kind in sorted(kinds)
     }

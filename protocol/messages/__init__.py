@@ -16,7 +16,7 @@ from protocol.messages.bodies import (
     BodyWaypoints,
     body_key,
 )
-from protocol.messages.contact import Advice, LinkReport, MeasuredLink
+from protocol.messages.contact import Advice, LinkReport, Mayday, MeasuredLink
 from protocol.messages.envelope import (
     BODIES,
     LASTING_KINDS,
@@ -34,6 +34,7 @@ from protocol.messages.envelope import (
     decode_order,
     encode,
     kind_of,
+    subject_of,
 )
 from protocol.messages.leading import (
     Authority,
@@ -56,6 +57,7 @@ from protocol.messages.mapping import (
     ScannedTile,
 )
 from protocol.messages.moving import (
+    Branch,
     ChainReason,
     DeploymentOrder,
     Goal,
@@ -86,7 +88,15 @@ from protocol.messages.ranging import (
     SharedError,
     SharedRange,
 )
-from protocol.messages.situation import Alarm, AlarmReport, ChainLink, ChainReport, EstimateReport, MapReport
+from protocol.messages.situation import (
+    Alarm,
+    AlarmReport,
+    ChainLink,
+    ChainReport,
+    EstimateReport,
+    MapReport,
+    PersonContact,
+)
 from protocol.messages.tree import (
     Auction,
     AuctionAim,
@@ -152,6 +162,7 @@ __all__ = [
     "BodyScan",
     "BodyStop",
     "BodyWaypoints",
+    "Branch",
     "ChainLink",
     "ChainReason",
     "ChainReport",
@@ -185,6 +196,7 @@ __all__ = [
     "MapPatch",
     "MapReport",
     "MapRevision",
+    "Mayday",
     "MeasuredLink",
     "MemberTree",
     "MemberWay",
@@ -199,6 +211,7 @@ __all__ = [
     "OrderReply",
     "OrderedMotion",
     "Outline",
+    "PersonContact",
     "Placement",
     "Plan",
     "Point",
@@ -235,4 +248,5 @@ __all__ = [
     "decode_order",
     "encode",
     "kind_of",
+    "subject_of",
 ]

@@ -41,3 +41,12 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
     """The advice is void after this time, unless it has been repeated."""
     text: Text
     """The advice in words."""
+    agent: Name = "agent"
+    """The person whom the advice is for."""
+
+
+class Mayday(MessageBody, frozen=True, kw_only=True, tag="mayday"):
+    """Tells the leader that persons of a crew have called for help. The call itself is on the channel ``mayday``."""
+
+    agents: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=8)]
+    """The persons whose calls have reached the base station, and are not yet among the leader's instructions."""

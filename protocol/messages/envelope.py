@@ -14,7 +14,8 @@ from typing import Final, Literal, TypeAlias
 
 import msgspec
 
-from protocol.messages.contact import Advice, LinkReport
+from protocol.keys import AGENT
+from protocol.messages.contact import Advice, LinkReport, Mayday
 from protocol.messages.leading import Vote, VoteRequest
 from protocol.messages.mapping import MapCorrections, MapObservation, MapPatch
 from protocol.messages.moving import DeploymentOrder, Goal, GoalReply, Heartbeat, Intent, State
@@ -56,6 +57,7 @@ AnyBody: TypeAlias = (
     | OrderReply
     | LinkReport
     | Advice
+    | Mayday
     | MapObservation
     | MapPatch
     | MapCorrections
@@ -89,6 +91,7 @@ BODIES: dict[str, type[MessageBody]] = {
         OrderReply,
         LinkReport,
         Advice,
+        Mayday,
         MapObservation,
         MapPatch,
         MapCorrections,
@@ -102,7 +105,7 @@ OPERATORS_KINDS: Final = frozenset({"goal", "order"})
 PERIODIC_KINDS: Final = frozenset(
     {
         "heartbeat", "state", "intent", "vote_request", "topology", "confirmation", "auction", "bid", "range_request",
-        "range_digest", "range_base", "estimate", "chain", "alarm", "links", "advice",
+        "range_digest", "range_base", "estimate", "chain", "alarm", "links", "advice", "mayday",
     }
 )  # fmt: skip
 """Kinds of which only the latest message matters: it replaces all earlier ones."""
@@ -176,6 +179,13 @@ def addressee_of(body: MessageBody) -> str:
     return body.asker if isinstance(body, RangeReply) else ""
 
 
+def subject_of(body: MessageBody) -> str:
+    """The person whom a body is about, named in the key behind the kind; empty: the key names nobody."""
+    if isinstance(body, Ranges | RangeDigest | EstimateReport | Advice | RangeRequest | RangeBase):
+        return "" if body.agent == AGENT else body.agent
+    return ""
+
+
 _encoder = msgspec.json.Encoder()
 
 _decoder = msgspec.json.Decoder(Envelope)
@@ -215,8 +225,8 @@ def decode_order(payload: bytes) -> Envelope:
             asked = msgspec.json.decode(payload, type=_AskingEnvelope)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
             raise problem from None
-        orders = "hold, go, leave, meet, go_on, close or open"
-        fault = f"{problem}; an order is {orders}, with 'robot', 'place' and 'area' where needed"
+        orders = "hold, go, leave, meet, prefer, go_on, close or open"
+        fault = f"{problem}; an order is {orders}, with 'robot', 'agent', 'place' and 'area' where needed"
         order = UnreadableOrder(correlation=asked.body.correlation, what="hold", fault=fault)
         return Envelope(
             sender=asked.sender, incarnation=asked.incarnation, sequence=asked.sequence, sent_at_s=asked.sent_at_s,

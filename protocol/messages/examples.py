@@ -40,6 +40,7 @@ from protocol.messages import (
     MapObservation,
     MapPatch,
     MapReport,
+    Mayday,
     MeasuredLink,
     MemberTree,
     MemberWay,
@@ -294,6 +295,7 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
         links=(MeasuredLink(to="base", by="heard", delivery=0.96), MeasuredLink(to="robot5", by="heard", delivery=0.0))
     ),
     Advice(epoch=3, what="wait", for_s=3.0, valid_for_s=0.8, text="Wait here for about 3 s."),
+    Mayday(agents=("anna",)),
     MapObservation(revision=(3, 1), tiles=(ScannedTile(column=5, row=1, cells=_FREE_TILE),)),
     MapPatch(base=(3, 1), revision=(3, 2), removed=(0,), added=(_SHUT_DOOR,)),
     MapCorrections(revision=(3, 2), areas=(_SHUT_DOOR,)),

@@ -70,17 +70,22 @@ class VoteRequest(MessageBody, frozen=True, kw_only=True, tag="vote_request"):
 class Instruction(msgspec.Struct, frozen=True, kw_only=True):
     """An operator's order. It stays in force until it is taken back."""
 
-    what: Literal["hold", "go", "leave", "meet", "go_on", "close", "open"]
+    what: Literal["hold", "go", "leave", "meet", "go_on", "close", "open", "prefer", "mayday"]
     """``hold``: stop and stay. ``go``: the robot drives to ``place`` and stays there. ``leave``: the robot leaves the
     team, for example for repair; it stops, and the team plans without it and raises no alarm about it. ``meet``: the
     team builds its chain to ``place`` and waits there for the person, then follows the person as usual. ``go_on``: take
     back the last order. ``close``: the team treats ``area`` as a wall. ``open``: the team takes all corrections out of
     the map that block a part of ``area``; if there are none, it treats the plan's walls in ``area`` as floor. These two
-    change the map, and are not listed among the instructions."""
+    change the map, and are not listed among the instructions. Four are for a person of a crew, whom ``agent`` names.
+    ``prefer``: if the robots are too few, the team keeps this person before the others. ``mayday``: the same, and
+    before all who are preferred; the leader gives it by itself when the person calls for help. ``leave``: the person
+    has left, and the team neither follows nor searches. ``go_on``: take back all three."""
     robot: Name | None = None
     """The robot that the order is for; null: the whole team."""
     place: Point | None = None
     """The goal position, for ``go`` and ``meet``."""
+    agent: Name | None = None
+    """The person that the order is for; null: it is for robots."""
 
 
 class Instructed(msgspec.Struct, frozen=True, kw_only=True):

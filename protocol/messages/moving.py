@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, Literal, Self
 
 import msgspec
+from msgspec import structs
 
 from protocol.messages.leading import Authority, Instruction, Warrant
 from protocol.messages.wire_types import (
@@ -80,14 +81,16 @@ class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
 
 
 class Goal(MessageBody, frozen=True, kw_only=True, tag="goal"):
-    """Sends a simulated person to a position. The operator repeats it until the peer ``agent`` replies."""
+    """Sends a simulated person to a position. The operator repeats it until the person's peer replies."""
 
     goal: Point
     correlation: Correlation
+    agent: Name | None = None
+    """The person of a crew who is to go; null: the mission's first person."""
 
 
 class GoalReply(MessageBody, frozen=True, kw_only=True, tag="goal_reply"):
-    """The reply of the peer ``agent`` to a ``goal``. A repeated goal gets the same reply."""
+    """The reply of the person's peer to a ``goal``. A repeated goal gets the same reply."""
 
     correlation: Correlation
     accepted: bool
@@ -224,6 +227,20 @@ class ChainReason(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
     """Robots that swapped goals to avoid overtaking each other."""
 
 
+class Branch(msgspec.Struct, frozen=True, kw_only=True):
+    """What a plan does for one person of a crew."""
+
+    agent: Name
+    state: Literal["kept", "at_risk", "given_up", "sought"]
+    """``kept``: robots follow the person. ``at_risk``: they do, but will be too few if everybody walks on as expected.
+    ``given_up``: the robots are too few, and keep persons of higher priority. ``sought``: robots search for the
+    person."""
+    robots: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
+    """The robots that serve this person, as relays or as spares. Those of the trunk serve several persons."""
+    relays_needed: Count = 0
+    """Minimum number of relays for this person alone; also 0 if no chain can reach the person."""
+
+
 class Plan(msgspec.Struct, frozen=True, kw_only=True):
     """The goal positions of the robots, and the links that form the chain.
 
@@ -234,7 +251,7 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
     """Relays from the base station outward, then spares."""
     edges: tuple[tuple[Name, Name], ...]
     """Links of the chain, from the base station via relays and routers to the person. The last link is missing if there
-    are too few robots."""
+    are too few robots. For a crew they form a tree, and each link comes after the one that leads to its first end."""
     cost: float
     """Virtual cost of the chain's links (thesis eq. 25–26); 0 without a chain."""
     total_cost_m: float | None = None
@@ -252,6 +269,8 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
     """The routers in the chain, from the base station outward."""
     second: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
     """Spares that form a backup chain to the person, from the base station outward. The two chains share no relay."""
+    branches: Annotated[tuple[Branch, ...], msgspec.Meta(max_length=8)] = ()
+    """One for each person of a crew who is in the building, by falling priority; empty without a crew."""
 
     @property
     def relays(self) -> tuple[Placement, ...]:
@@ -266,9 +285,41 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def serves(self) -> bool:
-        """Whether the links join base station and agent: the two members of a chain that are no relays."""
+        """Whether the links join the base station and every person: the members of a tree that are no relays."""
         relays = {placement.robot for placement in self.placements} | {router.name for router in self.routers}
-        return len({end for edge in self.edges for end in edge} - relays) == 2
+        return len({end for edge in self.edges for end in edge} - relays) == 1 + max(len(self.branches), 1)
+
+    def branch(self, agent: str) -> Branch | None:
+        """What the plan does for a person; None if the person is not in the building, or there is no crew."""
+        return next((branch for branch in self.branches if branch.agent == agent), None)
+
+    def for_person(self, agent: str) -> Self:
+        """The plan as one person of a crew sees it: one chain, and the other robots of that branch as its spares.
+
+        If the tree does not reach the person, the chain ends at the outermost relay of the branch. A plan without
+        branches stays as it is.
+        """
+        if not self.branches:
+            return self
+        branch = self.branch(agent) or Branch(agent=agent, state="given_up")
+        parents = {child: parent for parent, child in self.edges}
+        end = agent if agent in parents else next((one for one in reversed(parents) if one in branch.robots), "")
+        edges: list[tuple[str, str]] = []
+        while end in parents:  # each link is taken once, whatever a peer has sent
+            edges.insert(0, (parents[end], end))
+            end = parents.pop(end)
+        chain, places = [child for _, child in edges], {one.robot: one for one in self.placements}
+        relays = [structs.replace(places[name], spare=False) for name in chain if name in places]
+        spares = (structs.replace(places[name], spare=True) for name in branch.robots if name in places.keys() - chain)
+        return structs.replace(
+            self,
+            placements=(*relays, *spares),
+            edges=tuple(edges),
+            relays_needed=branch.relays_needed,
+            why=structs.replace(self.why or ChainReason(), searches=branch.state == "sought"),
+            routers=tuple(router for router in self.routers if router.name in chain),
+            branches=(branch,),
+        )
 
 
 class DeploymentOrder(MessageBody, Plan, frozen=True, kw_only=True, tag="deployment"):

@@ -12,12 +12,14 @@ from protocol.messages.wire_types import Coordinate, Correlation, Count, Extent,
 class RangeRequest(MessageBody, frozen=True, kw_only=True, tag="range_request"):
     """Asks the person's simulated radio for a range. The base station and the robots send it at ``ranging.rate_hz``.
 
-    The peer ``agent`` simulates the radio. With real ranging radios, neither this message nor its reply is sent.
+    The person's peer simulates the radio. With real ranging radios, neither this message nor its reply is sent.
     """
 
     position: Point
     """The sender's position. The radio replies only if it has line of sight to this position, and is within reach."""
     correlation: Correlation
+    agent: Name = "agent"
+    """The person whose radio is asked."""
 
 
 class RangeReply(MessageBody, frozen=True, kw_only=True, tag="range_reply"):
@@ -72,6 +74,8 @@ class Ranges(MessageBody, frozen=True, kw_only=True, tag="ranges"):
     """Ranges that other peers may lack: the sender's new ones, and any that are missing from another peer's digest."""
 
     ranges: Annotated[tuple[SharedRange, ...], msgspec.Meta(min_length=1, max_length=64)]
+    agent: Name = "agent"
+    """The person to whom the ranges were measured."""
 
 
 class HeardRanges(msgspec.Struct, frozen=True, kw_only=True):
@@ -91,6 +95,8 @@ class RangeDigest(MessageBody, frozen=True, kw_only=True, tag="range_digest"):
     clock_s: float
     """Mission time by the sender's clock. None of its future ranges will have an earlier time stamp."""
     heard: Annotated[tuple[HeardRanges, ...], msgspec.Meta(max_length=256)]
+    agent: Name = "agent"
+    """The person to whom the ranges were measured."""
 
 
 class ConvexPiece(msgspec.Struct, frozen=True, kw_only=True):
@@ -204,3 +210,5 @@ class RangeBase(MessageBody, frozen=True, kw_only=True, tag="range_base"):
     """The person is within this distance of the region that is visible from the anchor."""
     known: KnownRadios | None = None
     """What the ranges in the set have shown about the radios; null: nothing."""
+    agent: Name = "agent"
+    """The person whose set this is."""

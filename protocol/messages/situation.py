@@ -60,8 +60,27 @@ class ChainLink(msgspec.Struct, frozen=True, kw_only=True):
     """The share of recent messages or ranges that got through; null if nothing is measured."""
 
 
+class PersonContact(msgspec.Struct, frozen=True, kw_only=True):
+    """Whether one person of a crew is in contact. Fields without a meaning here are as in ``chain``."""
+
+    agent: Name
+    state: Literal["kept", "at_risk", "given_up", "sought", "outside"]
+    """As in a branch of ``deployment``; ``outside``: the person has not come in yet, or has left."""
+    holds: bool | None
+    rests_on: Literal["measurements", "map"] = "map"
+    since_s: Seconds
+    links: Annotated[tuple[ChainLink, ...], msgspec.Meta(max_length=63)] = ()
+    last_place: Point | None = None
+    last_place_s: Seconds | None = None
+    text: Text
+
+
 class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
-    """Whether the person is in contact with the base station, and which peer leads."""
+    """Whether the person is in contact with the base station, and which peer leads.
+
+    For a crew, ``holds`` is about all persons in the building, ``links`` is the whole tree, ``last_place`` is that of
+    the person whose contact is worst, and ``persons`` has each of them.
+    """
 
     epoch: Count
     """As in ``estimate``."""
@@ -74,7 +93,7 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     """``map`` if ``holds`` depends on a link that nobody measures. A door or a shelf may then make it wrong."""
     since_s: Seconds
     """How long ``holds`` has had this value."""
-    links: Annotated[tuple[ChainLink, ...], msgspec.Meta(max_length=63)]
+    links: Annotated[tuple[ChainLink, ...], msgspec.Meta(max_length=71)]
     """The planned links, from the base station outward. While robots are moving, a planned link may lack line of sight
     although the person is in contact. The link to the person is missing if there are too few robots."""
     instructions: Annotated[tuple[Instruction, ...], msgspec.Meta(max_length=64)] = ()
@@ -85,6 +104,16 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     """The age of ``last_place``."""
     text: Text
     """The state of the chain in words."""
+    persons: Annotated[tuple[PersonContact, ...], msgspec.Meta(max_length=8)] = ()
+    """Each person of a crew, in the order of the scenario; empty without a crew."""
+
+    def for_person(self, agent: str) -> ChainReport:
+        """The report as if this person of the crew were the only one. A report without the person stays as it is."""
+        own = next((person for person in self.persons if person.agent == agent), None)
+        if own is None:
+            return self
+        shared = {name: getattr(own, name) for name in own.__struct_fields__ if name not in ("agent", "state")}
+        return msgspec.structs.replace(self, persons=(own,), **shared)
 
 
 class Alarm(msgspec.Struct, frozen=True, kw_only=True):
@@ -93,9 +122,9 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     cause: Name
     """The kind of problem, for programs: ``chain_broken``, ``link_dead``, ``router_silent``, ``agent_unheard``,
     ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``nobody_leads``,
-    ``few_voters`` or ``wall_doubted``. Later versions may add more."""
+    ``few_voters``, ``wall_doubted`` or ``too_few_robots``. Later versions may add more."""
     who: Name | None = None
-    """The robot that has the problem; null: it concerns the team."""
+    """The robot, or the person of a crew, that has the problem; null: it concerns the team."""
     text: Text
     """What is wrong. Numbers in it may change while the alarm lasts."""
     remedy: Text

@@ -1,0 +1,166 @@
+"""The table ``[agent]``, and the tables ``[agents.NAME]`` of a crew."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import Annotated, Any, Final, Literal
+
+import msgspec
+from msgspec import Meta
+
+from agents.bodies.manners import Manners
+from agents.mission import Remark
+from launcher.scenario_file.robot_tables import Metres, Speed
+from protocol.keys import is_name
+from protocol.messages import Point
+
+PauseSeconds = Annotated[float, Meta(ge=0, le=86400)]
+
+MOST_PERSONS: Final = 8
+"""The exact Steiner tree takes three times as long with each further person."""
+
+_TAKEN: Final = re.compile(r"(base|launcher|referee|agent_in_the_way|(robot|router|bystander)[0-9].*|.*_driver)\Z")
+"""Names that others have in a team or its recording."""
+
+_SIMULATED_KEYS: Final = (
+    "behaviour", "track", "goals", "pause_s", "start_after_s", "around_corner_share", "heeds", "says", "manners",
+    "stays_with",
+)  # fmt: skip
+
+
+class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """``[agent]`` or ``[agents.NAME]``: a person, and how they walk."""
+
+    start: Point
+    behaviour: Literal["script", "wander", "goals", "replay", "tour", "evade"] = "wander"
+    """``script``: the ``goals`` in order; ``wander``: it explores; ``goals``: it waits for ``sightline goal``;
+    ``replay``: it walks the ``track``; ``tour``: it visits far rooms; ``evade``: it hides from the team."""
+    track: str = ""
+    """CSV file with t, x, y, relative to the scenario file."""
+    goals: tuple[Point, ...] = ()
+    pause_s: PauseSeconds = 2.0
+    start_after_s: PauseSeconds = 3.0
+    around_corner_share: Annotated[float, Meta(ge=0, le=1)] = 0.5
+    announces: bool | None = None
+    """Whether the agent announces its place and way. If not, it only answers ranging. If not given, it does if it is
+    simulated."""
+    simulated: bool = True
+    """Whether a process plays the agent. Otherwise it is a person without a program, whom only drivers range."""
+    device: bool = False
+    """Whether a real person carries a peer, which takes advice and data. A simulated person always has one."""
+    heeds: bool = False
+    """Whether the simulated person follows the team's advice."""
+    manners: Manners = Manners()
+    says: tuple[Remark, ...] = ()
+    """Texts that the simulated person sends to the base station."""
+    speed_m_s: Speed = 0.5
+    radius_m: Metres = 0.2
+    stays_with: str = ""
+    """In a crew: the name of the person whom this one follows, instead of a behaviour."""
+    priority: Annotated[int, Meta(ge=-100, le=100)] = 0
+    """In a crew: if the robots are too few, the team keeps the persons with the higher numbers."""
+    enters_s: PauseSeconds = 0.0
+    leaves_s: PauseSeconds | None = None
+    """In a crew: when the person comes in at ``start``, and when they set off to leave there."""
+
+    @property
+    def is_announcing(self) -> bool:
+        """Whether the person announces position and route."""
+        return self.simulated if self.announces is None else self.announces
+
+
+def tables_of(crew: Mapping[str, Agent], agent: Agent) -> dict[str, Agent]:
+    """The persons of a crew, or else the one agent, by the names of their tables."""
+    return {f"agents.{name}": person for name, person in crew.items()} or {"agent": agent}
+
+
+def misnamed(raw: Mapping[str, Any]) -> str:
+    """Say what is wrong with the form of ``agents`` in a parsed file, and what to do; empty if nothing is."""
+    crew = raw["agents"]
+    if "agent" in raw:
+        return "the file has both [agent] and [agents]; give that person a name too, such as [agents.anna]"
+    if not isinstance(crew, dict) or not crew or not all(isinstance(table, dict) for table in crew.values()):
+        return "agents must hold one table for each person; write [agents.anna] with start = [3.0, 3.0], and so on"
+    if len(crew) > MOST_PERSONS:
+        return f"[agents] has {len(crew)} persons; a crew has at most {MOST_PERSONS}"
+    for name in crew:
+        if not is_name(name):
+            return (
+                f"{name[:40]!r} in [agents] cannot name a person; use at most 32 of a-z, 0-9 and _, a letter first, "
+                "and not 'operator'"
+            )
+        if _TAKEN.match(name):
+            return f"[agents.{name}] has a name that Sightline gives to others; choose another name"
+    return ""
+
+
+def miscast(crew: Mapping[str, Agent], agent: Agent, *, ranged_by_drivers: bool) -> str:
+    """Say what contradicts itself in the tables of the persons, and what to do; empty if nothing does."""
+    for table, person in tables_of(crew, agent).items():
+        fault = "" if person.simulated else _misreal(table, person, ranged_by_drivers=ranged_by_drivers)
+        if fault := fault or _misbehaving(table, person) or _misplaced_in_crew(table, person, crew):
+            return fault
+    return ""
+
+
+def _differs(person: Agent, key: str) -> bool:
+    return bool(getattr(person, key) != getattr(Agent(start=person.start), key))
+
+
+def _misreal(table: str, person: Agent, *, ranged_by_drivers: bool) -> str:
+    """What contradicts itself about a person without a program."""
+    if person.announces:
+        return f"{table}.announces is true and {table}.simulated is false; a real person announces no route, remove one"
+    for key in _SIMULATED_KEYS:
+        if _differs(person, key):
+            return (
+                f"{table}.{key} is given and {table}.simulated is false; it is for simulated people only, remove {key}"
+            )
+    if not ranged_by_drivers:
+        return (
+            f"{table}.simulated is false and no robot has a driver, so nothing measures ranges to the person; add "
+            "robots.driver, or base.driver"
+        )
+    return ""
+
+
+def _misbehaving(table: str, person: Agent) -> str:
+    if person.behaviour == "script" and not person.goals:
+        return f"{table}.behaviour is 'script' and there are no goals; add goals = [[x, y], ...] to [{table}]"
+    if (person.behaviour == "replay") != bool(person.track):
+        return (
+            f"{table}.behaviour is '{person.behaviour}' and {table}.track is '{person.track}'; "
+            'a recorded track needs both behaviour = "replay" and track = "walk.csv"'
+        )
+    if person.behaviour != "script" and person.goals:
+        return (
+            f"{table}.goals are given and {table}.behaviour is '{person.behaviour}'; "
+            f'set behaviour = "script" in [{table}], or remove the goals'
+        )
+    return ""
+
+
+def _misplaced_in_crew(table: str, person: Agent, crew: Mapping[str, Agent]) -> str:
+    """What contradicts itself in the keys that only a crew has."""
+    if not crew:
+        key = next((key for key in ("stays_with", "priority", "enters_s", "leaves_s") if _differs(person, key)), "")
+        return key and f"agent.{key} is for the persons of a crew; remove it, or write [agents.anna] instead of [agent]"
+    if person.leaves_s is not None and person.leaves_s <= person.enters_s:
+        return f"{table}.leaves_s is {person.leaves_s:g} and enters_s is {person.enters_s:g}; make leaves_s later"
+    if person.track and (person.enters_s or person.leaves_s is not None):
+        return f"{table} replays a track, whose times say where the person is; remove enters_s and leaves_s"
+    if not person.stays_with:
+        return ""
+    if _differs(person, "behaviour"):
+        return f"{table}.stays_with and {table}.behaviour both say where the person walks; remove one of the two"
+    ahead, passed = person, 0
+    while ahead.stays_with in crew and passed <= len(crew):
+        ahead, passed = crew[ahead.stays_with], passed + 1
+    if not passed:
+        return f"{table}.stays_with is {person.stays_with[:40]!r}; name another person: one of {', '.join(crew)}"
+    if passed > len(crew):
+        return f"{table}.stays_with leads in a circle, so nobody would walk ahead; give one of them a behaviour"
+    if not crew[person.stays_with].simulated:
+        return f"{table}.stays_with names a real person, whose position nobody knows; name a simulated one"
+    return ""

@@ -1,0 +1,39 @@
+"""The records of a mission that belong to one person of a crew."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from agents.mission import PersonTraits
+from agents.records import Advised, AnyRecord, Attended, Heeded, Hindered
+
+
+@dataclass(frozen=True, eq=False)
+class PersonTrace:
+    """The fields without a meaning here are those of :class:`~launcher.trace.mission_trace.MissionTrace`."""
+
+    is_known: bool
+    """Whether the person was simulated, so that their true track is known."""
+    inside_s: tuple[float, float]
+    """From when until when the person was in the building, in mission time; inf for what did not happen."""
+    advised: tuple[tuple[float, Advised], ...]
+    heeded: tuple[tuple[float, Heeded], ...]
+    hindered: tuple[tuple[float, Hindered], ...]
+
+    @classmethod
+    def of(cls, ordered: Sequence[tuple[float, str, AnyRecord]], name: str, traits: PersonTraits) -> PersonTrace:
+        """Pick them from records (mission time, peer, record) that are sorted by time."""
+        own = [(time_s, record) for time_s, peer, record in ordered if peer == name]
+        passages = [(time_s, record.inside) for time_s, record in own if isinstance(record, Attended)]
+        enters_s = traits.enters_s
+        if traits.simulated and enters_s:
+            enters_s = min((time_s for time_s, inside in passages if inside), default=math.inf)
+        return cls(
+            is_known=traits.simulated,
+            inside_s=(enters_s, min((time_s for time_s, inside in passages if not inside), default=math.inf)),
+            advised=tuple((time_s, record) for time_s, record in own if isinstance(record, Advised)),
+            heeded=tuple((time_s, record) for time_s, record in own if isinstance(record, Heeded)),
+            hindered=tuple((time_s, record) for time_s, record in own if isinstance(record, Hindered)),
+        )
