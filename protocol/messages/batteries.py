@@ -1,0 +1,60 @@
+"""Messages on batteries: what each robot has left, and what the leader does about it (docs/batteries.md).
+
+A team without batteries sends neither.
+"""
+
+from __future__ import annotations
+
+from typing import Annotated, Literal, TypeAlias
+
+import msgspec
+
+from protocol.messages.wire_types import Count, MessageBody, Name, Point, Seconds, Share, Text
+
+Duty: TypeAlias = Literal["in_use", "being_relieved", "going_home", "charging", "ready", "empty"]
+"""What the leader does with a robot's battery."""
+
+
+class BatteryReport(MessageBody, frozen=True, kw_only=True, tag="battery"):
+    """The sender's battery. A robot whose driver does not say its charge sends no such message."""
+
+    charge: Share
+    """0: empty; 1: full."""
+    endurance_s: Seconds | None = None
+    """How long the robot can drive with this charge; null: unknown."""
+    charging: bool = False
+    full_in_s: Seconds | None = None
+    """How long the robot would have to charge until it is full; null: unknown."""
+
+
+class RobotDuty(msgspec.Struct, frozen=True, kw_only=True):
+    """One robot's battery as the leader has last heard of it, and what the leader does about it."""
+
+    robot: Name
+    charge: Share
+    endurance_s: Seconds | None = None
+    """As in ``battery``."""
+    duty: Duty
+    """``in_use``: the planner uses the robot. ``being_relieved``: it keeps its post until another robot has taken
+    over. ``going_home``: it drives to the base station. ``charging``: it stands there and is not used. ``ready``: it
+    stands there, and the planner may use it. ``empty``: it cannot drive."""
+    home_s: Seconds | None = None
+    """How long it would drive to the base station; null: no path is known."""
+    place: Point | None = None
+    """Where it is to charge; null unless it is being relieved, goes home or charges."""
+
+
+class ReliefReport(MessageBody, frozen=True, kw_only=True, tag="relief"):
+    """Which robots charge, and how long the team can keep up its present work."""
+
+    epoch: Count
+    """Epoch of the leader."""
+    robots: Annotated[tuple[RobotDuty, ...], msgspec.Meta(max_length=64)]
+    """The robots that have said their charge, in the order of the roster."""
+    outlook: Literal["for_good", "limited", "unknown"]
+    """``for_good``: the robots charge as fast as the present posts drain them. ``limited``: a post will be left without
+    relief. ``unknown``: an endurance or a charging time is unknown. It is an estimate for the posts of now."""
+    lasts_s: Seconds | None = None
+    """With ``limited``, about how long it takes until a post is left without relief."""
+    text: Text
+    """The outlook in words."""
