@@ -23,6 +23,7 @@ from protocol.messages import (
     OrderedMotion,
     OrderReply,
     Point,
+    ReliefReport,
     RoleName,
     Term,
     TreeMethod,
@@ -230,7 +231,7 @@ class Hearing(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
 class Told(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="told"):
     """The recording peer has told operators how the mission stands, or has answered one."""
 
-    body: ChainReport | EstimateReport | AlarmReport | OrderReply | GoalReply | MapCorrections
+    body: ChainReport | EstimateReport | AlarmReport | OrderReply | GoalReply | MapCorrections | ReliefReport
 
 
 class Advised(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="advised"):
@@ -261,6 +262,16 @@ class Attended(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     """The simulated person has come into the building, or has left it."""
 
     inside: bool
+
+
+class Charge(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="charge"):
+    """The battery of the recording robot, once a second. A robot that does not know its charge records none."""
+
+    charge: float
+    """0: empty; 1: full."""
+    endurance_s: float | None = None
+    """How long the robot can drive with this charge; None: unknown."""
+    charging: bool = False
 
 
 class Carried(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="carried"):
@@ -320,6 +331,7 @@ AnyRecord: TypeAlias = (
     | Heeded
     | Hindered
     | Attended
+    | Charge
     | Carried
 )
 

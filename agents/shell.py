@@ -58,6 +58,7 @@ from protocol.messages import (
     OrderReply,
     Point,
     RangeRequest,
+    ReliefReport,
     State,
     addressee_of,
     decode,
@@ -76,7 +77,7 @@ MAXIMUM_KEYS: Final = 1024
 TELLS_S: Final = 1.0
 """How often a peer says whom it hears straight."""
 
-OPERATORS_HEAR: Final = (ChainReport, EstimateReport, AlarmReport, OrderReply, GoalReply, MapCorrections)
+OPERATORS_HEAR: Final = (ChainReport, EstimateReport, AlarmReport, OrderReply, GoalReply, MapCorrections, ReliefReport)
 """Messages that go into the recording as they are."""
 
 Placed = TypeVar("Placed", Track, RangeRequest)

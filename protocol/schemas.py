@@ -39,6 +39,7 @@ from protocol.messages import (
     OperatorOrder,
     OrderReply,
     RangeReply,
+    ReliefReport,
     Topology,
     VoteRequest,
     body_key,
@@ -87,6 +88,8 @@ SPEAKERS: Final = {
         "with every change; four times a second while anybody moves, else once",
     ),
     "mayday": ("base station", "twice a second from a crew member's call for help until the leader has taken it"),
+    "battery": ("robots that know their charge", "once a second"),
+    "relief": ("the leader, if a robot knows its charge", "once a second, and with every change of a duty"),
 }
 """Kind → its publisher, and how often it is published."""
 
@@ -94,7 +97,7 @@ PARTS: Final = (
     "Authority", "Progress", "OrderedMotion", "MemberWay", "Placement", "Router", "ChainReason", "Term", "Warrant",
     "LastHeard", "MemberTree", "TreeProposal", "NewLink", "Milestone", "LinkView", "Offer", "AuctionAim", "SharedRange",
     "HeardRanges", "ConvexPiece", "Ring", "ChainLink", "Alarm", "Instruction",
-    "Instructed", "MeasuredLink", "Branch", "PersonContact",
+    "Instructed", "MeasuredLink", "Branch", "PersonContact", "RobotDuty",
 )  # fmt: skip
 """Names of the structs in bodies that the page explains."""
 
@@ -215,7 +218,7 @@ def _speaker(body: MessageBody) -> str:
             return "ada"
         case Intent() | GoalReply() | RangeReply():
             return "agent"
-        case DeploymentOrder() | Advice():
+        case DeploymentOrder() | Advice() | ReliefReport():
             return "base"
         case VoteRequest() | Topology() | Auction() | EstimateReport() | ChainReport() | AlarmReport() | OrderReply():
             return "robot2"

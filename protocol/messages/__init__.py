@@ -4,9 +4,11 @@ Start with :mod:`protocol.messages.envelope`, which defines what all messages sh
 bodies of one subject. This package exports everything.
 """
 
+from protocol.messages.batteries import BatteryReport, Duty, ReliefReport, RobotDuty
 from protocol.messages.bodies import (
     BODY_MESSAGES,
     MOST_RAYS,
+    BodyBattery,
     BodyLink,
     BodyMessage,
     BodyPose,
@@ -154,7 +156,9 @@ __all__ = [
     "Auction",
     "AuctionAim",
     "Authority",
+    "BatteryReport",
     "Bid",
+    "BodyBattery",
     "BodyLink",
     "BodyMessage",
     "BodyPose",
@@ -173,6 +177,7 @@ __all__ = [
     "Correlation",
     "Count",
     "DeploymentOrder",
+    "Duty",
     "Envelope",
     "EstimateReport",
     "Evidence",
@@ -223,7 +228,9 @@ __all__ = [
     "RangeReply",
     "RangeRequest",
     "Ranges",
+    "ReliefReport",
     "Ring",
+    "RobotDuty",
     "RoleName",
     "Router",
     "ScannedTile",

@@ -62,6 +62,16 @@ class BodyScan(msgspec.Struct, frozen=True, kw_only=True):
     """The distance along each ray; null or 0 where the ray hit nothing."""
 
 
+class BodyBattery(msgspec.Struct, frozen=True, kw_only=True):
+    """The robot's battery. Optional. Send it about once a second."""
+
+    charge: Share
+    """0: empty; 1: full."""
+    endurance_s: Seconds | None = None
+    """How long the robot can drive with this charge; null: unknown."""
+    charging: bool = False
+
+
 class BodyWaypoints(msgspec.Struct, frozen=True, kw_only=True):
     """A path to follow, which replaces the previous one. Sent about ten times a second while the robot is to drive."""
 
@@ -83,13 +93,14 @@ class BodyStop(msgspec.Struct, frozen=True, kw_only=True):
     """Counted together with ``number`` of ``waypoints``."""
 
 
-BodyMessage: TypeAlias = BodyPose | BodyRange | BodyLink | BodyScan | BodyWaypoints | BodyStop
+BodyMessage: TypeAlias = BodyPose | BodyRange | BodyLink | BodyScan | BodyBattery | BodyWaypoints | BodyStop
 
 BODY_MESSAGES: dict[str, type[BodyMessage]] = {
     "pose": BodyPose,
     "range": BodyRange,
     "link": BodyLink,
     "scan": BodyScan,
+    "battery": BodyBattery,
     "waypoints": BodyWaypoints,
     "stop": BodyStop,
 }

@@ -15,6 +15,7 @@ from typing import Final, Literal, TypeAlias
 import msgspec
 
 from protocol.keys import AGENT
+from protocol.messages.batteries import BatteryReport, ReliefReport
 from protocol.messages.contact import Advice, LinkReport, Mayday
 from protocol.messages.leading import Vote, VoteRequest
 from protocol.messages.mapping import MapCorrections, MapObservation, MapPatch
@@ -58,6 +59,8 @@ AnyBody: TypeAlias = (
     | LinkReport
     | Advice
     | Mayday
+    | BatteryReport
+    | ReliefReport
     | MapObservation
     | MapPatch
     | MapCorrections
@@ -92,6 +95,8 @@ BODIES: dict[str, type[MessageBody]] = {
         LinkReport,
         Advice,
         Mayday,
+        BatteryReport,
+        ReliefReport,
         MapObservation,
         MapPatch,
         MapCorrections,
@@ -105,7 +110,7 @@ OPERATORS_KINDS: Final = frozenset({"goal", "order"})
 PERIODIC_KINDS: Final = frozenset(
     {
         "heartbeat", "state", "intent", "vote_request", "topology", "confirmation", "auction", "bid", "range_request",
-        "range_digest", "range_base", "estimate", "chain", "alarm", "links", "advice", "mayday",
+        "range_digest", "range_base", "estimate", "chain", "alarm", "links", "advice", "mayday", "battery", "relief",
     }
 )  # fmt: skip
 """Kinds of which only the latest message matters: it replaces all earlier ones."""
@@ -113,7 +118,7 @@ PERIODIC_KINDS: Final = frozenset(
 STANDING_KINDS: Final = frozenset(
     {
         "heartbeat", "state", "intent", "deployment", "topology", "confirmation", "range_digest", "estimate", "chain",
-        "alarm", "links",
+        "alarm", "links", "battery", "relief",
     }
 )  # fmt: skip
 """Kinds that are repeated, so that late joiners hear them soon. A query for them is answered at once."""
