@@ -222,12 +222,49 @@ MATCHED_M: Final = 0.1
 SCANNED_M: Final = 0.16
 """Least margin of robots with scanners: the outlines that they scan are not exact."""
 
+CHARGE_S: Final = 1800.0
+"""Time that an empty battery takes to charge, unless the scenario gives it."""
+
 
 def margin_of(pose_error_m: float, tracking_error_m: float, *, scanner: bool) -> float:
     """How far a robot's body may be from its way, metres. A scanner corrects its pose where walls are near."""
     if not scanner:
         return pose_error_m + tracking_error_m
     return max(min(pose_error_m, MATCHED_M) + tracking_error_m, SCANNED_M)
+
+
+class RobotBuild(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """One robot of a mixed fleet. The fields without a meaning here are those of :class:`Mission`."""
+
+    robot_radius_m: float
+    robot_speed_m_s: float
+    pose_error_m: float = 0.0
+    pose_noise_m: float = 0.0
+    pose_jump_m: float = 0.0
+    tracking_error_m: float = 0.0
+    slip: float = 0.0
+    braking_s: float = 0.0
+    braking_m: float = 0.0
+    body: Literal["disc", "differential"] = "disc"
+    scanner: bool = False
+    ranges: bool = True
+    battery_s: float | None = None
+    charge_s: float = CHARGE_S
+    charge: float = 1.0
+    ranging_errors_m: tuple[float, float] | None = None
+    """``bound_m`` and ``noise_m`` of its ranging radio; None: those of :attr:`Mission.ranging`."""
+
+    @property
+    def margin_m(self) -> float:
+        """How far its body may be from its path."""
+        return margin_of(self.pose_error_m, self.tracking_error_m, scanner=self.scanner)
+
+
+_GREATEST: Final = (
+    "robot_radius_m", "robot_speed_m_s", "pose_error_m", "pose_noise_m", "pose_jump_m", "tracking_error_m", "slip",
+    "braking_s", "braking_m", "scanner", "ranges", "charge_s",
+)  # fmt: skip
+"""The fields in which a mission has the greatest value of its fleet."""
 
 
 class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -298,7 +335,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     slip: float = 0.0
     """Greatest share of their way that the built-in robots' wheels lose."""
     scanner: bool = False
-    """Whether all robots have laser scanners. Built-in ones get :mod:`agents.drivers.simulated_scanner`."""
+    """Whether robots have laser scanners. Built-in ones get :mod:`agents.drivers.simulated_scanner`."""
     braking_s: float = 0.0
     """Longest time that a robot drives on, along its way, when it is to stand; 0: none."""
     braking_m: float = 0.0
@@ -324,6 +361,19 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     crew: dict[str, PersonTraits] = {}
     """Name → traits of each person, if the scenario names its persons. The fields above that describe the agent then
     hold for all of them (:meth:`with_crew`), and :meth:`for_person` gives those of one."""
+    ranges: bool = True
+    """Whether robots have ranging radios. The base station always has one."""
+    battery_s: float | None = None
+    """How long a simulated robot drives on a full charge; None: for ever."""
+    charge_s: float = CHARGE_S
+    """How long its empty battery takes to charge."""
+    charge: float = 1.0
+    """Share of a full charge that it has at the start."""
+    fleet: dict[str, RobotBuild] = {}
+    """Name → build of each robot, if the robots differ. The fields above that describe a robot then hold for all of
+    them (:meth:`with_fleet`), and :meth:`for_robot` gives those of one."""
+    fleet_margin_m: float | None = None
+    """The greatest margin in the fleet, where the fields above are about the whole fleet."""
 
     def entry(self, name: str) -> RosterEntry:
         """Roster entry of a peer. Raises KeyError if there is none."""
@@ -340,7 +390,14 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     @property
     def margin_m(self) -> float:
         """How far a robot's body may be from its way."""
+        if self.fleet_margin_m is not None:
+            return self.fleet_margin_m
         return margin_of(self.pose_error_m, self.tracking_error_m, scanner=self.scanner)
+
+    @property
+    def sight_margin_m(self) -> float:
+        """How far planned links keep from walls: the greatest margin of the team, also in the view of one robot."""
+        return max((one.margin_m for one in self.fleet.values()), default=self.margin_m)
 
     @property
     def clear_radius_m(self) -> float:
@@ -349,7 +406,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     @property
     def robot_traits(self) -> RobotTraits:
-        """The traits that all robots of the roster have."""
+        """The traits that all robots of the roster have; in a mixed fleet, ask the view of one robot."""
         return RobotTraits(
             radius_m=self.robot_radius_m,
             speed_m_s=self.robot_speed_m_s,
@@ -359,9 +416,36 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             braking_m=self.braking_m,
         )
 
-    def for_robot(self, name: str) -> Mission:  # noqa: ARG002
-        """The mission as if all robots were like this one; for all code that is about one robot's own body."""
-        return self
+    def with_fleet(self, fleet: dict[str, RobotBuild]) -> Mission:
+        """The same mission for these robots, which are on its roster.
+
+        The fields that describe a robot get the greatest size, speed, errors and braking, and the least battery. The
+        robots have wheels, scanners or ranging radios if any has.
+        """
+        builds = fleet.values()
+        greatest = {field: max(getattr(one, field) for one in builds) for field in _GREATEST}
+        return msgspec.structs.replace(
+            self,
+            **greatest,
+            fleet=fleet,
+            fleet_margin_m=max(one.margin_m for one in builds),
+            body="differential" if any(one.body == "differential" for one in builds) else "disc",
+            battery_s=min((one.battery_s for one in builds if one.battery_s is not None), default=None),
+            charge=min(one.charge for one in builds),
+        )
+
+    def for_robot(self, name: str) -> Mission:
+        """The mission as if all robots were like this one; for all code that is about one robot's own body.
+
+        The view keeps :attr:`fleet`, so it gives the views of the other robots too. Any other name than that of a robot
+        gets the values of :meth:`with_fleet`, which hold for all.
+        """
+        if name not in self.fleet:
+            return self.with_fleet(self.fleet) if self.fleet and self.fleet_margin_m is None else self
+        fields = msgspec.structs.asdict(self.fleet[name])
+        if (errors_m := fields.pop("ranging_errors_m")) is not None:
+            fields["ranging"] = msgspec.structs.replace(self.ranging, bound_m=errors_m[0], noise_m=errors_m[1])
+        return msgspec.structs.replace(self, **fields, fleet_margin_m=None)
 
     def with_robots(self, traits: RobotTraits) -> Mission:
         """The same mission for robots with other traits."""

@@ -9,6 +9,8 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
+from msgspec import structs
+
 from agents.composition import Casting
 from agents.driving.movement_authority import Onset
 from agents.mission import (
@@ -22,6 +24,7 @@ from agents.mission import (
     PolicyChoice,
     RangingModel,
     Replay,
+    RobotBuild,
     RosterEntry,
     Scripted,
     SimulatedFaults,
@@ -41,7 +44,7 @@ from launcher.scenario_file.fault_timetable import FaultyTimetable, Timetable, c
 from launcher.scenario_file.ground import Ground, read_with_map
 from launcher.scenario_file.person_tables import Agent
 from launcher.scenario_file.radio_table import radio_model
-from launcher.scenario_file.ranging_tables import Readings
+from launcher.scenario_file.ranging_tables import Ranging, Readings
 from launcher.scenario_file.recorded_track import checked_replay
 from launcher.scenario_file.robot_tables import braking
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
@@ -219,7 +222,8 @@ def make_mission(
 ) -> Mission:
     """The mission of a scenario, with the robots' starts and the persons' tracks. Nothing is checked here."""
     agent = scenario.agent
-    brakes_s, brakes_m = braking(scenario.robots, inert=scenario.body == "differential")
+    shared = structs.asdict(_build_of(scenario))
+    del shared["ranging_errors_m"]
     roster = [
         RosterEntry(name=BASE, role="base_station", start=scenario.base.position),
         *(RosterEntry(name=name, role="tracked_agent", start=one.start) for name, one in scenario.persons.items()),
@@ -232,9 +236,7 @@ def make_mission(
         map_path="map.json",
         roster=tuple(roster),
         behaviour=next(iter(crew.values())).behaviour,
-        robot_radius_m=scenario.robots.radius_m,
         agent_radius_m=agent.radius_m,
-        robot_speed_m_s=scenario.robots.speed_m_s,
         agent_speed_m_s=agent.speed_m_s,
         control_hz=scenario.rates.control_hz,
         heartbeat_hz=scenario.rates.heartbeat_hz,
@@ -262,19 +264,46 @@ def make_mission(
         ranging=_ranging(scenario, is_built_in=not drivers),
         radio=radio_model(scenario.radio),
         epoch_unix_s=0.0,
-        pose_error_m=scenario.robots.pose_bound_m,
-        pose_noise_m=scenario.robots.pose_noise_m,
-        pose_jump_m=scenario.robots.pose_jump_m,
-        tracking_error_m=scenario.tracking_error_m,
         nodes=scenario.robots.nodes,
-        body=scenario.body,
-        slip=scenario.robots.slip,
-        scanner=scenario.robots.scanner,
+        drivers=drivers,
+        **shared,
+    )
+    if scenario.is_mixed:
+        mission = mission.with_fleet(_fleet_of(scenario))
+    return mission.with_crew(crew) if scenario.agents else mission
+
+
+def _fleet_of(scenario: Scenario) -> dict[str, RobotBuild]:
+    """The build of each robot."""
+    fleet = {}
+    for name, one in scenario.by_robot.items():
+        bound_m = scenario.own[name].range_bound_m if name in scenario.own else None
+        told = scenario.ranging if bound_m is None else structs.replace(scenario.ranging, bound_m=bound_m)
+        fleet[name] = structs.replace(_build_of(one), ranging_errors_m=(told.bound_m, _noise_m(told)))
+    return fleet
+
+
+def _build_of(scenario: Scenario) -> RobotBuild:
+    """The build that ``[robots]`` describes."""
+    robots = scenario.robots
+    brakes_s, brakes_m = braking(robots, inert=scenario.body == "differential")
+    return RobotBuild(
+        robot_radius_m=robots.radius_m,
+        robot_speed_m_s=robots.speed_m_s,
+        pose_error_m=robots.pose_bound_m,
+        pose_noise_m=robots.pose_noise_m,
+        pose_jump_m=robots.pose_jump_m,
+        tracking_error_m=scenario.tracking_error_m,
+        slip=robots.slip,
         braking_s=brakes_s,
         braking_m=brakes_m,
-        drivers=drivers,
+        body=scenario.body,
+        scanner=robots.scanner,
+        ranges=robots.ranges,
+        battery_s=robots.battery_s,
+        charge_s=robots.charge_s,
+        charge=robots.charge,
     )
-    return mission.with_crew(crew) if scenario.agents else mission
 
 
 def _traits_of(person: Agent, replay: Replay | None) -> PersonTraits:
@@ -318,11 +347,10 @@ def _ranging(scenario: Scenario, *, is_built_in: bool) -> RangingModel:
         every = said if isinstance(said, dict) else dict.fromkeys(scenario.radios, said)
         return {peer: value for peer, value in every.items() if value != usual}
 
-    noises = (told.noise_m, radio.noise_m, told.bound_m / 2)
     return RangingModel(
         rate_hz=told.rate_hz,
         bound_m=told.bound_m,
-        noise_m=next(noise_m for noise_m in noises if noise_m is not None),
+        noise_m=_noise_m(told),
         clock_bound_s=told.clock_bound_s,
         through_walls=told.through_walls,
         needs_sight=told.needs_sight or (is_built_in and scenario.radio.model == "sight" and not told.through_walls),
@@ -338,6 +366,11 @@ def _ranging(scenario: Scenario, *, is_built_in: bool) -> RangingModel:
             outlier_m=radio.outlier_m,
         ),
     )
+
+
+def _noise_m(told: Ranging) -> float:
+    """Greatest error of the built-in ranging radio."""
+    return next(noise_m for noise_m in (told.noise_m, told.simulated.noise_m, told.bound_m / 2) if noise_m is not None)
 
 
 def _check_yaw(environment: Environment, drivers: dict[str, DriverChoice]) -> tuple[str, ...]:

@@ -9,24 +9,53 @@ import msgspec
 from msgspec import Meta
 
 from agents.drivers.limits import GAIN_M_S2, LATE_S, OFF_M
+from agents.mission import CHARGE_S
 from launcher.wording import counted
 from protocol.messages import Point
 
 Metres = Annotated[float, Meta(gt=0, le=100)]
 Speed = Annotated[float, Meta(gt=0, le=100)]
 Error = Annotated[float, Meta(ge=0, le=10)]
+Slip = Annotated[float, Meta(ge=0, le=0.5)]
+Latency = Annotated[float, Meta(ge=0, le=2)]
+Deceleration = Annotated[float, Meta(ge=0.1, le=100)]
+BatterySeconds = Annotated[float, Meta(ge=1, le=1e6)]
+Share = Annotated[float, Meta(gt=0, le=1)]
 
 MOST_ROBOTS = 40
 """Every peer is connected to every other. That works for about this many."""
 
 
 class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[robots.robot2]`` and the like: what is different about one robot."""
+    """``[robots.robot2]`` and the like: what is different about one robot. None: as in ``[robots]``."""
 
     driver: str | None = None
     """Instead of ``robots.driver``."""
     options: dict[str, Any] = {}
     """Of its driver. They go before ``robots.options``, which also count if the driver is the same."""
+    speed_m_s: Speed | None = None
+    radius_m: Metres | None = None
+    pose_error_m: Error | None = None
+    pose_noise_m: Error | None = None
+    pose_jump_m: Error | None = None
+    tracking_error_m: Error | None = None
+    body: Literal["disc", "differential"] | None = None
+    slip: Slip | None = None
+    scanner: bool | None = None
+    latency_s: Latency | None = None
+    deceleration_m_s2: Deceleration | None = None
+    ranges: bool | None = None
+    range_bound_m: Annotated[float, Meta(ge=0, le=100)] | None = None
+    """Instead of ``ranging.bound_m``."""
+    battery_s: BatterySeconds | None = None
+    charge_s: BatterySeconds | None = None
+    charge: Share | None = None
+
+    @property
+    def differences(self) -> dict[str, Any]:
+        """The values that this table gives instead of those of ``[robots]``, but for the driver."""
+        given = {key: value for key, value in msgspec.structs.asdict(self).items() if value is not None}
+        return {key: value for key, value in given.items() if key not in ("driver", "options", "range_bound_m")}
 
 
 class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -48,20 +77,28 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     body: Literal["disc", "differential"] | None = None
     """Of robots without a driver. ``differential``: two driven wheels, which turn and gain speed slowly. If not given,
     ``disc``, or ``differential`` if others have drivers."""
-    slip: Annotated[float, Meta(ge=0, le=0.5)] = 0.0
+    slip: Slip = 0.0
     """Greatest share of their way that simulated wheels lose."""
     scanner: bool = False
-    """Whether all robots have laser scanners. Simulated ones get one, and drivers give scans of their own."""
+    """Whether the robots have laser scanners. Simulated ones get one, and drivers give scans of their own."""
     nodes: Annotated[int, Meta(ge=0, le=9)] = 0
     """Small routers that each robot carries, and can leave behind."""
     driver: str | None = None
     """``package.module:Class``, or the short name of a built-in driver."""
     options: dict[str, Any] = {}
     """Of the driver."""
-    latency_s: Annotated[float, Meta(ge=0, le=2)] | None = None
+    latency_s: Latency | None = None
     """With drivers: time until a body begins to obey; if not given, as of the built-in body."""
-    deceleration_m_s2: Annotated[float, Meta(ge=0.1, le=100)] | None = None
+    deceleration_m_s2: Deceleration | None = None
     """With drivers: how fast a body can lose speed; likewise."""
+    ranges: bool = True
+    """Whether the robots have ranging radios."""
+    battery_s: BatterySeconds | None = None
+    """How long a simulated robot drives on a full charge; if not given, for ever."""
+    charge_s: BatterySeconds = CHARGE_S
+    """How long an empty battery takes to charge."""
+    charge: Share = 1.0
+    """Share of a full charge at the start."""
 
     @property
     def number(self) -> int:
@@ -111,23 +148,48 @@ def misfitting(robots: Robots, own: Mapping[str, OwnTable], tracking_error_m: fl
         )
     if len(robots.starts) > MOST_ROBOTS:
         return f"robots.starts has {len(robots.starts)} positions; a team has at most {MOST_ROBOTS} robots"
+    return _misbounded("robots", robots, tracking_error_m) or _misdriven(robots, own, drivers_of(robots, own))
+
+
+def misfitting_robot(name: str, own: OwnTable, robots: Robots, tracking_error_m: float) -> str:
+    """Say what contradicts itself about one robot that has a table, and what to do; empty if nothing does.
+
+    Args:
+        name: the robot.
+        own: its table.
+        robots: ``[robots]`` with the values of that table.
+        tracking_error_m: what follows from them.
+    """
+    table, has_driver = f"robots.{name}", bool(own.driver or robots.driver)
+    for key in ("body", "slip") if has_driver else ("latency_s", "deceleration_m_s2"):
+        if getattr(own, key) is not None:
+            why = (
+                "has a driver; it is for built-in bodies" if has_driver else "has no driver; built-in bodies need none"
+            )
+            return f"{table}.{key} is given and {name} {why}, remove it"
+    if own.range_bound_m is not None and not robots.ranges:
+        return f"{table}.range_bound_m is given and {name} has no ranging radio; remove it, or set ranges = true"
+    return _misbounded(table, robots, tracking_error_m)
+
+
+def _misbounded(table: str, robots: Robots, tracking_error_m: float) -> str:
+    """What contradicts itself about the errors in a table."""
     if robots.pose_bound_m > 0.0 and robots.tracking_error_m == 0.0:
         return (
-            f"robots.pose_error_m is {robots.pose_bound_m:g} and robots.tracking_error_m is 0, and no robot could tell "
-            "that it has arrived; make tracking_error_m larger, or leave it out"
+            f"{table}.pose_error_m is {robots.pose_bound_m:g} and {table}.tracking_error_m is 0, and no robot could "
+            "tell that it has arrived; make tracking_error_m larger, or leave it out"
         )
-    drivers = drivers_of(robots, own)
     if robots.body == "differential" and tracking_error_m < OFF_M:
         return (
-            f"robots.tracking_error_m is {tracking_error_m:g}, and a differential body is up to {OFF_M:g} m "
+            f"{table}.tracking_error_m is {tracking_error_m:g}, and a differential body is up to {OFF_M:g} m "
             "off its path; make tracking_error_m larger, or leave it out"
         )
     if robots.pose_noise_m + robots.pose_jump_m > robots.pose_bound_m:
         return (
-            f"robots.pose_noise_m ({robots.pose_noise_m:g}) and robots.pose_jump_m ({robots.pose_jump_m:g}) are more "
-            f"than robots.pose_error_m ({robots.pose_bound_m:g}), which bounds them; make that larger"
+            f"{table}.pose_noise_m ({robots.pose_noise_m:g}) and {table}.pose_jump_m ({robots.pose_jump_m:g}) are more "
+            f"than {table}.pose_error_m ({robots.pose_bound_m:g}), which bounds them; make that larger"
         )
-    return _misdriven(robots, own, drivers)
+    return ""
 
 
 def _misdriven(robots: Robots, own: Mapping[str, OwnTable], drivers: Mapping[str, object]) -> str:

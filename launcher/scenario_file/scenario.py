@@ -27,7 +27,7 @@ from launcher.scenario_file.person_tables import miscast, misnamed, tables_of
 from launcher.scenario_file.planning_table import Planning, misplanned
 from launcher.scenario_file.radio_table import Radio, misheard
 from launcher.scenario_file.ranging_tables import Ranging, misread
-from launcher.scenario_file.robot_tables import Metres, OwnTable, Robots, drivers_of, misfitting
+from launcher.scenario_file.robot_tables import Metres, OwnTable, Robots, drivers_of, misfitting, misfitting_robot
 from launcher.scenario_file.toml_file import read_toml
 from launcher.scenario_file.world_table import ThingTable, TrueWorld, misbuilt
 from launcher.wording import counted, misfit
@@ -126,9 +126,28 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
     @property
     def clear_radius_m(self) -> float:
-        """Radius that is kept clear about a robot's place."""
-        robots = self.robots
-        return robots.radius_m + margin_of(robots.pose_bound_m, self.tracking_error_m, scanner=robots.scanner)
+        """Radius that is kept clear about a robot's place; in a mixed fleet, the greatest."""
+        return max(one.robots.radius_m + one.margin_m for one in self.by_robot.values())
+
+    @property
+    def margin_m(self) -> float:
+        """How far a robot's body may be from its path; in a mixed fleet, ask the scenario of one robot."""
+        return margin_of(self.robots.pose_bound_m, self.tracking_error_m, scanner=self.robots.scanner)
+
+    @property
+    def by_robot(self) -> dict[str, Scenario]:
+        """Each robot → the scenario as if all robots were like this one."""
+        replace, alike = msgspec.structs.replace, {}
+        for name in self.radios[1:]:
+            robots = replace(self.robots, **self.own.get(name, OwnTable()).differences)
+            alike[name] = replace(self, robots=replace(robots, body=robots.body or self.body), own={})
+        return alike
+
+    @property
+    def is_mixed(self) -> bool:
+        """Whether a robot differs from ``[robots]`` in more than its driver."""
+        tables = (self.own[name] for name in self.radios if name in self.own)
+        return any(table.differences or table.range_bound_m is not None for table in tables)
 
     @property
     def radios(self) -> tuple[str, ...]:
@@ -283,7 +302,7 @@ def _contradiction(scenario: Scenario) -> str:
         return fault
     if fault := _misled(scenario) or _miscrewed(scenario):
         return fault
-    if fault := misfitting(robots, scenario.own, scenario.tracking_error_m):
+    if fault := misfitting(robots, scenario.own, scenario.tracking_error_m) or _mismatched(scenario):
         return fault
     if fault := misread(scenario.ranging, scenario.radios, tuple(scenario.persons)):
         return fault
@@ -306,6 +325,27 @@ def _contradiction(scenario: Scenario) -> str:
             f"{robots.number} robots with {nodes} nodes each and the routers are more than {MOST_MEMBERS}; remove some"
         )
     return misplanned(planning)
+
+
+def _mismatched(scenario: Scenario) -> str:
+    """What contradicts itself about a robot that differs."""
+    noise_m = scenario.ranging.noise_m
+    for name, one in scenario.by_robot.items():
+        own = scenario.own.get(name, OwnTable())
+        if (own.differences or own.range_bound_m is not None) and (
+            fault := misfitting_robot(name, own, one.robots, one.tracking_error_m)
+        ):
+            return fault
+        if own.range_bound_m is not None and noise_m is not None and noise_m > own.range_bound_m:
+            return (
+                f"ranging.noise_m ({noise_m:g}) is more than robots.{name}.range_bound_m ({own.range_bound_m:g}), and "
+                "the estimate would lose the person; make range_bound_m at least as large, or leave noise_m out"
+            )
+        if own.body == "disc" and scenario.world.simulator is not None:
+            return f"robots.{name}.body is 'disc' and a simulator's robots have wheels; leave body out"
+        if own.scanner is False and scenario.map is None:
+            return f"map is missing and robots.{name}.scanner is false; only robots with scanners explore, remove it"
+    return ""
 
 
 def _mapless(scenario: Scenario) -> str:

@@ -68,7 +68,7 @@ def test_how_long_a_body_brakes_follows_from_latency_and_deceleration(tmp_path: 
         (f"{ALL}options = {{ speed = 1 }}", "does not fit its options: got an unexpected keyword argument 'speed'"),
         ('[robots.robot4]\ndriver = "zenoh"', "[robots.robot4] is given, but the team has 3 robots; remove it"),
         ('[robots.robot2]\ndrive = "zenoh"', "unknown key 'drive' in [robots.robot2]; did you mean 'driver'"),
-        ("[robots.robot2]\nport = 1", "the keys there are driver, options; those of the driver belong in its options"),
+        ("[robots.robot2]\nport = 1", "charge_s, charge; those of the driver belong in its options"),
         ('[robot2]\ndriver = "zenoh"', "unknown key 'robot2' at the top of the file; write [robots.robot2]"),
         ("[robots.robot2]\ndriver = 3", "robots.robot2.driver is a whole number; it must be text in quotes"),
         ("[robots.robot2]\noptions = { port = 1 }", "robots.robot2.options are given and robot2 has no driver"),
