@@ -190,9 +190,10 @@ def _compare(results: dict[int, Metrics]) -> Any:
     table.add_section()
     table.add_row("mean", *_cells(mean))
     searched = any(one.since_found is not None for one in results.values())
+    who = "everybody" if any(one.persons for one in results.values()) else "the person"
     table.caption = (
-        f"seen (the person), contact, team (all connected): % of the time since "
-        f"{'the person was found' if searched else 'the first deployment'}; swaps: relays replaced by another robot; "
+        f"seen ({who}), contact, team (all connected): % of the time since "
+        f"{f'{who} was found' if searched else 'the first deployment'}; swaps: relays replaced by another robot; "
         "driven: by all robots, in total and per metre that the person walked; robot drove, person walked: "
         "into the other"
     )

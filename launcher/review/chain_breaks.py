@@ -21,6 +21,7 @@ from launcher.review.beliefs import TeamBelief, describe_belief
 from launcher.review.contacts import STANDING_M_S
 from launcher.wording import in_prose
 from planning.arrays import Bools, Floats
+from protocol.keys import AGENT
 
 if TYPE_CHECKING:
     from launcher.review.true_links import TrueLinks
@@ -59,6 +60,8 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     """The ends of the link whose processes were down, or that reported no position."""
     shut: bool = False
     """Whether a thing appeared between the two, which would have stayed linked without it."""
+    agent: str = AGENT
+    """The person who lost contact."""
 
 
 def find_breaks(
@@ -73,7 +76,7 @@ def find_breaks(
     """Find the breaks after the chain was made first.
 
     Args:
-        trails: of n peers.
+        trails: of n peers, one of whom is a person.
         there: (t, n) bool: who was present.
         places: (t, n, 2) float, metres: where.
         sights: (t, n, n) bool: who saw whom.
@@ -85,7 +88,7 @@ def find_breaks(
     """
     roles = [trail.role for trail in trails]
     base, agent = roles.index("base_station"), roles.index("tracked_agent")
-    joined = np.array([agent in ways_from(base, row) for row in sights])
+    joined = np.array([agent in ways_from(base, row) for row in sights], dtype=np.bool_)
     edges = np.flatnonzero(np.diff(joined, append=True))
     breaks = edges[joined[edges]] if len(edges) else edges
     for last in breaks.tolist():
@@ -119,6 +122,7 @@ def find_breaks(
             in_sight=bool(moved) and bool(then.floor.line_of_sight(places[now, a], places[now, b])),
             gone=tuple(trails[index].peer for index in (a, b) if not there[now, index]),
             shut=bool(moved) and bool(before.direct(*ends)[0] and not then.direct(*ends)[0]),
+            agent=trails[agent].peer,
         )
 
 
@@ -212,4 +216,5 @@ def describe_break(one: ChainBreak) -> str:
         if one.stood_s is not None and one.stood_s >= 0.5:
             missing += f", and had stood still for {one.stood_s:.1f} of the last {BEFORE_S:g} s"
     believed = "" if one.believed is None else f"; {describe_belief(one.believed)}"
-    return f"{one.at_s:.1f} s, for {one.lasted_s:.1f} s: {describe_cause(one)}; {missing}{believed}"
+    who = "" if one.agent == AGENT else f"{one.agent} at "
+    return f"{who}{one.at_s:.1f} s, for {one.lasted_s:.1f} s: {describe_cause(one)}; {missing}{believed}"

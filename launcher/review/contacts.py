@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from itertools import combinations
+from itertools import combinations, product
 from typing import TYPE_CHECKING, Final
 
 import msgspec
@@ -62,6 +62,8 @@ def find_overlaps(
 ) -> Iterator[Overlap]:
     """Find pairs of robots and agent whose discs certainly overlapped. The base station takes no room.
 
+    Two persons who touch are none of the team's doing, and are left out.
+
     Between two records a body may have left the straight line between them, as far as its greatest speed allows: half
     the short axis of an ellipse about the two places. An overlap counts only if no such detour avoids it.
 
@@ -75,26 +77,27 @@ def find_overlaps(
     Complexity: O(t n²).
     """
     bodies = [index for index, trail in enumerate(trails) if trail.role != "base_station"]
-    for contact in _find_contacts(trails, places, there, times_s, combinations(bodies, 2)):
+    pairs = [(i, j) for i, j in combinations(bodies, 2) if "robot" in (trails[i].role, trails[j].role)]
+    for contact in _find_contacts(trails, places, there, times_s, pairs):
         yield _sum_up(trails, contact, contact.episodes(), lengths_s)
 
 
 def find_agent_contacts(
     trails: tuple[Trail, ...], places: Floats, there: Bools, times_s: Floats, lengths_s: Floats
 ) -> AgentContacts:
-    """Tell apart the overlaps with the agent among those of :func:`find_overlaps`, with the same arguments."""
-    agent = next(index for index, trail in enumerate(trails) if trail.role == "tracked_agent")
+    """Tell apart the overlaps with persons among those of :func:`find_overlaps`, with the same arguments."""
+    persons = [index for index, trail in enumerate(trails) if trail.role == "tracked_agent"]
     robots = [index for index, trail in enumerate(trails) if trail.role == "robot"]
     drove: list[Overlap] = []
     walked: list[Overlap] = []
-    for contact in _find_contacts(trails, places, there, times_s, [(agent, robot) for robot in robots]):
+    for contact in _find_contacts(trails, places, there, times_s, product(persons, robots)):
         begun: dict[bool, list[tuple[int, int]]] = {True: [], False: []}
         for episode in contact.episodes():
             # They touched some rows before the overlap was certain, and the robot may have stopped since.
             apart = np.flatnonzero(~contact.apparent[: episode[0]])
             first = int(apart[-1]) if len(apart) else episode[0]
             step = slice(first, first + 2)
-            speed_m_s = _approach(places[step, contact.pair[1]], places[first, agent], times_s[step])
+            speed_m_s = _approach(places[step, contact.pair[1]], places[first, contact.pair[0]], times_s[step])
             begun[speed_m_s > STANDING_M_S].append(episode)
         for found, episodes in ((drove, begun[True]), (walked, begun[False])):
             if episodes:

@@ -8,6 +8,7 @@ from launcher.review.bystander_contacts import BystanderContact
 from launcher.review.chain_breaks import ChainBreak, describe_break
 from launcher.review.contacts import Overlap
 from launcher.review.report import Metrics, Shares
+from launcher.review.report_crew import PersonFigures, tell_person
 from launcher.review.report_estimate import EstimateFigures
 from launcher.review.report_lateness import LatenessFigures
 from launcher.review.report_trees import describe_trees
@@ -41,15 +42,14 @@ OVERLOADED = (
 
 def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
     """How long who was connected by links that truly held."""
-    since = metrics.since_first_deployment
-    return [
-        (title, _percent(metrics.whole_run, key), "-" if since is None else _percent(since, key))
-        for title, key in (
-            ("person visible to a robot or the base", "agent_visible"),
-            ("in contact (chain connected)", "chain_connected"),
-            ("whole team connected", "team_connected"),
-        )
+    who, everybody = ("all persons", "all persons ") if metrics.persons else ("person", "")
+    rows: list[tuple[str, Metrics | PersonFigures, str]] = [
+        (f"{who} visible to a robot or the base", metrics, "agent_visible"),
+        (f"{everybody}in contact (chain connected)", metrics, "chain_connected"),
+        *((f"{name} in contact", one, "chain_connected") for name, one in metrics.persons.items()),
+        ("whole team connected", metrics, "team_connected"),
     ]
+    return [(title, _percent(of.whole_run, key), _percent(of.since_first_deployment, key)) for title, of, key in rows]
 
 
 def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]]:
@@ -59,6 +59,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         metrics: of one mission.
         log: says where its warnings and errors can be read.
     """
+    who = "a person" if metrics.persons else "the person"
     return [
         ("duration", f"{metrics.duration_s:.1f} s"),
         (
@@ -66,6 +67,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
             "none" if metrics.first_deployment_s is None else f"at {metrics.first_deployment_s:.2f} s of mission time",
         ),
         *_describe_search(metrics),
+        *(row for name, one in metrics.persons.items() for row in tell_person(name, one)),
         *_describe_breaks(metrics.chain_made_s, metrics.chain_breaks),
         *(
             []
@@ -91,15 +93,15 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         ),
         ("tree", describe_trees(metrics.trees)),
         ("motion", _describe_motion(metrics)),
-        *_describe_estimate(metrics.estimate),
+        *_describe_estimate(metrics.estimate, "persons" if metrics.persons else "person"),
         ("leaders", _describe_leaders(metrics.reigns)),
         *(("takeover", _describe_takeover(takeover)) for takeover in metrics.takeovers),
         *(("driver", text) for text in metrics.driver_troubles),
         *(("clock", text) for text in metrics.clock_steps),
         *(("protocol rules", text) for text in _describe_rules(metrics)),
         ("overlapping robots", _describe_contacts(metrics.overlaps)),
-        ("robots that drove into the person", _describe_contacts(metrics.robot_drove)),
-        ("robots that the person walked into", _describe_contacts(metrics.agent_walked)),
+        (f"robots that drove into {who}", _describe_contacts(metrics.robot_drove)),
+        (f"robots that {who} walked into", _describe_contacts(metrics.agent_walked)),
         *_describe_wall_contacts(metrics.wall_contacts, "a wall"),
         *_describe_wall_contacts(metrics.thing_contacts, "a thing"),
         *_describe_bystander_contacts(metrics.bystander_contacts),
@@ -136,7 +138,8 @@ def _describe_search(metrics: Metrics) -> list[tuple[str, str]]:
     if metrics.since_found is None:
         return []
     held = _percent(metrics.since_found, "chain_connected")
-    return [("person found", f"at {metrics.found_s:.1f} s; the chain was connected for {held} of the time since")]
+    who = "everybody" if metrics.persons else "person"
+    return [(f"{who} found", f"at {metrics.found_s:.1f} s; the chain was connected for {held} of the time since")]
 
 
 def _describe_breaks(made_s: float | None, breaks: tuple[ChainBreak, ...] | None) -> list[tuple[str, str]]:
@@ -157,7 +160,7 @@ def _describe_breaks(made_s: float | None, breaks: tuple[ChainBreak, ...] | None
 
 def _describe_effort(metrics: Metrics) -> str:
     effort = metrics.driven_per_agent_metre
-    return "" if effort is None else f", {effort:.1f} m per metre that the person walked"
+    return "" if effort is None else f", {effort:.1f} m per metre that the person{'s' * bool(metrics.persons)} walked"
 
 
 def _describe_planning(metrics: Metrics) -> str:
@@ -197,7 +200,7 @@ def _describe_motion(metrics: Metrics) -> str:
     return f"{text}, together with the person's predicted trajectory {100 * certified.agent:.1f} %"
 
 
-def _describe_estimate(figures: EstimateFigures | None) -> list[tuple[str, str]]:
+def _describe_estimate(figures: EstimateFigures | None, who: str) -> list[tuple[str, str]]:
     """Rows about the estimate; none if the agent announces its place."""
     if figures is None:
         return []
@@ -210,11 +213,11 @@ def _describe_estimate(figures: EstimateFigures | None) -> list[tuple[str, str]]
         inside = f"{100.0 * figures.contained:.1f} % of {figures.records} estimates of all peers"
     return [
         (
-            "estimate of the person",
+            f"estimate of the {who}",
             f"{off}median area {figures.area_median_m2:.1f} m², 95 % within {figures.area_p95_m2:.1f} m²; "
             f"95 % no older than {figures.age_p95_s:.1f} s",
         ),
-        ("person inside the estimate", f"{inside}{equal}"),
+        (f"{who} inside the estimate", f"{inside}{equal}"),
         (
             "ranges",
             f"{figures.ranges} measured; at the end a peer lacked {100.0 * figures.unshared:.1f} % on average; "
@@ -288,6 +291,8 @@ def _metres(length_m: float | None) -> str:
     return "-" if length_m is None else f"{length_m:.1f} m"
 
 
-def _percent(shares: Shares, key: str) -> str:
+def _percent(shares: Shares | None, key: str) -> str:
+    if shares is None:
+        return "-"
     share = getattr(shares, key)
     return UNKNOWN if share is None else f"{100.0 * share:.1f} %"

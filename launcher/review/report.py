@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from itertools import chain, pairwise
 from typing import Final
 
 import msgspec
@@ -19,8 +19,11 @@ from agents.team.self_report import silence_s
 from launcher.review.beliefs import belief_at
 from launcher.review.bystander_contacts import BystanderContact, bystander_failures, find_bystander_contacts
 from launcher.review.chain_breaks import ChainBreak, find_breaks
+from launcher.review.connection import Connection, members_with
+from launcher.review.connection import Shares as Shares
 from launcher.review.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.log_events import describe_first, find_events
+from launcher.review.report_crew import PersonFigures, measure_person
 from launcher.review.report_estimate import EstimateFigures, failures_of, measure_estimates
 from launcher.review.report_lateness import LatenessFigures, measure_lateness
 from launcher.review.report_person import (
@@ -33,32 +36,16 @@ from launcher.review.report_person import (
 )
 from launcher.review.report_trees import SettledProposal, settled_proposals
 from launcher.review.true_links import TrueLinks
-from launcher.review.two_ways import outlives
 from launcher.review.wall_contacts import WallContact, find_thing_contacts, find_wall_contacts, reported_collisions
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.mission_trace import MissionTrace, Trail
-from launcher.wording import counted
+from launcher.wording import counted, in_prose
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 
 MOST_ERRORS: Final = 5
 """The recording and the logs have all."""
-
-
-class Shares(msgspec.Struct, frozen=True, kw_only=True):
-    """Shares of ``seconds``, from 0 to 1, by the links that truly held (:mod:`launcher.review.true_links`).
-
-    None: unknown, as the agent is a person without a program.
-    """
-
-    seconds: float
-    agent_visible: float | None
-    """A robot or the base station sees the agent."""
-    chain_connected: float | None
-    """Peers and routers that see each other join the agent to the base station."""
-    team_connected: float | None
-    """They join the agent and every robot to the base station."""
 
 
 class PlanningTimes(msgspec.Struct, frozen=True, kw_only=True):
@@ -96,7 +83,7 @@ class CertifiedShares(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Metrics(msgspec.Struct, frozen=True, kw_only=True):
-    """The figures of a mission."""
+    """The figures of a mission. Those about the agent are, for a crew, about all persons who are inside."""
 
     duration_s: float
     first_deployment_s: float | None
@@ -109,7 +96,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     chain_made_s: float | None = None
     """When the chain joined agent and base station first. None: never, or unknown."""
     chain_breaks: tuple[ChainBreak, ...] | None = ()
-    """Why the chain broke, each time after it had been made. None: unknown, as above."""
+    """Why the chain broke, each time after it had been made; in a crew, once for each person who lost contact. None:
+    unknown, as above."""
     two_ways: float | None = None
     """Share of the time in which the chain would have outlived the loss of any one relay. None: unknown, or the mission
     did not ask for it."""
@@ -181,6 +169,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """The first errors of the log, at most :data:`MOST_ERRORS`."""
     first_warnings: tuple[str, ...]
     """The same of the warnings: what the team found out about its radios, for example."""
+    persons: dict[str, PersonFigures] = {}
+    """The figures of each person of a crew; empty without a crew."""
 
 
 def measure(trace: MissionTrace, environment: Environment) -> Metrics:
@@ -191,7 +181,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     period after its last sample. An absent peer sees nobody and is not seen.
 
     Args:
-        trace: with one base station and one agent.
+        trace: with one base station.
         environment: the team's map. A trace that has a true floor is judged on that.
 
     Complexity: O(periods · peers² · (walls + peers)).
@@ -199,10 +189,23 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     edges_s = np.append(np.arange(0.0, trace.duration_s, 1.0 / trace.control_hz), trace.duration_s)
     middles_s, lengths_s = 0.5 * (edges_s[1:] + edges_s[:-1]), np.diff(edges_s)
     there, places = sample(trace, middles_s)
-    trails, (standing, everywhere) = (*trace.trails, *trace.routers), add_routers(trace, there, places, middles_s)
+    standing, everywhere = add_routers(trace, there, places, middles_s)
     links = TrueLinks(trace, environment)
     sights = links.over_time(everywhere, standing, middles_s)
-    judged = _judge(trace, sights)
+    views = {name: trace.for_person(name) for name in trace.persons}
+    connections: dict[str, Connection] = {}
+    breaks: dict[str, list[ChainBreak]] = {}
+    for name, view in views.items():
+        members = members_with(trace, name)
+        own = sights[:, members][:, :, members]
+        connections[name] = Connection.of(view, own, edges_s)
+        rows = connections[name].inside & view.agent_known
+        found = find_breaks(
+            (*view.trails, *view.routers), standing[rows][:, members], everywhere[rows][:, members], own[rows],
+            middles_s[rows], lengths_s[rows], links,
+        )  # fmt: skip
+        breaks[name] = [structs.replace(one, believed=belief_at(view, one.at_s)) for one in found]
+    connection = Connection.of_all([*connections.values()])
     first_s = trace.decisions[0][0] if trace.decisions else None
     deployments = [decision.deployment for _, decision in trace.decisions]
     relays = [[place.robot for place in deployment.placements if not place.spare] for deployment in deployments]
@@ -213,29 +216,26 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     told_apart = find_agent_contacts(trace.trails, places, there, middles_s, lengths_s)
     overlaps = tuple(contact for contact in contacts if set(contact.peers) <= set(robots))
     estimate = measure_estimates(trace)
-    walked_m = distance_m[trace.agent] if trace.agent_known else None
-    found = judged[:, 0] | judged[:, 1]
-    found_s = float(edges_s[found.argmax()]) if trace.agent_known and found.any() else None
-    since_found = None
-    if found_s is not None and first_s is not None and found_s > first_s:
-        since_found = _shares(trace, judged, _after(found_s, edges_s))
+    walked_m = sum(distance_m[name] for name in views) if trace.agent_known else None
+    persons = {
+        name: measure_person(views[name], connections[name], breaks[name], told_apart, distance_m[name])
+        for name in trace.crew
+    }
+    estimates = {name: one.estimate for name, one in persons.items()} or {trace.agent: estimate}
     warnings, errors = find_events(trace.logs, "warning"), find_events(trace.logs, "error")
     bystanders = find_bystander_contacts(trace)
     return Metrics(
         duration_s=trace.duration_s,
         first_deployment_s=first_s,
-        whole_run=_shares(trace, judged, lengths_s),
-        since_first_deployment=None if first_s is None else _shares(trace, judged, _after(first_s, edges_s)),
-        found_s=found_s,
-        since_found=since_found,
-        chain_made_s=float(edges_s[judged[:, 1].argmax()]) if trace.agent_known and judged[:, 1].any() else None,
-        chain_breaks=tuple(
-            structs.replace(one, believed=belief_at(trace, one.at_s))
-            for one in find_breaks(trails, standing, everywhere, sights, middles_s, lengths_s, links)
-        )
+        whole_run=connection.shares(),
+        since_first_deployment=None if first_s is None else connection.shares(first_s),
+        found_s=connection.found_s,
+        since_found=connection.since_found(first_s),
+        chain_made_s=connection.chain_made_s,
+        chain_breaks=tuple(sorted(chain.from_iterable(breaks.values()), key=lambda one: one.at_s))
         if trace.agent_known
         else None,
-        two_ways=outlives(judged[:, 1], sights, lengths_s) if trace.agent_known and trace.redundancy > 1 else None,
+        two_ways=connection.two_ways_share,
         robots=len(robots),
         robots_used=len(set().union(*relays)),
         relays_at_most=max(map(len, relays), default=0),
@@ -288,19 +288,20 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
                 for overlap in overlaps
             ),
             *(
-                f"{contact.peers[1]} drove into the person {counted(contact.episodes, 'time')}, "
+                f"{contact.peers[1]} drove into {in_prose(contact.peers[0])} {counted(contact.episodes, 'time')}, "
                 f"{contact.seconds:.1f} s in total"
                 for contact in told_apart.robot_drove
             ),
             *reported_collisions(trace.testimony),
             *bystander_failures(bystanders),
-            *failures_of(estimate),
+            *(failure for name, figures in estimates.items() for failure in failures_of(figures, name)),
             *_failed_jobs(trace),
         ),
         warnings=len(warnings),
         errors=len(errors),
         first_errors=describe_first(errors, MOST_ERRORS),
         first_warnings=describe_first(warnings, MOST_ERRORS),
+        persons=persons,
     )
 
 
@@ -352,33 +353,6 @@ def _places(trail: Trail, times_s: Floats) -> Floats:
     return np.column_stack([np.interp(times_s, trail.times_s, trail.positions[:, axis]) for axis in (0, 1)])
 
 
-def _judge(trace: MissionTrace, sights: Bools) -> Bools:
-    """Whether the agent was visible, the chain connected, and the team connected: (t, 3) bool."""
-    roles = [trail.role for trail in trace.trails]
-    base, agent = roles.index("base_station"), roles.index("tracked_agent")
-    reached = sights[:, base]
-    for _ in range(sights.shape[1] - 2):
-        reached = np.any(sights & reached[:, :, None], axis=1)
-    peers = len(roles)
-    visible = np.delete(sights[:, agent, :peers], agent, axis=1).any(axis=1)
-    return np.column_stack((visible, reached[:, agent], reached[:, :peers].all(axis=1)))
-
-
-def _after(start_s: float, edges_s: Floats) -> Floats:
-    """The part of each interval after a moment, seconds."""
-    return np.diff(np.maximum(edges_s, start_s))
-
-
-def _shares(trace: MissionTrace, judged: Bools, lengths_s: Floats) -> Shares:
-    seconds = float(lengths_s.sum())
-    if not trace.agent_known:
-        return Shares(seconds=seconds, agent_visible=None, chain_connected=None, team_connected=None)
-    # Rounding must not make a share greater than 1.
-    shares = np.minimum(judged.T @ lengths_s / seconds, 1.0) if seconds > 0.0 else np.zeros(3)
-    visible, chain, team = shares.tolist()
-    return Shares(seconds=seconds, agent_visible=visible, chain_connected=chain, team_connected=team)
-
-
 def _distance_m(trail: Trail, control_hz: float) -> float:
     steps_m = np.hypot(*np.diff(trail.positions, axis=0).T)
     return float(steps_m[np.diff(trail.times_s) <= silence_s(control_hz)].sum())
@@ -390,11 +364,13 @@ def _certified(trace: MissionTrace) -> CertifiedShares | None:
         return None
     begins_s = np.array([time_s for time_s, _ in trace.motions] + [trace.duration_s])
     lengths_s = np.diff(begins_s)
-    levels = np.array([certified_level(ordered.motion, trace.agent) for _, ordered in trace.motions])
+    each = np.array([[certified_level(one.motion, name) for _, one in trace.motions] for name in trace.persons])
+    inside = np.array([trace.is_inside(name, begins_s[:-1]) for name in trace.persons])
+    levels = np.where(inside, each, each.max(axis=0)).min(axis=0)
     judged = np.column_stack([levels >= level for level in (AGENT, TEAM, CHAIN)])
     seconds = math.fsum(lengths_s)  # exact sums, so that rounding cannot make a stricter share the greater one
-    agent, whole, chain = (math.fsum(lengths_s[held]) / seconds if seconds > 0.0 else 0.0 for held in judged.T)
-    return CertifiedShares(seconds=seconds, agent=agent, team=whole, chain=chain)
+    agent, whole, relays = (math.fsum(lengths_s[held]) / seconds if seconds > 0.0 else 0.0 for held in judged.T)
+    return CertifiedShares(seconds=seconds, agent=agent, team=whole, chain=relays)
 
 
 def _agent_certain(trace: MissionTrace) -> float | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from collections import Counter
 from collections.abc import Sequence
 from typing import Final
 
@@ -12,6 +13,8 @@ import numpy as np
 from agents.records import Estimate
 from agents.sensing.target_set import SIMPLER_M
 from launcher.trace.mission_trace import MissionTrace, Trail
+from launcher.wording import in_prose
+from protocol.keys import AGENT
 from protocol.messages import Point
 
 AT_THE_END_S: Final = 1.5
@@ -19,7 +22,7 @@ AT_THE_END_S: Final = 1.5
 
 
 class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """Figures over all recorded estimates: two per second and peer."""
+    """Figures over all recorded estimates: two per second, peer and person."""
 
     records: int
     error_median_m: float | None
@@ -48,23 +51,33 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
 
 def measure_estimates(trace: MissionTrace) -> EstimateFigures | None:
     """Compute the figures; None if nobody recorded an estimate while the agent was present."""
-    agent = next(trail for trail in trace.trails if trail.role == "tracked_agent")
+    trails = {trail.peer: trail for trail in trace.trails if trail.role == "tracked_agent"}
+    unknown = {name for name, one in trace.crew.items() if not one.is_known}
+
+    def trail_of(estimate: Estimate) -> Trail:
+        return trails[estimate.agent if trace.crew else trace.agent]
+
     judged = [
         (time_s, estimate, truth)
         for time_s, _, estimate in trace.estimates
-        if (truth := _place(agent, time_s, trace.control_hz)) is not None or not trace.agent_known
+        if (truth := _place(trail_of(estimate), time_s, trace.control_hz)) is not None
+        or (estimate.agent in unknown if trace.crew else not trace.agent_known)
     ]
     if not judged:
         return None
-    tolerance_m = _tolerance_m(agent, trace.control_hz)
     errors_m = [math.dist(estimate.center, truth) for _, estimate, truth in judged if truth is not None]
-    outside_s = [at_s for at_s, one, truth in judged if truth is not None and not _holds(one.rings, truth, tolerance_m)]
+    outside_s = [
+        at_s
+        for at_s, one, truth in judged
+        if truth is not None and not _holds(one.rings, truth, _tolerance_m(trail_of(one), trace.control_hz))
+    ]
     error_m, worst_error_m = np.percentile(errors_m, (50, 95)).tolist() if errors_m else (None, None)
     area_m2, worst_area_m2 = np.percentile([estimate.area_m2 for _, estimate, _ in judged], (50, 95)).tolist()
-    last = {peer: (time_s, estimate) for time_s, peer, estimate in trace.estimates}
+    last = {(peer, estimate.agent): (time_s, estimate) for time_s, peer, estimate in trace.estimates}
     ends_s = max(time_s for time_s, _ in last.values())
     made = _made(trace.estimates)
-    lacking = [max(made - estimate.heard, 0) for time_s, estimate in last.values() if time_s > ends_s - AT_THE_END_S]
+    at_end = [estimate for time_s, estimate in last.values() if time_s > ends_s - AT_THE_END_S]
+    lacking = [max(made[estimate.agent] - estimate.heard, 0) / max(made[estimate.agent], 1) for estimate in at_end]
     return EstimateFigures(
         records=len(judged),
         error_median_m=error_m,
@@ -75,8 +88,8 @@ def measure_estimates(trace: MissionTrace) -> EstimateFigures | None:
         contained=(len(errors_m) - len(outside_s)) / len(errors_m) if errors_m else None,
         outside_until_s=max(outside_s, default=None),
         equal=_equal(trace.estimates),
-        ranges=made,
-        unshared=float(np.mean(lacking)) / max(made, 1),
+        ranges=made.total(),
+        unshared=float(np.mean(lacking)),
         late=sum(estimate.late for _, estimate in last.values()),
         refused=sum(estimate.refused for _, estimate in last.values()),
     )
@@ -120,27 +133,27 @@ def _holds(rings: Sequence[Sequence[Point]], place: Point, tolerance_m: float) -
 
 
 def _equal(estimates: Sequence[tuple[float, str, Estimate]]) -> float | None:
-    said: dict[float, dict[str, int | None]] = {}
+    said: dict[tuple[str, float], dict[str, int | None]] = {}
     for _, peer, estimate in estimates:
-        said.setdefault(estimate.compared_s, {})[peer] = estimate.fingerprint
+        said.setdefault((estimate.agent, estimate.compared_s), {})[peer] = estimate.fingerprint
     several = [list(prints.values()) for prints in said.values() if len(prints) > 1]
     return float(np.mean([len(set(prints)) == 1 for prints in several])) if several else None
 
 
-def _made(estimates: Sequence[tuple[float, str, Estimate]]) -> int:
-    """Count the ranges measured by all processes. A falling count belongs to a new process."""
-    made: dict[str, int] = {}
-    total = 0
+def _made(estimates: Sequence[tuple[float, str, Estimate]]) -> Counter[str]:
+    """Count the ranges to each person that all processes measured. A falling count belongs to a new process."""
+    made: dict[tuple[str, str], int] = {}
+    total: Counter[str] = Counter()
     for _, peer, estimate in estimates:
-        before = made.get(peer, 0)
-        total += estimate.made - before if estimate.made >= before else estimate.made
-        made[peer] = estimate.made
+        before = made.get((peer, estimate.agent), 0)
+        total[estimate.agent] += estimate.made - before if estimate.made >= before else estimate.made
+        made[peer, estimate.agent] = estimate.made
     return total
 
 
-def failures_of(figures: EstimateFigures | None) -> tuple[str, ...]:
-    """What must not happen to an estimate and did, a sentence each."""
+def failures_of(figures: EstimateFigures | None, person: str = AGENT) -> tuple[str, ...]:
+    """What must not happen to the estimate of a person and did, a sentence each."""
     if figures is None or figures.contained in (None, 1.0):
         return ()
-    text = f"the person was outside {100.0 * (1.0 - figures.contained):.2f} % of the estimates"
+    text = f"{in_prose(person)} was outside {100.0 * (1.0 - figures.contained):.2f} % of the estimates"
     return (text if figures.outside_until_s is None else f"{text}, last at {figures.outside_until_s:.1f} s",)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections import defaultdict
 from itertools import dropwhile
 from statistics import fmean
@@ -13,6 +14,7 @@ from agents.advice.advice_words import PACES
 from launcher.trace.mission_trace import MissionTrace
 from launcher.wording import counted
 from protocol.carrying.channels import MAYDAY
+from protocol.messages import ChainReport
 
 LASTS_S: Final = 2.0
 """A report that has not been repeated for so long vouches for no contact."""
@@ -60,28 +62,37 @@ def measure_reports(trace: MissionTrace) -> ReportedContact | None:
     """None where the true links are known: with a simulated person on one machine."""
     if trace.agent_known and not trace.has_hosts:
         return None
-    reports = list(dropwhile(lambda report: not report[1].holds, trace.chains))
+    reports = list(dropwhile(lambda report: not report[1].holds or _is_nobody_inside(report[1]), trace.chains))
     if not reports or reports[0][0] >= trace.duration_s:
         return ReportedContact(share=0.0, by_map=0.0, longest_break_s=trace.duration_s)
-    held_s = by_map_s = longest_s = 0.0
+    held_s = by_map_s = longest_s = outside_s = 0.0
     last_s, ends_s = reports[0][0], [*(time_s for time_s, _ in reports[1:]), trace.duration_s]
     for (from_s, chain), until_s in zip(reports, ends_s, strict=True):
-        if chain.holds:
+        if _is_nobody_inside(chain):
+            longest_s, last_s, outside_s = max(longest_s, from_s - last_s), until_s, outside_s + until_s - from_s
+        elif chain.holds:
             longest_s, last_s = max(longest_s, from_s - last_s), min(until_s, from_s + LASTS_S)
             held_s += last_s - from_s
             by_map_s += (last_s - from_s) * (chain.rests_on == "map")
-    seconds, longest_s = trace.duration_s - reports[0][0], max(longest_s, trace.duration_s - last_s)
+    seconds, longest_s = trace.duration_s - reports[0][0] - outside_s, max(longest_s, trace.duration_s - last_s)
+    seconds = seconds or math.inf
     return ReportedContact(share=held_s / seconds, by_map=by_map_s / seconds, longest_break_s=longest_s)
 
 
+def _is_nobody_inside(chain: ChainReport) -> bool:
+    return bool(chain.persons) and all(person.state == "outside" for person in chain.persons)
+
+
 def measure_waiting(trace: MissionTrace) -> WaitingFigures | None:
-    """None unless the person is simulated, and heeds."""
+    """None unless a person is simulated, and heeds. The times of a crew are added up."""
     if not trace.heeded:
         return None
     seconds: dict[str | None, float] = defaultdict(float)
-    ends_s = [*(time_s for time_s, _ in trace.heeded[1:]), trace.duration_s]
-    for (from_s, heeded), until_s in zip(trace.heeded, ends_s, strict=True):
-        seconds[heeded.what] += max(until_s - from_s, 0.0)
+    each = [(one.heeded, min(one.inside_s[1], trace.duration_s)) for one in trace.crew.values() if one.heeded]
+    for changes, end_s in each or [(trace.heeded, trace.duration_s)]:
+        ends_s = [*(time_s for time_s, _ in changes[1:]), end_s]
+        for (from_s, heeded), until_s in zip(changes, ends_s, strict=True):
+            seconds[heeded.what] += max(until_s - from_s, 0.0)
     walking_s = sum(seconds[what] for what in PACES)
     lost_s = sum((1.0 - pace) * seconds[what] for what, pace in PACES.items()) + seconds["back"]
     return WaitingFigures(

@@ -77,7 +77,7 @@ class TrueLinks:
         column = {trail.peer: index for index, trail in enumerate(self._trace.trails)}
         for pairs, from_s, until_s in self._cuts():
             during = (from_s <= times_s) & (times_s < until_s)
-            for one, other in pairs:
+            for one, other in (pair for pair in pairs if column.keys() >= set(pair)):
                 linked[during, column[one], column[other]] = linked[during, column[other], column[one]] = False
         return linked
 

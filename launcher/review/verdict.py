@@ -9,6 +9,7 @@ from typing import Final, TypeAlias
 from launcher.review.chain_breaks import describe_cause
 from launcher.review.figures_in_words import OVERLOADED_S
 from launcher.review.report import Metrics, Shares
+from launcher.review.report_crew import describe_person
 from launcher.review.report_person import describe_messages, describe_reports, describe_waiting
 from launcher.wording import counted
 
@@ -19,14 +20,14 @@ _UNKNOWN: Final = "unknown, because the true position of a real person is not kn
 
 
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
-    """At most eleven lines, each a heading and a text. The first gives the share of the time in contact."""
+    """At most eleven lines, and one for each person of a crew: a heading and a text. The first gives the contact."""
     return [*_contact(missions), *_person(missions), *_leader(missions), *_troubles(missions)]
 
 
 def counted_shares(metrics: Metrics) -> tuple[Shares, str]:
     """The shares of time by which a mission is judged, and the words for that time. The search is not part of it."""
     if metrics.since_found is not None:
-        return metrics.since_found, "the time since the person was found"
+        return metrics.since_found, f"the time since {'everybody' if metrics.persons else 'the person'} was found"
     if metrics.since_first_deployment is not None:
         return metrics.since_first_deployment, "the time since the first deployment"
     return metrics.whole_run, "the time"
@@ -41,6 +42,8 @@ def _contact(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
     # If the person had to be found in any mission, the words are those of that mission.
     share, period = shares[max(missions, key=lambda seed: missions[seed].since_found is not None)]
     text = f"{100.0 * fmean(held.values()):.1f} % of {period}"
+    if _crew(missions):
+        text = f"all persons, {text}"
     worst = min(held, key=held.__getitem__)
     if len(missions) == 1:
         yield "Contact", f"{text} ({held[worst] * share.seconds:.1f} of {share.seconds:.1f} s)"
@@ -55,12 +58,15 @@ def _start(missions: MeasuredMissions) -> str:
     """When the person was found, and when contact began. The time between the two counts as no break."""
     found_s = [metrics.found_s for metrics in missions.values() if metrics.found_s is not None]
     made_s = [metrics.chain_made_s for metrics in missions.values() if metrics.chain_made_s is not None]
-    for times_s, never in ((found_s, "the person was never found"), (made_s, "contact was never made")):
+    nevers, who = ("the person was never found", "contact was never made"), "the person"
+    if _crew(missions):
+        nevers, who = ("not everybody was found", "the persons were never all in contact"), "everybody"
+    for times_s, never in zip((found_s, made_s), nevers, strict=True):
         if missed := len(missions) - len(times_s):
             return never if len(missions) == 1 else f"{never} in {missed} of {len(missions)} missions"
     at = "at" if len(missions) == 1 else "by"
     if any(metrics.since_found is not None for metrics in missions.values()):
-        return f"the person was found {at} {max(found_s):.1f} s, and was in contact {at} {max(made_s):.1f} s"
+        return f"{who} was found {at} {max(found_s):.1f} s, and was in contact {at} {max(made_s):.1f} s"
     return f"contact began {at} {max(made_s):.1f} s"
 
 
@@ -70,19 +76,28 @@ def _breaks(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         seed, longest = max(breaks, key=lambda found: found[1].lasted_s)
         which = f"{len(breaks)}; the longest" if len(breaks) > 1 else "1; it"
         when = f"at {longest.at_s:.1f} s{_with_seed(missions, seed)}"
-        yield "Breaks", f"{which} lasted {longest.lasted_s:.1f} s, {when}: {describe_cause(longest)}"
+        whose = f" for {longest.agent}" if _crew(missions) else ""
+        yield "Breaks", f"{which} lasted {longest.lasted_s:.1f} s{whose}, {when}: {describe_cause(longest)}"
     elif any(metrics.chain_made_s is not None for metrics in missions.values()):
         yield "Breaks", "none"
 
 
 def _person(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
-    """Lines on the team's own reports, on what advice cost, and on the messages, where there is something to say."""
+    """Lines on the team's own reports, each person, the cost of advice, and the messages, where there are any."""
     if reports := [metrics.reported for metrics in missions.values() if metrics.reported is not None]:
         yield "Reported", describe_reports(reports)
-    if waiting := [metrics.waiting for metrics in missions.values() if metrics.waiting is not None]:
+    for name in _crew(missions):
+        yield name, describe_person([metrics.persons[name] for metrics in missions.values()])
+    waiting = [metrics.waiting for metrics in missions.values() if metrics.waiting is not None]
+    if waiting and not _crew(missions):
         yield "Advice", describe_waiting(waiting)
     if messages := [message for metrics in missions.values() for message in metrics.messages]:
         yield "Messages", describe_messages(messages)
+
+
+def _crew(missions: MeasuredMissions) -> list[str]:
+    """The names of the persons of a crew; empty without one."""
+    return list(next(iter(missions.values())).persons)
 
 
 def _leader(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:

@@ -28,10 +28,12 @@ class HoldUp(NamedTuple):
 
 
 def find_hold_ups(trace: MissionTrace) -> list[HoldUp]:
-    """All hold-ups, by time. Waits at about one position count as one, with the time between them.
+    """All hold-ups of all persons, by time. Waits at about one position count as one, with the time between.
 
     A hold-up that has not ended lasts until the end of the trace. A person who replays a track is never held up.
     """
+    if len(trace.crew) > 1:
+        return sorted(hold_up for name in trace.crew for hold_up in find_hold_ups(trace.for_person(name)))
     found: list[HoldUp] = []
     times_s = [*(time_s for time_s, _ in trace.hindered), trace.duration_s]
     for (from_s, record), until_s in zip(trace.hindered, times_s[1:], strict=True):

@@ -32,7 +32,7 @@ from agents.scenery import NO_SCENERY, Scenery
 from agents.simulator import Testimony
 from launcher.trace.leader_terms import LeaderTerms, find_leader_terms
 from launcher.trace.person_trace import PersonTrace
-from planning.arrays import Floats
+from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from protocol.messages import ChainReport, MapCorrections, RoleName
@@ -118,6 +118,11 @@ class MissionTrace:
     def persons(self) -> tuple[str, ...]:
         """The names of all persons."""
         return tuple(self.crew) or (self.agent,)
+
+    def is_inside(self, person: str, times_s: Floats) -> Bools:
+        """Whether a person was in the building at mission times (t,): (t,) bool. Without a crew, always."""
+        from_s, until_s = self.crew[person].inside_s if self.crew else (-np.inf, np.inf)
+        return (from_s <= times_s) & (times_s < until_s)
 
     def for_person(self, name: str) -> MissionTrace:
         """The trace as if this person of the crew had been the only one; for all code that is about one person."""

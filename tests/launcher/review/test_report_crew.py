@@ -1,0 +1,95 @@
+"""The figures of crews on traces made by hand, whose values are known in closed form."""
+
+from __future__ import annotations
+
+import msgspec
+import pytest
+from msgspec import structs
+
+from agents.mission import Mission, OnDemand, PersonTraits, RosterEntry
+from agents.records import Attended, Estimate, Heeded
+from launcher.review.report import Metrics, measure
+from launcher.review.verdict import tell_verdict
+from launcher.trace.mission_trace import MissionTrace
+from tests.agents.conftest import make_mission
+from tests.launcher.review.test_report import CORNER, Records, shown, tracks
+
+HOME = [*tracks("base", (2.0, 9.0)), *tracks("robot2", (3.0, 9.0))]
+"""They see the corner at (1, 1), and not the far arm at (9, 2)."""
+
+
+def crew_mission(**ben: object) -> Mission:
+    mission = make_mission()
+    base, _, *robots = mission.roster
+    persons = [RosterEntry(name=name, role="tracked_agent", start=(1.0, 1.0)) for name in ("anna", "ben")]
+    traits = PersonTraits(behaviour=OnDemand(), radius_m=0.2, speed_m_s=0.5)
+    crew = {"anna": traits, "ben": structs.replace(traits, **ben)}
+    return structs.replace(mission, roster=(base, *persons, *robots)).with_crew(crew)
+
+
+def judge(records: Records, **ben: object) -> Metrics:
+    return measure(MissionTrace.of([*HOME, *records], crew_mission(**ben), 10.0), CORNER)
+
+
+def relay_until(last_s: float) -> Records:
+    return [*tracks("robot1", (2.0, 2.0), end_s=last_s - 0.1), *tracks("robot1", (4.0, 9.0), start_s=last_s)]
+
+
+def test_no_chain_runs_over_another_person() -> None:
+    metrics = judge([*tracks("anna", (1.0, 1.0)), *tracks("ben", (9.0, 2.0)), *relay_until(6.0)])
+    anna, ben = metrics.persons.values()
+    assert (anna.whole_run.chain_connected, anna.chain_breaks) == (1.0, ())
+    for shares in (ben.whole_run, metrics.whole_run):
+        assert structs.astuple(shares) == pytest.approx((10.0, 0.6, 0.6, 0.6), abs=0.011)
+    assert [(one.agent, one.link) for one in metrics.chain_breaks] == [("ben", ("robot1", "ben"))]
+    verdict = dict(tell_verdict({1: metrics}))
+    assert verdict["anna"] == "in contact 100.0 %, no break"
+    assert "s for ben, at " in verdict["Breaks"]
+    assert "ben in contact" in shown(metrics)
+    assert msgspec.json.decode(msgspec.json.encode(metrics), type=Metrics) == metrics
+
+
+def test_a_person_counts_only_while_inside() -> None:
+    visit = [(2.0, "ben", Attended(inside=True)), (8.0, "ben", Attended(inside=False))]
+    ben = [*visit, *tracks("ben", (9.0, 2.0), 2.0, 8.0), (5.0, "ben", Heeded(what="wait"))]
+    anna = [*tracks("anna", (1.0, 1.0)), (6.0, "anna", Heeded(what="wait")), (7.0, "anna", Heeded(what=None))]
+    metrics = judge([*anna, *ben, *relay_until(5.0)], enters_s=2.0)
+    own = metrics.persons["ben"]
+    assert (own.entered_s, own.left_s, own.since_found) == (2.0, 8.0, None)
+    assert (own.whole_run.seconds, own.whole_run.chain_connected) == pytest.approx((6.0, 0.5), abs=0.02)
+    assert [one.lasted_s for one in own.chain_breaks] == pytest.approx([3.0], abs=0.11)
+    assert metrics.whole_run.chain_connected == pytest.approx(0.7, abs=0.011)
+    assert (own.waiting.waited_s, metrics.waiting.waited_s) == (3.0, 4.0)
+    never = judge([*anna, *relay_until(5.0)], enters_s=20.0)
+    assert (never.whole_run.chain_connected, dict(tell_verdict({1: never}))["ben"]) == (1.0, "never came in")
+
+
+def test_a_real_person_leaves_the_figures_of_the_others_known() -> None:
+    metrics = judge([*tracks("anna", (1.0, 1.0)), *relay_until(5.0)], simulated=False)
+    held = [one.whole_run.chain_connected for one in (metrics, *metrics.persons.values())]
+    assert held == [None, 1.0, None]
+    assert "unknown" in shown(metrics)
+
+
+def test_a_robot_touches_each_person_at_their_own_radius_and_persons_may_touch() -> None:
+    # The robot stops 0.6 m from both: clear of anna, and 0.1 m inside the disc of ben.
+    robot = tracks("robot1", lambda time_s: (max(4.0 - 0.5 * time_s, 1.6), 1.0))
+    metrics = judge([*tracks("anna", (1.0, 1.0)), *tracks("ben", (1.0, 1.0)), *robot], radius_m=0.5)
+    assert [one.peers for one in metrics.agent_contacts] == [("ben", "robot1")]
+    assert [len(one.robot_drove) for one in metrics.persons.values()] == [0, 1]
+    assert [failure[:22] for failure in metrics.failures] == ["robot1 drove into ben "]
+
+
+def set_around_anna(agent: str, made: int) -> Estimate:
+    return Estimate(
+        center=(1.0, 1.0), area_m2=1.0, age_s=0.1, rings=(((0.5, 0.5), (1.5, 0.5), (1.5, 1.5), (0.5, 1.5)),),
+        made=made, heard=made, held=0, folded=0, late=0, refused=0, compared_s=0.0, fingerprint=made, agent=agent,
+    )  # fmt: skip
+
+
+def test_each_person_must_be_inside_their_own_set() -> None:
+    sets = [(at_s, "base", set_around_anna(*own)) for at_s in (4.0, 5.0) for own in (("anna", 30), ("ben", 10))]
+    metrics = judge([*tracks("anna", (1.0, 1.0)), *tracks("ben", (3.0, 1.0)), *relay_until(5.0), *sets])
+    assert [one.estimate.contained for one in (metrics, *metrics.persons.values())] == [0.5, 1.0, 0.0]
+    assert (metrics.estimate.ranges, metrics.estimate.unshared) == (40, 0.0)
+    assert metrics.failures == ("ben was outside 100.00 % of the estimates, last at 5.0 s",)
