@@ -4,6 +4,7 @@ Each process writes the place of its own body. The launcher reads it when it sta
 and simulated scanners see the bodies there.
 Messages cannot replace this: they would be late, and an independent agent does not publish its place. The launcher
 writes what share of the commanded speed each body drives, to try what happens when one is slow or stuck.
+A simulated battery keeps its charge here, too.
 """
 
 from __future__ import annotations
@@ -22,12 +23,13 @@ BODIES: Final = "bodies"
 
 _PLACE: Final = struct.Struct("<dd")
 _PACE: Final = struct.Struct("<d")
-_SIZE: Final = _PLACE.size + _PACE.size
-"""Bytes of each body: its place, then its pace."""
+_CHARGE: Final = struct.Struct("<d")
+_SIZE: Final = _PLACE.size + _PACE.size + _CHARGE.size
+"""Bytes of each body: its place, its pace, and its charge."""
 
 
 class BodyPlaces:
-    """The last place of each body, and its pace, by the peer's name.
+    """The last place of each body, its pace and its charge, by the peer's name.
 
     Args:
         file: made by the launcher.
@@ -42,7 +44,7 @@ class BodyPlaces:
     def __init__(self, file: Path, names: Sequence[str], *, create: bool = False) -> None:
         self._index = {name: place for place, name in enumerate(names)}
         if create:
-            file.write_bytes((_PLACE.pack(math.nan, math.nan) + _PACE.pack(1.0)) * len(names))
+            file.write_bytes((_PLACE.pack(math.nan, math.nan) + _PACE.pack(1.0) + _CHARGE.pack(math.nan)) * len(names))
         with file.open("r+b") as opened:
             self._cells = mmap.mmap(opened.fileno(), 0)
         if len(self._cells) != _SIZE * len(names):
@@ -65,6 +67,15 @@ class BodyPlaces:
         """The share of the commanded speed that a body drives."""
         (pace,) = _PACE.unpack_from(self._cells, self._index[name] * _SIZE + _PLACE.size)
         return float(pace)
+
+    def set_charge(self, name: str, charge: float) -> None:
+        """Store the charge of a body's battery, from 0 to 1."""
+        _CHARGE.pack_into(self._cells, (self._index[name] + 1) * _SIZE - _CHARGE.size, charge)
+
+    def charge(self, name: str) -> float | None:
+        """The last charge of a body's battery; None if none was ever stored."""
+        (charge,) = _CHARGE.unpack_from(self._cells, (self._index[name] + 1) * _SIZE - _CHARGE.size)
+        return None if math.isnan(charge) else float(charge)
 
     def close(self) -> None:
         """Unmap the file."""

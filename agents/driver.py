@@ -72,6 +72,17 @@ class Scan:
     """The distance along each ray. Infinity, NaN or 0 where the ray hit nothing."""
 
 
+@dataclass(frozen=True, slots=True)
+class Battery:
+    """What a robot's battery has left."""
+
+    charge: float
+    """0: empty; 1: full."""
+    endurance_s: float | None = None
+    """How long the robot can drive with this charge; None: the scenario's ``battery_s`` tells, if it has one."""
+    charging: bool = False
+
+
 class Driver(Protocol):
     """What Sightline needs of a robot. All calls come from one thread, one after another, ten times a second or so.
 
@@ -112,6 +123,10 @@ class Driver(Protocol):
 
     def laser_scan(self) -> Scan | None:
         """The newest scan, if there is a new one. After the first, the robot drives only while scans keep coming."""
+        return None
+
+    def battery(self) -> Battery | None:
+        """The battery now; None if there is no new reading. The team relieves the robot in time to charge."""
         return None
 
     def blocked(self) -> str:
@@ -180,7 +195,11 @@ class FallibleDriver(WayDriver, Protocol):
 
 @runtime_checkable
 class MeasuringDriver(Protocol):
-    """A body whose radio may tell the quality of its links."""
+    """A body that may tell the quality of its radio's links, and its charge."""
+
+    @property
+    def battery(self) -> Battery | None:
+        """The last answer of :meth:`Driver.battery`, if it was valid."""
 
     @property
     def link_qualities(self) -> Mapping[str, float]:

@@ -173,6 +173,8 @@ class Connectivity(msgspec.Struct, frozen=True, kw_only=True, tag_field="record"
     tree_links: tuple[tuple[Point, Point], ...] = ()
     """Links of the present deployment, between the same positions. A link that is not among ``links``, in either order
     of its ends, is out of sight at the moment."""
+    persons: dict[str, bool | None] = {}
+    """Each person of a crew who is inside → whether they are in contact; the fields above then are about them all."""
 
 
 class TermChange(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="office"):

@@ -13,7 +13,7 @@ from typing import Any, Final, Protocol, TypeAlias
 
 import msgspec
 
-from agents.driver import Ranged
+from agents.driver import Battery, Ranged
 from agents.drivers.scanned import Scanned
 from agents.records import AnyRecord
 from protocol.buses.bus import PeerAppeared, PeerVanished
@@ -45,6 +45,8 @@ class Woken(msgspec.Struct, frozen=True):
     """What the driver says of its radio's links (:meth:`agents.driver.Driver.link_qualities`); None: nothing."""
     blocked: bool = False
     """Whether something keeps the body from going on, as a bumper would tell."""
+    battery: Battery | None = None
+    """None: the body has none, or its driver does not say."""
 
 
 class Heard(msgspec.Struct, frozen=True):

@@ -20,6 +20,7 @@ from typing import Final, Literal, TypeAlias, TypeVar
 from msgspec import structs
 
 from agents.driver import FallibleDriver, MeasuringDriver, RobotDriver, SensingDriver, WayDriver
+from agents.drivers.simulated_battery import SimulatedBattery
 from agents.records import AnyRecord, JobFailure, LogLine, Told, Track
 from agents.rhythm import EARLY_S
 from agents.role import (
@@ -136,6 +137,7 @@ class PeerShell:
         repeat: publishes for programs that watch, and not for the other peers; None: the bus publishes for all.
         delivery: the share of messages that arrive from each neighbour; None: radio reaches everybody.
         send_data: sends a payload over the chain, in a channel.
+        battery: of a built-in body, which stands while that is empty; None: it has none.
     """
 
     def __init__(
@@ -160,6 +162,7 @@ class PeerShell:
         repeat: Callable[[str, bytes], None] | None = None,
         delivery: Callable[[], Mapping[str, float] | None] = lambda: None,
         send_data: Callable[[str, bytes], None] = lambda _channel, _payload: None,
+        battery: SimulatedBattery | None = None,
     ) -> None:
         self.wake_at_s = math.inf
         """Mission time at which :meth:`wake` is due."""
@@ -173,7 +176,7 @@ class PeerShell:
         self._fallible = driver if isinstance(driver, FallibleDriver) else None
         self._measuring = driver if isinstance(driver, MeasuringDriver) else None
         self._sensing = driver if isinstance(driver, SensingDriver) else None
-        self._delivery, self._send_data = delivery, send_data
+        self._delivery, self._send_data, self._battery = delivery, send_data, battery
         self._bus = bus
         self._name = name
         self._team = team
@@ -257,11 +260,14 @@ class PeerShell:
         self._driver.advance(now_s)
         blocked = self._sensing is not None and self._sensing.is_blocked
         if self._fallible is None:
-            return Woken(self._driver.pose(), False, self._hears(), self._delivery(), None, blocked)
+            pose = self._driver.pose()
+            battery = self._battery and self._battery.follow(pose if self._truth is None else self._truth(), now_s)
+            return Woken(pose, False, self._hears(), self._delivery(), None, blocked, battery)
         for mishap in self._fallible.mishaps():
             self._record(now_s, mishap)
-        qualities = None if self._measuring is None else self._measuring.link_qualities
-        return Woken(self._driver.pose(), self._fallible.lost, self._hears(), self._delivery(), qualities, blocked)
+        measuring, pose = self._measuring, self._driver.pose()
+        qualities, battery = (None, None) if measuring is None else (measuring.link_qualities, measuring.battery)
+        return Woken(pose, self._fallible.lost, self._hears(), self._delivery(), qualities, blocked, battery)
 
     def _listen(self, key: str) -> Address | None:
         """The address of a new key, if its messages are for this peer."""
@@ -340,10 +346,7 @@ class PeerShell:
                 record = effect.record
                 self._record(now_s, self._set_true(record) if type(record) is Track else record)
             elif type(effect) is Drive:
-                if self._follows is None:
-                    self._driver.drive(effect.velocity, effect.for_s)
-                else:
-                    self._follows.follow(effect.way, math.hypot(*effect.velocity), effect.for_s)
+                self._drive(effect)
             elif type(effect) is Compute:
                 self._execute(effect)
             elif type(effect) is DropNode:
@@ -352,6 +355,14 @@ class PeerShell:
                 self._send_data(effect.channel, effect.payload)
             elif type(effect) is Persist:
                 self._persist(effect)
+
+    def _drive(self, command: Drive) -> None:
+        if self._battery is not None and self._battery.charge <= 0.0:
+            command = Drive((0.0, 0.0))
+        if self._follows is None:
+            self._driver.drive(command.velocity, command.for_s)
+        else:
+            self._follows.follow(command.way, math.hypot(*command.velocity), command.for_s)
 
     def _add_measured(self, state: State, now_s: float, *, repeats: bool) -> State:
         """A report with what the mind does not know: where the body points, and whom the radio hears."""

@@ -12,6 +12,7 @@ says a place that cannot be, or jumps                       lost, until its plac
 fails to drive or stop, or says that the body is blocked    stuck, if it does not get on
 says ranges that cannot be                                  having no radio
 says scans that cannot be, or no more                       stuck, once it has given a scan
+says a charge that cannot be                                having the last charge that could be, less its use
 ==========================================================  ===================================================
 """
 
@@ -20,13 +21,14 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Sequence
 from concurrent.futures import Future, wait
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
 from time import monotonic
 from typing import Any, Final, cast
 
-from agents.driver import ClockedDriver, Driver, Ranged, patience_s
+from agents.driver import Battery, ClockedDriver, Driver, Ranged, patience_s
 from agents.drivers.call_thread import CallThread
 from agents.drivers.checked_answers import BLOCKED, RangeCheckpoint, Wrong, checked_obstacle, checked_qualities, said
+from agents.drivers.checked_battery import checked_battery
 from agents.drivers.checked_scans import checked_scan
 from agents.drivers.loading import follows_clock
 from agents.drivers.pose_checkpoint import PoseCheckpoint
@@ -52,13 +54,14 @@ FIRST_S: Final = 2.0
 
 @dataclass(frozen=True, slots=True)
 class _Look:
-    """What a driver said; an exception where it failed."""
+    """What a driver said, by the names of its methods; an exception where it failed."""
 
     pose: Any
     ranges: Any
     blocked: Any
     link_qualities: Any
     laser_scan: Any
+    battery: Any
 
 
 class GuardedDriver:
@@ -80,6 +83,8 @@ class GuardedDriver:
         """Whether nobody knows where the body is now."""
         self.link_qualities: dict[str, float] = {}
         """What the driver has last said of its links; empty while it hangs."""
+        self.battery: Battery | None = None
+        """What it has last said of its battery; None while it hangs, or says what cannot be."""
         self._name, self._build = name, build
         self._others = frozenset(entry.name for entry in mission.roster) - {name}
         self._driver: Driver | None = None
@@ -125,7 +130,7 @@ class GuardedDriver:
                 wait([self._look], VIRTUALLY_HANGS_S if self._virtual else LOOKS_S)
                 self._take_look()
         if self._look is not None and (self._virtual or now_s - self._looked_s > self._patience_s):
-            self.link_qualities = {}
+            self.link_qualities, self.battery = {}, None
             self._lose(f"{self._does}() does not return")
 
     def place_at(self, _time_s: float) -> Point:
@@ -183,7 +188,7 @@ class GuardedDriver:
         if self._clocked is not None:
             self._does = "advance"
             self._clocked.advance(now_s)
-        return _Look(*(self._try(method) for method in ("pose", "ranges", "blocked", "link_qualities", "laser_scan")))
+        return _Look(*(self._try(method.name) for method in fields(_Look)))
 
     def _try(self, method: str) -> Any:
         ask = getattr(self._driver, method, None)
@@ -236,6 +241,13 @@ class GuardedDriver:
         self._troubles.judge("blocked", obstacle, now_s)
         self.link_qualities, wrong = checked_qualities(seen.link_qualities, self._others)
         self._troubles.judge("links", f"{wrong}; the answer is ignored" if wrong else "", now_s)
+        self._take_battery(seen.battery)
+
+    def _take_battery(self, answer: Any) -> None:
+        battery = checked_battery(answer)
+        self.battery = None if isinstance(battery, Wrong) else battery
+        wrong = f"{battery}; the answer is ignored" if isinstance(battery, Wrong) else ""
+        self._troubles.judge("battery", wrong, self._now_s)
 
     def _take_scan(self, answer: Any) -> None:
         scan = checked_scan(answer, self.place)

@@ -1,7 +1,8 @@
 """A driver for bodies that are moved by another program, in any language: both speak JSON over zenoh.
 
-The program dials the driver and says ``pose``, ``range``, ``link`` and ``scan``; the driver says ``waypoints`` and
-``stop`` (:mod:`protocol.messages.bodies`). While the program is silent, nobody knows where the body is.
+The program dials the driver and says ``pose``, ``range``, ``link``, ``scan`` and ``battery``; the driver says
+``waypoints`` and ``stop`` (:mod:`protocol.messages.bodies`). While the program is silent, nobody knows where the body
+is.
 """
 
 from __future__ import annotations
@@ -15,10 +16,11 @@ from typing import Any, Final
 
 import msgspec
 
-from agents.driver import Driver, Pose, Ranged, Scan
+from agents.driver import Battery, Driver, Pose, Ranged, Scan
 from protocol.buses.zenoh_settings import open_session
 from protocol.credentials.holders import is_exposed
 from protocol.messages import (
+    BodyBattery,
     BodyLink,
     BodyMessage,
     BodyPose,
@@ -61,6 +63,7 @@ class ZenohDriver(Driver):
         self._pose: tuple[BodyPose, float] | None = None
         self._ranges: deque[BodyRange] = deque(maxlen=MOST_RANGES)
         self._scans: deque[BodyScan] = deque(maxlen=1)
+        self._batteries: deque[BodyBattery] = deque(maxlen=1)
         self._links: dict[str, tuple[float, float]] = {}
         """Peer → the quality of the link to it, and when that was said."""
         self._wrong: dict[str, str] = {}
@@ -77,6 +80,7 @@ class ZenohDriver(Driver):
             self._session.declare_subscriber(body_key(name, "range"), self._hear_range),
             self._session.declare_subscriber(body_key(name, "link"), self._hear_link),
             self._session.declare_subscriber(body_key(name, "scan"), self._hear_scan),
+            self._session.declare_subscriber(body_key(name, "battery"), self._hear_battery),
         ]
 
     def pose(self) -> Pose:
@@ -132,6 +136,19 @@ class ZenohDriver(Driver):
         ranges_m = [range_m or 0.0 for range_m in said.ranges_m]
         return Scan(Pose(said.x_m, said.y_m, said.heading_rad), said.first_rad, said.step_rad, ranges_m)
 
+    def battery(self) -> Battery | None:
+        """The battery, if the program has said it since the last call.
+
+        Raises:
+            ValueError: the program has said a battery that is none.
+        """
+        if wrong := self._wrong.pop("battery", ""):
+            raise ValueError(wrong)
+        if not self._batteries:
+            return None
+        said = self._batteries.pop()
+        return Battery(said.charge, said.endurance_s, said.charging)
+
     def drive(self, way: Sequence[Point], speed_m_s: float, valid_for_s: float) -> None:
         """Say ``waypoints``."""
         self._number += 1
@@ -171,6 +188,10 @@ class ZenohDriver(Driver):
     def _hear_scan(self, sample: Any) -> None:
         if (scan := self._read(sample, "scan", BodyScan)) is not None:
             self._scans.append(scan)
+
+    def _hear_battery(self, sample: Any) -> None:
+        if (battery := self._read(sample, "battery", BodyBattery)) is not None:
+            self._batteries.append(battery)
 
     def _hear_link(self, sample: Any) -> None:
         link, now_s = self._read(sample, "link", BodyLink), time.monotonic()

@@ -33,6 +33,10 @@ DEFINITIONS: Final[Mapping[str, str]] = {
     "sensor_msgs/LaserScan": "std_msgs/Header header, float32 angle_min, float32 angle_max, float32 angle_increment,"
     " float32 time_increment, float32 scan_time, float32 range_min, float32 range_max, float32[] ranges,"
     " float32[] intensities",
+    "sensor_msgs/BatteryState": "std_msgs/Header header, float32 voltage, float32 temperature, float32 current,"
+    " float32 charge, float32 capacity, float32 design_capacity, float32 percentage, uint8 power_supply_status,"
+    " uint8 power_supply_health, uint8 power_supply_technology, bool present, float32[] cell_voltage,"
+    " float32[] cell_temperature, string location, string serial_number",
     "sensor_msgs/CompressedImage": "std_msgs/Header header, string format, uint8[] data",
     "visualization_msgs/UVCoordinate": "float32 u, float32 v",
     "visualization_msgs/MeshFile": "string filename, uint8[] data",

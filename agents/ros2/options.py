@@ -39,6 +39,7 @@ class Ros2Options:
         zenoh_router: for rmw_zenoh, the endpoint of the robot's router; empty: the robot uses DDS.
         scan: topic of ``sensor_msgs/LaserScan``; empty: none.
         scanner_at: the scanner's place on the robot: metres ahead and to the left, and its heading in radians.
+        battery: topic of ``sensor_msgs/BatteryState``; empty: none.
 
     Raises:
         ValueError: a value cannot be, or DDS is needed and not installed. The text has a remedy.
@@ -66,9 +67,10 @@ class Ros2Options:
     zenoh_router: str = ""
     scan: str = ""
     scanner_at: tuple[float, float, float] = (0.0, 0.0, 0.0)
+    battery: str = ""
 
     def __post_init__(self) -> None:
-        topics = "odometry", "localisation", "command_topic", "scan"
+        topics = "odometry", "localisation", "command_topic", "scan", "battery"
         for key in (*topics, "command", "frame", "interface", "zenoh_router"):
             if not isinstance(value := getattr(self, key), str):
                 raise ValueError(f"{key} = {value!r} is not a string; write it in quotes")

@@ -7,8 +7,9 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Any, Final
 
-from agents.driver import Driver, Pose, Scan
+from agents.driver import Battery, Driver, Pose, Scan
 from agents.drivers.limits import WheelLimits
+from agents.ros2.battery_state import battery_of
 from agents.ros2.body_place import BodyPlace
 from agents.ros2.commands import TICK_S, Commands, VelocityCommands, WayCommands
 from agents.ros2.laser import scan_of
@@ -59,6 +60,8 @@ class Ros2Driver(Driver):
         ]
         self._scan_topic, self._mount = options.resolve(options.scan), options.scanner_at
         self._scans = node.subscription(self._scan_topic, "sensor_msgs/LaserScan") if options.scan else None
+        self._battery_topic = charges = options.resolve(options.battery)
+        self._batteries = node.subscription(charges, "sensor_msgs/BatteryState") if charges else None
         self._commands: Commands
         topic = options.commands_to
         if options.command == "path":
@@ -104,6 +107,16 @@ class Ros2Driver(Driver):
         with self._lock:
             said = None if self._scans is None or self._ended.is_set() else self._scans.take()
             return None if said is None else scan_of(said, self._place, self._mount, self._scan_topic)
+
+    def battery(self) -> Battery | None:
+        """The latest state of the battery, if it is new.
+
+        Raises:
+            ValueError: the message tells no charge.
+        """
+        with self._lock:
+            said = None if self._batteries is None or self._ended.is_set() else self._batteries.take()
+            return None if said is None else battery_of(said, self._battery_topic)
 
     def blocked(self) -> str:
         """Why no node receives the commands, with a remedy; empty if a node does."""

@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from random import Random
 from typing import TYPE_CHECKING, Final
 
-from agents.driver import WayDriver
+from agents.driver import Battery, WayDriver
 from agents.drivers.guarded import GuardedDriver
 from agents.role import Persist, Written
 
@@ -161,6 +161,11 @@ class TrueGuardedBody(TrueWayBody):
     def link_qualities(self) -> dict[str, float]:
         """What the driver has last said of its links."""
         return self._guarded.link_qualities
+
+    @property
+    def battery(self) -> Battery | None:
+        """What the driver has last said of its battery."""
+        return self._guarded.battery
 
     def mishaps(self) -> Sequence[Mishap]:
         """What has gone wrong, and what is over, since the last call."""

@@ -1,0 +1,28 @@
+"""A ``sensor_msgs/BatteryState`` as what a driver says of its battery."""
+
+from __future__ import annotations
+
+import math
+from typing import Any, Final
+
+from agents.driver import Battery
+
+ON_CHARGER: Final = (1, 4)
+"""``POWER_SUPPLY_STATUS_CHARGING`` and ``POWER_SUPPLY_STATUS_FULL``."""
+
+OVERFULL: Final = 1.2
+"""A robot that derives its charge from the voltage reports a little more than 1 when it is full."""
+
+
+def battery_of(message: Any, topic: str) -> Battery:
+    """The battery by ``percentage``, or by ``charge`` and ``capacity`` if that is not measured.
+
+    Raises:
+        ValueError: the message tells no charge from 0 to 1.
+    """
+    charge = message.percentage
+    if math.isnan(charge) and message.capacity > 0.0:
+        charge = message.charge / message.capacity
+    if not 0.0 <= charge <= OVERFULL:
+        raise ValueError(f"{topic} has a percentage of {charge:g}; publish it from 0 to 1, as BatteryState defines it")
+    return Battery(min(charge, 1.0), charging=message.power_supply_status in ON_CHARGER)
