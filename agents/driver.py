@@ -199,7 +199,7 @@ class MeasuringDriver(Protocol):
 
     @property
     def battery(self) -> Battery | None:
-        """The last answer of :meth:`Driver.battery`, if it was valid."""
+        """The last valid reading of :meth:`Driver.battery`; None if that is long ago."""
 
     @property
     def link_qualities(self) -> Mapping[str, float]:

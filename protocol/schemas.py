@@ -89,7 +89,7 @@ SPEAKERS: Final = {
     ),
     "mayday": ("base station", "twice a second from a crew member's call for help until the leader has taken it"),
     "battery": ("robots that know their charge", "once a second"),
-    "relief": ("the leader, if a robot knows its charge", "once a second, and with every change of a duty"),
+    "relief": ("the leader, if a robot knows its charge", "once a second"),
 }
 """Kind → its publisher, and how often it is published."""
 

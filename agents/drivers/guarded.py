@@ -12,7 +12,7 @@ says a place that cannot be, or jumps                       lost, until its plac
 fails to drive or stop, or says that the body is blocked    stuck, if it does not get on
 says ranges that cannot be                                  having no radio
 says scans that cannot be, or no more                       stuck, once it has given a scan
-says a charge that cannot be                                having the last charge that could be, less its use
+says a charge that cannot be, or no more                    driving on its last charge, so it is sent home
 ==========================================================  ===================================================
 """
 
@@ -51,6 +51,9 @@ VIRTUALLY_HANGS_S: Final = 10.0
 FIRST_S: Final = 2.0
 """A body has so long to find out where it is before that is worth a word."""
 
+BATTERY_S: Final = 10.0
+"""A reading of the battery counts for so long."""
+
 
 @dataclass(frozen=True, slots=True)
 class _Look:
@@ -84,7 +87,8 @@ class GuardedDriver:
         self.link_qualities: dict[str, float] = {}
         """What the driver has last said of its links; empty while it hangs."""
         self.battery: Battery | None = None
-        """What it has last said of its battery; None while it hangs, or says what cannot be."""
+        """What it has last said of its battery; None if that is long ago."""
+        self._battery_s = -math.inf
         self._name, self._build = name, build
         self._others = frozenset(entry.name for entry in mission.roster) - {name}
         self._driver: Driver | None = None
@@ -119,6 +123,8 @@ class GuardedDriver:
     def advance(self, now_s: float) -> None:
         """Look at the body, unless the last look still lasts."""
         self._now_s, self._began_s = now_s, min(now_s, self._began_s)
+        if now_s > self._battery_s + BATTERY_S:
+            self.battery = None
         if self._obeys is not None and self._obeys.done():
             problem, self._obeys = self._obeys.exception(), None
             wrong = f"{self._does}() raised {said(problem)}; {self._name} may be stuck" if problem else ""
@@ -130,7 +136,7 @@ class GuardedDriver:
                 wait([self._look], VIRTUALLY_HANGS_S if self._virtual else LOOKS_S)
                 self._take_look()
         if self._look is not None and (self._virtual or now_s - self._looked_s > self._patience_s):
-            self.link_qualities, self.battery = {}, None
+            self.link_qualities = {}
             self._lose(f"{self._does}() does not return")
 
     def place_at(self, _time_s: float) -> Point:
@@ -245,7 +251,8 @@ class GuardedDriver:
 
     def _take_battery(self, answer: Any) -> None:
         battery = checked_battery(answer)
-        self.battery = None if isinstance(battery, Wrong) else battery
+        if isinstance(battery, Battery):
+            self.battery, self._battery_s = battery, self._looked_s
         wrong = f"{battery}; the answer is ignored" if isinstance(battery, Wrong) else ""
         self._troubles.judge("battery", wrong, self._now_s)
 

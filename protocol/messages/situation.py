@@ -122,8 +122,8 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     cause: Name
     """The kind of problem, for programs: ``chain_broken``, ``link_dead``, ``router_silent``, ``agent_unheard``,
     ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``nobody_leads``,
-    ``few_voters``, ``wall_doubted``, ``too_few_robots``, ``no_relief`` or ``battery_empty``. Later versions may add
-    more."""
+    ``few_voters``, ``wall_doubted``, ``too_few_robots``, ``no_relief``, ``battery_low`` or ``battery_empty``. Later
+    versions may add more."""
     who: Name | None = None
     """The robot, or the person of a crew, that has the problem; null: it concerns the team."""
     text: Text

@@ -1,0 +1,69 @@
+"""Publishes a robot's own battery, and remembers what each robot has last said of its battery."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+from typing import Final, NamedTuple
+
+from agents.driver import Battery
+from agents.mission import Mission
+from agents.records import Charge
+from agents.rhythm import Rhythm
+from agents.role import Effect, Event, Heard, Publish, Record, Woken
+from protocol.messages import BatteryReport
+
+REPORT_S: Final = 1.0
+"""Time between two reports."""
+
+
+class HeardBattery(NamedTuple):
+    """A robot's last report, and the mission time at which it came."""
+
+    report: BatteryReport
+    time_s: float
+
+
+class BatteryWatch:
+    """A part of every voter, so that a new leader knows all batteries at once.
+
+    Args:
+        mission: the robots, and the figures of their batteries.
+        name: of this voter.
+    """
+
+    hears = frozenset({"battery"})
+    next_s = math.inf
+
+    def __init__(self, mission: Mission, name: str) -> None:
+        self.heard: dict[str, HeardBattery] = {}
+        """By the robot's name."""
+        self._name, self._robots = name, frozenset(robot.name for robot in mission.robots)
+        self._own = mission.for_robot(name) if name in self._robots else None
+        self._rhythm = Rhythm(REPORT_S, 0.0)
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Remember a report, or publish one. A robot wakes ten times a second anyway."""
+        if isinstance(event, Woken) and event.battery is not None and self._own and self._rhythm.due(now_s):
+            report = _report(event.battery, self._own)
+            self.heard[self._name] = HeardBattery(report, now_s)
+            charge = Charge(charge=report.charge, endurance_s=report.endurance_s, charging=report.charging)
+            return Publish(report), Record(charge)
+        if isinstance(event, Heard) and isinstance(body := event.envelope.body, BatteryReport):
+            if event.envelope.sender in self._robots:
+                self.heard[event.envelope.sender] = HeardBattery(body, now_s)
+        return ()
+
+
+def _report(battery: Battery, own: Mission) -> BatteryReport:
+    """What the driver says, completed by the scenario's figures if that gives ``battery_s``."""
+    endurance_s, full_in_s = battery.endurance_s, None
+    if own.battery_s is not None:
+        endurance_s = battery.charge * own.battery_s if endurance_s is None else endurance_s
+        full_in_s = round((1.0 - battery.charge) * own.charge_s, 1)
+    return BatteryReport(
+        charge=math.ceil(1000.0 * battery.charge) / 1000.0,  # upward, so that 0 means empty
+        endurance_s=None if endurance_s is None else round(endurance_s, 1),
+        charging=battery.charging,
+        full_in_s=full_in_s,
+    )

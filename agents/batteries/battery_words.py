@@ -1,0 +1,55 @@
+"""What operators read about batteries: the outlook, the log, and the alarms."""
+
+from __future__ import annotations
+
+from agents.situation.alarm_book import Concern
+from agents.situation.situation_words import describe_time
+from agents.wording import describe_place
+from protocol.messages import Point, RobotDuty
+
+
+def describe_outlook(outlook: str, lasts_s: float | None) -> str:
+    """The outlook of a ``relief`` message in words."""
+    if lasts_s is not None:
+        return f"the batteries can hold the present posts for about {describe_time(round(lasts_s))}"
+    if outlook == "for_good":
+        return "the robots charge fast enough to hold the present posts for good"
+    return "it is unknown how long the batteries last: give robots.battery_s and robots.charge_s"
+
+
+def describe_duty(one: RobotDuty) -> str:
+    """A line of the log about a robot's new duty."""
+    does = {
+        "being_relieved": "waits for its relief",
+        "going_home": "drives home to charge",
+        "charging": "has come home to charge",
+        "empty": "has run empty",
+    }.get(one.duty, "is back in use")
+    return f"{one.robot} {does} ({one.charge:.0%} charge)".replace("%", " %")
+
+
+def no_relief(robot: str, leaves_in_s: float) -> Concern:
+    """A relay has to leave its post, and no robot has taken over."""
+    when = f"in about {describe_time(round(leaves_in_s))}" if leaves_in_s >= 1.0 else "now"
+    text = f"{robot} has to leave its post {when} to charge, and no robot has taken over"
+    return Concern(
+        "no_relief", text, "ask the person to come back towards the base station, or add a robot", robot, 0.0
+    )
+
+
+def held_low(robot: str) -> Concern:
+    """An operator's order keeps a robot from driving home."""
+    text = f"{robot} has to drive home to charge, but an operator's order keeps it where it is"
+    return Concern("battery_low", text, "order it to go on, or fetch it later", robot, 0.0)
+
+
+def not_charging(robot: str, position: Point) -> Concern:
+    """A robot stands at home, and its charge does not rise."""
+    text = f"{robot} waits at {describe_place(position)}, but does not charge"
+    return Concern("battery_low", text, "connect it to its charger, or change its battery", robot, 0.0)
+
+
+def empty(robot: str, position: Point) -> Concern:
+    """A robot cannot drive any more."""
+    text = f"the battery of {robot} is empty at {describe_place(position)}"
+    return Concern("battery_empty", text, "fetch it, or change its battery; the others continue without it", robot, 0.0)
