@@ -49,9 +49,9 @@ class BatteryWatch:
             self.heard[self._name] = HeardBattery(report, now_s)
             charge = Charge(charge=report.charge, endurance_s=report.endurance_s, charging=report.charging)
             return Publish(report), Record(charge)
-        if isinstance(event, Heard) and isinstance(body := event.envelope.body, BatteryReport):
-            if event.envelope.sender in self._robots:
-                self.heard[event.envelope.sender] = HeardBattery(body, now_s)
+        if isinstance(event, Heard) and event.envelope.sender in self._robots:
+            assert isinstance(event.envelope.body, BatteryReport)
+            self.heard[event.envelope.sender] = HeardBattery(event.envelope.body, now_s)
         return ()
 
 

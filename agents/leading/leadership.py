@@ -12,10 +12,11 @@ not know what leading needs.
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Final, Protocol
 
+from agents.batteries.relief_desk import ReliefDesk
 from agents.leading.leader_term import GRACE_S, LeaderTerm
 from agents.leading.operator_desk import OperatorDesk
 from agents.leading.request_maker import RequestMaker
@@ -23,6 +24,7 @@ from agents.mission import Mission
 from agents.planner.result import PlanResult
 from agents.policies.request import PlanRequest
 from agents.role import Compute, Effect, Event, JobDone
+from agents.situation.alarm_book import Concern
 from agents.team.allegiance import AT_ONCE_S, Allegiance
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
@@ -63,6 +65,7 @@ class Leadership:
         auctioneer: holds an auction before each plan; None: the leader plans alone.
         body: this peer's own body, if it is a robot.
         now_s: the present time.
+        relief: says which robots are to charge; None: none ever is.
     """
 
     hears = frozenset({"state", "intent", "order"})
@@ -79,11 +82,12 @@ class Leadership:
         auctioneer: Auctioneer | None,
         body: OwnBody | None,
         now_s: float,
+        relief: ReliefDesk | None = None,
     ) -> None:
         self._mission, self._allegiance, self._tree, self._orders = mission, allegiance, tree, orders
         self._reports, self._requests, self._planner, self._body = reports, requests, planner, body
         self._complete_by_s = now_s + GRACE_S
-        self._auctioneer = auctioneer
+        self._auctioneer, self._relief = auctioneer, relief
         self._desk = OperatorDesk(mission, allegiance, reports, planner.object_to)
         self._prepared = False
         self._leading: LeaderTerm | None = None
@@ -102,6 +106,11 @@ class Leadership:
     def aside(self) -> Mapping[str, Point]:
         """Robots that take no part in the plan as they do not get on, and where they stand; empty unless it leads."""
         return {} if self._leading is None else self._leading.aside
+
+    @property
+    def battery_concerns(self) -> Sequence[Concern]:
+        """What is wrong with batteries; empty unless it leads."""
+        return () if self._relief is None else self._relief.concerns
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Begin or end a term, and lead in it."""
