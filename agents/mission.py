@@ -400,6 +400,11 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         return max((one.margin_m for one in self.fleet.values()), default=self.margin_m)
 
     @property
+    def least_speed_m_s(self) -> float:
+        """The speed of the slowest robot of the team."""
+        return min((one.robot_speed_m_s for one in self.fleet.values()), default=self.robot_speed_m_s)
+
+    @property
     def clear_radius_m(self) -> float:
         """Radius that is kept clear about a robot's place on its way: its disc is in there, wherever in its margin."""
         return self.robot_radius_m + self.margin_m

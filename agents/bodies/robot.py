@@ -113,14 +113,18 @@ class Robot:
         self._right_of_way, self._scan_guard, self._warned_s = right_of_way, scan_guard or ScanGuard(mission), -math.inf
         self._map_revision: MapRevision = (0, 0)
         self._starts = {robot.name: robot.start for robot in mission.robots if robot.name != name}
-        self._apart_m = 2.0 * mission.clear_radius_m
         tolerance = BodyTolerance.of(mission)
         start = mission.entry(name).start
         self._follower = StageFollower(name, mission.robot_speed_m_s, tolerance, start, precedences)
         self._way_back = WayBack(name, judge, mission.robot_speed_m_s, tolerance)
         self._patience_s = patience_s(mission.control_hz)
         # A robot that drives reports at each control period, and one report may be missing.
-        self._coasts_m = mission.robot_speed_m_s * (self._patience_s + 2.0 / mission.control_hz) + mission.braking_m
+        unheard_s, teammates = self._patience_s + 2.0 / mission.control_hz, map(mission.for_robot, self._starts)
+        self._room_m = {
+            other: (mission.clear_radius_m + one.clear_radius_m, one.robot_speed_m_s * unheard_s + one.braking_m)
+            for other, one in zip(self._starts, teammates, strict=True)
+        }
+        """Of each teammate: the least distance from it, and how far it can have got since its last report."""
         self._inertia = Inertia(mission.braking_s, tolerance)
         self._retreat_after_s = mission.retreat_after_s
         silence_s = max(SILENCE_S, SILENT_STATES / mission.control_hz)
@@ -381,8 +385,12 @@ class Robot:
 
         This robot then stands until another peer leads or the lost one comes back: nobody tells the leader where it is.
         """
-        last = {robot: state for robot in self._starts if (state := self._others.last_state(robot)) is not None}
-        return object_to_forgotten(motion, self._name, self._starts, last, self._apart_m, self._coasts_m)
+        objections = (
+            object_to_forgotten(motion, self._name, self._starts, {robot: state}, *self._room_m[robot])
+            for robot in self._starts
+            if (state := self._others.last_state(robot)) is not None
+        )
+        return next(filter(None, objections), "")
 
     def _accept_judged(self, epoch: int, motion: OrderedMotion, place: Point) -> None:
         """Follow a certified motion that still belongs to the ordered plan, even before a later revision."""

@@ -41,7 +41,9 @@ def certificate_judge(mission: Mission, environment: Environment | World) -> Jud
         environment: the map as drawn, or a revision of it.
     """
     world = _world_of(mission, environment)
-    sight, slack_m = world.sight(mission.margin_m), SCANNED_SLACK_M * (mission.scanner and world.is_revised)
+    sight, slack_m = world.sight(mission.sight_margin_m), SCANNED_SLACK_M * (mission.scanner and world.is_revised)
+    if not all(one.scanner for one in mission.fleet.values()):
+        slack_m = 0.0
 
     @lru_cache(REMEMBERED)
     def judge(motion: OrderedMotion) -> str:
@@ -79,7 +81,7 @@ def certified_precedences(mission: Mission, environment: Environment | World) ->
         mission: roster and exactness of the robots.
         environment: the map as drawn, or a revision of it.
     """
-    sight = _world_of(mission, environment).sight(mission.margin_m)
+    sight = _world_of(mission, environment).sight(mission.sight_margin_m)
 
     @lru_cache(REMEMBERED)
     def precedence(motion: OrderedMotion) -> Precedence:
@@ -109,8 +111,10 @@ def _find_fault(mission: Mission, way: MemberWay) -> str:
         if any(place != entry.start for place in way.waypoints):
             return f"{way.member} stands at {describe_place(entry.start)}, but the motion puts it elsewhere"
         return ""
-    if way.radius_m < mission.clear_radius_m:
-        return f"{way.member} has a radius of {way.radius_m:g} m, less than the mission's {mission.clear_radius_m:g} m"
-    if way.speed_m_s > mission.robot_speed_m_s:
-        return f"{way.member} cannot drive at {way.speed_m_s:g} m/s: its limit is {mission.robot_speed_m_s:g} m/s"
+    own = mission.for_robot(way.member)
+    if way.radius_m < own.clear_radius_m:
+        return f"{way.member} has a radius of {way.radius_m:g} m, less than the mission's {own.clear_radius_m:g} m"
+    # A lost robot stands somewhere on its path, so its speed means nothing.
+    if way.scheduled and way.speed_m_s > own.robot_speed_m_s:
+        return f"{way.member} cannot drive at {way.speed_m_s:g} m/s: its limit is {own.robot_speed_m_s:g} m/s"
     return ""

@@ -32,7 +32,7 @@ class Turning(CostTerm):
 
     def cost(self, robot: RobotMoves) -> Floats:
         """By the angle, and by the slowdown."""
-        slowed = FORESIGHT_COSTS.slowed * _inertia_s(self.scene) * robot.slowdowns
+        slowed = FORESIGHT_COSTS.slowed * _inertia_s(self.scene, robot) * robot.slowdowns
         return FORESIGHT_COSTS.turn * robot.turns_rad + slowed
 
 
@@ -44,7 +44,7 @@ class GoalChange(CostTerm):
     def cost(self, robot: RobotMoves) -> Floats:
         """The same for every other goal; more for a robot that is driving."""
         team = self.scene.team
-        moving = FORESIGHT_COSTS.inert * _inertia_s(self.scene) * team.headings[robot.row].any()
+        moving = FORESIGHT_COSTS.inert * _inertia_s(self.scene, robot) * team.headings[robot.row].any()
         changes = np.hypot(*(robot.goals - team.goals[robot.row]).T) > SAME_M
         return np.asarray((FORESIGHT_COSTS.change + moving) * changes)
 
@@ -53,12 +53,13 @@ class NearPerson(CostTerm):
     """Coming near to the person, who has the right of way. A robot that has to brake holds up the others."""
 
     name = "near_person"
+    scope = "person"
 
     def cost(self, robot: RobotMoves) -> Floats:
         """For each moment near a forecast path, and for not making way for a person who stands."""
         scene, chosen = self.scene, FORESIGHT_COSTS
         model, person, walls = scene.model, scene.person, scene.network.target_links.sight.triangles
-        clear_m = model.apart_m + chosen.clear_m * scene.advantage**0.5
+        clear_m = robot.apart_m + chosen.clear_m * scene.advantage**0.5
         crowding = measure_crowding(robot.tracks, person.places, person.chances, clear_m, walls)
         cost: Floats = model.step_s * chosen.in_way * scene.advantage**2 * crowding + cost_of_meeting(scene, robot)
         for position in scene.team.standing_person:
@@ -78,9 +79,10 @@ class NearObstacle(CostTerm):
             return None
         standing = np.repeat(obstacles[:, None], FORESIGHT_COSTS.moments, axis=1)
         walls = self.scene.network.target_links.sight.triangles
-        crowding = measure_crowding(robot.tracks, standing, np.ones(len(standing)), model.apart_m, walls)
+        apart_m = 0.5 * (robot.apart_m + model.apart_m)
+        crowding = measure_crowding(robot.tracks, standing, np.ones(len(standing)), apart_m, walls)
         cost: Floats = model.step_s * FORESIGHT_COSTS.barred * crowding
-        cost[:1] += FORBIDDEN * model.are_taken(robot.goals[:1], obstacles)
+        cost[:1] += FORBIDDEN * model.are_taken(robot.goals[:1], obstacles, robot.apart_m)
         return cost
 
 
@@ -92,11 +94,13 @@ class Crowding(CostTerm):
 
     def cost(self, robot: RobotMoves) -> Floats:
         """For each moment near the track of another robot."""
-        scene, model = self.scene, self.scene.model
-        others, walls = scene.tracks(scene.others(robot))[1:], scene.network.target_links.sight.triangles
-        near_m = model.apart_m + FORESIGHT_COSTS.room_m
-        crowding = measure_crowding(robot.tracks, others, np.ones(len(others)), near_m, walls)
-        return np.asarray(model.step_s * FORESIGHT_COSTS.crowded * crowding)
+        scene, others = self.scene, self.scene.others(robot)
+        crowding, walls = np.zeros(len(robot.goals)), scene.network.target_links.sight.triangles
+        for apart_m in sorted({other.apart_m for other in others}):
+            tracks = scene.tracks([other for other in others if other.apart_m == apart_m])[1:]
+            near_m = 0.5 * (robot.apart_m + apart_m) + FORESIGHT_COSTS.room_m
+            crowding += measure_crowding(robot.tracks, tracks, np.ones(len(tracks)), near_m, walls)
+        return scene.model.step_s * FORESIGHT_COSTS.crowded * crowding
 
 
 class TakenGoal(CostTerm):
@@ -107,17 +111,18 @@ class TakenGoal(CostTerm):
 
     def cost(self, robot: RobotMoves) -> Floats:
         """Forbidden, unless the robot may oust the other one and is clearly there first."""
-        apart_m = self.scene.model.apart_m
-        taken, reach_m = np.zeros(len(robot.goals), dtype=np.bool_), robot.lengths_m.max() + apart_m
+        taken, reach_m = np.zeros(len(robot.goals), dtype=np.bool_), robot.lengths_m.max()
         for other in self.scene.others(robot):
             x, y = goal = other.goals[other.chosen].tolist()
-            if math.dist(goal, robot.goals[0].tolist()) < reach_m:
+            apart_m = 0.5 * (robot.apart_m + other.apart_m)
+            if math.dist(goal, robot.goals[0].tolist()) < reach_m + apart_m:
+                meanwhile_m = other.lengths_m[other.chosen] * (robot.kind.speed_m_s / other.kind.speed_m_s)
                 near = np.hypot(robot.goals[:, 0] - x, robot.goals[:, 1] - y) < apart_m - SAME_M
-                later = robot.lengths_m + apart_m > other.lengths_m[other.chosen]
+                later = robot.lengths_m + apart_m > meanwhile_m
                 taken |= near & later if self.scene.ousts else near
         return np.where(taken, FORBIDDEN, 0.0)
 
 
-def _inertia_s(scene: MoveScene) -> float:
+def _inertia_s(scene: MoveScene, robot: RobotMoves) -> float:
     """How long a body is taken to need to stand."""
-    return max(scene.model.braking_s, FORESIGHT_COSTS.least_inertia_s * (scene.target.track is not None))
+    return max(robot.kind.braking_s, FORESIGHT_COSTS.least_inertia_s * (scene.target.track is not None))

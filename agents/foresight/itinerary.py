@@ -20,11 +20,12 @@ from scipy.sparse.csgraph import shortest_path
 
 from agents.foresight.constants import FORESIGHT_COSTS, ITINERARY
 from agents.foresight.moves import MoveModel, RobotMoves
+from agents.policies.fleet import RobotKind
 from planning.arrays import Float32s, Floats, Ints
 from planning.links.link_model import LinkModel
 from planning.paths.polyline import length, walk
 from planning.readiness import worth
-from planning.readiness.best_way import find_values, list_legs, value_moves
+from planning.readiness.best_way import LegLists, find_values, list_legs, value_moves
 from planning.readiness.moves import drive
 from planning.readiness.worth import AGENT, BASE, FIRST_ROBOT
 from protocol.messages import Point
@@ -56,13 +57,19 @@ class ItineraryMaker:
 
     def __init__(self, model: MoveModel, links: LinkModel, agent_links: LinkModel, agent_speed_m_s: float) -> None:
         self.graph, self.maps, self.apart_m = model.graph, (links.tables, agent_links.tables), model.apart_m
-        self.step_s, self.step_m = model.step_s, model.step_s * model.speed_m_s
+        self.step_s = model.step_s
         self._base, self._agent_speed_m_s = model.base, agent_speed_m_s
         graph, ends = model.graph, (model.graph.positions, model.graph.positions)
         hops = shortest_path(links.add_routers(links.restrict(graph.visible, *ends), *ends), unweighted=True)
         self.between = np.clip(hops - 1.0, 0.0, worth.FAR - 1.0).astype(np.uint8, order="C")
         """(N, N): how many relays it takes between two placements."""
-        self.legs = list_legs(graph.distances / self.step_m)
+        self._legs: dict[RobotKind, LegLists] = {}
+
+    def legs(self, kind: RobotKind) -> LegLists:
+        """The drives of a kind of robots between placements."""
+        if kind not in self._legs:
+            self._legs[kind] = list_legs(kind.graph.distances / (self.step_s * kind.speed_m_s))
+        return self._legs[kind]
 
     def draft(self, way: Floats, lead_s: float, moves: list[RobotMoves], before: Itinerary | None) -> Draft | None:
         """The itinerary that a plan begins with; None if the agent has arrived by its first moment.
@@ -99,6 +106,7 @@ class Valued(NamedTuple):
     """The c moves of one robot, each with its best way from there on."""
 
     member: int
+    kind: RobotKind
     values: Floats
     """(c,) float, moments."""
     tracks: Floats
@@ -181,13 +189,13 @@ class Draft:
 
     def enter(self, valued: Valued, chosen: int) -> None:
         """Let that robot make one of them, and take its best way from there."""
-        way, track, legs = self._ways[valued.member], valued.tracks[chosen], self._maker.legs
+        way, track, legs = self._ways[valued.member], valued.tracks[chosen], self._maker.legs(valued.kind)
         now, place, then = valued.onward[chosen].tolist()
         way[: now + 1] = track[np.minimum(np.arange(now + 1), len(track) - 1)]
-        geodesics = self._maker.graph.geodesics
+        geodesics, step_m = valued.kind.graph.geodesics, self._maker.step_s * valued.kind.speed_m_s
         while True:
-            driven_m = self._maker.step_m * np.arange(1.0, then - now)[None]
-            goal = self._places[[place]]
+            driven_m = step_m * np.arange(1.0, then - now)[None]
+            goal = valued.kind.graph.positions[[place]]
             way[now + 1 : then] = drive(way[now], goal, driven_m, geodesics.environment.triangles, geodesics.paths)[0]
             way[then:] = goal
             leaves = np.flatnonzero(valued.takes[then:, place] >= 0)
@@ -203,9 +211,9 @@ class Draft:
         maker, member, parted = self._maker, FIRST_ROBOT + row, ITINERARY.parted
         groups = worth.find_groups(self._links, member)
         worths, partly = worth.weigh_places(self._lacking, self._links, groups, self._worths, parted)
-        away = own.onward_m[among] / np.float32(maker.step_m)
+        away = own.onward_m[among] / np.float32(maker.step_s * own.kind.speed_m_s)
         earliest = np.minimum(0.9 * away[0], len(worths)).astype(np.int64) - 3  # it may have set off, and legs round
-        values, sums, takes = find_values(worths, self._in_way, earliest, *maker.legs, ITINERARY.driving)
+        values, sums, takes = find_values(worths, self._in_way, earliest, *maker.legs(own.kind), ITINERARY.driving)
 
         goals = own.goals[among, None]
         here = np.broadcast_to(goals[0], goals.shape)
@@ -217,7 +225,7 @@ class Draft:
             value_moves(on_track, free + delay, FORESIGHT_COSTS.moments, away, values, sums, ITINERARY.driving)
             for delay in (0.0, ITINERARY.delay)
         )
-        return Valued(member, on_time + ITINERARY.delayed * (late - on_time), tracks, onward, takes)
+        return Valued(member, own.kind, on_time + ITINERARY.delayed * (late - on_time), tracks, onward, takes)
 
     def _look_from(self, member: int) -> None:
         links, agent_links = self._maker.maps

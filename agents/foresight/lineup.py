@@ -32,6 +32,7 @@ def line_up(situation: Situation, request: PlanRequest, lead_s: float) -> Lineup
     on_way = [way.waypoints[0] for way in ways if way.member in situation.robots]
     backlog_s = np.array([request.onset.backlog_s.get(name, 0.0) for name in names])
     return Lineup(
+        names=names,
         positions=np.array([*situation.robots.values()]),
         goals=np.array([sent.get(name, position) for name, position in situation.robots.items()]),
         headings=np.array([_find_heading(request.onset.kept, name) for name in names]),

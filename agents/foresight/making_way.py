@@ -26,7 +26,7 @@ because it estimates the person's position by itself."""
 def cost_of_standing_near(scene: MoveScene, robot: RobotMoves, person: Floats) -> Floats:
     """The cost (c,) of goals that leave a person at a position (2,), metres, map frame, no room to walk on or turn."""
     chosen = FORESIGHT_COSTS
-    gaps_m = np.hypot(*(robot.goals - person).T) - scene.model.apart_m
+    gaps_m = np.hypot(*(robot.goals - person).T) - robot.apart_m
     shares = np.maximum((chosen.leaves_m - gaps_m) / (chosen.leaves_m - chosen.beside_m), 0.0)
     behind_wall = shares > 0.0
     behind_wall[behind_wall] = ~scene.network.target_links.sight.line_of_sight(person, robot.goals[behind_wall])
@@ -35,7 +35,7 @@ def cost_of_standing_near(scene: MoveScene, robot: RobotMoves, person: Floats) -
 
 def cost_of_approaching(scene: MoveScene, robot: RobotMoves, person: Floats) -> Floats:
     """The cost (c,) of paths on which the robot would have to wait for a person at about a position (2,), metres."""
-    region, waits_m = scene.target.region, scene.model.waits_m
+    region, waits_m = scene.target.region, robot.waits_m
     possible = np.array([person, *(() if region is None else region.samples)])
     possible = possible[np.hypot(*(possible - person).T) < waits_m]  # the rest is ruled out as the robot comes near
     paths = np.concatenate([np.tile(robot.goals[0], (len(robot.goals), 1, 1)), robot.tracks, robot.goals[:, None]], 1)
@@ -65,6 +65,6 @@ def cost_of_meeting(scene: MoveScene, robot: RobotMoves) -> Floats:
     closing = track.velocities.mean(axis=0) @ towards / max(float(np.hypot(*towards)), SAME_M) / scene.target_speed_m_s
     if closing <= 0.0:
         return np.zeros(len(robot.goals))
-    clear_m, walls = scene.model.apart_m + chosen.clear_m, scene.network.target_links.sight.triangles
+    clear_m, walls = robot.apart_m + chosen.clear_m, scene.network.target_links.sight.triangles
     crowding = measure_crowding(robot.tracks, person.places, person.chances, clear_m, walls)
     return np.asarray(scene.model.step_s * chosen.oncoming * min(closing, 1.0) * crowding)

@@ -29,5 +29,8 @@ def rename_robots(plan: Plan, renamed: Mapping[str, str]) -> Plan:
         placements=tuple(structs.replace(one, robot=renamed.get(one.robot, one.robot)) for one in plan.placements),
         edges=tuple((renamed.get(one, one), renamed.get(other, other)) for one, other in plan.edges),
         second=tuple(renamed.get(name, name) for name in plan.second),
+        branches=tuple(
+            structs.replace(one, robots=tuple(renamed.get(name, name) for name in one.robots)) for one in plan.branches
+        ),
         why=structs.replace(plan.why or ChainReason(), exchanged=exchanged),
     )

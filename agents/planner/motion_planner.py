@@ -23,8 +23,9 @@ agent holds about as long as if everybody could drive at once; if there is none,
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 import numpy as np
@@ -38,6 +39,7 @@ from agents.mission_links import planned_links
 from agents.planner.clear_onset import clear_onset, take_back
 from agents.planner.constants import MOTION
 from agents.policies.deployments.rollout import Haste, Prospect
+from agents.policies.fleet import Fleet, alike, radius_of, speed_of
 from agents.policies.whereabouts import Whereabouts
 from planning.arrays import Floats
 from planning.environment.connectivity import component_labels
@@ -52,6 +54,7 @@ from protocol.messages import MapRevision, MemberWay, OrderedMotion, Point
 if TYPE_CHECKING:
     from agents.driving.certificate_judge import Judge
     from planning.environment import Environment
+    from planning.paths.geodesic import GeodesicMap
     from planning.placements.placement_graph import PlacementGraph
 
 
@@ -105,6 +108,7 @@ class MotionPlanner:
         placements: places where robots can stop to let others pass, with shortest paths.
         judge: the certificate by which the robots will judge the motion.
         map_revision: of the map, which each motion names.
+        fleet: speed, size and space of each robot; None: each is like the largest and the slowest.
     """
 
     def __init__(
@@ -114,7 +118,13 @@ class MotionPlanner:
         placements: PlacementGraph,
         judge: Judge,
         map_revision: MapRevision = (0, 0),
+        fleet: Fleet | None = None,
     ) -> None:
+        self.fleet = fleet or alike(mission, placements)
+        self._radius_m, self._speed_m_s = (
+            partial(radius_of, mission, self.fleet),
+            partial(speed_of, mission, self.fleet),
+        )
         self._mission, self._links = mission, planned_links(mission, environment)
         self._lag_s = MOTION.lag * mission.braking_s
         self._stage_s = max(MOTION.stage_s, mission.braking_s)
@@ -127,7 +137,7 @@ class MotionPlanner:
         kept = onset.kept
         if kept is not None and kept.map_revision != self._map_revision and self._judge(kept):
             onset = replace(onset, kept=_ask(kept, frozenset()))  # they are driven all the same, if the discs fit
-        return clear_onset(self._mission, self.geodesics, self._judge, take_back(self._judge, onset), lost)
+        return clear_onset(self._mission, self.fleet, self._judge, take_back(self._judge, onset), lost)
 
     def find_late(self, onset: Onset) -> dict[str, int]:
         """Robots that have more released stages to drive than others, and how many."""
@@ -183,9 +193,10 @@ class MotionPlanner:
                 np.reshape([*links.working_routers.values()], (-1, 2)), routers_see=self._mission.announces,
             )  # fmt: skip
         ways = [self._geodesics_of(onset, option) for option in options]
-        driven_m = np.maximum(prospect.times_s - self._lag_s, 0.0) * self._mission.robot_speed_m_s
+        driven_s = np.maximum(prospect.times_s - self._lag_s, 0.0)
         hoped_s = max(
-            prospect.worth(np.stack([walk(own, driven_m) for own in among.values()], axis=1)) for among in ways
+            prospect.worth(np.stack([walk(own, driven_s * self._speed_m_s(name)) for name, own in among.items()], 1))
+            for among in ways
         )
         # Detours around robots that are in the way take long to find, and to drive.
         conflicts = [self._count_conflicts(among) for among in ways]
@@ -225,8 +236,7 @@ class MotionPlanner:
         effort: int,
     ) -> TeamMotion:
         """The motion to an option's goals in which these members stay in one network."""
-        mission, apart_m = self._mission, self._mission.clear_radius_m + MOTION.clearance_m
-        standing = _standing_alone(lost, 2.0 * mission.clear_radius_m)
+        mission, standing = self._mission, _standing_alone(lost, self._radius_m)
         if self._map_revision != (0, 0):
             standing = {name: at for name, at in standing.items() if self.geodesics.environment.contains([at])[0]}
         starts = {self.base: onset.places[self.base], **{name: onset.places[name] for name in option.goals}, **standing}
@@ -238,18 +248,25 @@ class MotionPlanner:
             links,
             list(starts.values()),
             list(goals.values()),
-            [0.0 if name == self.base else mission.clear_radius_m for name in starts],
+            [self._radius_m(name) for name in starts],
             members=list(starts),
-            speed_m_s=mission.robot_speed_m_s,
+            speed_m_s=[self._speed_m_s(name) for name in starts],
             joined=joined,
             unscheduled=unscheduled,
-            obstacles=[(where, apart_m) for name, where in lost.items() if name not in standing],
-            geodesics=self.geodesics,
+            obstacles=[
+                (where, self._radius_m(name) + MOTION.clearance_m)
+                for name, where in lost.items()
+                if name not in standing
+            ],
+            geodesics={name: self._space_of(name) for name in starts},
             placements=self._placements,
             may_part=False,
             effort=effort,
             lag_s=self._lag_s,
         )
+
+    def _space_of(self, member: str) -> GeodesicMap:
+        return self.fleet[member].graph.geodesics if member in self.fleet else self.geodesics
 
     def _may_lose_each_other(self, onset: Onset, links: LinkModel) -> bool:
         """Whether radio ends at walls, and the team is one network now."""
@@ -264,20 +281,22 @@ class MotionPlanner:
         return (team | {self.agent}, team, frozenset((self.base, *option.ends)), frozenset[str]())[laxity]
 
     def _geodesics_of(self, onset: Onset, option: Option) -> dict[str, Floats]:
-        """Shortest path of each member to its goal, (m, 2), metres; a single point for those that stand."""
-        return {
-            name: np.array([place])
-            if (goal := _goal(option, name, place)) == place
-            else self.geodesics.path(place, goal)
-            for name, place in ((name, onset.places[name]) for name in (self.base, *option.goals))
-        }
+        """Shortest path of each member to its goal, (m, 2), metres; a single point if it stands or has no path."""
+        paths = {}
+        for name in (self.base, *option.goals):
+            place, space = onset.places[name], self._space_of(name)
+            goal = _goal(option, name, place)
+            is_too_wide = space is not self.geodesics and not space.environment.contains([goal])[0]
+            paths[name] = np.array([place]) if goal == place or is_too_wide else space.path(place, goal)
+        return paths
 
     def _count_conflicts(self, ways: Mapping[str, Floats]) -> int:
         """Number of ordered pairs of robots that conflict on these ways: one stands in the way, or they must pass."""
         own = [way for name, way in ways.items() if name != self.base]
-        touching_m = 2 * self._mission.clear_radius_m
+        radii_m = np.array([self._radius_m(name) for name in ways if name != self.base])
         starts, goals = (
-            np.array([distances(way, [other[end] for other in own]) < touching_m for way in own]) for end in (0, -1)
+            np.array([distances(way, [other[end] for other in own]) for way in own]) < radii_m[:, None] + radii_m
+            for end in (0, -1)
         )
         conflicts = (starts & goals) | (starts & starts.T) | (goals & goals.T)
         return int(np.count_nonzero(conflicts)) - len(own)
@@ -290,7 +309,7 @@ class MotionPlanner:
         schedule = shorten(found.schedule, self._stage_s, MOTION.growth)
         new = to_motion(schedule, plan=0, revision=0, first_stage=0, released=-1, connection="none")
         stages = len(new.ways[0].stages)
-        standing = (_standing_somewhere(name, way, self._mission.clear_radius_m, stages) for name, way in lost.items())
+        standing = (_standing_somewhere(name, way, self._radius_m(name), stages) for name, way in lost.items())
         planned = (way for way in new.ways if way.member not in lost)
         new = structs.replace(new, ways=(*planned, *standing), takes_back=takes_back, map_revision=self._map_revision)
         continued = onset.continued(new)
@@ -308,13 +327,16 @@ class MotionPlanner:
         raise ValueError(f"the planned motion failed certification: {fault}")
 
 
-def _standing_alone(lost: Mapping[str, Floats], apart_m: float) -> dict[str, Point]:
+def _standing_alone(lost: Mapping[str, Floats], radius_m: Callable[[str], float]) -> dict[str, Point]:
     """The lost robots with one possible place, clear of each other: discs like any others, which need no clearance."""
     places = {name: _point(where[0]) for name, where in lost.items() if len(where) == 1}
     return {
         name: place
         for name, place in places.items()
-        if all(other == name or math.dist(place, where) >= apart_m for other, where in places.items())
+        if all(
+            other == name or math.dist(place, where) >= radius_m(name) + radius_m(other)
+            for other, where in places.items()
+        )
     }
 
 

@@ -66,7 +66,8 @@ class Planners:
 
     def _planner_of(self, request: PlanRequest) -> TeamPlanner:
         planners, traits = self.of(request.world), request.least_able
-        return planners.first() if traits == self.roadmap.mission.robot_traits else planners._other(traits)
+        mission = self.roadmap.mission  # the first planner knows each robot of a mixed fleet
+        return planners.first() if mission.fleet or traits == mission.robot_traits else planners._other(traits)
 
 
 class PresentPlanners:

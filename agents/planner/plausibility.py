@@ -33,10 +33,14 @@ def nearest_free(graph: PlacementGraph, position: Point) -> Point | None:
 
 def make_plausible(request: PlanRequest, graph: PlacementGraph, motions: MotionPlanner) -> PlausibleRequest:
     """The request without robots, goals and routers in walls, and with the moves that bring touching robots clear."""
+
+    def graph_of(name: str) -> PlacementGraph:
+        return motions.fleet[name].graph if name in motions.fleet else graph
+
     positions: dict[str, Point] = {}
     left_out: dict[str, Point] = {}
     for name, position in request.onset.places.items():
-        inside = position if name == motions.base else nearest_free(graph, position)
+        inside = position if name == motions.base else nearest_free(graph_of(name), position)
         if inside is None:
             left_out[name] = position
         else:
@@ -47,7 +51,7 @@ def make_plausible(request: PlanRequest, graph: PlacementGraph, motions: MotionP
         if request.world.is_revised and request.world.possible.contains(path).all():
             lost[name] = path
         elif name not in left_out and (
-            free := [found for x, y in path.tolist() if (found := nearest_free(graph, (x, y))) is not None]
+            free := [found for x, y in path.tolist() if (found := nearest_free(graph_of(name), (x, y))) is not None]
         ):
             lost[name] = np.array(free)
     onset, hemmed_in = motions.clear(replace(request.onset, places=positions), lost)

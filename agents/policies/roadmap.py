@@ -1,4 +1,4 @@
-"""The tables that planning derives from one world for one kind of robots. Each is built when it is first needed."""
+"""The tables that planning derives from one world for one team. Each is built when it is first needed."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from numpy.typing import ArrayLike
 from agents.mission import Mission
 from agents.mission_links import planned_links
 from agents.policies.deployments.constants import DEPLOYMENTS
+from agents.policies.fleet import Fleet, alike, each_its_own
 from agents.policies.reachable_ways import ReachableWays
 from agents.policies.search_party import SearchParty
 from agents.targets.samples import spread
@@ -37,6 +38,9 @@ PLACEMENTS_PER_LINK: Final = 4.0
 MOST_GRID: Final = 1500
 """… as long as their grid has no more points than this."""
 
+LEAST_RADIUS_M: Final = 0.02
+"""A small and exact robot keeps so far inside the map in which the links of its less exact teammates are planned."""
+
 
 class Roadmap:
     """See the module. Reading a table raises ValueError if the map cannot be planned on.
@@ -59,10 +63,18 @@ class Roadmap:
 
     @cached_property
     def graph(self) -> PlacementGraph:
-        """Where relays can stand, how far it is between them, and which see each other, at any distance."""
+        """Where relays can stand, how far it is between them, and which see each other, at any distance.
+
+        Sightline's own policy gets the placements of the smallest robots, and other policies those of the largest.
+        """
         if self._placements == "cells":
             return self.deployments.graph
         return self._compiled.point_placements(self._spacing_m)
+
+    @cached_property
+    def fleet(self) -> Fleet:
+        """The kind of each robot. Only Sightline's own policy tells robots apart."""
+        return (each_its_own if self._tells_apart else alike)(self.mission, self.graph)
 
     @cached_property
     def destinations(self) -> GeodesicTable:
@@ -77,9 +89,10 @@ class Roadmap:
     @cached_property
     def search_party(self) -> SearchParty:
         """Spreads the robots that look for such a person."""
-        speed_m_s, joined = self.mission.robot_speed_m_s, self.mission.radio.model != "ideal"
-        hides = self.destinations.places
-        return SearchParty(self.links, self.graph, hides, apart_m=self.apart_m, speed_m_s=speed_m_s, joined=joined)
+        return SearchParty(
+            self.links, self.graph, self.destinations.places, apart_m=self.apart_m,
+            speed_m_s=self.mission.robot_speed_m_s, joined=self.mission.radio.model != "ideal", fleet=self.fleet,
+        )  # fmt: skip
 
     @cached_property
     def reachable_ways(self) -> ReachableWays:
@@ -118,17 +131,28 @@ class Roadmap:
 
     @cached_property
     def _compiled(self) -> CompiledMap:
-        from agents.policies.loading import OWN_POLICY, policy_of  # which builds policies on this class
-
-        mission, world = self.mission, self.world
+        mission, world, radius_m = self.mission, self.world, self.mission.robot_radius_m
+        if self._tells_apart:
+            beyond_m = (one.robot_radius_m + (one.margin_m - mission.margin_m) for one in mission.fleet.values())
+            radius_m = max(min(beyond_m), LEAST_RADIUS_M)
         return CompiledMap(
             self.links.sight,
-            radius_m=mission.robot_radius_m,
+            radius_m=radius_m,
             containing=mission.base_station.start,
             drivable=world.drivable and world.sight(mission.margin_m, drivable=True),
             # The goals of other policies come from the planner of deployments, and have to lie in the same space.
-            is_passing=world.is_revised and policy_of(mission).policy == OWN_POLICY,
+            is_passing=world.is_revised and self._has_own_policy,
         )
+
+    @property
+    def _has_own_policy(self) -> bool:
+        from agents.policies.loading import OWN_POLICY, policy_of  # which builds policies on this class
+
+        return policy_of(self.mission).policy == OWN_POLICY
+
+    @property
+    def _tells_apart(self) -> bool:
+        return bool(self.mission.fleet) and self._has_own_policy
 
     @property
     def _placements(self) -> Literal["cells", "points"]:
@@ -158,7 +182,7 @@ class Roadmap:
             spacing_m=self._spacing_m,
             base_name=mission.base_station.name,
             agent_name=mission.tracked_agent.name,
-            robot_speed_m_s=mission.robot_speed_m_s,
+            robot_speed_m_s=mission.least_speed_m_s,
             agent_speed_m_s=mission.agent_speed_m_s,
             range_bound_m=mission.ranging.bound_m + mission.pose_error_m,
             margin_m=mission.margin_m,

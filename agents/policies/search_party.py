@@ -18,6 +18,7 @@ from functools import cached_property
 
 import numpy as np
 
+from agents.policies.fleet import Fleet
 from agents.targets.constants import SEARCH
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
@@ -36,6 +37,7 @@ class SearchParty:
         apart_m: least distance between two robots.
         speed_m_s: of the robots.
         joined: whether radio ends at walls.
+        fleet: the robots that have another speed than this one, or do not reach all of these places.
     """
 
     def __init__(
@@ -47,8 +49,9 @@ class SearchParty:
         apart_m: float,
         speed_m_s: float,
         joined: bool = False,
+        fleet: Fleet | None = None,
     ) -> None:
-        self._joined = joined
+        self._joined, self._fleet = joined, fleet or {}
         self._links, self._graph, self._hides = LinkModel.of(environment), graph, hides
         self._apart_m, self._speed_m_s = apart_m, speed_m_s
 
@@ -81,13 +84,10 @@ class SearchParty:
         free = np.ones(len(places), dtype=np.bool_)
         for obstacle in obstacles:
             free &= self._clear_of(obstacle)
-        soon = {
-            name: np.exp(-self._graph.distances_from(here) / self._speed_m_s / chosen.patience_s)
-            for name, here in robots.items()
-        }
+        soon = {name: np.exp(-self._drives_s(name, here) / chosen.patience_s) for name, here in robots.items()}
         for name, goal in before.items():
             if name in soon:
-                soon[name] = np.where(np.all(places == goal, axis=1), chosen.keeping, 1.0) * soon[name]
+                soon[name] = np.where(np.all(self._places_of(name) == goal, axis=1), chosen.keeping, 1.0) * soon[name]
         goals: dict[str, Point] = {}
         heard = self._in_view(chain) if self._joined and chain else None
         while len(goals) < len(robots):
@@ -99,13 +99,23 @@ class SearchParty:
             place = int(worth[name].argmax())
             if worth[name][place] <= 0.0:
                 break
-            x, y = places[place].tolist()
+            x, y = self._places_of(name)[place].tolist()
             goals[name] = (x, y)
             left[self._sees[place]] = 0.0
             free &= self._clear_of((x, y))
             if heard is not None and heard[place]:
                 heard |= self._in_view([(x, y)])
         return self._settle(goals, robots, obstacles)
+
+    def _places_of(self, robot: str) -> Floats:
+        """Where a robot stands at each of the places, (N, 2), metres."""
+        return (self._fleet[robot].graph if robot in self._fleet else self._graph).positions
+
+    def _drives_s(self, robot: str, here: Point) -> Floats:
+        """How long a robot drives to each of the places, (N,); inf if it cannot get there."""
+        if (kind := self._fleet.get(robot)) is None:
+            return self._graph.distances_from(here) / self._speed_m_s
+        return kind.graph.distances_from(here) / kind.speed_m_s
 
     def _in_view(self, chain: Sequence[Point]) -> Bools:
         """Which places (N,) somebody of a chain sees."""
@@ -124,9 +134,9 @@ class SearchParty:
             here, taken = robots[name], [*obstacles, *settled.values()]
             if any(math.dist(here, other) <= self._apart_m for other in taken):
                 free = np.logical_and.reduce([self._clear_of(other) for other in taken])
-                if free.any():
-                    away_m = np.where(free, self._graph.distances_from(here), np.inf)
-                    x, y = self._graph.positions[away_m.argmin()].tolist()
+                away_s = np.where(free, self._drives_s(name, here), np.inf)
+                if np.isfinite(away_s).any():
+                    x, y = self._places_of(name)[away_s.argmin()].tolist()
                     here = (x, y)
             settled[name] = here
         return {name: settled[name] for name in robots}

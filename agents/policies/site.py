@@ -28,7 +28,7 @@ class Site:
         environment: the map in which lines of sight are planned.
         base: position of the base station, metres.
         planner: the planner of whole deployments for the same team, or all tables of its floor.
-        robot_speed_m_s: greatest speed of the robots.
+        robot_speed_m_s: greatest speed of the robots; in a mixed fleet, of the slowest.
         agent_speed_m_s: greatest speed of the agent.
         apart_m: least distance between the places of two robots.
     """
@@ -55,7 +55,7 @@ class Site:
             roadmap.links.sight,
             mission.base_station.start,
             roadmap,
-            robot_speed_m_s=mission.robot_speed_m_s,
+            robot_speed_m_s=mission.least_speed_m_s,
             agent_speed_m_s=mission.agent_speed_m_s,
             apart_m=roadmap.apart_m,
         )

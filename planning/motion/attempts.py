@@ -7,6 +7,8 @@ from functools import cached_property
 from itertools import islice
 from typing import TYPE_CHECKING, Final, Literal
 
+import numpy as np
+
 from planning.arrays import Floats, Ints
 from planning.motion.bridge import cross_bridge
 from planning.motion.detour import (
@@ -62,6 +64,7 @@ class Attempts:
         self._task, self._placements, self._effort = task, placements, effort
         self._yielding = [row for row in task.standing if task.members[row] in yielding]
         self._found: dict[tuple[Steps, tuple[int, ...]], FoundMoves] = {}
+        self._in_turns: dict[tuple[int, ...], Schedule] = {}
         self.reason = ""
         self.between: tuple[str, str] | None = None
 
@@ -76,6 +79,10 @@ class Attempts:
                 yield task.schedule(paths, level), way
             except NoSchedule as problem:
                 self._blame(problem.text, problem.between)
+        if not task.shares_space:
+            if _left_m(task, by_size := self._by_size(level)) == 0.0:
+                yield by_size, "stepwise"
+            return
         for steps in self._crews():
             moves = self._search(steps, level)
             staged = self._stage(steps, moves.places, level) if moves.complete else None
@@ -93,13 +100,15 @@ class Attempts:
         task = self._task
         if not task.movers or not task.keeps(task.starts, level):
             return self._stand()
+        if not task.shares_space:
+            return self._by_size(level)
         steps = self._crew
         return self._stage(steps, self._search(steps, level).places, level) or self._stand()
 
     def patch(self, level: Level) -> Schedule | None:
         """A motion with one break: connected as far as possible, and again as early as possible."""
         task = self._task
-        if not task.movers:
+        if not (task.movers and task.shares_space):
             return None
         steps = self._crew
         there, back = steps.starts[None], steps.goals[None]
@@ -117,6 +126,24 @@ class Attempts:
                 return None
             whole = follow(whole, part)
         return whole
+
+    def _by_size(self, level: Level) -> Schedule:
+        """A motion in which movers of one size move at a time, each size on its own roadmap; cached.
+
+        It ends as near to the goals as the better of two orders of the sizes gets.
+        """
+        task, sizes = self._task, list(self._task.sizes.values())
+        for order in () if level.rows in self._in_turns else (sizes, sizes[::-1]):
+            whole = self._stand()
+            for rows in order:
+                own = Attempts(task.only(rows, _ends(task, whole)), self._placements, (), self._effort)
+                arriving = (schedule for schedule, _ in own.arrive(level))
+                whole = follow(whole, next(arriving, None) or own.come_near(level))
+            best = min(self._in_turns.get(level.rows, whole), whole, key=lambda one: _left_m(task, one))
+            self._in_turns[level.rows] = best
+            if _left_m(task, best) == 0.0:
+                break
+        return self._in_turns[level.rows]
 
     def _paths(self) -> Iterator[tuple[list[Floats], ArrivingWay]]:
         """Sets of paths that are worth scheduling."""
@@ -160,7 +187,7 @@ class Attempts:
             yield self._larger_crew
 
     @cached_property
-    def _space(self) -> GeodesicMap:
+    def _space(self) -> dict[int, GeodesicMap]:
         return space_around_standing(self._task)
 
     @cached_property
@@ -187,3 +214,13 @@ class Attempts:
         standing = stage_runs(self._task, NOTHING, [])
         assert standing is not None  # without motion, no run can be refused
         return standing
+
+
+def _ends(task: TeamTask, schedule: Schedule) -> Floats:
+    """Where the task's members are after a schedule: (k, 2) float, metres."""
+    return np.array([path.waypoints[-1] for path in schedule.paths[: len(task.members)]])
+
+
+def _left_m(task: TeamTask, schedule: Schedule) -> float:
+    """The sum of the distances between those places and the goals."""
+    return float(np.hypot(*(_ends(task, schedule) - task.goals).T).sum())

@@ -18,6 +18,7 @@ from typing import Final
 
 import numpy as np
 import shapely
+from numpy.typing import ArrayLike
 
 from planning.arrays import Floats
 from planning.paths.geodesic import GeodesicMap
@@ -63,41 +64,68 @@ class Clearing:
         return found
 
 
-def come_clear(space: GeodesicMap, places: Floats, radius_m: float, obstacles: Sequence[Floats] = ()) -> Clearing:
+@dataclass(frozen=True, slots=True, eq=False)
+class _Room:
+    """What k discs have to keep clear of."""
+
+    spaces: Sequence[GeodesicMap]
+    obstacles: Sequence[Floats]
+    apart_m: list[list[float]]
+    """(k, k + o): least distance of each disc from each disc, and then from each of the o obstacles."""
+
+
+def come_clear(
+    space: GeodesicMap | Sequence[GeodesicMap],
+    places: Floats,
+    radius_m: ArrayLike,
+    obstacles: Sequence[Floats] = (),
+) -> Clearing:
     """Find moves after which discs are apart and in free space.
 
     Args:
-        space: where the centres of the discs can be.
+        space: where the centres of the discs can be; one, or one for each.
         places: (k, 2) float, metres: where they are.
-        radius_m: of each disc.
-        obstacles: discs of the same radius that do not move: each (m, 2) float, metres, the way on which it may be.
+        radius_m: one for all, or (k + o,): of the discs, and then of the obstacles.
+        obstacles: o discs that do not move: each (m, 2) float, metres, the way on which it may be.
 
     Returns:
         No moves if all are clear already.
 
     Complexity: O(k (k + w)) for w walls if all are clear; else a bounded number of times that.
     """
-    apart_m, tolerance_m = 2.0 * radius_m, space.environment.tolerance_m
+    spaces = [space] * len(places) if isinstance(space, GeodesicMap) else space
+    radii_m = np.broadcast_to(np.asarray(radius_m, dtype=np.float64), len(places) + len(obstacles))
+    room = _Room(spaces, obstacles, (radii_m[: len(places), None] + radii_m).tolist())
     hemmed_in: set[int] = set()
     while True:
-        targets = _push(space, places, apart_m, obstacles, hemmed_in)
-        near = _near(targets, apart_m - tolerance_m, obstacles)
+        targets = _push(room, places, hemmed_in)
+        near = [rows for rows, _ in _near(room, targets)]
         wrong = {row for rows in near if not hemmed_in.issuperset(rows) for row in rows} - hemmed_in
         if not wrong:
-            moves, wrong = _order(places, targets, apart_m, obstacles)
+            moves, wrong = _order(room, places, targets)
         if not wrong:
             stays = {row for rows in near for row in rows} | {
-                row for row in hemmed_in if not _is_free(space, targets[row])
+                row for row in hemmed_in if not _is_free(spaces[row], targets[row])
             }
             return Clearing(targets, moves, sorted(hemmed_in & stays))
         hemmed_in |= wrong
 
 
-def _near(places: Floats, apart_m: float, obstacles: Sequence[Floats]) -> list[tuple[int, ...]]:
-    """Pairs of rows that are too near to each other, and single rows that are too near to an obstacle."""
-    at = places.tolist()
-    pairs = [(i, j) for i, j in combinations(range(len(at)), 2) if math.dist(at[i], at[j]) < apart_m]
-    return [*((row,) for row in range(len(places)) if _distance(places[row], obstacles) < apart_m), *pairs]
+def _near(room: _Room, places: Floats) -> list[tuple[tuple[int, ...], int]]:
+    """Single rows that are too near to an obstacle, and pairs of rows that are too near to each other.
+
+    Each comes with the column of that obstacle, or of the second disc, in ``room.apart_m``.
+    """
+    at, k = places.tolist(), len(places)
+    near: list[tuple[tuple[int, ...], int]] = []
+    for row in range(k if room.obstacles else 0):
+        gaps_m = [distance(way, [places[row]]) - room.apart_m[row][k + n] for n, way in enumerate(room.obstacles)]
+        if min(gaps_m) < -room.spaces[row].environment.tolerance_m:
+            near.append(((row,), k + int(np.argmin(gaps_m))))
+    for i, j in combinations(range(k), 2):
+        if math.dist(at[i], at[j]) < room.apart_m[i][j] - room.spaces[i].environment.tolerance_m:
+            near.append(((i, j), j))
+    return near
 
 
 def _is_free(space: GeodesicMap, place: Floats) -> bool:
@@ -109,49 +137,40 @@ def _shape(way: Floats) -> shapely.Geometry:
     return shapely.LineString(way) if len(way) > 1 else shapely.Point(way[0])
 
 
-def _distance(place: Floats, obstacles: Sequence[Floats]) -> float:
-    return min((distance(way, [place]) for way in obstacles), default=math.inf)
-
-
-def _push(
-    space: GeodesicMap, places: Floats, apart_m: float, obstacles: Sequence[Floats], fixed: Collection[int]
-) -> Floats:
+def _push(room: _Room, places: Floats, fixed: Collection[int]) -> Floats:
     """Places (k, 2) to which the discs are pushed; all clear if pushing succeeds."""
-    shapes = [_shape(way) for way in obstacles]
     found = places.copy()
-    for row, place in enumerate(places):
+    for row, (place, space) in enumerate(zip(places, room.spaces, strict=True)):
         if row not in fixed or _is_free(space, place):
             found[row] = space.nearest(place)
     for _ in range(PUSHES):
-        near = _near(found, apart_m - space.environment.tolerance_m, obstacles)
-        near = [rows for rows in near if not set(rows).issubset(fixed)]
+        near = [(rows, column) for rows, column in _near(room, found) if not set(rows).issubset(fixed)]
         if not near:
             break
-        for rows in near:
-            one = rows[0]
+        for rows, column in near:
+            one, apart_m = rows[0], room.apart_m[rows[0]][column]
             if len(rows) == 2:
-                others = [found[rows[1]]]
+                other = found[column]
             else:
-                here = shapely.Point(found[one])
-                ends = (shapely.get_coordinates(shapely.shortest_line(shape, here)) for shape in shapes)
-                others = [min((end[0] for end in ends), key=lambda place: math.dist(place, found[one]))]
-            away = found[one] - others[0]
+                line = shapely.shortest_line(_shape(room.obstacles[column - len(places)]), shapely.Point(found[one]))
+                other = shapely.get_coordinates(line)[0]
+            away = found[one] - other
             gap_m = float(np.hypot(*away))
             away = away / gap_m if gap_m > 0.0 else np.array([1.0, 0.0])
             pushed = [row for row in rows if row not in fixed]
             for row in pushed:
                 step_m = min((GAP * apart_m - gap_m) / len(pushed), LONGEST_PUSH * apart_m)
-                found[row] = space.nearest(found[row] + (step_m if row == one else -step_m) * away)
+                found[row] = room.spaces[row].nearest(found[row] + (step_m if row == one else -step_m) * away)
     return found
 
 
-def _order(places: Floats, targets: Floats, apart_m: float, obstacles: Sequence[Floats]) -> tuple[list[int], set[int]]:
+def _order(room: _Room, places: Floats, targets: Floats) -> tuple[list[int], set[int]]:
     """An order of the moves in which nobody comes nearer to anybody; and the rows for which there is none."""
     at = places.copy()
     ahead = {row for row in range(len(places)) if math.dist(places[row], targets[row]) > ROUNDING_M}
     moves: list[int] = []
     while ahead:
-        free = [row for row in sorted(ahead) if _leaves_others(row, at, targets[row], apart_m, obstacles)]
+        free = [row for row in sorted(ahead) if _leaves_others(room, row, at, targets[row])]
         if not free:
             return moves, ahead
         moves.append(free[0])
@@ -160,10 +179,11 @@ def _order(places: Floats, targets: Floats, apart_m: float, obstacles: Sequence[
     return moves, ahead
 
 
-def _leaves_others(row: int, at: Floats, target: Floats, apart_m: float, obstacles: Sequence[Floats]) -> bool:
+def _leaves_others(room: _Room, row: int, at: Floats, target: Floats) -> bool:
     """Whether a straight move is nowhere nearer to another disc than where it begins, unless it is clear of it."""
     leg = np.array([at[row], target])
-    for other in [*(at[i : i + 1] for i in range(len(at)) if i != row), *obstacles]:
-        if shapely.distance(_shape(leg), _shape(other)) < min(apart_m, distance(other, [at[row]])) - 1e-9:
+    for column, other in enumerate([*at[:, None], *room.obstacles]):
+        least_m = min(room.apart_m[row][column], distance(other, [at[row]]))
+        if column != row and shapely.distance(_shape(leg), _shape(other)) < least_m - 1e-9:
             return False
     return True

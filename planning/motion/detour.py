@@ -8,7 +8,7 @@ a place where it waits for others to pass.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
 from itertools import pairwise
 from typing import Final
@@ -35,8 +35,8 @@ _find_classes = lru_cache(maxsize=KEPT)(TautPaths)
 def shortest_paths(task: TeamTask) -> list[Floats]:
     """The members' geodesics (m, 2), metres; a single place for a member that stands."""
     return [
-        task.geodesics.path(start, goal) if np.any(start != goal) else start[None]
-        for start, goal in zip(task.starts, task.goals, strict=True)
+        task.geodesics_of(row).path(start, goal) if np.any(start != goal) else start[None]
+        for row, (start, goal) in enumerate(zip(task.starts, task.goals, strict=True))
     ]
 
 
@@ -46,31 +46,35 @@ def blocked_by_standing(task: TeamTask, paths: Sequence[Floats]) -> list[tuple[i
     return [(i, j) for i in task.movers for j in task.standing if _nearest(paths[i], task.starts[j]) < apart[i, j]]
 
 
-def space_around_standing(task: TeamTask) -> GeodesicMap:
-    """Shortest paths around the discs of standing members, for the widest movers."""
+def space_around_standing(task: TeamTask) -> dict[int, GeodesicMap]:
+    """Shortest paths around the discs of standing members, for each mover by its row."""
     discs = [(task.starts[i], float(task.radii_m[i])) for i in task.standing if task.radii_m[i] > 0.0]
-    places = np.concatenate([task.starts[task.movers], task.goals[task.movers]])
-    return carve(task.geodesics, discs, float(task.radii_m[task.movers].max()), places) if discs else task.geodesics
+    spaces: dict[int, GeodesicMap] = {}
+    for space, rows in task.sizes.items():
+        places = np.concatenate([task.starts[rows], task.goals[rows]])
+        spaces |= dict.fromkeys(rows, carve(space, discs, float(task.radii_m[rows].max()), places) if discs else space)
+    return spaces
 
 
-def paths_around(task: TeamTask, paths: Sequence[Floats], rows: Sequence[int], space: GeodesicMap) -> list[Floats]:
-    """The paths, with those of some rows replaced by shortest paths in a reduced space, if possible."""
+def paths_around(
+    task: TeamTask, paths: Sequence[Floats], rows: Sequence[int], spaces: Mapping[int, GeodesicMap]
+) -> list[Floats]:
+    """The paths, with those of some rows replaced by shortest paths in their reduced spaces, if possible."""
     return [
-        space.path(task.starts[i], task.goals[i]) if i in rows and _holds(space, task, i) else path
+        spaces[i].path(task.starts[i], task.goals[i]) if i in rows and _holds(spaces[i], task, i) else path
         for i, path in enumerate(paths)
     ]
 
 
 def other_paths(
-    task: TeamTask, paths: Sequence[Floats], rows: Sequence[int], space: GeodesicMap
+    task: TeamTask, paths: Sequence[Floats], rows: Sequence[int], spaces: Mapping[int, GeodesicMap]
 ) -> Iterator[list[Floats]]:
     """Sets of paths in which one of some rows takes another way, least additional length first."""
-    taut = _find_classes(space)
     others = [
         (_length(way) - _length(paths[i]), i, way)
         for i in rows
-        if i in task.movers and _holds(space, task, i)
-        for way in taut.paths(task.starts[i], task.goals[i], CLASSES, longest=LONGEST)[1:]
+        if i in task.movers and _holds(spaces[i], task, i)
+        for way in _find_classes(spaces[i]).paths(task.starts[i], task.goals[i], CLASSES, longest=LONGEST)[1:]
     ]
     for _, i, way in sorted(others, key=lambda other: other[:2]):
         yield [way if row == i else path for row, path in enumerate(paths)]
@@ -78,8 +82,8 @@ def other_paths(
 
 def path_over_outermost(task: TeamTask, row: int, waypoints: Floats) -> Floats:
     """The shortest path of one member through the most remote of some waypoints (n, 2), metres."""
-    start, goal, geodesics = task.starts[row], task.goals[row], task.geodesics
-    places = waypoints[task.free.contains(waypoints)]
+    start, goal, geodesics = task.starts[row], task.goals[row], task.geodesics_of(row)
+    places = waypoints[geodesics.environment.contains(waypoints)]
     outermost = places[np.argmax(geodesics.lengths(start, places) + geodesics.lengths(goal, places))]
     return np.concatenate([geodesics.path(start, outermost), geodesics.path(outermost, goal)[1:]])
 

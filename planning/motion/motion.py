@@ -81,7 +81,7 @@ def plan_motion(
     joined: Collection[str] | None = None,
     unscheduled: Mapping[str, ArrayLike] | None = None,
     obstacles: Sequence[tuple[ArrayLike, float]] = (),
-    geodesics: GeodesicMap | None = None,
+    geodesics: GeodesicMap | Mapping[str, GeodesicMap] | None = None,
     placements: PlacementGraph | None = None,
     yielding: Collection[str] = (),
     may_part: bool = True,
@@ -95,7 +95,7 @@ def plan_motion(
         starts: (k, 2) float, metres, map frame.
         goals: (k, 2) float, metres; a member that starts at its goal stands.
         radius_m: of the discs, one or (k,), metres; 0 for a member without a body, e.g. a base station. All movers keep
-            the distance from walls that the widest of them needs.
+            the distance from walls that the widest of them needs, unless each has ``geodesics`` of its own.
         members: k names.
         speed_m_s: the greatest speeds, one or (k,), finite and positive.
         joined: members that must be in one network of sight throughout, through any others; None: all, including
@@ -104,7 +104,8 @@ def plan_motion(
             may be anywhere at any time.
         obstacles: discs that are not part of the network: each a place (2,), or a way (m, 2) anywhere on which it may
             be, metres, and its radius. Members avoid them like walls; the schedule does not contain them.
-        geodesics: of the map inflated by the radius of the movers. None: computed here.
+        geodesics: of the map inflated by the radius of the movers; or those of each member, by name, where the space of
+            a wider member lies within that of a narrower one. None: computed here.
         placements: places for intermediate stops if geodesics do not suffice. None: chosen here if needed. Reuse the
             same map, geodesics and placements for all calls: shared results are cached.
         yielding: members that start at their goals, but may step aside for others and return.

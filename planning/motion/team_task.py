@@ -45,7 +45,7 @@ class TeamTask:
 
     Attributes:
         links: says which positions are linked.
-        geodesics: of the space where the movers' centres can be, without obstacles.
+        geodesics: of the space where the centres of the widest movers can be, without obstacles.
         members: k names.
         starts: (k, 2) float, metres, map frame.
         goals: (k, 2) float, metres: goals that the members can reach; the start if a member cannot reach its goal.
@@ -55,6 +55,7 @@ class TeamTask:
         level: the required connection.
         unreachable: members that cannot reach their goals even without the others.
         lag_s: time that each stage takes longer than at full speed.
+        narrower: row of each mover that has more room than the widest → the geodesics of its own space.
     """
 
     links: LinkModel
@@ -69,6 +70,7 @@ class TeamTask:
     unreachable: tuple[str, ...] = ()
     geodesic_lengths_m: Floats = field(default_factory=lambda: np.zeros(0))
     lag_s: float = 0.0
+    narrower: Mapping[int, GeodesicMap] = field(default_factory=dict)
 
     @property
     def environment(self) -> Environment:
@@ -77,8 +79,33 @@ class TeamTask:
 
     @property
     def free(self) -> Environment:
-        """Where the movers' centres can be."""
+        """Where the centres of all movers can be."""
         return self.geodesics.environment
+
+    def geodesics_of(self, row: int) -> GeodesicMap:
+        """The shortest paths of one mover."""
+        return self.narrower.get(row, self.geodesics)
+
+    @cached_property
+    def sizes(self) -> dict[GeodesicMap, list[int]]:
+        """Each space → the rows of the movers that have it."""
+        rows: dict[GeodesicMap, list[int]] = {}
+        for row in self.movers:
+            rows.setdefault(self.geodesics_of(row), []).append(row)
+        return rows
+
+    @cached_property
+    def shares_space(self) -> bool:
+        """Whether all movers start and end where the widest could."""
+        rows = list(self.narrower)
+        return not rows or bool(self.free.contains(np.concatenate([self.starts[rows], self.goals[rows]])).all())
+
+    def only(self, rows: list[int], places: Floats) -> TeamTask:
+        """The task in which some movers of one size go to their goals, and all others stay at places (k, 2), metres."""
+        goals, lengths_m = places.copy(), np.zeros(len(places))
+        goals[rows], lengths_m[rows] = self.goals[rows], self.geodesic_lengths_m[rows]
+        own = self.geodesics_of(rows[0])
+        return replace(self, geodesics=own, narrower={}, starts=places, goals=goals, geodesic_lengths_m=lengths_m)
 
     @cached_property
     def movers(self) -> list[int]:
@@ -159,7 +186,7 @@ def read_task(
     joined: Collection[str] | None,
     unscheduled: Mapping[str, ArrayLike],
     obstacles: Sequence[tuple[ArrayLike, float]],
-    geodesics: GeodesicMap | None,
+    geodesics: GeodesicMap | Mapping[str, GeodesicMap] | None,
 ) -> TeamTask:
     """Read and check the arguments of `planning.motion.plan_motion`.
 
@@ -193,19 +220,33 @@ def read_task(
     if geodesics is None:
         widest = float(radii[movers].max(initial=0.0))
         geodesics = GeodesicMap(environment.inflated(widest, begin[movers[0]]) if len(movers) else environment)
-    if obstacles and len(movers):
-        geodesics = carve(geodesics, obstacles, float(radii[movers].max()), begin[movers])
-    for i in movers:
+    given = dict.fromkeys(names, geodesics) if isinstance(geodesics, GeodesicMap) else geodesics
+    spaces = _carve_each({i: given[names[i]] for i in movers.tolist()}, obstacles, radii, begin)
+    for i, space in spaces.items():
         try:
-            geodesics.check_free(begin[i : i + 1])
+            space.check_free(begin[i : i + 1])
         except NotInFreeSpace as problem:
             raise NotInFreeSpace(f"{names[i]} cannot start: {problem}") from None
-    lost = [int(i) for i in movers if not geodesics.environment.contains(end[i : i + 1])[0]]
+    lost = [i for i, space in spaces.items() if not space.environment.contains(end[i : i + 1])[0]]
     end[lost] = begin[lost]
-    lengths = np.array([geodesics.length(p, q) if np.any(p != q) else 0.0 for p, q in zip(begin, end, strict=True)])
+    going = {i: space for i, space in spaces.items() if i not in lost}
+    lengths = np.array([going[i].length(begin[i], end[i]) if i in going else 0.0 for i in range(k)])
+    common = going[max(going, key=lambda i: radii[i])] if going else next(iter((spaces or given).values()))
     return TeamTask(
-        links, geodesics, names, begin, end, radii, speeds, others, level, tuple(names[i] for i in lost), lengths
-    )
+        links, common, names, begin, end, radii, speeds, others, level, tuple(names[i] for i in lost), lengths,
+        narrower={i: space for i, space in going.items() if space is not common},
+    )  # fmt: skip
+
+
+def _carve_each(
+    spaces: Mapping[int, GeodesicMap], obstacles: Sequence[tuple[ArrayLike, float]], radii_m: Floats, starts: Floats
+) -> dict[int, GeodesicMap]:
+    """The space of each mover, by row, without the obstacles. Movers that share a space still share it afterwards."""
+    carved = dict(spaces)
+    for space in dict.fromkeys(spaces.values()) if obstacles else ():
+        rows = [row for row, own in spaces.items() if own is space]
+        carved |= dict.fromkeys(rows, carve(space, obstacles, float(radii_m[rows].max()), starts[rows]))
+    return carved
 
 
 def _spread(given: ArrayLike, members: int, name: str) -> Floats:

@@ -1,0 +1,82 @@
+"""The placements of a graph for robots that are wider than those that the graph was made for.
+
+Each placement keeps its number, so the tables of robots of several sizes have the same columns. A placement beside a
+wall moves away from it, and one behind a door that is too narrow is infinitely far.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Final
+
+import numpy as np
+from numpy.typing import ArrayLike
+
+from planning.arrays import Bools, Floats, Ints
+from planning.environment.inflation import inflate
+from planning.paths.geodesic import GeodesicMap
+from planning.paths.geodesic_table import GeodesicTable
+from planning.placements.placement_graph import PlacementGraph
+
+FARTHEST: Final = 1.5
+"""A placement moves by at most this many times the difference of the radii: out of a right-angled corner it is √2."""
+
+ALIKE: Final = 0.9
+"""A placement that has moved stands for the original if it still sees this share of what the original sees."""
+
+
+@dataclass(frozen=True, eq=False, repr=False, kw_only=True)
+class WiderPlacements(PlacementGraph):
+    """N placements of which wider robots reach some. ``visible``, ``weights`` and ``sight`` are of the originals.
+
+    Attributes:
+        reached: (r,) int: the placements whose positions are in ``free``.
+        alike: (N,) bool: those among them that see about as much as their originals.
+    """
+
+    reached: Ints
+    alike: Bools
+
+    @cached_property
+    def distances(self) -> Floats:
+        """(N, N) float, metres: geodesics between placements; inf unless the robots reach both."""
+        lengths_m = np.full((len(self), len(self)), np.inf)
+        lengths_m[np.ix_(self.reached, self.reached)] = self._table.between
+        return lengths_m
+
+    def distances_from(self, point: ArrayLike) -> Floats:
+        """As for any graph; inf for the placements that the robots do not reach."""
+        lengths_m = np.full(len(self), np.inf)
+        lengths_m[self.reached] = self._table.lengths(point)
+        return lengths_m
+
+
+def widen(graph: PlacementGraph, more_m: float, containing: ArrayLike) -> WiderPlacements:
+    """The placements on points for robots whose radius is greater by ``more_m``. Their space lies within the graph's.
+
+    Args:
+        graph: N placements on points.
+        more_m: metres, above 0.
+        containing: (2,) metres, map frame: the robots are in the part of their space that is nearest to this point.
+
+    Raises:
+        NothingLeft: there is no room for such a robot in sight of that point.
+
+    Complexity: one inflation, and O(N) lines of sight for each placement that moves.
+    """
+    geodesics = GeodesicMap(inflate(graph.free, more_m, graph.geodesics.nearest(containing)))
+    positions = graph.positions.copy()
+    is_reached = np.array(geodesics.environment.contains(positions))
+    alike = is_reached.copy()
+    for row in np.flatnonzero(~is_reached).tolist():
+        moved = geodesics.nearest(positions[row])
+        if np.hypot(*(moved - positions[row])) <= FARTHEST * more_m and graph.free.line_of_sight(positions[row], moved):
+            positions[row], is_reached[row] = moved, True
+            alike[row] = graph.sees(moved)[graph.visible[row]].mean() >= ALIKE
+    reached = np.flatnonzero(is_reached)
+    return WiderPlacements(
+        graph.kind, graph.environment, graph.radius_m + more_m, geodesics.environment, positions, graph.visible,
+        graph.weights, graph.cells, graph.sight, lambda: GeodesicTable(geodesics, positions[reached]),
+        reached=reached, alike=alike,
+    )  # fmt: skip
