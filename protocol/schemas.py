@@ -49,6 +49,8 @@ from protocol.messages.examples import BODY_EXAMPLES, EXAMPLES
 
 DIALECT: Final = "https://json-schema.org/draft/2020-12/schema"
 
+_PERSON: Final = "[/<person>]"
+
 SPEAKERS: Final = {
     "heartbeat": ("every peer", "at `heartbeat_hz`, unless it has sent `state` or `intent` since the last one was due"),
     "state": ("base station, robots", "at `control_hz`, and with every change of progress"),
@@ -255,7 +257,7 @@ def _page() -> str:
     )
     bodies = [
         f"### {kind}\n\n{_plain(inspect.getdoc(body) or '')} [Schema]({kind}.schema.json).\n\n"
-        f"{_field_table(body)}\n\n`{_key(kind)}`\n\n"
+        f"{_field_table(body)}\n\n`{_key(kind).removesuffix(_PERSON)}`\n\n"
         f"```json\n{_readable(payloads[kind])}\n```"
         for kind, body in BODIES.items()
     ]
@@ -295,7 +297,7 @@ def _key(kind: str) -> str:
     if kind in OPERATORS_KINDS:
         return keys.Address("<team>", "<name>", kind, operator=True).key
     key = keys.Address("<team>", "<peer>", kind, to="<to>" if kind in keys.ADDRESSED_KINDS else "").key
-    return f"{key}[/<person>]" if kind in keys.PERSONAL_KINDS else key
+    return f"{key}{_PERSON}" if kind in keys.PERSONAL_KINDS else key
 
 
 def _field_table(struct: type[msgspec.Struct]) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
 DETOUR: Final = 1.5
@@ -53,6 +53,11 @@ class Reserve:
     def due_in_s(self) -> float:
         """When its relief has to begin at the latest."""
         return self.leaves_in_s - self.relief_s
+
+    def can_serve(self, post_s: float) -> bool:
+        """Whether it can take a post that is so far from the base station, and is not due as soon as it is there."""
+        there = replace(self, home_s=max(post_s, self.home_s))
+        return there.due_in_s > there.relief_s
 
     def full_in_s(self, leaves_s: float) -> float:
         """When it is full again if it sets off for home in ``leaves_s``."""

@@ -16,13 +16,12 @@ The rules, the strongest first:
 
 from __future__ import annotations
 
-import math
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Final
 
 from agents.batteries.reserve import HANDOVER_S, Reserve
-from agents.batteries.turns import WORTH_CHARGING, first_gap_s
+from agents.batteries.turns import WORTH_CHARGING, can_wait, first_gap_s
 from protocol.messages import Duty
 
 FULL: Final = 0.95
@@ -30,9 +29,6 @@ FULL: Final = 0.95
 
 IDLE_CHARGES: Final = 0.5
 """A robot without a post goes to charge below this charge."""
-
-ROUNDS: Final = 6
-"""A team that manages so many turns of each robot is taken to manage them for good."""
 
 AWAY: Final[frozenset[Duty]] = frozenset({"being_relieved", "going_home", "charging"})
 
@@ -87,16 +83,19 @@ class Rota:
 
     def lasts_s(self, roll: Roll) -> float:
         """How long the present posts can be held; infinite: for good."""
-        if not roll.posts:
-            return math.inf
-        held_s = [roll.reserves[name].home_s for name in roll.relays if name in roll.reserves]
-        home_s = max(held_s, default=0.0)
-        # Whichever robot is in use will have to take a post.
-        working = [roll.reserves[name] for name in self._working(roll)]
-        working = [one if one.home_s in held_s else replace(one, home_s=home_s) for one in working]
-        if roll.others >= roll.posts:
-            return math.inf
-        return first_gap_s(working, self._away(roll), self._spare(roll, roll.posts), rounds=ROUNDS)
+        robots = {name: one for name, one in roll.reserves.items() if name not in roll.sent}
+        # Robots without a battery hold posts for good, and a relay at home charges at its post.
+        held = roll.others + sum(name in roll.relays and name in roll.at_home for name in robots)
+        relays = sorted(
+            robots.keys() & set(roll.relays) - set(roll.at_home), key=lambda name: (-robots[name].home_s, name)
+        )
+        relays = relays[: max(roll.posts - held, 0)]
+        spares = [
+            one
+            for name, one in robots.items()
+            if name not in relays and not (name in roll.relays and name in roll.at_home)
+        ]
+        return first_gap_s([robots[name] for name in relays], spares)
 
     def unrelieved(self, roll: Roll) -> list[str]:
         """The relays that are due, and whose relief has not begun or is running out of time."""
@@ -130,8 +129,7 @@ class Rota:
         is_due = any(roll.reserves[name].due_in_s <= 0.0 for name in self._working(roll))
         wanted = roll.posts + (is_due or self._has_plenty(roll))
         for name in sorted(away, key=lambda name: -roll.reserves[name].endurance_s):
-            there = replace(roll.reserves[name], home_s=max(front_s, roll.reserves[name].home_s))
-            if self._spare(roll, wanted) < 0 and there.due_in_s > there.relief_s:
+            if self._spare(roll, wanted) < 0 and roll.reserves[name].can_serve(front_s):
                 self.duties[name] = "in_use"
 
     def _stagger(self, roll: Roll) -> None:
@@ -145,7 +143,7 @@ class Rota:
             return
         idle = [name for name in worth if name not in roll.relays and roll.reserves[name].charge < IDLE_CHARGES]
         working = [roll.reserves[name] for name in names]
-        if first_gap_s(working, self._away(roll), turns, wait_s=HANDOVER_S) < math.inf:
+        if not can_wait(working, self._away(roll), turns):
             # A robot without a post goes first if it is due about as soon: it needs no relief.
             self._send(min(worth, key=lambda name: _urgency_s(roll.reserves[name], name in roll.relays)), roll)
         elif idle:
