@@ -15,13 +15,17 @@ if TYPE_CHECKING:
 
 
 def check(scenario: ScenarioName) -> None:
-    """Check a scenario as `run` and `simulate` do: its keys, positions, drivers, network and team size."""
+    """Check a scenario as `run` and `simulate` do: its keys, positions, drivers, network and team size.
+
+    Also say which doors are too narrow for which robots.
+    """
     with plainly():
         file = find_scenario(scenario)
         from launcher.scenario_file.ground import read_with_map
 
         with busy("Checking ..."):
             read = read_with_map(file)
+        from launcher.commands.fleet_reach import describe_reach
         from launcher.live.admission import check_network_table, on_network
         from launcher.scenario_file.preparation import prepare
 
@@ -31,7 +35,8 @@ def check(scenario: ScenarioName) -> None:
         for warning in preparation.warnings:
             tell(f"Warning: {warning}", err, "yellow")
         on_network(file, preparation)
-        tell(_verdict(file, preparation))
+        for line in (*describe_reach(preparation), _verdict(file, preparation)):
+            tell(line)
 
 
 def _verdict(file: Path, preparation: Preparation) -> str:

@@ -197,7 +197,7 @@ def rehearse_planning(mission: Mission, casting: Casting) -> str:
         world=roadmap.world,
         links=roadmap.links,
         targets=tuple(targets),
-        robots={robot.name: mission.robot_traits for robot in mission.robots},
+        robots={robot.name: mission.for_robot(robot.name).robot_traits for robot in mission.robots},
         onset=Onset(0, 0, 0, places),
     )
     return casting.team_planner().plan(request).failure

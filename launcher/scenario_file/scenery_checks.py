@@ -84,7 +84,10 @@ def _covered(mission: Mission, thing: Thing, shape: shapely.Polygon) -> str:
     if thing.from_s == 0.0:
         for name, person in mission.person_traits.items():
             discs.append((f"{_table_of(mission, name)}.start", mission.entry(name).start, person.radius_m))
-        discs += [(f"the start of {robot.name}", robot.start, mission.robot_radius_m) for robot in mission.robots]
+        discs += [
+            (f"the start of {robot.name}", robot.start, mission.for_robot(robot.name).robot_radius_m)
+            for robot in mission.robots
+        ]
     for name, position, radius_m in discs:
         if shapely.dwithin(shape, shapely.Point(position), radius_m):
             return f"leaves no room at {name} {text_of(position)}; move one of the two"

@@ -9,6 +9,7 @@ from typing import Final
 import numpy as np
 import shapely
 
+from agents.mission import FORESIGHT
 from launcher.scenario_file.ground import Ground, named, start_ground
 from launcher.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.wording import counted
@@ -17,6 +18,9 @@ from protocol.messages import Point
 
 RADIUS: Final = "robots.radius_m"
 """Names the radius that robots keep clear, which includes their errors."""
+
+OWN_PLANNING: Final = (FORESIGHT, "points", "chain", "optimum")
+"""Policy, placements, search and topology with which Sightline's own policy plans."""
 
 GAP: Final = 0.25
 """Automatic starts leave this share of a radius between two discs."""
@@ -42,7 +46,7 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
     has_plan = scenario.map is not None
     drawn = ground if has_plan else truth or ground
     possible = ground.unwalled if explores(scenario, ground) else ground
-    margin_m = clear_m - robots.radius_m
+    margin_m = max(one.margin_m for one in scenario.by_robot.values())
     if has_plan:
         ground.check_inside("base.position", base, margin_m, "the robots' margin")
     else:
@@ -54,8 +58,9 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
         # The person walks on the true floor, and the team has to be able to plan for where the person starts and goes.
         for floor in filter(None, (ground if truth is None and person.simulated else possible, truth)):
             floor.check_walk(f"{table}.radius_m", walk, person.radius_m, person.start, f"{table}.start")
-    if robots.starts:
-        drawn.check_walk(RADIUS, named("robots.starts", robots.starts), clear_m, base, "base.position")
+    sizes = _sizes(scenario)
+    for (place, start), (key, radius_m) in zip(named("robots.starts", robots.starts).items(), sizes, strict=False):
+        drawn.check_walk(key, {place: start}, radius_m, base, "base.position")
     starts = robots.starts or _automatic_starts(drawn, scenario)
     if truth is not None:
         _check_bodies(truth, scenario, starts)
@@ -64,7 +69,7 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
             f"{ground.file}: a wall or a thing stands between base.position and robots.starts, and a team without a "
             "map takes the floor between them to be free; move them into one open space"
         )
-    robot_discs = [(place, start, clear_m) for place, start in named("robots.starts", starts).items()]
+    robot_discs = [(*start, size[1]) for start, size in zip(named("robots.starts", starts).items(), sizes, strict=True)]
     persons = [
         (f"{table}.start", one.start, one.radius_m, one.enters_s) for table, one in scenario.person_tables.items()
     ]
@@ -72,12 +77,27 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
     return ground if has_plan else start_ground(ground.file, scenario, starts), starts
 
 
+def _sizes(scenario: Scenario) -> list[tuple[str, float]]:
+    """For each robot, the key of its radius and the radius that is kept clear. Other policies take the greatest."""
+    sizes = [(_key_of(scenario, name), one.clear_radius_m) for name, one in scenario.by_robot.items()]
+    planning = scenario.planning
+    tells_apart = (planning.policy, planning.placements, planning.search, planning.topology) == OWN_PLANNING
+    return sizes if tells_apart else [max(sizes, key=lambda size: size[1])] * len(sizes)
+
+
+def _key_of(scenario: Scenario, robot: str) -> str:
+    """The key that gives a robot's radius."""
+    return RADIUS if robot not in scenario.own or scenario.own[robot].radius_m is None else f"robots.{robot}.radius_m"
+
+
 def _check_bodies(truth: Ground, scenario: Scenario, starts: tuple[Point, ...]) -> None:
     """Raise unless each robot's body fits at its start on the true floor."""
     places = named("robots.starts", starts)
     if not scenario.robots.starts:
         places = {f"robots.starts is not given, and the start of robot{n}": start for n, start in enumerate(starts, 1)}
-    truth.check_walk(RADIUS, places, scenario.robots.radius_m, scenario.base.position, "base.position")
+    for (place, start), (name, own) in zip(places.items(), scenario.by_robot.items(), strict=True):
+        key = _key_of(scenario, name)
+        truth.check_walk(key, {place: start}, own.robots.radius_m, scenario.base.position, "base.position")
 
 
 def _is_open(ground: Ground, scenario: Scenario, positions: list[Point]) -> bool:
@@ -115,7 +135,9 @@ def _candidates(ground: Ground, scenario: Scenario) -> Floats:
     """Places (g, 2) in sight of the base station, nearest first, apart from each other, the person and things."""
     environment, count, radius = ground.environment, scenario.robots.count or 0, scenario.clear_radius_m
     base = np.array(scenario.base.position)
-    free = ground.room(RADIUS, radius, scenario.base.position, "base.position")
+    free = ground.room(
+        max(_sizes(scenario), key=lambda size: size[1])[0], radius, scenario.base.position, "base.position"
+    )
     pitch = (2 + GAP) * radius
     x0, y0, x1, y1 = environment.bounds
     reach = min(float(np.hypot(x1 - x0, y1 - y0)), pitch * (6 + 2 * count**0.5))

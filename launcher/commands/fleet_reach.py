@@ -1,0 +1,53 @@
+"""Says what share of the floor each size of robot can reach, which doors stop it, and why."""
+
+from __future__ import annotations
+
+import math
+from typing import TYPE_CHECKING, Final
+
+from agents.policies.loading import OWN_POLICY, policy_of
+from launcher.wording import counted
+from planning.environment.narrow_doors import Door, find_reach
+
+if TYPE_CHECKING:
+    from launcher.scenario_file.preparation import Preparation
+
+MOST_DOORS: Final = 5
+"""So many doors are named for each size."""
+
+
+def describe_reach(preparation: Preparation) -> list[str]:
+    """Some lines for each size of robot; none without a map, or if equal robots reach the whole floor."""
+    mission, ground = preparation.mission, preparation.ground
+    if preparation.scenario.map is None:
+        return []
+    sizes: dict[tuple[float, float], list[str]] = {}
+    for robot in mission.robots:
+        own = mission.for_robot(robot.name)
+        sizes.setdefault((own.robot_radius_m, own.margin_m), []).append(robot.name)
+    lines, person_m = [], min(person.radius_m for person in mission.person_traits.values())
+    for (radius_m, margin_m), names in sorted(sizes.items(), key=lambda size: sum(size[0])):
+        space = ground.room("robots.radius_m", radius_m + margin_m, mission.base_station.start, "base.position")
+        share, doors = find_reach(ground.environment, space, radius_m + margin_m, person_m)
+        if not (doors or mission.fleet):
+            continue
+        who = ", ".join(names) if len(sizes) > 1 else "The robots"
+        size = f"radius {radius_m:g} m, margin {round(margin_m, 3):g} m"
+        lines.append(f"{who} ({size}) can reach {math.floor(100.0 * share)} % of the floor.")
+        lines += [f"  {_describe_door(door, radius_m, margin_m)}" for door in doors[:MOST_DOORS]]
+        if len(doors) > MOST_DOORS:
+            lines.append(f"  The floor has {counted(len(doors) - MOST_DOORS, 'more such door')}.")
+    if len(sizes) > 1 and policy_of(mission).policy != OWN_POLICY:
+        lines.append("This scenario's policy plans every robot as if it were the largest.")
+    return lines
+
+
+def _describe_door(door: Door, radius_m: float, margin_m: float) -> str:
+    x, y = door.middle
+    what = f"The door at [{x:.1f}, {y:.1f}] to {door.behind_m2:.0f} m² is {door.width_m:.2f} m wide"
+    if door.width_m <= 2.0 * radius_m:
+        return f"{what}. The radius is to blame: the body is {2.0 * radius_m:.2f} m wide."
+    return (
+        f"{what}. The margin is to blame: the body fits, but needs {2.0 * (radius_m + margin_m):.2f} m with its pose "
+        "and tracking errors."
+    )

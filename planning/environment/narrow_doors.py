@@ -1,0 +1,73 @@
+"""Finds the part of a floor that a disc cannot reach, and the doors that stop it.
+
+The disc sweeps the floor around the space of its centre. Where the swept floor ends in the open, it ends in an arc from
+wall to wall: there the disc is stuck, and the door is the narrowest gap between these two walls nearby.
+"""
+
+from __future__ import annotations
+
+from typing import Final, NamedTuple
+
+import shapely
+
+from planning.environment.environment import Environment
+
+LEAST_M2: Final = 1.0
+"""A smaller piece of floor is a corner or a niche, and counts as reached."""
+
+OVERLAP_M: Final = 0.005
+"""The disc sweeps so much farther, so that the swept floor meets the walls despite rounding and polygonal arcs."""
+
+
+class Door(NamedTuple):
+    """An opening that is too narrow."""
+
+    middle: tuple[float, float]
+    """Metres, map frame."""
+    width_m: float
+    behind_m2: float
+    """The floor that the disc does not reach there. Several doors may lead to the same."""
+
+
+class FloorReach(NamedTuple):
+    """How much of a floor a disc reaches."""
+
+    share: float
+    """Of the area, from 0 to 1."""
+    doors: list[Door]
+    """Those with the most floor behind them come first."""
+
+
+def find_reach(floor: Environment, space: Environment, radius_m: float, least_radius_m: float) -> FloorReach:
+    """What a disc reaches, and what stops it.
+
+    Args:
+        floor: the map as drawn.
+        space: where the centre of the disc can go.
+        radius_m: of the disc.
+        least_radius_m: floor on which no disc of this radius fits counts as reached, such as a gap behind a cupboard.
+
+    Complexity: two overlays of the map.
+    """
+    swept = space.polygon.buffer(1.005 * radius_m + OVERLAP_M, quad_segs=16)
+    doors, missed_m2 = [], 0.0
+    for part in shapely.get_parts(floor.polygon.difference(swept)):
+        if part.area < LEAST_M2 or part.buffer(-least_radius_m).is_empty:
+            continue
+        missed_m2 += part.area
+        border = part.boundary.intersection(swept.buffer(1e-6))
+        for arc in shapely.get_parts(shapely.line_merge(border)):
+            chord = shapely.LineString([arc.coords[0], arc.coords[-1]])
+            if chord.length > 2.0 * OVERLAP_M:
+                gap = _narrowest(floor, chord, radius_m)
+                doors.append(Door((gap.centroid.x, gap.centroid.y), gap.length, part.area))
+    doors.sort(key=lambda door: (-door.behind_m2, -door.width_m, door.middle))
+    return FloorReach(1.0 - missed_m2 / floor.polygon.area, doors)
+
+
+def _narrowest(floor: Environment, chord: shapely.LineString, radius_m: float) -> shapely.Geometry:
+    """The shortest line between the walls at the two ends of a chord, within the disc's radius of it."""
+    walls = shapely.get_parts(shapely.line_merge(floor.polygon.boundary.intersection(chord.buffer(radius_m))))
+    one, other = (int(shapely.distance(walls, shapely.Point(end)).argmin()) for end in chord.coords)
+    gap: shapely.Geometry = chord if one == other else shapely.shortest_line(walls[one], walls[other])
+    return gap
