@@ -34,7 +34,7 @@ def test_without_relief_a_robot_goes_home_all_the_same_and_the_operator_knows_be
     assert team.vacant_s[0] == pytest.approx(foreseen_s, abs=3.0)
     assert team.alarms_s[0] <= team.vacant_s[0] - 30
     assert team.least_charge > 0.0
-    assert team.vacant_s != list(range(team.vacant_s[0], 1001)), "the robots return to their posts"
+    assert team.holders, "robots return to the posts"
 
 
 def test_too_few_spares_are_foreseen() -> None:
