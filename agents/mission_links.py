@@ -30,5 +30,8 @@ def nominal_links(mission: Mission, environment: Environment) -> LinkModel:
 
 
 def needs_referee(mission: Mission, true_floor: Environment | None) -> bool:
-    """Whether no peer can know which links truly hold, so that the review has to add them to the recording."""
-    return not mission.announces or true_floor is not None or mission.radio.model == "path-loss"
+    """Whether no peer can know which links truly hold, so that the review has to add them to the recording.
+
+    The contact of each person of a crew is always judged there.
+    """
+    return bool(mission.crew) or not mission.announces or true_floor is not None or mission.radio.model == "path-loss"

@@ -15,10 +15,13 @@ entity                  what is there
 ``world/radio/...``     ``links`` between peers that pass messages on; which way the words of the base station
                         (``from_base``) and of another leader (``from_leader``) travel
 ``world/motion/...``    the team's motion: ``ways`` with the ends of their ``stages``, ``released`` ones again
-``world/estimate/...``  ``<peer>/outline`` of where the agent may be; the base station's ``area`` and ``center``
+``world/estimate/...``  ``<peer>/outline`` of where the agent may be; the base station's ``area`` and ``center``;
+                        in a crew ``<person>/<peer>/...``, as in ``estimate_area`` and ``estimate_age``
 ``world/peers/...``     ``<peer>/body`` (dot, true disc, velocity), ``/trail``, ``/path``, ``/target``
 ``tree``                the deployment tree as a graph, in columns by hops from the base station
-``connected``           agent visible, chain connected, team connected: 0 or 1 each
+``connected``           agent visible, chain connected, team connected: 0 or 1 each; in a crew, of all persons
+``contact/<person>``    of each person of a crew: in contact, no contact, unknown, or outside
+``charge/<robot>``      of its battery, per cent
 ``lambda2``             algebraic connectivity of the team's visibility graph
 ``planning_ms``         how long each planning job took
 ``cost``                of each decision, metres, and the least of chains such as its reason names
@@ -62,18 +65,21 @@ from agents.recording.recorder_columns import (
     places_columns,
     scalar_columns,
 )
-from agents.recording.recorder_estimate import draw_estimate, style_estimates
+from agents.recording.recorder_crew import CrewDrawing
+from agents.recording.recorder_estimate import clear_estimates, draw_estimate, style_estimates
 from agents.recording.recorder_file import RecordingFile, Served
 from agents.recording.recorder_layout import MOVE_COSTS, lay_out_views
 from agents.recording.recorder_map import draw_borders, draw_picture, draw_revision
 from agents.recording.recorder_radio import Hops, draw_hops, style_hops
-from agents.recording.recorder_style import CELL, ROLE_COLOURS, TRUE_WALL, UNKNOWN, faded, style
+from agents.recording.recorder_style import CELL, ROLE_COLOURS, TRUE_WALL, UNKNOWN, colours_of, faded, style
 from agents.recording.tree_layout import lay_out
 from agents.records import (
     Advance,
     Advised,
     AnyRecord,
+    Attended,
     Carried,
+    Charge,
     Connectivity,
     Decision,
     Estimate,
@@ -89,7 +95,7 @@ from agents.records import (
 from agents.wording import describe_cost
 from planning.world.start_floor import has_plan
 from protocol.carrying.channels import MAYDAY
-from protocol.messages import MapCorrections, OrderedMotion, Point
+from protocol.messages import ChainReport, MapCorrections, OrderedMotion, Point, ReliefReport
 
 if TYPE_CHECKING:
     from planning.environment import Environment
@@ -146,7 +152,10 @@ class RerunRecorder:
         self._plan: Environment | None = None
         self._revision = (0, 0)
         self._roles: dict[str, str] = {}
+        self._colours: dict[str, int] = {}
         self._robots: list[str] = []
+        self._crew: tuple[str, ...] = ()
+        self._crew_drawing = CrewDrawing(self._file)
         self._announces = True
         self._has_referee = False
         self._motion: OrderedMotion | None = None
@@ -186,6 +195,7 @@ class RerunRecorder:
         """
         self.know(mission)
         style(self._file, mission)
+        self._crew_drawing.style(mission)
         if not mission.announces:
             style_estimates(self._file, mission)
         if mission.is_relayed:
@@ -198,6 +208,7 @@ class RerunRecorder:
         self._plan = plan or self._plan
         self._roles = {entry.name: entry.role for entry in mission.roster}
         self._robots = [entry.name for entry in mission.robots]
+        self._colours, self._crew = colours_of(mission), tuple(mission.crew)
         self._announces = mission.announces
 
     def know_truth(self, mission: Mission, true_floor: Environment | None, *, draws: bool) -> None:
@@ -239,7 +250,9 @@ class RerunRecorder:
                 self._log(f"log/{peer}", rr.TextLog(record.text, level=rr.TextLogLevel.WARN))
             case Estimate():
                 first = self._roles.get(peer) == "base_station"
-                draw_estimate(self._file, now_ns, peer, record, base_station=first)
+                draw_estimate(self._file, now_ns, peer, record, base_station=first, in_crew=bool(self._crew))
+            case Attended() | Charge() | Told(body=ChainReport() | ReliefReport()):
+                self._draw_crew(now_ns, peer, record)
             case TopologyChange():
                 what = "is in force" if record.committed else "was abandoned"
                 said = f"{peer}: tree {record.number[0]}.{record.number[1]} {what}: {record.reason}"
@@ -281,7 +294,7 @@ class RerunRecorder:
         before = self._last.get(peer)
         self._last[peer] = track
         home = f"world/peers/{peer}"
-        colour = ROLE_COLOURS[track.role]
+        colour = self._colours.get(peer, ROLE_COLOURS[track.role])
         if before is None:
             self._static(f"{home}/trail", rr.LineStrips2D.from_fields(colors=faded(colour, 0x70), radii=-1.0))
             self._static(f"{home}/path", rr.LineStrips2D.from_fields(colors=colour, radii=-0.5))
@@ -305,12 +318,28 @@ class RerunRecorder:
             sizes = [(track.radius_m, track.radius_m)] * len(centres)
             self._log(f"{home}/target", rr.Ellipses2D.from_fields(centers=centres, half_sizes=sizes))
 
+    def _draw_crew(self, now_ns: int, peer: str, record: Attended | Charge | Told) -> None:
+        match record:
+            case Attended():
+                said = f"{peer} has {'come in' if record.inside else 'left'}"
+                self._log(f"log/{peer}", rr.TextLog(said, level=rr.TextLogLevel.INFO))
+                if not record.inside:
+                    self._log(f"world/peers/{peer}", rr.Clear(recursive=True))
+            case Charge():
+                self._crew_drawing.charge(now_ns, peer, record)
+            case Told(body=ReliefReport() as report):
+                self._crew_drawing.duties(peer, report)
+            case Told(body=ChainReport() as chain):  # each time, since peers may record a last set after the first
+                for person in chain.persons:
+                    if person.state == "outside":
+                        clear_estimates(self._file, person.agent)
+
     def _draw_decision(self, now_ns: int, peer: str, decision: Decision) -> None:
         deployment = decision.deployment
         robots = [placement.robot for placement in deployment.placements]
         root = next((name for name, role in self._roles.items() if role == "base_station"), peer)
         places = lay_out(deployment.edges, root, robots)
-        colours = [ROLE_COLOURS.get(self._roles.get(name, ""), UNKNOWN) for name in places]
+        colours = [self._colours.get(name, UNKNOWN) for name in places]
         self._log(
             "tree",
             rr.GraphNodes(
@@ -337,8 +366,10 @@ class RerunRecorder:
         ends = [way.waypoints[mark] for way in motion.ways if way.scheduled for mark in sorted({*way.stages[1:]})]
         self._gather(now_ns, "world/motion/ways", links_columns, ways)
         self._gather(now_ns, "world/motion/stages", places_columns, ends if ways else [])
-        agent = next((name for name, role in self._roles.items() if role == "tracked_agent"), "")
-        self._gather(now_ns, "certified", scalar_columns, [float(certified_level(motion, agent))])
+        persons = [name for name, role in self._roles.items() if role == "tracked_agent"]
+        planned = [way.member for way in motion.ways if way.member in persons]
+        level = min(certified_level(motion, person) for person in planned or persons or [""])
+        self._gather(now_ns, "certified", scalar_columns, [float(level)])
 
     def _draw_advance(self, now_ns: int, advance: Advance) -> None:
         in_hand = [
@@ -367,6 +398,7 @@ class RerunRecorder:
             known = [math.nan if value is None else float(value) for value in shown]
             self._gather(now_ns, "connected", scalar_columns, known)
         self._gather(now_ns, "lambda2", scalar_columns, [connectivity.lambda2])
+        self._crew_drawing.contact(self._crew, connectivity.persons)
 
 
 def _body(track: Track) -> tuple[Point, Point, float | None]:

@@ -27,6 +27,9 @@ CURVES: Final = (
 
 MOVE_COSTS: Final = "move_costs"
 
+CONTACT: Final = "contact"
+CHARGE: Final = "charge"
+
 AREA: Final = "estimate_area"
 AGE: Final = "estimate_age"
 
@@ -58,7 +61,7 @@ def lay_out_views(
 def _mission_tab(
     mission: Mission, bounds: tuple[float, float, float, float] | None, without: Collection[str]
 ) -> rrb.Container:
-    """The map, beside it contact and the estimate, and the log below them."""
+    """The map, beside it contact, the estimate and the batteries, and the log below them."""
     recent = rrb.VisibleTimeRange(
         TIMELINE,
         start=rrb.TimeRangeBoundary.cursor_relative(seconds=-TRAIL_S),
@@ -77,9 +80,13 @@ def _mission_tab(
         name="Contact (1 yes, 0 no)",
         axis_y=rrb.ScalarAxis(range=(-1.2, 1.1), zoom_lock=True),  # the legend needs room below the curves
     )
-    estimate = [] if mission.announces else _curves(ESTIMATE_CURVES, without)
+    beside: list[rrb.View] = [contact, *([] if mission.announces else _curves(ESTIMATE_CURVES, without))]
+    if mission.crew and CONTACT not in without:  # the lanes say more than the curves of all, and need their room
+        beside = [rrb.StateTimelineView(origin=f"/{CONTACT}", name="Contact of each person"), *beside[1:2]]
+    if mission.battery_s is not None:
+        beside.append(_charges())
     log = rrb.TextLogView(origin="/log", name="Log", columns=rrb.TextLogColumns(text_log_columns=["loglevel", "body"]))
-    above = rrb.Horizontal(plan, rrb.Vertical(contact, *estimate), column_shares=[2, 1])
+    above = rrb.Horizontal(plan, rrb.Vertical(*beside), column_shares=[2, 1])
     return rrb.Vertical(above, log, row_shares=[3, 1], name="Mission")
 
 
@@ -88,11 +95,23 @@ def _developer_tab(mission: Mission, without: Collection[str]) -> rrb.Container:
     team = rrb.Vertical(
         rrb.GraphView(origin="/tree", name="Deployment tree"), rrb.StateTimelineView(origin="/mode", name="Modes")
     )
-    planner: list[rrb.Container] = [rrb.Grid(*_curves(CURVES, without), grid_columns=2)]
+    curves = _curves(CURVES, without)
+    if mission.drivers and mission.battery_s is None:  # a driver may say its charge
+        curves.append(_charges())
+    planner: list[rrb.Container] = [rrb.Grid(*curves, grid_columns=2)]
     if MOVE_COSTS not in without and mission.robots:
         costs = (rrb.TimeSeriesView(origin=f"/{MOVE_COSTS}/{one.name}", name=one.name) for one in mission.robots)
         planner.append(rrb.Tabs(rrb.Tabs(*costs, name="Cost terms of each robot's chosen move")))
     return rrb.Horizontal(team, rrb.Vertical(*planner), column_shares=[1, 2], name="Developer")
+
+
+def _charges() -> rrb.TimeSeriesView:
+    return rrb.TimeSeriesView(
+        origin=f"/{CHARGE}",
+        name="Charge [%]",
+        axis_y=rrb.ScalarAxis(range=(0.0, 105.0), zoom_lock=True),
+        plot_legend=rrb.PlotLegend(corner=rrb.Corner2D.LeftBottom),
+    )
 
 
 def _curves(curves: Sequence[tuple[str, str]], without: Collection[str]) -> list[rrb.TimeSeriesView]:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import cycle
+
 import numpy as np
 import rerun as rr
 
@@ -10,6 +12,10 @@ from agents.recording.recorder_file import RecordingFile
 
 BASE_STATION, ROBOT, AGENT, UNKNOWN = 0xF5B83DFF, 0x4DB8FFFF, 0xFF5D7EFF, 0xC0C4CCFF
 ROLE_COLOURS = {"base_station": BASE_STATION, "robot": ROBOT, "tracked_agent": AGENT}
+PERSONS = (AGENT, 0xD98CFFFF, 0xFF9A52FF, 0xF2F2F2FF, 0xC6E85AFF, 0xFFB3D1FF, 0xC9A27EFF, 0x9D94FFFF)
+"""The persons of a crew, in their order."""
+ROBOT_CURVES = (ROBOT, 0x5BE0C8FF, 0xF5E03DFF, 0xB48CFFFF, 0xFF8C42FF, 0xC0C4CCFF, 0x7FD45BFF, 0xFF9CC0FF)
+"""Tell the curves of robots apart."""
 WALL, CELL, SIGHT = 0xB9C2D0FF, 0x8A94A638, 0xC8D2E070
 TRUE_WALL = 0xFFA040FF
 FRONTIER, GAINED = 0x4F7F8CFF, 0x2F8496FF
@@ -37,6 +43,8 @@ SERIES = {"connected": ["person visible", "in contact", "team connected"], "cost
 def style(file: RecordingFile, mission: Mission) -> None:
     """Set the style of all entities that have one of their own, and draw the routers, once."""
     series = {**SERIES, "in_hand": [entry.name for entry in mission.robots]}
+    if mission.crew:
+        series["connected"] = ["all persons visible", "all in contact", "team connected"]
     for entry in mission.roster:
         file.log(
             f"mode/{entry.name}",
@@ -78,6 +86,11 @@ def style(file: RecordingFile, mission: Mission) -> None:
     if mission.routers:
         places, names = list(mission.routers.values()), list(mission.routers)
         file.log("world/map/routers", rr.Points2D(places, colors=BASE_STATION, radii=-3.0, labels=names), static=True)
+
+
+def colours_of(mission: Mission) -> dict[str, int]:
+    """The colour of each peer: that of its role, but each person of a crew has another."""
+    return {entry.name: ROLE_COLOURS[entry.role] for entry in mission.roster} | dict(zip(mission.crew, cycle(PERSONS)))
 
 
 def faded(colour: int, alpha: int) -> int:

@@ -14,6 +14,7 @@ from launcher.pages.map_sheet import MapSheet
 from launcher.review.broken_moment import SHOWN_S, BrokenMoment
 from launcher.review.chain_breaks import ways_from
 from planning.environment import Environment
+from protocol.keys import AGENT
 from protocol.messages import Point
 
 RADIUS: Final = 7.5
@@ -27,6 +28,9 @@ KEY: Final = (
     f"the person's path {SHOWN_S:g} s before and after."
 )
 """How to read :func:`draw_moment`."""
+
+CREW_KEY: Final = KEY.replace("A: the person.", "Squares: persons.").replace("the person's", "that person's")
+"""The same for a crew."""
 
 
 def draw_moment(
@@ -56,7 +60,7 @@ def draw_moment(
     if set(link) <= places.keys():
         parts.append(f'<path class="broken" d="{sheet.line([places[name] for name in link])}"/>')
     parts.append(f'<path class="way" d="{sheet.way(np.array(moment.way))}"/>')
-    parts += draw_peers(environment, sheet, places, moment.gone, colours)
+    parts += draw_peers(environment, sheet, places, moment.gone, colours, moment.persons)
     return "".join(parts) + "</svg>"
 
 
@@ -83,17 +87,18 @@ def draw_peers(
     places: Mapping[str, Point],
     gone: Collection[str] = (),
     colours: Mapping[str, str] | None = None,
+    persons: Collection[str] = (AGENT,),
 ) -> list[str]:
     """Draw everybody so that no disc covers another. One that gives way has a line to its place."""
     taken: list[Point] = []
     lines, discs = [], []
-    for name in sorted(places, key=lambda name: (name != "base", name != "agent")):
+    for name in sorted(places, key=lambda name: (name != "base", name not in persons)):
         x, y = sheet.point(places[name])
         at = _make_room(places[name], taken, sheet, environment)
         taken.append(at)
         if at != (x, y):
             lines.append(f'<path class="aside" d="M{x:.1f} {y:.1f}L{at[0]:.1f} {at[1]:.1f}"/>')
-        kind = (name if name in ("base", "agent") else "robot") + " gone" * (name in gone)
+        kind = ("base" if name == "base" else "agent" if name in persons else "robot") + " gone" * (name in gone)
         discs.append(draw_peer(name, at, kind, (colours or {}).get(name, "")))
     return lines + discs
 
@@ -113,7 +118,7 @@ def _make_room(place: Point, taken: Sequence[Point], sheet: MapSheet, environmen
 
 
 def draw_peer(name: str, at: Sequence[float], kind: str, colour: str = "") -> str:
-    """Draw somebody as a disc with the number, or the first letter, of the name.
+    """Draw somebody as a disc with the number, or the first letter, of the name. A person of a crew is a square.
 
     Args:
         name: of the peer.
@@ -123,8 +128,11 @@ def draw_peer(name: str, at: Sequence[float], kind: str, colour: str = "") -> st
     """
     text = "".join(sign for sign in name if sign.isdigit())[-2:] or name[0].upper()
     fill = f' style="fill:{colour}"' if colour else ""
+    shape = f'<circle class="{kind}"{fill} cx="{at[0]:.1f}" cy="{at[1]:.1f}" r="{RADIUS}"/>'
+    if "agent" in kind.split() and name != AGENT:
+        corner, side = f'x="{at[0] - RADIUS:.1f}" y="{at[1] - RADIUS:.1f}"', 2.0 * RADIUS
+        shape = f'<rect class="{kind}"{fill} {corner} width="{side:g}" height="{side:g}" rx="2"/>'
     return (
-        f'<g class="peer"><title>{escape(name)}</title>'
-        f'<circle class="{kind}"{fill} cx="{at[0]:.1f}" cy="{at[1]:.1f}" r="{RADIUS}"/>'
+        f'<g class="peer"><title>{escape(name)}</title>{shape}'
         f'<text x="{at[0]:.1f}" y="{at[1]:.1f}" text-anchor="middle">{escape(text)}</text></g>'
     )

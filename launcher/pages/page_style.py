@@ -5,15 +5,21 @@ from typing import Final
 HUES: Final = tuple(f"var(--hue{number})" for number in range(6))
 """Colours that those who are colour-blind tell apart, too."""
 
+PERSON_HUES: Final = ("var(--agent)", *(f"var(--person{number})" for number in range(1, 8)))
+"""The persons of a crew, in their order."""
+
 STYLE: Final = """
 :root { --ink: #1d2329; --soft: #5d6772; --line: #d9dee4; --ground: #f5f7f9; --sheet: #fff; --code: #e9edf1;
   --solid: #dfe4e9; --wall: #8b95a0; --red: #b3262e; --green: #12704f; --sight: #e07b00; --on: #fff;
   --base: #1f4e8c; --robot: #16856b; --agent: #b3262e; --hue0: #0b6aa8; --hue1: #c8500c; --hue2: #16856b;
-  --hue3: #a8478a; --hue4: #7d6a00; --hue5: #4b5aa8; color-scheme: light dark }
+  --hue3: #a8478a; --hue4: #7d6a00; --hue5: #4b5aa8; --person1: #7a2fc0; --person2: #8a4a12;
+  --person3: #3a434c; --person4: #4f7a00; --person5: #d01a7c; --person6: #007a8a; --person7: #2a35d0; color-scheme: light dark }
 @media (prefers-color-scheme: dark) { :root { --ink: #e6eaee; --soft: #9aa5b0; --line: #333c45; --ground: #12161a;
   --sheet: #1b2126; --code: #262e35; --solid: #0e1215; --wall: #66717c; --red: #ff7b78; --green: #5cc79c;
   --sight: #f0a040; --on: #10151a; --base: #7fb0ee; --robot: #4fc3a1; --agent: #ff7b78; --hue0: #5db3ec;
-  --hue1: #f28b50; --hue2: #4fc3a1; --hue3: #df8cc4; --hue4: #cdb84a; --hue5: #98a5ee } }
+  --hue1: #f28b50; --hue2: #4fc3a1; --hue3: #df8cc4; --hue4: #cdb84a; --hue5: #98a5ee;
+  --person1: #c99bff; --person2: #e0b080; --person3: #f2f2f2; --person4: #b5de55; --person5: #ff9ccb;
+  --person6: #62dbe8; --person7: #a9b0ff } }
 * { box-sizing: border-box }
 body { margin: 0; background: var(--ground); color: var(--ink); font: 16px/1.5 system-ui, sans-serif }
 main { max-width: 1040px; margin: 0 auto; padding: 32px 20px 64px }

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from datetime import UTC, datetime
 from html import escape
 from typing import TYPE_CHECKING, Final
@@ -10,10 +10,10 @@ from typing import TYPE_CHECKING, Final
 from msgspec import structs
 
 from launcher.pages.found_map import FoundMap
-from launcher.pages.moment_picture import KEY, draw_moment
+from launcher.pages.moment_picture import CREW_KEY, KEY, draw_moment
 from launcher.pages.page_style import STYLE
 from launcher.pages.run_style import RUN_STYLE
-from launcher.pages.timeline import Timeline
+from launcher.pages.timeline import Timeline, listed_breaks
 from launcher.pages.ways_picture import WaysPicture, colours_of
 from launcher.review.beliefs import describe_belief
 from launcher.review.broken_moment import moment_at
@@ -51,7 +51,7 @@ class RunPage:
     def __init__(self, name: str, run: MeasuredRun, complete: bool, seed: int | None = None) -> None:
         self._name, self._run, self._complete, self._seed = name, run, complete, seed
         self._metrics, self._trace = run.metrics, run.trace
-        self._breaks = run.metrics.chain_breaks or ()
+        self._breaks = listed_breaks(run.metrics)
         self._colours = colours_of(run.trace)
 
     def write(self) -> str:
@@ -76,7 +76,8 @@ class RunPage:
         mission, metrics = self._run.mission, self._metrics
         begun = datetime.fromtimestamp(mission.epoch_unix_s, UTC)
         yield f"<header><h1>{escape(self._name)}</h1><p>The task of {counted(metrics.robots, 'robot')} was to keep a "
-        yield "line-of-sight chain between a base station and a walking person."
+        crew = f"each person of a crew: {escape(', '.join(metrics.persons))}"
+        yield f"line-of-sight chain between a base station and {crew if metrics.persons else 'a walking person'}."
         if self._seed is None:
             yield f"The run began on {begun:%Y-%m-%d at %H:%M} UTC and lasted {metrics.duration_s:.1f} s."
         else:
@@ -100,15 +101,24 @@ class RunPage:
         if shares.chain_connected is None:
             yield "unknown", "time in contact: the true position of a real person is not known"
         else:
-            yield f"{100.0 * shares.chain_connected:.1f} %", f"in contact, as a share of {period}"
+            who = "all persons " if metrics.persons else ""
+            yield f"{100.0 * shares.chain_connected:.1f} %", f"{who}in contact, as a share of {period}"
+        for name, person in metrics.persons.items():
+            if person.entered_s is not None and person.counted.chain_connected is not None:
+                yield f"{100.0 * person.counted.chain_connected:.1f} %", f"{name} in contact"
         if metrics.since_found is not None:
-            yield f"{metrics.found_s:.1f} s", "until the person was found"
+            yield f"{metrics.found_s:.1f} s", f"until {'everybody' if metrics.persons else 'the person'} was found"
         if metrics.chain_breaks:
             longest_s = max(one.lasted_s for one in metrics.chain_breaks)
             number = len(metrics.chain_breaks)
             yield f"{longest_s:.1f} s", f"longest of {number} breaks" if number > 1 else "length of the only break"
         if metrics.estimate is not None and metrics.estimate.error_median_m is not None:
-            yield f"{metrics.estimate.error_median_m:.2f} m", "median error of the person's estimated position"
+            whose = "a person's" if metrics.persons else "the person's"
+            yield f"{metrics.estimate.error_median_m:.2f} m", f"median error of {whose} estimated position"
+        if metrics.batteries:
+            least = min(one.least_charge for one in metrics.batteries.values())
+            reliefs = sum(len(one.reliefs_s) for one in metrics.batteries.values())
+            yield f"{100.0 * least:.0f} %", f"least charge of a robot, with {counted(reliefs, 'relief')}"
         took = [one.took_s for one in metrics.takeovers if one.took_s is not None]
         if took:
             yield f"{max(took):.2f} s", "longest time from the loss of a leader until all followed the next"
@@ -123,16 +133,22 @@ class RunPage:
 
     def _remarks(self) -> Iterator[str]:
         """What the strip shows, and what is missing in it and why."""
-        if self._metrics.chain_breaks is None:
+        who = "each person" if self._metrics.persons else "the person"
+        if self._metrics.persons:
+            yield "Persons: a thin line while that person was in contact, and red during a break."
+        elif self._metrics.chain_breaks is None:
             yield "The person's true position is unknown, so it is also unknown whether the chain held."
         else:
             yield "Chain: a thin line while the person was in contact, and red during a break."
         if self._trace.estimates:
-            yield "Region: the area of the team's estimate of the person's position."
+            yield f"Region: the area of the team's estimate of {who}'s position."
         elif self._run.mission.announces:
-            yield "The person announced their position, so the team needed no estimate."
+            yield f"{who.capitalize()} announced their position, so the team needed no estimate."
         else:
-            yield "No peer ever measured a range to the person, so the team had no estimate."
+            whom = "a person" if self._metrics.persons else "the person"
+            yield f"No peer ever measured a range to {whom}, so the team had no estimate."
+        if self._metrics.batteries:
+            yield "Charge: each robot in its colour of the map below; a dotted line marks when it was sent home."
         if not self._metrics.reigns:
             yield "No leader was ever elected."
 
@@ -144,6 +160,8 @@ class RunPage:
             yield f"<p>{found.describe()}</p>"
         yield f"<figure>{picture.draw(self._breaks)}</figure>{found.key() if found else ''}"
         yield f"{picture.key()}<p class='note'>Rings: start positions. Discs: last positions."
+        if self._metrics.persons:
+            yield "Squares and thick lines: persons."
         if self._breaks:
             yield "Crosses: where the person was when the chain broke."
         if not self._trace.agent_known:
@@ -153,7 +171,7 @@ class RunPage:
     # --- What went wrong
 
     def _broken(self) -> Iterator[str]:
-        if self._metrics.chain_breaks is None:
+        if self._metrics.chain_breaks is None and not self._breaks:
             return
         yield "<section><h2>Why the chain broke</h2>"
         if not self._breaks:
@@ -163,7 +181,7 @@ class RunPage:
         pictured = sorted(self._breaks, key=lambda one: -one.lasted_s)[:MOST_PICTURED]
         yield "<div class='cards'>"
         yield from (self._card(number, one) for number, one in enumerate(self._breaks, 1) if one in pictured)
-        yield f"</div><p class='note'>{KEY}</p>"
+        yield f"</div><p class='note'>{CREW_KEY if self._metrics.persons else KEY}</p>"
         if len(pictured) < len(self._breaks):
             yield f"<details><summary>{counted(len(self._breaks) - len(pictured), 'shorter break')}</summary><ul>"
             for number, one in enumerate(self._breaks, 1):
@@ -174,10 +192,10 @@ class RunPage:
 
     def _card(self, number: int, one: ChainBreak) -> str:
         plan = self._run.environment
-        moment, found = moment_at(self._trace, one.at_s, plan), FoundMap.of(self._trace, plan, one.at_s)
+        moment, found = moment_at(self._trace, one.at_s, plan, one.agent), FoundMap.of(self._trace, plan, one.at_s)
         picture = draw_moment(self._run.true_floor, moment, one.link, self._colours, found)
         when, _, why = describe_break(structs.replace(one, believed=None)).partition(": ")
-        text = f"<h3>{number} <small>{escape(when)}</small></h3><p>{escape(_sentence(why))}</p>"
+        text = f"<h3>{number} <small>{escape(when)}</small></h3><p>{escape(_sentence(why, self._trace.crew))}</p>"
         if one.believed is not None:
             text += f'<p class="note">{escape(_sentence(describe_belief(one.believed)))}</p>'
         return f'<article id="break{number}">{picture}{text}</article>'
@@ -204,8 +222,9 @@ class RunPage:
         yield "</section>"
 
 
-def _sentence(text: str) -> str:
-    return f"{text[:1].upper()}{text[1:]}."
+def _sentence(text: str, names: Collection[str] = ()) -> str:
+    """A text as a sentence. Names keep their spelling."""
+    return f"{text}." if text.partition(" ")[0] in names else f"{text[:1].upper()}{text[1:]}."
 
 
 def _table(heads: Sequence[str], rows: Sequence[Sequence[str]]) -> str:

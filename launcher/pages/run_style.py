@@ -11,7 +11,8 @@ h1 { overflow-wrap: anywhere }
 .tiles dt { color: var(--soft); font-size: 13px; line-height: 1.35; margin-top: 4px }
 .strip { margin-bottom: 14px }
 .row { display: flex; align-items: center; margin-bottom: 8px; font-size: 13px }
-.row > span { flex: 0 0 58px; color: var(--soft) }
+.row > span { flex: 0 0 58px; color: var(--soft); overflow: hidden; text-overflow: ellipsis }
+.row .sent { border-left: 2px dotted var(--c); min-width: 2px }
 .row > div { position: relative; flex: 1; height: 24px; background: var(--code); border-radius: 4px }
 .row.tall > div { height: 84px }
 .row.ticks > div { background: none; height: 18px }
@@ -30,16 +31,16 @@ h1 { overflow-wrap: anywhere }
 .row .fault { background: var(--hue1); border-radius: 3px; min-width: 5px }
 .row .told { padding-left: 8px; line-height: 24px; text-overflow: ellipsis }
 .tall svg { position: absolute; inset: 0; height: 100% }
-.tall polyline { fill: none; stroke: var(--hue0); stroke-width: 2; vector-effect: non-scaling-stroke }
+.tall polyline { fill: none; stroke: var(--c, var(--hue0)); stroke-width: 2; vector-effect: non-scaling-stroke }
 .tall i { position: absolute; left: 0; right: 0; border-bottom: 1px solid var(--line); font-style: normal;
   font-size: 11px; line-height: 1.2; color: var(--soft); padding-left: 5px }
 .map svg { background: var(--solid); border: 1px solid var(--line); border-radius: 6px; max-height: 80vh }
 .map figure svg { min-width: 0 }
 .trail { fill: none; stroke-width: 2; stroke-linejoin: round; opacity: .75 }
 .agents { stroke-width: 3; opacity: 1 }
-.believed { fill: none; stroke: var(--agent); stroke-width: 2; stroke-dasharray: 6 4 }
+.believed { fill: none; stroke: var(--c, var(--agent)); stroke-width: 2; stroke-dasharray: 6 4 }
 .start { fill: var(--sheet); stroke-width: 2 }
-circle.time { fill: var(--agent); stroke: var(--sheet) }
+circle.time { fill: var(--c, var(--agent)); stroke: var(--sheet) }
 .map svg text.time { fill: var(--soft); font-weight: 500; font-size: 12px; stroke: var(--sheet); stroke-width: 3;
   paint-order: stroke }
 .cross { stroke: var(--ink); stroke-width: 2.5 }

@@ -1,4 +1,4 @@
-"""A strip over the time of a mission: the chain, how well the agent was located, who led, and what failed.
+"""A strip over the time of a mission: contact, how well persons were located, batteries, who led, and what failed.
 
 It is made of boxes whose places are shares of the time, so that its text keeps its size on any screen.
 """
@@ -7,18 +7,20 @@ from __future__ import annotations
 
 import math
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from html import escape
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
-from launcher.review.chain_breaks import describe_break
+from launcher.review.chain_breaks import ChainBreak, describe_break
 
 if TYPE_CHECKING:
     from agents.records import Estimate, Mishap
     from launcher.review.report import Metrics
+    from launcher.review.report_crew import PersonFigures
     from launcher.trace.mission_trace import MissionTrace
+    from planning.arrays import Floats
 
 MOST_TICKS: Final = 8
 
@@ -26,7 +28,7 @@ STEPS_S: Final = (1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 
 """Times between two ticks; the last of them does for a day."""
 
 FINENESS: Final = 600
-"""So many points of the region's size are drawn at most: the greatest of each piece of time."""
+"""So many points of a curve are drawn at most: the greatest of each piece of time."""
 
 
 MOST_NUMBERS: Final = 20
@@ -52,10 +54,16 @@ class Timeline:
     def draw(self) -> Iterator[str]:
         """The rows of which something is known."""
         yield '<div class="strip">'
-        if self._metrics.chain_breaks is not None:
-            yield _row("chain", "".join(self._chain()))
-        if estimates := estimates_of_one(self._trace):
-            yield _row("region", self._region(estimates), "tall")
+        metrics = self._metrics
+        if not metrics.persons and metrics.chain_breaks is not None:
+            yield _row("chain", "".join(self._chain(metrics.chain_made_s, metrics.chain_breaks, 0.0, self._duration_s)))
+        for name, one in metrics.persons.items():
+            yield _row(escape(name), "".join(self._person(one)), colour=self._colours[name])
+        regions = {name: estimates_of_one(self._trace.for_person(name)) for name in self._trace.persons}
+        if regions := {name: estimates for name, estimates in regions.items() if estimates}:
+            yield _row("region", self._region(regions), "tall")
+        if metrics.batteries:
+            yield _row("charge", "".join(self._charges()), "tall")
         if self._metrics.reigns:
             yield _row("leader", "".join(self._leaders()))
         if mishaps := self._trace.leader_terms.mishaps:
@@ -72,41 +80,76 @@ class Timeline:
             f"{escape(text)}</{tag}>"
         )
 
-    def _chain(self) -> Iterator[str]:
-        """When it held, and each break with its number."""
-        made_s, breaks = self._metrics.chain_made_s, self._metrics.chain_breaks or ()
+    def _person(self, one: PersonFigures) -> Iterator[str]:
+        """The contact of one person of a crew, while that person was inside."""
+        if one.entered_s is None or one.chain_breaks is None:
+            yield self._box("never", 0.0, self._duration_s, "", "never came in" if one.entered_s is None else "unknown")
+            return
+        left_s = self._duration_s if one.left_s is None else one.left_s
+        for from_s, until_s in ((0.0, one.entered_s), (left_s, self._duration_s)):
+            if until_s - from_s > ROOM * self._duration_s:
+                yield self._box("never", from_s, until_s, "", "outside")
+        yield from self._chain(one.chain_made_s, one.chain_breaks, one.entered_s, left_s)
+
+    def _chain(self, made_s: float | None, breaks: Sequence[ChainBreak], from_s: float, end_s: float) -> Iterator[str]:
+        """When it held between two moments, and each break with its number."""
         if made_s is None:
-            yield self._box("never", 0.0, self._duration_s, "", "never made")
+            yield self._box("never", from_s, end_s, "", "never made")
             return
         since_s = made_s
         for one in breaks:
             yield self._box("held", since_s, one.at_s, f"in contact from {since_s:.1f} to {one.at_s:.1f} s")
             since_s = one.at_s + one.lasted_s
-        if self._duration_s - since_s > 1.0 / self._trace.control_hz:
-            yield self._box("held", since_s, self._duration_s, f"in contact from {since_s:.1f} s on")
-        for number, one in enumerate(breaks, 1):
-            text = str(number) if len(breaks) <= MOST_NUMBERS else ""
-            until_s = one.at_s + one.lasted_s
-            yield self._box("lost", one.at_s, until_s, f"{number}. {describe_break(one)}", text, f"break{number}")
+        if end_s - since_s > 1.0 / self._trace.control_hz:
+            yield self._box("held", since_s, end_s, f"in contact from {since_s:.1f} s on")
+        numbered = listed_breaks(self._metrics)
+        for number, one in enumerate(numbered, 1):
+            if one in breaks:
+                text = str(number) if len(numbered) <= MOST_NUMBERS else ""
+                until_s = one.at_s + one.lasted_s
+                yield self._box("lost", one.at_s, until_s, f"{number}. {describe_break(one)}", text, f"break{number}")
 
-    def _region(self, estimates: list[tuple[float, Estimate]]) -> str:
-        """The area of the set in which the agent was known to be, on a logarithmic scale."""
-        areas_m2 = np.array([max(one.area_m2, 0.01) for _, one in estimates])
-        shares = np.array([at_s for at_s, _ in estimates]) / self._duration_s
-        low, high = math.floor(np.log10(areas_m2.min())), math.ceil(np.log10(areas_m2.max()) + 1e-9)
-        greatest: dict[int, tuple[float, float]] = {}
-        for share, height in zip(shares.tolist(), ((np.log10(areas_m2) - low) / (high - low)).tolist(), strict=True):
-            place = int(share * FINENESS)
-            greatest[place] = max(greatest.get(place, (0.0, share)), (height, share))
-        points = " ".join(f"{1000 * share:.1f},{100 - 100 * height:.1f}" for height, share in greatest.values())
+    def _region(self, regions: Mapping[str, list[tuple[float, Estimate]]]) -> str:
+        """The area of the set in which each person was known to be, on a logarithmic scale."""
+        powers = {name: np.log10([max(one.area_m2, 0.01) for _, one in own]) for name, own in regions.items()}
+        every = np.concatenate([*powers.values()])
+        low, high = math.floor(every.min()), math.ceil(every.max() + 1e-9)
+        curves = "".join(
+            self._curve(
+                name if self._trace.crew else "", [at_s for at_s, _ in own], (powers[name] - low) / (high - low)
+            )
+            for name, own in regions.items()
+        )
         lines = "".join(
             f'<i style="bottom:{100 * (power - low) / (high - low):.1f}%">{10.0**power:g} m²</i>'
             for power in range(low, high, max(1, (high - low + 1) // 2))
         )
-        return (
-            f'{lines}<svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label="Area of the '
-            f'estimate of the person"><polyline points="{points}"/></svg>'
-        )
+        return lines + _plot("Area of the estimate of the person", curves)
+
+    def _charges(self) -> Iterator[str]:
+        """Each robot's charge, and when it was sent home."""
+        yield '<i style="bottom:0%">0 %</i><i style="bottom:50%">50 %</i>'
+        curves = []
+        for name in self._metrics.batteries:
+            own = np.array([(at_s, one.charge) for at_s, peer, one in self._trace.charges if peer == name])
+            curves.append(self._curve(name, own[:, 0].tolist(), own[:, 1]))
+        yield _plot("Charge of each robot", "".join(curves))
+        for name, battery in self._metrics.batteries.items():
+            for at_s in battery.reliefs_s:
+                box = self._box("sent", at_s, at_s, f"{name} was sent home at {at_s:.0f} s")
+                yield f'<b style="--c:{self._colours[name]}">{box}</b>'
+
+    def _curve(self, peer: str, times_s: Sequence[float], heights: Floats) -> str:
+        """A line over time with heights (n,) from 0 to 1, in the colour of a peer if one is named."""
+        greatest: dict[int, tuple[float, float]] = {}
+        for at_s, height in zip(times_s, heights.tolist(), strict=True):
+            share = at_s / self._duration_s
+            place = int(share * FINENESS)
+            greatest[place] = max(greatest.get(place, (0.0, share)), (height, share))
+        points = " ".join(f"{1000 * share:.1f},{100 - 100 * height:.1f}" for height, share in greatest.values())
+        if not peer:
+            return f'<polyline points="{points}"/>'
+        return f'<polyline points="{points}" style="--c:{self._colours[peer]}"><title>{escape(peer)}</title></polyline>'
 
     def _leaders(self) -> Iterator[str]:
         for one in self._metrics.reigns:
@@ -151,5 +194,16 @@ def estimates_of_one(trace: MissionTrace) -> list[tuple[float, Estimate]]:
     return [(at_s, one) for at_s, peer, one in trace.estimates if peer == who]
 
 
-def _row(name: str, inside: str, kind: str = "") -> str:
-    return f'<div class="row {kind}"><span>{name}</span><div>{inside}</div></div>'
+def listed_breaks(metrics: Metrics) -> tuple[ChainBreak, ...]:
+    """The breaks that a page numbers, by time: those of all persons whose true tracks are known."""
+    breaks = (one for person in metrics.persons.values() for one in person.chain_breaks or ())
+    return metrics.chain_breaks or tuple(sorted(breaks, key=lambda one: one.at_s))
+
+
+def _plot(label: str, curves: str) -> str:
+    return f'<svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label="{label}">{curves}</svg>'
+
+
+def _row(name: str, inside: str, kind: str = "", colour: str = "") -> str:
+    own = f' style="color:{colour};font-weight:600" title="{name}"' if colour else ""
+    return f'<div class="row {kind}"><span{own}>{name}</span><div>{inside}</div></div>'

@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator, Mapping
 from html import escape
+from itertools import cycle, product
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
@@ -12,7 +13,7 @@ import numpy as np
 from agents.team.self_report import silence_s
 from launcher.pages.map_sheet import MapSheet
 from launcher.pages.moment_picture import draw_peer
-from launcher.pages.page_style import HUES
+from launcher.pages.page_style import HUES, PERSON_HUES
 from launcher.pages.timeline import estimates_of_one, ticks_of
 from launcher.wording import in_prose
 
@@ -52,9 +53,15 @@ class WaysPicture:
         self._found = found
         self._trace, self._environment, self._colours = trace, environment, colours
         self._trails = [trail for trail in trace.trails if len(trail.times_s)]
-        self._believed = np.array([one.center for _, one in estimates_of_one(trace)] if not trace.agent_known else [])
-        """Where the team took an agent to be whose place nobody knew."""
-        ways = [way for way in (*(trail.positions for trail in self._trails), self._believed) if len(way)]
+        self._persons = {trail.peer: trail for trail in self._trails if trail.role == "tracked_agent"}
+        views = (trace.for_person(name) for name in trace.persons)
+        self._believed = {
+            view.agent: np.array([one.center for _, one in estimates_of_one(view)])
+            for view in views
+            if not view.agent_known and view.estimates
+        }
+        """Where the team took each person to be whose position nobody knew."""
+        ways = [*(trail.positions for trail in self._trails), *self._believed.values()]
         west, south, east, north = environment.bounds
         places = np.concatenate(ways or [np.array([(west, south), (east, north)])])
         if found is None:
@@ -71,14 +78,15 @@ class WaysPicture:
             self._found.draw(sheet) if self._found else sheet.floor(self._environment),
             *(f'<g class="of{place}">{self._way(trail)}</g>' for place, trail in enumerate(self._trails)),
         ]
-        if len(self._believed):
-            parts.append(f'<path class="believed" d="{sheet.way(self._believed)}"/>')
-            parts.append(draw_peer(self._trace.agent, sheet.point(self._believed[-1]), "agent gone"))
+        for name, way in self._believed.items():
+            parts.append(f'<path class="believed" style="--c:{self._colours[name]}" d="{sheet.way(way)}"/>')
+            parts.append(draw_peer(name, sheet.point(way[-1]), "agent gone", self._colours[name]))
         parts += [*self._times(), *self._marks(breaks)]
         for place, trail in enumerate(self._trails):
             at = sheet.point(trail.positions[-1])
             gone = self._trace.duration_s - trail.times_s[-1] > silence_s(self._trace.control_hz)
-            peer = draw_peer(trail.peer, at, "gone" if gone else "", self._colours[trail.peer])
+            kind = " ".join(["agent"] * (trail.peer in self._trace.crew) + ["gone"] * bool(gone))
+            peer = draw_peer(trail.peer, at, kind, self._colours[trail.peer])
             parts.append(f'<g class="of{place}">{peer}</g>')
         return "".join(parts) + "</svg>"
 
@@ -108,31 +116,26 @@ class WaysPicture:
         )
 
     def _times(self) -> Iterator[str]:
-        """When the agent was where, at the ticks of the strip."""
-        agent = next((trail for trail in self._trails if trail.role == "tracked_agent"), None)
-        if agent is None:
-            return
+        """When each person was where, at the ticks of the strip."""
         shown: list[tuple[float, float]] = []
-        for at_s in ticks_of(self._trace.duration_s)[1:]:
+        for agent, at_s in product(self._persons.values(), ticks_of(self._trace.duration_s)[1:]):
             x, y = self._sheet.point([np.interp(at_s, agent.times_s, axis) for axis in agent.positions.T])
             if agent.times_s[0] <= at_s <= agent.times_s[-1] and all(math.dist((x, y), one) > APART for one in shown):
                 shown.append((x, y))
-                yield f'<circle class="time" cx="{x:.1f}" cy="{y:.1f}" r="3"/>'
+                yield f'<circle class="time" style="--c:{self._colours[agent.peer]}" cx="{x:.1f}" cy="{y:.1f}" r="3"/>'
                 yield f'<text class="time" x="{x + 6:.1f}" y="{y + 14:.1f}">{at_s} s</text>'
 
     def _marks(self, breaks: tuple[ChainBreak, ...]) -> Iterator[str]:
-        """Where the agent was when the chain broke."""
-        agent = next((trail for trail in self._trails if trail.role == "tracked_agent"), None)
-        if agent is None:
-            return
+        """Where the person was whose chain broke."""
         for number, one in enumerate(breaks, 1):
+            agent = self._persons[one.agent]
             x, y = self._sheet.point([np.interp(one.at_s, agent.times_s, axis) for axis in agent.positions.T])
             yield f'<a href="#break{number}"><path class="cross" d="M{x - 5:.1f} {y - 5:.1f}l10 10m0-10l-10 10"/>'
             yield f'<text class="number" x="{x + 8:.1f}" y="{y - 5:.1f}">{number}</text></a>'
 
 
 def colours_of(trace: MissionTrace) -> dict[str, str]:
-    """A colour of the style for each peer and router: robots take turns."""
+    """A colour of the style for each peer and router: robots take turns, and so do the persons of a crew."""
     colours = {}
     robots = 0
     for trail in trace.trails:
@@ -141,4 +144,5 @@ def colours_of(trace: MissionTrace) -> dict[str, str]:
             robots += 1
         else:
             colours[trail.peer] = "var(--ink)" if trail.role == "base_station" else "var(--agent)"
+    colours |= dict(zip(trace.crew, cycle(PERSON_HUES)))
     return colours | {router.peer: "var(--soft)" for router in trace.routers}

@@ -9,6 +9,7 @@ import numpy as np
 
 from launcher.review.report import add_routers, sample
 from launcher.review.true_links import TrueLinks
+from protocol.keys import AGENT
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -32,13 +33,18 @@ class BrokenMoment(msgspec.Struct, frozen=True, kw_only=True):
     """Who was not there any more; their places are the last that they recorded."""
     links: tuple[tuple[str, str], ...] | None = None
     """The pairs that were truly linked; None: those that saw each other on the map."""
+    persons: tuple[str, ...] = (AGENT,)
+    """The names of the persons; first the person whose chain broke."""
 
 
-def moment_at(trace: MissionTrace, at_s: float, environment: Environment) -> BrokenMoment:
+def moment_at(trace: MissionTrace, at_s: float, environment: Environment, person: str = "") -> BrokenMoment:
     """Look up where everybody was in the control period that began then, to a centimetre.
 
-    Who had not come yet is left out. ``environment`` is the team's map.
+    Who had not come yet, or had left, is left out. ``environment`` is the team's map. In a crew, ``person`` names the
+    person whose chain broke; the links of the others are left out, because they pass nothing on.
     """
+    person = person if person in trace.crew else trace.agent
+    others = [name for name in trace.persons if name != person]
     now_s = at_s + 0.5 / trace.control_hz  # its middle, at which sight is judged, too
     times_s = np.arange(max(0.0, at_s - SHOWN_S), min(trace.duration_s, at_s + SHOWN_S), 0.5)
     there, places = sample(trace, np.array([now_s, *times_s]))
@@ -48,17 +54,20 @@ def moment_at(trace: MissionTrace, at_s: float, environment: Environment) -> Bro
         before = int(np.searchsorted(trail.times_s, now_s, side="right"))
         if present:
             known[trail.peer] = rounded(place)
-        elif before:
+        elif before and (trail.peer not in others or trace.is_inside(trail.peer, np.array([now_s]))[0]):
             known[trail.peer] = rounded(trail.positions[before - 1])
             gone.append(trail.peer)
     known |= {router.peer: rounded(router.positions[0]) for router in trace.routers}
-    agent = [trail.peer for trail in trace.trails].index(trace.agent)
+    agent = [trail.peer for trail in trace.trails].index(person)
     way = places[1:, agent][there[1:, agent]]
     moment_s, names = np.array([now_s]), [trail.peer for trail in (*trace.trails, *trace.routers)]
     standing, everywhere = add_routers(trace, there[:1], places[:1], moment_s)
     linked = TrueLinks(trace, environment).over_time(everywhere, standing, moment_s)[0]
-    links = tuple((names[one], names[other]) for one, other in np.argwhere(np.triu(linked, 1)).tolist())
-    return BrokenMoment(at_s=at_s, places=known, way=tuple(map(rounded, way)), gone=tuple(gone), links=links)
+    pairs = ((names[one], names[other]) for one, other in np.argwhere(np.triu(linked, 1)).tolist())
+    links = tuple(pair for pair in pairs if not set(pair) & set(others))
+    return BrokenMoment(
+        at_s=at_s, places=known, way=tuple(map(rounded, way)), gone=tuple(gone), links=links, persons=(person, *others)
+    )
 
 
 def rounded(place: Floats) -> Point:

@@ -13,6 +13,7 @@ from launcher.review.report_estimate import EstimateFigures
 from launcher.review.report_lateness import LatenessFigures
 from launcher.review.report_trees import describe_trees
 from launcher.review.wall_contacts import WallContact
+from launcher.trace.charges import describe_battery
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.wording import counted
@@ -84,6 +85,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
             + ", ".join(f"{peer} {metres:.1f} m" for peer, metres in metrics.distance_m.items()),
         ),
         ("distance walked", UNKNOWN if metrics.agent_distance_m is None else f"{metrics.agent_distance_m:.1f} m"),
+        *((f"battery of {name}", describe_battery(one)) for name, one in metrics.batteries.items()),
         ("planning", _describe_planning(metrics)),
         *_describe_lateness(metrics.lateness),
         (

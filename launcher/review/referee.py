@@ -6,7 +6,7 @@ is computed after the mission, from the true tracks of all.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
 import numpy as np
 from msgspec.structs import replace
@@ -14,6 +14,7 @@ from msgspec.structs import replace
 from agents.recording.recorder import REFEREE, Recorder
 from agents.records import Connectivity
 from agents.team.network import describe_network
+from launcher.review.connection import members_with
 from launcher.review.report import add_routers, sample
 from launcher.review.true_links import TrueLinks
 from launcher.trace.mission_trace import MissionTrace
@@ -27,7 +28,7 @@ NOBODY = Connectivity(links=(), agent_visible=False, chain_connected=False, team
 def judge(trace: MissionTrace, environment: Environment) -> Iterator[tuple[float, Connectivity]]:
     """Yield who saw whom, once per control period, with its mission time in seconds.
 
-    Complexity: O(periods · (peers² · walls + peers³)).
+    Complexity: O(periods · (peers² · walls + persons · peers³)).
     """
     times_s = np.arange(0.0, trace.duration_s, 1.0 / trace.control_hz)
     there, places = add_routers(trace, *sample(trace, times_s), times_s)
@@ -38,18 +39,48 @@ def judge(trace: MissionTrace, environment: Environment) -> Iterator[tuple[float
     )
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     decided_s = np.array([time_s for time_s, _ in trace.decisions])
-    for time_s, present, at, links in zip(times_s.tolist(), there, places.tolist(), linked, strict=True):
-        known: dict[str, Point] = {name: (x, y) for name, here, (x, y) in zip(names, present, at, strict=True) if here}
+    inside = {name: trace.is_inside(name, times_s) for name in trace.persons}
+    for row, time_s in enumerate(times_s.tolist()):
+        known: dict[str, Point] = {
+            name: (x, y) for name, here, (x, y) in zip(names, there[row], places[row].tolist(), strict=True) if here
+        }
+        persons = [name for name in trace.persons if inside[name][row]]
         if base not in known:
-            yield time_s, NOBODY
+            yield time_s, replace(NOBODY, persons=dict.fromkeys(persons if trace.crew else (), False))
             continue
         latest = int(np.searchsorted(decided_s, time_s, side="right")) - 1
         edges = trace.decisions[latest][1].deployment.edges if latest >= 0 else ()
-        complete = bool(present[: len(trace.trails)].all())
-        verdict = describe_network(links[np.ix_(present, present)], base, trace.agent, known, edges, complete, routers)
-        if not trace.agent_known:
-            verdict = replace(verdict, agent_visible=None, chain_connected=None, team_connected=None)
-        yield time_s, verdict
+        verdicts = {}
+        for person in persons or [trace.agent]:  # a person passes nothing on, so each is judged without the others
+            members = members_with(trace, person)
+            present = [member for member in members if there[row, member]]
+            own = {names[member]: known[names[member]] for member in present}
+            complete = all(names[member] in own or names[member] in routers for member in members)
+            verdict = describe_network(
+                linked[row][np.ix_(present, present)], base, person, own, edges, complete, routers
+            )
+            if person not in persons or not (trace.crew[person].is_known if trace.crew else trace.agent_known):
+                verdict = replace(verdict, agent_visible=None, chain_connected=None, team_connected=None)
+            verdicts[person] = verdict
+        yield time_s, _of_all(verdicts, persons) if trace.crew else verdicts[trace.agent]
+
+
+def _of_all(verdicts: Mapping[str, Connectivity], inside: Sequence[str]) -> Connectivity:
+    """One verdict from those of the persons of a crew."""
+    each = verdicts.values()
+
+    def everybody(flags: Collection[bool | None]) -> bool | None:
+        return False if False in flags else None if None in flags else True
+
+    return Connectivity(
+        links=tuple(dict.fromkeys(link for one in each for link in one.links)),
+        agent_visible=everybody([one.agent_visible for one in each]),
+        chain_connected=everybody([one.chain_connected for one in each]),
+        team_connected=everybody([one.team_connected for one in each]),
+        lambda2=min(one.lambda2 for one in each),
+        tree_links=tuple(dict.fromkeys(link for one in each for link in one.tree_links)),
+        persons={name: verdicts[name].chain_connected for name in inside},
+    )
 
 
 def record_verdicts(trace: MissionTrace, environment: Environment, recorder: Recorder) -> None:

@@ -37,6 +37,7 @@ from launcher.review.report_person import (
 from launcher.review.report_trees import SettledProposal, settled_proposals
 from launcher.review.true_links import TrueLinks
 from launcher.review.wall_contacts import WallContact, find_thing_contacts, find_wall_contacts, reported_collisions
+from launcher.trace.charges import BatteryFigures, measure_batteries
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.mission_trace import MissionTrace, Trail
@@ -171,6 +172,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """The same of the warnings: what the team found out about its radios, for example."""
     persons: dict[str, PersonFigures] = {}
     """The figures of each person of a crew; empty without a crew."""
+    batteries: dict[str, BatteryFigures] = {}
+    """Those of each robot that has said its charge."""
 
 
 def measure(trace: MissionTrace, environment: Environment) -> Metrics:
@@ -302,6 +305,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         first_errors=describe_first(errors, MOST_ERRORS),
         first_warnings=describe_first(warnings, MOST_ERRORS),
         persons=persons,
+        batteries=measure_batteries(trace),
     )
 
 

@@ -11,6 +11,7 @@ from launcher.review.figures_in_words import OVERLOADED_S
 from launcher.review.report import Metrics, Shares
 from launcher.review.report_crew import describe_person
 from launcher.review.report_person import describe_messages, describe_reports, describe_waiting
+from launcher.trace.charges import describe_batteries
 from launcher.wording import counted
 
 MeasuredMissions: TypeAlias = Mapping[int, Metrics]
@@ -20,8 +21,8 @@ _UNKNOWN: Final = "unknown, because the true position of a real person is not kn
 
 
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
-    """At most eleven lines, and one for each person of a crew: a heading and a text. The first gives the contact."""
-    return [*_contact(missions), *_person(missions), *_leader(missions), *_troubles(missions)]
+    """At most twelve lines, and one for each person of a crew: a heading and a text. The first gives the contact."""
+    return [*_contact(missions), *_person(missions), *_batteries(missions), *_leader(missions), *_troubles(missions)]
 
 
 def counted_shares(metrics: Metrics) -> tuple[Shares, str]:
@@ -93,6 +94,11 @@ def _person(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         yield "Advice", describe_waiting(waiting)
     if messages := [message for metrics in missions.values() for message in metrics.messages]:
         yield "Messages", describe_messages(messages)
+
+
+def _batteries(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    if batteries := [metrics.batteries for metrics in missions.values() if metrics.batteries]:
+        yield "Batteries", describe_batteries(batteries)
 
 
 def _crew(missions: MeasuredMissions) -> list[str]:

@@ -14,6 +14,7 @@ from agents.records import (
     Advised,
     AnyRecord,
     Carried,
+    Charge,
     Decision,
     Estimate,
     Hearing,
@@ -35,7 +36,7 @@ from launcher.trace.person_trace import PersonTrace
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
-from protocol.messages import ChainReport, MapCorrections, RoleName
+from protocol.messages import ChainReport, MapCorrections, ReliefReport, RoleName
 
 
 @dataclass(frozen=True, eq=False)
@@ -113,6 +114,10 @@ class MissionTrace:
     """The truth of somebody else's simulator. It goes before the true floor and its things."""
     crew: Mapping[str, PersonTrace] = field(default_factory=dict)
     """What belongs to each person of a crew; empty without one. The fields above have these records of all persons."""
+    charges: tuple[tuple[float, str, Charge], ...] = ()
+    """The robots' batteries."""
+    reliefs: tuple[tuple[float, ReliefReport], ...] = ()
+    """What the leaders did about them."""
 
     @property
     def persons(self) -> tuple[str, ...]:
@@ -209,6 +214,12 @@ class MissionTrace:
                 if isinstance(record, Told) and isinstance(record.body, ChainReport)
             ),
             corrections=_revisions(ordered),
+            charges=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Charge)),
+            reliefs=tuple(
+                (time_s, record.body)
+                for time_s, _, record in ordered
+                if isinstance(record, Told) and isinstance(record.body, ReliefReport)
+            ),
             has_hosts=bool(mission.meeting),
             redundancy=mission.redundancy,
             true_floor=true_floor,
