@@ -30,11 +30,15 @@ def evaluate(
         ),
     ],
     policies: Annotated[
-        str, typer.Option(help="Policies, separated by commas: foresight, convoy, thesis, or package.module:Class.")
-    ] = "foresight,convoy,thesis",
+        str | None,
+        typer.Option(
+            help="Policies, separated by commas: foresight, convoy, thesis, or package.module:Class.",
+            show_default="foresight,convoy,thesis; for a crew, foresight",
+        ),
+    ] = None,
     robots: Annotated[
         str,
-        typer.Option(help="Team sizes: numbers, or k, k+1, k-1 ..., where k is the longest chain that the map needs."),
+        typer.Option(help="Team sizes: numbers, or k, k+1, 2k ..., where k is the longest chain that the map needs."),
     ] = "k,k+1",
     behaviours: Annotated[
         str,
@@ -71,7 +75,7 @@ def evaluate(
 
 
 def _run(
-    maps: list[str], policies: str, robots: str, behaviours: str, seeds: range, duration_s: float, output: Path,
+    maps: list[str], policies: str | None, robots: str, behaviours: str, seeds: range, duration_s: float, output: Path,
     record: Path | None,
 ) -> tuple[list[Outcome], dict[str, list[Floor]]]:  # fmt: skip
     """All missions, those that had been run before included, and their maps by groups."""
@@ -82,6 +86,7 @@ def _run(
 
     from launcher.evaluation.evaluate import Batch
     from launcher.evaluation.floors import read_floors
+    from launcher.evaluation.missions import check_policies
     from launcher.evaluation.outcomes import OutcomeFile
     from launcher.kernels import parts_for, warm_up
 
@@ -94,7 +99,11 @@ def _run(
     _check_names([floor.name for floor in floors])
     for floor, size in product(floors, sizes):
         size.robots(floor.needed, floor.name)  # refused now, not after the missions of the maps before
+    if policies is None:
+        policies = "foresight" if any(floor.scenario.agents for floor in floors) else "foresight,convoy,thesis"
     names = _parts(policies)
+    for floor in floors:
+        check_policies(floor, names)
     outcomes: list[Outcome] = []
     total = len(floors) * len(walks) * len(sizes) * len(names) * len(seeds)
     if not total:
@@ -131,7 +140,7 @@ def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Pat
     """Print the means, and write report and tables."""
     from launcher.evaluation.hidden_agent import describe_searches
     from launcher.evaluation.page import ReportPage
-    from launcher.evaluation.summary import name_mission
+    from launcher.evaluation.summary import describe_crews, name_mission
     from launcher.evaluation.tables import write_tables
 
     write_tables(outcomes, output)
@@ -145,10 +154,11 @@ def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Pat
     for text in teams:
         tell(text)
     out.print(_summarise(outcomes, names))
-    for text in describe_searches(outcomes):
+    for text in (*describe_crews(outcomes), *describe_searches(outcomes)):
         tell(text)
     tell(f"Report  {page}")
-    tell(f"Tables  {output / 'cells.csv'}, {output / 'missions.csv'}")
+    tables = ["cells", "missions", *["persons"] * any(outcome.persons for outcome in outcomes)]
+    tell(f"Tables  {', '.join(str(output / f'{table}.csv') for table in tables)}")
     if record is not None:
         tell(f"Recording  {record}")
     if failed := [outcome for outcome in outcomes if outcome.failures]:

@@ -19,11 +19,12 @@ from launcher.commands.options import (
     choose_teller,
 )
 from launcher.offline.placements import PlacementOptions, Weighting
+from launcher.offline.plan_places import read_places
 from launcher.offline.plan_request import Movement, Moves, Request, SearchOption, TreeMethodOption
 from launcher.offline.present_tree import read_links, read_pair
 from launcher.scenario_file.radio_table import MOST_ROUTERS
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
-from launcher.scenario_file.scenario import ScenarioFault, find_map
+from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import LONGEST_S, busy, check_option, plainly, print_json, read_point
 from planning.radio.radio_model import RadioModel
 
@@ -41,9 +42,20 @@ _MOVES = "Redeployment from given positions"
 
 
 def plan(
-    name: Annotated[str, typer.Argument(metavar="MAP", help="A map that comes with Sightline, or a map file.")],
-    base: Annotated[str, typer.Option(metavar="X,Y", help="Position of the base station, in metres.")],
-    agent: Annotated[list[str], typer.Option(metavar="X,Y", help="Position of a person, in metres; may be repeated.")],
+    name: Annotated[
+        str, typer.Argument(metavar="MAP", help="A map that comes with Sightline, a map file, or a scenario.")
+    ],
+    base: Annotated[
+        str | None, typer.Option(metavar="X,Y", help="Position of the base station, in metres; else the scenario's.")
+    ] = None,
+    agent: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="X,Y",
+            help="Position of a person, in metres, or NAME=X,Y; may be repeated. The persons of a scenario stand at "
+            "their farthest goals.",
+        ),
+    ] = None,
     robots: Annotated[int | None, typer.Option(help="Number of robots; as many as needed if not given.")] = None,
     router: Annotated[
         list[str] | None,
@@ -194,11 +206,12 @@ def plan(
             budget_db = USUAL_BUDGET_DB if budget_db is None else budget_db
         form = "normalised" if weights == "radio" else weights
         weighting = Weighting(form, distance_weight, area_weight, area_cost, _read_penalty(robot_penalty))
-        present = read_links(link, len(agent), len(starts), idle) if link else ()
+        places = read_places(name, base, agent or ())
+        present = read_links(link, len(places.agents), len(starts), idle) if link else ()
         request = Request(
-            find_map(name, Path()),
-            read_point(base, "--base"),
-            tuple(read_point(text, "--agent") for text in agent),
+            places.file,
+            places.base,
+            places.agents,
             PlacementOptions(placements, radius_m, decomposition, max_bitangent_m, spacing_m, weighting, budget_db),
             robots,
             method,
@@ -206,9 +219,10 @@ def plan(
             Moves(starts, search, mu, movement, jump_penalty_m, speed_m_s, deadline_s, idle, present, came),
             tolerance_m,
             picture,
-            None if diagram is None else (read_pair(diagram[0], len(agent), len(starts)), diagram[1]),
+            None if diagram is None else (read_pair(diagram[0], len(places.agents), len(starts)), diagram[1]),
             tuple(read_point(text, "--router") for text in router or ()),
             redundancy,
+            places.names,
         )
         request.check()
         check_picture(picture)

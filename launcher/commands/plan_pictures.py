@@ -28,7 +28,7 @@ def draw_pictures(request: Request, plan: OfflinePlan) -> None:
         relays = plan.facts.relays
         draw_plan(
             plan.environment, plan.polygons, request.base, request.agents, relays, plan.facts.links, request.picture,
-            f"{where}: {counted(len(relays), 'relay')}", request.routers,
+            f"{where}: {counted(len(relays), 'relay')}", request.routers, request.names,
         )  # fmt: skip
     elif request.picture is not None and plan.motion is not None:
         from launcher.offline.motion_picture import draw_motion

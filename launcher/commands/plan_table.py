@@ -63,7 +63,25 @@ def _tell_tree(request: Request, demand: RelayDemand, facts: TreeFacts) -> None:
         numbers = [number for number, _ in shared]
         several = "" if len(numbers) == 1 else f"  and the next {len(numbers) - 1} at the same position"
         tell(f"  relay {numbers[0]:<3} {x:8.3f}, {y:8.3f}{several}")
-    _tell_places([*name_agents(demand.agents), *name_routers(demand.routers)])
+    _tell_places([*name_agents(demand.agents, demand.agent_names), *name_routers(demand.routers)])
+    if len(demand.agents) > 1:
+        _tell_branches(demand, facts)
+
+
+def _tell_branches(demand: RelayDemand, facts: TreeFacts) -> None:
+    """Print over which relays each person is joined. Relays at one position go by the first one's number."""
+    relays = [(f"relay {number}", place) for number, place in enumerate(facts.relays, 1)]
+    agents = name_agents(demand.agents, demand.agent_names)
+    titles = {place: title for title, place in reversed([*relays, *name_routers(demand.routers), *agents])}
+    paths, reached = {demand.base: ["base"]}, [demand.base]
+    for place in reached:
+        for one, other in (*facts.links, *(link[::-1] for link in facts.links)):
+            if one == place and other not in paths:
+                paths[other] = [*paths[place], titles[other]]
+                reached.append(other)
+    tell("Branches")
+    for name, place in agents:
+        tell(f"  {' – '.join([*(title for title in paths[place] if title not in dict(agents)), name])}")
 
 
 def _tell_redeployment(request: Request, demand: RelayDemand, facts: RedeploymentFacts) -> None:
@@ -82,7 +100,9 @@ def _tell_redeployment(request: Request, demand: RelayDemand, facts: Redeploymen
     if facts.present_tree is not None:
         assumed = "" if request.moves.links else ", assumed to be the present tree; give --link for another"
         tell(f"  from      {' '.join(facts.present_tree)}{assumed}")
-    _tell_places([("base", demand.base), *name_agents(demand.agents), *name_routers(demand.routers)])
+    _tell_places(
+        [("base", demand.base), *name_agents(demand.agents, demand.agent_names), *name_routers(demand.routers)]
+    )
     for number, robot in enumerate(facts.robots, 1):
         where = "idles" if robot.end is None else f"to {robot.end[0]:8.3f}, {robot.end[1]:8.3f}"
         tell(f"  robot {number:<3} {robot.start[0]:8.3f}, {robot.start[1]:8.3f}  {where}")

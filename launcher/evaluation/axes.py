@@ -65,7 +65,9 @@ class TeamSize:
     text: str
     """As on the command line."""
     more: int
-    """So many, or so many more than the map can need."""
+    """So many, or so many more than the chains have."""
+    chains: int = 1
+    """How many of the longest chains that the map can need, if the text has a k."""
 
     def robots(self, needed: int, name: str) -> int:
         """The number on the map of this name, which needs so many at most.
@@ -73,7 +75,7 @@ class TeamSize:
         Raises:
             ScenarioFault: that is no robot, or too many.
         """
-        count = self.more + (needed if self.text.startswith("k") else 0)
+        count = self.more + (self.chains * needed if "k" in self.text else 0)
         if not 1 <= count <= MOST_ROBOTS:
             raise ScenarioFault(
                 f"--robots '{self.text}' makes {count} robots on {name}, where k is {needed}; choose a size that makes "
@@ -83,15 +85,15 @@ class TeamSize:
 
 
 def read_size(text: str) -> TeamSize:
-    """Read a number, or ``k``, ``k+1``, ``k-1``, where k robots form the longest chain that the map needs.
+    """Read a number, or ``k``, ``k+1``, ``k-1``, ``2k+1``, where k robots form the longest chain that the map needs.
 
     Raises:
         ScenarioFault: it is something else, or too many.
     """
-    found = re.fullmatch(r"k([+-][0-9]{1,2})?|([0-9]{1,2})", text)
-    if found is None or (found[2] and not 1 <= int(found[2]) <= MOST_ROBOTS):
+    found = re.fullmatch(r"([1-9])?k([+-][0-9]{1,2})?|([0-9]{1,2})", text)
+    if found is None or (found[3] and not 1 <= int(found[3]) <= MOST_ROBOTS):
         raise ScenarioFault(
             f"--robots '{text}' is not a team size; write a number from 1 to {MOST_ROBOTS}, or k, k+1, k-1 and so on, "
             "where k is the number of robots in the longest chain that the map needs"
         )
-    return TeamSize(text, int(found[1] or found[2] or 0))
+    return TeamSize(text, int(found[2] or found[3] or 0), int(found[1] or 1))

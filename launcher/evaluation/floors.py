@@ -79,10 +79,21 @@ class Floor:
     def describe_team(self) -> str:
         """Where its settings are from, k, its bodies and its radio, in a line."""
         robots, body = self.scenario.robots, self.scenario.body
-        return (
+        text = (
             f"{self.name} ({self.kind}): k = {self.needed}; robots at up to {robots.speed_m_s:g} m/s, body {body}, "
             f"radius {robots.radius_m:g} m; radio model {self.scenario.radio.model}"
         )
+        if robots.battery_s is not None:
+            text += f"; batteries last {robots.battery_s:g} s"
+        for name, table in self.scenario.own.items():
+            if table.differences:
+                text += (
+                    f"; {name} has {', '.join(f'{key} = {value}'.lower() for key, value in table.differences.items())}"
+                )
+        crew = (
+            f"{name} with {one.stays_with}" if one.stays_with else name for name, one in self.scenario.agents.items()
+        )
+        return f"{text}; crew {', '.join(crew)}" if self.scenario.agents else text
 
 
 def read_floors(named: Sequence[str]) -> dict[str, list[Floor]]:
@@ -129,7 +140,7 @@ def _list_folder(folder: Path) -> list[str]:
 def read_floor(named: str) -> Floor:
     """Read a scenario, or a map without one.
 
-    Of a scenario counts all but the robots' starts and how the agent walks. On a bare map, the base station stands
+    Of a scenario counts all but the robots' starts and how persons walk. On a bare map, the base station stands
     where the ways to all other places are longest, and the agent starts beside it.
 
     Raises:
@@ -139,10 +150,11 @@ def read_floor(named: str) -> Floor:
     if named in packaged() or named.endswith(".toml"):
         file, kind = find_scenario(named), "packaged scenario" if named in packaged() else "scenario"
         scenario, ground = read_with_map(file)
-        if not scenario.agent.simulated:
-            raise ScenarioFault(
-                f"{file}: agent.simulated is false, but an evaluation needs a simulated person; remove it"
-            )
+        for table, person in scenario.person_tables.items():
+            if not person.simulated:
+                raise ScenarioFault(
+                    f"{file}: {table}.simulated is false, but an evaluation needs a simulated person; remove it"
+                )
     else:
         map_file, kind = find_map(named, Path()), "bare map"
         environment = load_map(map_file, map_file, None, None)

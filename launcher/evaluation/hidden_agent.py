@@ -4,37 +4,53 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Sequence
+from itertools import product
 from statistics import fmean, median
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from msgspec import structs
 
 from agents.bodies.tour import Tour
+from agents.mission import Accompanying
 from launcher.wording import counted
 from planning.placements.compiled_map import CompiledMap
+from protocol.messages import Point
 
 if TYPE_CHECKING:
     from agents.mission import Mission
     from launcher.evaluation.outcomes import Outcome
     from launcher.scenario_file.preparation import Preparation
 
+SEEDS_APART: Final = 2**54
+"""The persons of a crew draw their positions with seeds that no other mission has."""
+
 
 def hide_agent(ready: Preparation, seed: int) -> tuple[Mission, float]:
-    """The mission with the agent far from the base station, and out of its sight if any such place is.
+    """The mission with each person far from the base station, and out of its sight if any such place is.
 
     Returns:
         That, and the seconds that the farthest robot needs to there.
     """
-    mission, agent = ready.mission, ready.mission.tracked_agent
-    walks = CompiledMap(ready.casting.truth.floor, radius_m=mission.agent_radius_m, containing=agent.start).geodesics
-    start = Tour(walks, seed).choose(mission.base_station.start) or agent.start
-    roster = tuple(structs.replace(entry, start=start) if entry == agent else entry for entry in mission.roster)
+    mission, starts = ready.mission, dict[str, Point]()
+    for number, agent in enumerate(mission.persons):
+        walks = CompiledMap(
+            ready.casting.truth.floor, radius_m=mission.agent_radius_m, containing=agent.start
+        ).geodesics
+        starts[agent.name] = Tour(walks, seed + number * SEEDS_APART).choose(mission.base_station.start) or agent.start
+    for name, person in (*mission.crew.items(),) * len(mission.crew):  # a companion may have a companion
+        if isinstance(person.behaviour, Accompanying):
+            starts[name] = starts[person.behaviour.person]
+    roster = tuple(structs.replace(entry, start=starts.get(entry.name, entry.start)) for entry in mission.roster)
     drives = ready.casting.roadmap.graph.geodesics
-    if not ready.environment.contains([start])[0]:  # the team's map has no way to there
+    if not ready.environment.contains([*starts.values()]).all():  # the team's map has no way to there
         base = mission.base_station.start
         drives = CompiledMap(ready.true_floor, radius_m=mission.clear_radius_m, containing=base).geodesics
-    away_m = max(drives.length(drives.nearest(robot.start), drives.nearest(start)) for robot in mission.robots)
-    return structs.replace(mission, roster=roster), away_m / mission.robot_speed_m_s
+    away_s = max(
+        drives.length(drives.nearest(robot.start), drives.nearest(start))
+        / mission.for_robot(robot.name).robot_speed_m_s
+        for robot, start in product(mission.robots, starts.values())
+    )
+    return structs.replace(mission, roster=roster), away_s
 
 
 def describe_searches(outcomes: Sequence[Outcome]) -> Iterator[str]:

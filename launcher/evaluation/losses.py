@@ -10,8 +10,8 @@ from statistics import median_high
 from typing import TYPE_CHECKING, Final
 
 from launcher.evaluation.summary import distinct, name_mission, short_policy
-from launcher.pages.moment_picture import KEY, draw_moment
-from launcher.review.chain_breaks import LEAST_S, ChainBreak, describe_break
+from launcher.pages.moment_picture import CREW_KEY, KEY, draw_moment
+from launcher.review.chain_breaks import LEAST_S, describe_break
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -31,16 +31,16 @@ def split_loss(outcomes: Sequence[Outcome]) -> list[float]:
     """Seconds that missions lost by each of :data:`CAUSES`."""
     parts_s = [sum(one.unmade_s for one in outcomes), 0.0, 0.0, 0.0]
     for outcome in outcomes:
+        # Shares count from the first deployment, and a second counts once even if several persons lose it.
+        counted_s = outcome.first_deployment_s + (outcome.unmade_s if outcome.persons else 0.0)
         for one in outcome.breaks:
+            ends_s = one.at_s + one.lasted_s
             if one.moved:
-                cause = 3 if len(one.moved) == 2 else 1 if one.moved == ("agent",) else 2
-                parts_s[cause] += _counted_s(one, outcome)
+                cause = 3 if len(one.moved) == 2 else 1 if one.moved == (one.agent,) else 2
+                parts_s[cause] += max(0.0, min(one.lasted_s, ends_s - counted_s))
+            if outcome.persons:
+                counted_s = max(counted_s, ends_s)
     return [*parts_s, max(0.0, sum(one.lost_s for one in outcomes) - sum(parts_s))]
-
-
-def _counted_s(one: ChainBreak, outcome: Outcome) -> float:
-    """How long a break lasted after the first deployment: shares count no more."""
-    return max(0.0, min(one.lasted_s, one.at_s + one.lasted_s - outcome.first_deployment_s))
 
 
 def tabulate_losses(outcomes: Sequence[Outcome]) -> Iterator[str]:
@@ -65,7 +65,7 @@ def tabulate_losses(outcomes: Sequence[Outcome]) -> Iterator[str]:
 def _figures(found: Sequence[Outcome]) -> str:
     driven_m, walked_m = sum(one.driven_m for one in found), sum(one.walked_m for one in found)
     parts_s, breaks = split_loss(found), [one for outcome in found for one in outcome.breaks]
-    last_s = sum(one.lasted_s for one in breaks if "agent" in one.link)
+    last_s = sum(one.lasted_s for one in breaks if one.agent in one.link)
     short_m = [one.short_m for one in breaks if one.short_m is not None]
     of_breaks = (
         str(len(breaks)),
@@ -108,14 +108,14 @@ def show_worst(
     for one in sorted(worst, key=lambda one: one.chain)[:MOST_SHOWN]:
         picture, text = "", _describe_start(one)
         if one.moment is not None:
-            longest = next(it for it in one.breaks if it.at_s == one.moment.at_s)
+            longest = next(it for it in one.breaks if (it.at_s, it.agent) == (one.moment.at_s, one.moment.persons[0]))
             if one.map in environments:
                 picture = draw_moment(environments[one.map], one.moment, longest.link)
             more = f" And {counted(len(one.breaks) - 1, 'more break')}." if len(one.breaks) > 1 else ""
-            text += f"It broke at {describe_break(longest)}.{more}"
+            text += f"It broke {'for' if one.persons else 'at'} {describe_break(longest)}.{more}"
         yield f"<article>{picture}<h3>{100.0 * one.chain:.0f} % <small>{escape(name_mission(one))}</small></h3>"
         yield f"<p>{escape(text)}</p><pre>{escape(repeat_command(one, named.get(one.map, one.map)))}</pre></article>"
-    yield f"</div><p class='note'>{KEY}</p></section>"
+    yield f"</div><p class='note'>{CREW_KEY if any(one.persons for one in worst) else KEY}</p></section>"
 
 
 def _describe_start(one: Outcome) -> str:

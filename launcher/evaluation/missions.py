@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cache
 from itertools import pairwise
@@ -35,6 +36,7 @@ from planning.world.world import World
 if TYPE_CHECKING:
     from launcher.evaluation.axes import TeamSize, Walk
     from launcher.evaluation.floors import Floor
+    from launcher.scenario_file.person_tables import Agent
     from launcher.trace.mission_trace import MissionTrace
 
 MOST_SHIFTS: Final = 4
@@ -88,21 +90,45 @@ class Cell:
         breaks = metrics.chain_breaks or ()
         longest = max(breaks, key=lambda one: one.lasted_s, default=None)
         kept, from_s = shares.chain_connected or 0.0, metrics.first_deployment_s or 0.0
-        hindsight = max(kept, self.hindsight.share(trace, from_s))
-        drives = self.hindsight.graph.geodesics
-        at_most = share_at_most(trace, from_s, ready.true_floor, drives, mission.robot_speed_m_s)
+        hindsight, at_most = self._optimum(trace, from_s, kept)
         return Outcome(
             state=self.state(seed), map=self.floor.name, policy=self.policy, behaviour=self.walk.text,
             team=self.size.text, robots=metrics.robots, seed=seed, duration_s=self.duration_s,
             chain=kept, visible=shares.agent_visible or 0.0,
-            hindsight=hindsight, at_most=max(hindsight, at_most),  # the two judge other moments
+            hindsight=hindsight, at_most=at_most,
             driven_m=metrics.total_distance_m, walked_m=metrics.agent_distance_m or 0.0,
             overlaps=sum(overlap.episodes for overlap in metrics.overlaps), breaks=breaks,
-            moment=None if longest is None else moment_at(trace, longest.at_s, ready.environment),
+            moment=None if longest is None else moment_at(trace, longest.at_s, ready.environment, longest.agent),
             failures=metrics.failures,
-            shifts=_shifts(trace) if is_of_thesis(self.floor.name, self.walk.text) else (),
+            shifts=_shifts(trace) if is_of_thesis(self.floor.name, self.walk.text) and not mission.crew else (),
             found_s=metrics.found_s, away_s=away_s, first_deployment_s=from_s, chain_made_s=metrics.chain_made_s,
+            persons={
+                name: own.chain_connected or 0.0
+                for name, one in metrics.persons.items()
+                if (own := one.since_first_deployment or one.whole_run).seconds
+            },
+            counted_s=shares.seconds if metrics.persons else None,
+            ran_empty=sum(one.empty_s is not None for one in metrics.batteries.values()),
         )  # fmt: skip
+
+    def _optimum(self, trace: MissionTrace, from_s: float, kept: float) -> tuple[float, float]:
+        """A lower and an upper bound of the share that a team could have kept that knew all paths.
+
+        The search in hindsight knows one person and no batteries. The upper bound knows one size of robots, and persons
+        who are inside throughout. Beyond that, the bounds are what the team did keep, and 1.
+        """
+        mission = self.preparation.mission
+        is_plain = not mission.crew and mission.battery_s is None
+        least = max(kept, self.hindsight.share(trace, from_s)) if is_plain else kept
+        most = 1.0
+        if all(mission.for_robot(name).clear_radius_m == mission.clear_radius_m for name in mission.fleet):
+            floor, drives = self.preparation.true_floor, self.hindsight.graph.geodesics
+            for name in trace.persons:
+                if trace.is_inside(name, np.array([from_s, trace.duration_s])).all():
+                    most = min(
+                        most, share_at_most(trace.for_person(name), from_s, floor, drives, mission.robot_speed_m_s)
+                    )
+        return least, max(least, most)  # the two judge other moments
 
 
 def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration_s: float) -> Cell:
@@ -112,15 +138,8 @@ def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration
         ScenarioFault: the scenario does not fit the map, or there is no such policy.
     """
     robots = floor.scenario.robots
-    speed_m_s = walk.ratio * robots.speed_m_s
-    agent = structs.replace(
-        floor.scenario.agent,
-        behaviour=walk.behaviour,
-        announces=walk.announces,
-        speed_m_s=speed_m_s,
-        goals=(),
-        track="",
-    )
+    check_policies(floor, [policy])
+    persons = {name: _walking(one, walk, robots.speed_m_s) for name, one in floor.scenario.persons.items()}
     planning = structs.replace(floor.scenario.planning, policy=policy)
     if policy != FORESIGHT:
         try:
@@ -130,7 +149,8 @@ def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration
         planning = structs.replace(planning, search="chain", topology="optimum")
     team = structs.replace(robots, count=size.robots(floor.needed, floor.name), starts=())
     scenario = structs.replace(
-        floor.scenario, agent=agent, robots=team, planning=planning, duration_s=duration_s, faults=(), seed=0,
+        floor.scenario, agent=next(iter(persons.values())), agents=persons if floor.scenario.agents else {},
+        robots=team, planning=planning, duration_s=duration_s, faults=(), seed=0,
         name=floor.scenario.name or "evaluation",
     )  # fmt: skip
     ready = prepare(floor.file, lambda _: None, (scenario, floor.ground))
@@ -139,8 +159,34 @@ def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration
     roadmap = ready.casting.roadmap
     if ready.casting.true_floor is not None:  # who knows everything knows the floor, too
         roadmap = Roadmap(ready.mission, World(ready.true_floor, roadmap.world.anchor))
-    hindsight = Hindsight(roadmap.graph, robots.speed_m_s, roadmap.links.max_length_m)
+    slowest_m_s = min(one.robots.speed_m_s for one in scenario.by_robot.values())
+    hindsight = Hindsight(roadmap.graph, slowest_m_s, roadmap.links.max_length_m)
     return Cell(floor, walk, policy, size, duration_s, ready, hindsight)
+
+
+def check_policies(floor: Floor, policies: Sequence[str]) -> None:
+    """Refuse policies that plan for one person if the scenario has a crew.
+
+    Raises:
+        ScenarioFault: one sentence.
+    """
+    if floor.scenario.agents and (policy := next((one for one in policies if one != FORESIGHT), None)) is not None:
+        raise ScenarioFault(
+            f"--policies '{policy}' plans for one person, and [agents] in {floor.file} names a crew; give --policies "
+            f"{FORESIGHT}, or a scenario with one person as [agent]"
+        )
+
+
+def _walking(person: Agent, walk: Walk, robots_m_s: float) -> Agent:
+    """A person with the behaviour of a cell. One who stays with another still does."""
+    return structs.replace(
+        person,
+        behaviour=person.behaviour if person.stays_with else walk.behaviour,
+        announces=walk.announces,
+        speed_m_s=walk.ratio * robots_m_s,
+        goals=(),
+        track="",
+    )
 
 
 def _shifts(trace: MissionTrace) -> tuple[Shift, ...]:

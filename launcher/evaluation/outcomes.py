@@ -64,17 +64,25 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     """From when on shares count."""
     chain_made_s: float | None = 0.0
     """When the chain joined base station and agent first; None: never."""
+    persons: dict[str, float] = {}
+    """Each person of a crew who came in → their own share. ``chain`` and ``visible`` then are about all of them."""
+    counted_s: float | None = None
+    """With a crew: the time since the first deployment in which anybody was inside."""
+    ran_empty: int = 0
+    """Number of robots whose batteries ran empty."""
 
     @property
     def lost_s(self) -> float:
         """Seconds without a chain since the first deployment, whatever the reason."""
-        return (1.0 - self.chain) * (self.duration_s - self.first_deployment_s)
+        counted_s = self.duration_s - self.first_deployment_s if self.counted_s is None else self.counted_s
+        return (1.0 - self.chain) * counted_s
 
     @property
     def unmade_s(self) -> float:
         """Those of them that passed before the chain was first made."""
         made_s = self.duration_s if self.chain_made_s is None else self.chain_made_s
-        return max(0.0, made_s - self.first_deployment_s)
+        unmade_s = max(0.0, made_s - self.first_deployment_s)
+        return min(unmade_s, self.lost_s) if self.persons else unmade_s
 
     @property
     def cell(self) -> tuple[str, str, str, str]:

@@ -14,6 +14,7 @@ from launcher.evaluation.losses import show_worst, tabulate_losses
 from launcher.evaluation.summary import (
     Mean,
     compare,
+    describe_crews,
     describe_optimum,
     distinct,
     known_way,
@@ -107,6 +108,11 @@ class ReportPage:
             "robot paths found in hindsight, where robots may pass through each other and the person. The upper figure "
             "is the share of the time in which any robot could have come within sight of the person"
         )
+        if any(one.persons for one in self._all):
+            lines.append(
+                "a crew is in contact while all persons who are inside are; the lower figure of its offline optimum is "
+                "only what the team itself kept"
+            )
         yield f"<ul class='note'>{''.join(f'<li>{escape(line)}</li>' for line in (*lines, *self._described))}</ul>"
 
     def _failures(self) -> Iterator[str]:
@@ -120,9 +126,11 @@ class ReportPage:
     # --- How the agent walks
 
     def _section(self, walk: str) -> Iterator[str]:
-        yield f"<section><h2>The person {escape(str(read_walk(walk)))}</h2>"
+        who = "Each person" if any(one.persons for one in self._all) else "The person"
+        yield f"<section><h2>{who} {escape(str(read_walk(walk)))}</h2>"
         yield from self._table(walk)
-        yield from (f"<p>{escape(text)}</p>" for text in describe_searches(self._of(behaviour=walk)))
+        own = self._of(behaviour=walk)
+        yield from (f"<p>{escape(text)}</p>" for text in (*describe_crews(own), *describe_searches(own)))
         rows = list(self._rows(walk))
         yield f"<figure><div class='wide'>{draw_missions(rows)}</div><figcaption>A dot for each mission; the line is "
         yield "the mean with its 95&nbsp;% interval. ◇ is the lower bound of the offline "

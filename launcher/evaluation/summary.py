@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import TypeAlias
 
@@ -68,6 +68,28 @@ def describe_optimum(outcomes: Sequence[Outcome]) -> str:
     """Between which percentages the best team lies that knows the way."""
     least, most = known_way(outcomes).value, mean_of(one.at_most for one in outcomes).value
     return " to ".join(dict.fromkeys(f"{100.0 * share:.1f}" for share in (least, max(least, most))))
+
+
+def describe_crews(outcomes: Sequence[Outcome]) -> Iterator[str]:
+    """A sentence for each cell that has a crew, with each person's mean share, or robots that ran empty."""
+    cells: dict[tuple[str, ...], list[Outcome]] = {}
+    for one in outcomes:
+        cells.setdefault(one.cell, []).append(one)
+    for (name, behaviour, policy, team), found in cells.items():
+        parts = []
+        if means := person_means(found):
+            shares = (f"{person} {100.0 * it.value:.1f} ({100.0 * it.least:.0f})" for person, it in means.items())
+            parts.append(f"% of the time in contact: {', '.join(shares)}")
+        if empty := sum(bool(one.ran_empty) for one in found):
+            parts.append(f"robots ran empty in {empty} of {counted(len(found), 'mission')}")
+        if parts:
+            yield f"{name}, {behaviour}, {short_policy(policy)}, {team}: {'; '.join(parts)}."
+
+
+def person_means(outcomes: Sequence[Outcome]) -> dict[str, Mean]:
+    """The mean share of each person of a crew, over the missions in which that person came in."""
+    names = dict.fromkeys(name for one in outcomes for name in one.persons)
+    return {name: mean_of(one.persons[name] for one in outcomes if name in one.persons) for name in names}
 
 
 def distinct(outcomes: Iterable[Outcome], name: str) -> list[str]:

@@ -18,7 +18,7 @@ FURTHER: Final = ("found_s", "at_most", "chain_made_s")
 
 
 def write_tables(outcomes: Sequence[Outcome], folder: Path) -> None:
-    """Write ``missions.csv`` and ``cells.csv``, a row for each mission or cell. Shares are from 0 to 1."""
+    """Write ``missions.csv`` and ``cells.csv``, and for crews ``persons.csv``. Shares are from 0 to 1."""
     rows = [
         [
             *(getattr(one, name) for name in MISSION),
@@ -40,3 +40,5 @@ def write_tables(outcomes: Sequence[Outcome], folder: Path) -> None:
         interval, failed = mean.interval(0.0) or (None, None), sum(bool(one.failures) for one in found)
         lines.append([*cell, found[0].robots, mean.number, mean.value, *interval, mean.least, *optimum, failed])
     write_table(folder / "cells.csv", (*columns, "hindsight", "at_most", "failed"), lines)
+    if persons := [[*one.cell, one.robots, one.seed, *own] for one in outcomes for own in one.persons.items()]:
+        write_table(folder / "persons.csv", (*MISSION[:6], "person", "chain"), persons)

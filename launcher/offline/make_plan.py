@@ -121,6 +121,7 @@ def _state_demand(request: Request, need: Need, graph: PlacementGraph) -> RelayD
         map=str(request.file),
         base=request.base,
         agents=request.agents,
+        agent_names=request.names,
         routers=request.routers,
         placements=options.kind,
         decomposition=options.decomposition if options.kind == "cells" else None,
@@ -138,7 +139,7 @@ def _state_tree(request: Request, tree: TreePlan) -> TreeFacts:
         links=tree.links,
         cost=tree.cost,
         spares=None if request.robots is None else request.robots - len(tree.relays),
-        crowds=find_crowds(name_agents(request.agents), relays, request.placements.radius_m),
+        crowds=find_crowds(name_agents(request.agents, request.names), relays, request.placements.radius_m),
     )
 
 
@@ -166,6 +167,6 @@ def _redeploy(
         search=moves.search,
         present_tree=None if present is None else name_links(present, len(request.agents), len(moves.robots)),
         motion=motion.facts(),
-        crowds=find_crowds(name_agents(request.agents), relays, request.placements.radius_m),
+        crowds=find_crowds(name_agents(request.agents, request.names), relays, request.placements.radius_m),
     )
     return facts, motion

@@ -80,6 +80,7 @@ def draw_plan(
     file: Path,
     title: str,
     routers: Sequence[Point] = (),
+    names: Sequence[str] = (),
 ) -> None:
     """Draw who stands where, and the lines of sight between them.
 
@@ -93,6 +94,7 @@ def draw_plan(
         file: a PNG, PDF or SVG, by its suffix.
         title: one line above the picture.
         routers: place of each router.
+        names: of the agents, for the legend; empty if they have none.
 
     Peers at one place are drawn side by side, each joined to its place by a thin line.
 
@@ -104,10 +106,12 @@ def draw_plan(
     figure, axes = draw_floor(environment, polygons, file, title)
     axes.add_collection(LineCollection(list(links), colors=SIGHT, linewidths=2, zorder=4))
     axes.plot([], [], color=SIGHT, linewidth=2, label="line of sight")
+    signs = ["A"] if len(agents) == 1 else [f"A{number}" for number in range(1, len(agents) + 1)]
+    persons = ", ".join(f"{sign} {name}" for sign, name in zip(signs, names, strict=False)) or "person"
     kinds = [
         ("s", BASE, "base", [base], ["B"]),
         ("o", RELAY, "relay", relays, [str(number) for number in range(1, len(relays) + 1)]),
-        ("D", AGENT, "person", agents, ["A"] if len(agents) == 1 else [f"A{i}" for i in range(1, len(agents) + 1)]),
+        ("D", AGENT, persons, agents, signs),
         ("^", ROUTER, "router", routers, [""] * len(routers)),
     ]
     places = np.array([place for *_, these, _ in kinds for place in these], dtype=float)
@@ -119,9 +123,11 @@ def draw_plan(
     for marker, colour, kind, these, labels in kinds:
         draw_markers(axes, shown[begin : begin + len(these)], marker, colour, kind, labels)
         begin += len(these)
-    axes.legend(
+    legend = axes.legend(
         loc="upper center", bbox_to_anchor=(0.5, -0.5 / figure.get_figheight()), ncols=6, frameon=False, fontsize=8
     )
+    for text in legend.get_texts():
+        text.set_parse_math(False)
     write_picture(figure, file)
 
 

@@ -22,6 +22,8 @@ class RelayDemand(Struct, frozen=True, kw_only=True):
     """Path of the map file."""
     base: Point
     agents: tuple[Point, ...]
+    agent_names: tuple[str, ...] = ()
+    """In the same order; empty if the persons have no names."""
     routers: tuple[Point, ...] = ()
     placements: Literal["cells", "points"]
     decomposition: Literal["inflection", "aspect"] | None
@@ -137,8 +139,10 @@ class RedeploymentFacts(Struct, frozen=True, kw_only=True):
     """Names of those who share a place, or stand too near to each other."""
 
 
-def name_agents(agents: Sequence[Point]) -> list[tuple[str, Point]]:
+def name_agents(agents: Sequence[Point], names: Sequence[str] = ()) -> list[tuple[str, Point]]:
     """The name of each agent in answers, with its place."""
+    if names:
+        return list(zip(names, agents, strict=True))
     if len(agents) == 1:
         return [("agent", agents[0])]
     return [(f"agent {number}", place) for number, place in enumerate(agents, 1)]

@@ -93,6 +93,8 @@ class Request:
     """Relays that are no robots."""
     redundancy: int = 1
     """Number of ways to the agent that share no relay: 1 or 2."""
+    names: tuple[str, ...] = ()
+    """Of the persons, in the order of ``agents``; empty if they have none."""
 
     def check(self) -> None:
         """Raise if options contradict each other.

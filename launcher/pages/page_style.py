@@ -13,7 +13,8 @@ STYLE: Final = """
   --solid: #dfe4e9; --wall: #8b95a0; --red: #b3262e; --green: #12704f; --sight: #e07b00; --on: #fff;
   --base: #1f4e8c; --robot: #16856b; --agent: #b3262e; --hue0: #0b6aa8; --hue1: #c8500c; --hue2: #16856b;
   --hue3: #a8478a; --hue4: #7d6a00; --hue5: #4b5aa8; --person1: #7a2fc0; --person2: #8a4a12;
-  --person3: #3a434c; --person4: #4f7a00; --person5: #d01a7c; --person6: #007a8a; --person7: #2a35d0; color-scheme: light dark }
+  --person3: #3a434c; --person4: #4f7a00; --person5: #d01a7c; --person6: #007a8a; --person7: #2a35d0;
+  color-scheme: light dark }
 @media (prefers-color-scheme: dark) { :root { --ink: #e6eaee; --soft: #9aa5b0; --line: #333c45; --ground: #12161a;
   --sheet: #1b2126; --code: #262e35; --solid: #0e1215; --wall: #66717c; --red: #ff7b78; --green: #5cc79c;
   --sight: #f0a040; --on: #10151a; --base: #7fb0ee; --robot: #4fc3a1; --agent: #ff7b78; --hue0: #5db3ec;

@@ -36,7 +36,7 @@ class Shares(msgspec.Struct, frozen=True, kw_only=True):
 
 
 @dataclass(frozen=True, eq=False)
-class Connection:
+class ContactSeries:
     """What held for one person, or for all, in each of t periods. The flags are (t,) bool, and false while outside."""
 
     edges_s: Floats
@@ -53,7 +53,7 @@ class Connection:
     """Whether the chain would have outlived the loss of any one relay; None if the mission did not ask for it."""
 
     @classmethod
-    def of(cls, trace: MissionTrace, sights: Bools, edges_s: Floats) -> Connection:
+    def of(cls, trace: MissionTrace, sights: Bools, edges_s: Floats) -> ContactSeries:
         """Judge the trace of one person, given who was linked with whom: (t, n, n), its trails and then its routers."""
         roles = [trail.role for trail in trace.trails]
         base, agent, peers = roles.index("base_station"), roles.index("tracked_agent"), len(roles)
@@ -73,7 +73,7 @@ class Connection:
         )
 
     @classmethod
-    def of_all(cls, persons: Sequence[Connection]) -> Connection:
+    def of_all(cls, persons: Sequence[ContactSeries]) -> ContactSeries:
         """What held for all of some persons who were inside."""
         inside = np.array([one.inside for one in persons])
 

@@ -19,7 +19,7 @@ from agents.team.self_report import silence_s
 from launcher.review.beliefs import belief_at
 from launcher.review.bystander_contacts import BystanderContact, bystander_failures, find_bystander_contacts
 from launcher.review.chain_breaks import ChainBreak, find_breaks
-from launcher.review.connection import Connection, members_with
+from launcher.review.connection import ContactSeries, members_with
 from launcher.review.connection import Shares as Shares
 from launcher.review.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.log_events import describe_first, find_events
@@ -196,19 +196,19 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     links = TrueLinks(trace, environment)
     sights = links.over_time(everywhere, standing, middles_s)
     views = {name: trace.for_person(name) for name in trace.persons}
-    connections: dict[str, Connection] = {}
+    connections: dict[str, ContactSeries] = {}
     breaks: dict[str, list[ChainBreak]] = {}
     for name, view in views.items():
         members = members_with(trace, name)
         own = sights[:, members][:, :, members]
-        connections[name] = Connection.of(view, own, edges_s)
+        connections[name] = ContactSeries.of(view, own, edges_s)
         rows = connections[name].inside & view.agent_known
         found = find_breaks(
             (*view.trails, *view.routers), standing[rows][:, members], everywhere[rows][:, members], own[rows],
             middles_s[rows], lengths_s[rows], links,
         )  # fmt: skip
         breaks[name] = [structs.replace(one, believed=belief_at(view, one.at_s)) for one in found]
-    connection = Connection.of_all([*connections.values()])
+    connection = ContactSeries.of_all([*connections.values()])
     first_s = trace.decisions[0][0] if trace.decisions else None
     deployments = [decision.deployment for _, decision in trace.decisions]
     relays = [[place.robot for place in deployment.placements if not place.spare] for deployment in deployments]

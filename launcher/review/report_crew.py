@@ -8,7 +8,7 @@ from statistics import fmean
 import msgspec
 
 from launcher.review.chain_breaks import ChainBreak
-from launcher.review.connection import Connection, Shares
+from launcher.review.connection import ContactSeries, Shares
 from launcher.review.contacts import AgentContacts, Overlap
 from launcher.review.report_estimate import EstimateFigures, measure_estimates
 from launcher.review.report_person import (
@@ -58,7 +58,11 @@ class PersonFigures(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def measure_person(
-    trace: MissionTrace, connection: Connection, breaks: Sequence[ChainBreak], touches: AgentContacts, walked_m: float
+    trace: MissionTrace,
+    connection: ContactSeries,
+    breaks: Sequence[ChainBreak],
+    touches: AgentContacts,
+    walked_m: float,
 ) -> PersonFigures:
     """The figures of the person of a trace (:meth:`MissionTrace.for_person`). ``touches`` may be those of all."""
     name, known = trace.agent, trace.agent_known
