@@ -14,7 +14,6 @@ from launcher.pages.map_sheet import MapSheet
 from launcher.review.broken_moment import SHOWN_S, BrokenMoment
 from launcher.review.chain_breaks import ways_from
 from planning.environment import Environment
-from protocol.keys import AGENT
 from protocol.messages import Point
 
 RADIUS: Final = 7.5
@@ -87,7 +86,7 @@ def draw_peers(
     places: Mapping[str, Point],
     gone: Collection[str] = (),
     colours: Mapping[str, str] | None = None,
-    persons: Collection[str] = (AGENT,),
+    persons: Collection[str] = ("agent",),
 ) -> list[str]:
     """Draw everybody so that no disc covers another. One that gives way has a line to its place."""
     taken: list[Point] = []
@@ -129,7 +128,7 @@ def draw_peer(name: str, at: Sequence[float], kind: str, colour: str = "") -> st
     text = "".join(sign for sign in name if sign.isdigit())[-2:] or name[0].upper()
     fill = f' style="fill:{colour}"' if colour else ""
     shape = f'<circle class="{kind}"{fill} cx="{at[0]:.1f}" cy="{at[1]:.1f}" r="{RADIUS}"/>'
-    if "agent" in kind.split() and name != AGENT:
+    if "agent" in kind.split() and name != "agent":
         corner, side = f'x="{at[0] - RADIUS:.1f}" y="{at[1] - RADIUS:.1f}"', 2.0 * RADIUS
         shape = f'<rect class="{kind}"{fill} {corner} width="{side:g}" height="{side:g}" rx="2"/>'
     return (

@@ -27,7 +27,7 @@ class BodyRules:
     def __init__(self, mission: Mission, team: SimulatedTeam) -> None:
         self._team = team
         self._robots = [team.peers[robot.name] for robot in mission.robots]
-        self._apart_m = 2.0 * mission.robot_radius_m - ROUNDING_M
+        self._radii_m = {robot.name: mission.for_robot(robot.name).robot_radius_m for robot in mission.robots}
         self._places: dict[str, Point] = {}
         """When that was looked at last."""
         team.time.call_at(LOOK_S, self._look)
@@ -43,6 +43,7 @@ class BodyRules:
 
     def _judge(self, name: str, place: Point) -> None:
         for other, where in self._places.items():
-            if other != name and (apart_m := math.dist(place, where)) < self._apart_m:
+            touch_m = self._radii_m[name] + self._radii_m[other] - ROUNDING_M
+            if other != name and (apart_m := math.dist(place, where)) < touch_m:
                 text = f"{name} and {other} are {apart_m:.3f} m apart, centre to centre"
                 raise BrokenRule("robots do not touch", text)

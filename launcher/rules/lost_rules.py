@@ -31,7 +31,7 @@ class LostRules:
     def __init__(self, mission: Mission, peers: dict[str, SimulatedPeer]) -> None:
         self._robots = {robot.name: robot.start for robot in mission.robots}
         self._peers = peers
-        self._off_m = max(OFF_M, mission.margin_m)
+        self._off_m = {name: max(OFF_M, mission.for_robot(name).margin_m) for name in self._robots}
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
         """Judge each order that lets anybody drive."""
@@ -49,7 +49,7 @@ class LostRules:
             if peer.incarnation > 0 and self._goes_back(robot):
                 continue  # nor which way it came
             place = self._peers[robot].place
-            if (off_m := _distance(place, ways)) > self._off_m:
+            if (off_m := _distance(place, ways)) > self._off_m[robot]:
                 text = f"{peer.name} keeps clear of where {robot} may be, which is {off_m:.2f} m from there"
                 raise BrokenRule("the team keeps clear of lost robots", text)
 

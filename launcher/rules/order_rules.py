@@ -144,11 +144,12 @@ class MotionRules:
 
     Args:
         peers: of the team, by name.
+        margin_m: how far a body may be from its path: of all robots, or of each by name.
     """
 
-    def __init__(self, peers: Mapping[str, SimulatedPeer], margin_m: float = 0.0) -> None:
+    def __init__(self, peers: Mapping[str, SimulatedPeer], margin_m: float | Mapping[str, float] = 0.0) -> None:
         self._peers = peers
-        self._exact, self._off_m = margin_m == 0.0, max(OFF_M, margin_m)
+        self._margins_m = margin_m if isinstance(margin_m, Mapping) else dict.fromkeys(peers, margin_m)
         self._motions: dict[tuple[int, int, int], OrderedMotion] = {}
         """By epoch, plan and revision, as ordered first."""
         self._released: dict[tuple[int, int], int] = {}
@@ -271,7 +272,7 @@ class MotionRules:
         begin, last = (min(max(stage - first, 0), end) for stage in (begin, last))
         area = _line(other.waypoints[other.stages[begin] : other.stages[max(begin, last)] + 1])
         apart_m = ways[peer.name].radius_m + other.radius_m
-        return area.distance(Place(peer.place)) >= apart_m - self._off_m
+        return area.distance(Place(peer.place)) >= apart_m - max(OFF_M, self._margins_m[peer.name])
 
     def _judge_place(
         self, peer: SimulatedPeer, way: MemberWay, motion: OrderedMotion, progress: Progress, *, moves: bool
@@ -281,10 +282,12 @@ class MotionRules:
         if not 0 <= stage <= end_stage(motion) - motion.first_stage:
             return  # a later message had the rest of it
         onset = way.waypoints[way.stages[stage]]
-        if math.dist(place, onset) <= self._off_m and not (moves and self._exact):
+        margin_m = self._margins_m[peer.name]
+        off_m = max(OFF_M, margin_m)
+        if math.dist(place, onset) <= off_m and not (moves and margin_m == 0.0):
             return
         name, number = peer.name, progress.finished
-        if number == end_stage(motion) or _distance(place, piece(way, stage)) > self._off_m:
+        if number == end_stage(motion) or _distance(place, piece(way, stage)) > off_m:
             raise BrokenRule(
                 "every robot is on its path", f"{name} is at ({place[0]:.1f}, {place[1]:.1f}), off stage {number}"
             )

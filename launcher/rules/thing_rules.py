@@ -26,7 +26,8 @@ class ThingRules:
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam, floor: ChangingFloor) -> None:
-        self._team, self._floor, self._radius_m = team, floor, mission.robot_radius_m
+        self._team, self._floor = team, floor
+        self._radii_m = {robot.name: mission.for_robot(robot.name).robot_radius_m for robot in mission.robots}
         self._robots = [team.peers[robot.name] for robot in mission.robots]
         self._clear: set[tuple[str, int]] = set()
         """The pairs of a robot and a thing that were apart at the last look."""
@@ -40,7 +41,7 @@ class ThingRules:
             for thing, gap_m in zip(
                 things, shapely.distance(self._floor.shapes[things], shapely.Point(x, y)), strict=True
             ):
-                if gap_m >= self._radius_m:
+                if gap_m >= self._radii_m[robot.name]:
                     self._clear.add((robot.name, thing))
                 elif (robot.name, thing) in before:
                     raise BrokenRule(
