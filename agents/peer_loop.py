@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Final
 
 from agents.lateness import LatenessGauge
 from agents.records import AnyRecord, LogLine, Mishap
-from agents.role import JobDone, Written
+from agents.role import Called, JobDone, Written
 
 if TYPE_CHECKING:
     from agents.recording.recorder import Recorder
@@ -71,7 +71,7 @@ class PeerLoop:
         self,
         shell: PeerShell,
         relaying: RelayingBus | None,
-        inbox: Inbox[JobDone | Written],
+        inbox: Inbox[JobDone | Written | Called],
         records: LaterRecords,
         now: Callable[[], float],
         wake: Callable[[], None],
@@ -92,6 +92,8 @@ class PeerLoop:
                 shell.finish(event)
             elif isinstance(event, Written):
                 shell.written(event)
+            elif isinstance(event, Called):
+                shell.called(event.person)
             else:
                 (relaying or shell).take(event)
         self._relay()  # before the mind thinks: others wait for what is passed on

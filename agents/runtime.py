@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from agents.composition import Casting
     from agents.mission import Mission
     from agents.recording.recorder import Recorder
-    from agents.role import Compute, JobDone, Written
+    from agents.role import Called, Compute, JobDone, Written
     from protocol.buses.inbox import Inbox
 
 CLOSE_WITHIN_S: Final = 2.0
@@ -58,12 +58,12 @@ class Ending:
 
     def __init__(self) -> None:
         self.wished = threading.Event()
-        self._inbox: Inbox[JobDone | Written] | None = None
+        self._inbox: Inbox[JobDone | Written | Called] | None = None
         signals = {signal.SIGTERM, signal.SIGINT}
         signal.pthread_sigmask(signal.SIG_BLOCK, signals)  # for all later threads: only sigwait receives them
         threading.Thread(target=self._wait, args=(signals,), name="signals", daemon=True).start()
 
-    def wakes(self, inbox: Inbox[JobDone | Written]) -> None:
+    def wakes(self, inbox: Inbox[JobDone | Written | Called]) -> None:
         """Wake the reader of this inbox when a signal arrives."""
         self._inbox = inbox
         if self.wished.is_set():
@@ -80,7 +80,7 @@ class Ending:
 class Worker:
     """A thread that runs computations one after the other, beside the control loop."""
 
-    def __init__(self, inbox: Inbox[JobDone | Written]) -> None:
+    def __init__(self, inbox: Inbox[JobDone | Written | Called]) -> None:
         self._inbox = inbox
         self._jobs: SimpleQueue[Compute] = SimpleQueue()
         threading.Thread(target=self._run, name="worker", daemon=True).start()
@@ -152,6 +152,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     from agents.mission_clock import MissionClock
     from agents.passing_on import heard_kinds, pass_on
     from agents.peer_loop import LaterRecords, PeerLoop
+    from agents.role import Called
     from agents.shell import PeerShell
     from agents.team_identity import identity_of
     from agents.user_data import carry_data
@@ -179,7 +180,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     recorder = open_recorder(file, mission, name, incarnation, casting)
 
     records = LaterRecords(recorder, name)
-    inbox: Inbox[JobDone | Written] = Inbox()
+    inbox: Inbox[JobDone | Written | Called] = Inbox()
     worker = Worker(inbox)
     voter_file.serve(inbox.put)
     ending.wakes(inbox)
@@ -200,7 +201,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
 
     data = carry_data(
         mission, folder, role, bus, incarnation=incarnation, identity=identity, links=links, now=now,
-        record=records.record,
+        record=records.record, called=lambda person: inbox.put(Called(person)),
     )  # fmt: skip
 
     def poll() -> None:

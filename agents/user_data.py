@@ -12,6 +12,7 @@ from agents.mission import Mission
 from agents.records import AnyRecord
 from agents.team.data_routes import DataRoutes, describe_arrival
 from protocol.buses.data_bus import DataBus
+from protocol.carrying.carrier import Arrival
 
 if TYPE_CHECKING:
     from agents.role import Role
@@ -34,6 +35,7 @@ def carry_data(
     links: LinkFilter | None,
     now: Callable[[], float],
     record: Callable[[float, AnyRecord], None],
+    called: Callable[[str], None] = lambda _: None,
 ) -> DataBus:
     """Begin to carry data, until the bus is closed.
 
@@ -47,16 +49,23 @@ def carry_data(
         links: simulates faults of links; None: nothing does.
         now: mission time, seconds.
         record: puts a record into the recording; any thread calls it.
+        called: is told the name of a crew's person whose mayday has reached the base station; any thread calls it.
     """
     name, file, kept = bus.name, folder / TEXTS / f"{bus.name}.msgpack", b""
     with suppress(FileNotFoundError):
         kept = file.read_bytes()
     routes = next(part for part in getattr(role, "parts", ()) if isinstance(part, DataRoutes))
+
+    def note(arrival: Arrival) -> None:
+        record(now(), describe_arrival(arrival, now()))
+        if arrival.is_call_for_help:
+            called(arrival.agent)
+
     return DataBus(
         bus.session, mission.team, name, routes.carrier(incarnation, kept),
         others=[entry.name for entry in mission.roster if entry.name != name],
         is_end=mission.entry(name).role != "robot", now=now, identity=identity,
-        keep=lambda content: _keep(file, content), note=lambda arrival: record(now(), describe_arrival(arrival, now())),
+        keep=lambda content: _keep(file, content), note=note,
         passes=(lambda _: True) if links is None else links.passes, has_restarted=incarnation > 0,
     )  # fmt: skip
 

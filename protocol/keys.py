@@ -125,9 +125,12 @@ def parse(key: str) -> Address | None:
     return None
 
 
-def data_key(team: str, sender: str, channel: str) -> str:
-    """The key under which a program puts data, and under which programs at the other end get it."""
-    return f"{team}/{DATA}/{sender}/{channel}"
+def data_key(team: str, sender: str, channel: str, agent: str = "") -> str:
+    """The key under which a program puts data, and under which programs at the other end get it.
+
+    With ``agent``, it is the key under which a program at the base station puts data for one person of a crew.
+    """
+    return f"{team}/{DATA}/{sender}/{channel}" + (f"/{agent}" if agent else "")
 
 
 def receipt_key(team: str, sender: str, channel: str) -> str:
@@ -135,9 +138,9 @@ def receipt_key(team: str, sender: str, channel: str) -> str:
     return f"{team}/receipt/{sender}/{channel}"
 
 
-def capacity_key(team: str, peer: str) -> str:
-    """The key under which an end of the chain says what the chain can carry."""
-    return f"{team}/capacity/{peer}"
+def capacity_key(team: str, peer: str, agent: str = "") -> str:
+    """The key under which an end of the chain says what the chain can carry; the base station, to ``agent``."""
+    return f"{team}/capacity/{peer}" + (f"/{agent}" if agent else "")
 
 
 def texts_key(team: str, peer: str) -> str:
@@ -148,14 +151,16 @@ def texts_key(team: str, peer: str) -> str:
 def parse_data(key: str) -> tuple[str, str] | None:
     """Sender and channel of a :func:`data_key`; None if the key is none."""
     chunks = key.split("/")
-    return (chunks[2], chunks[3]) if len(chunks) == 4 and chunks[1] == DATA else None
+    return (chunks[2], chunks[3]) if len(chunks) in (4, 5) and chunks[1] == DATA else None
 
 
 def route(key: str) -> tuple[str, str]:
     """Kind and addressee (empty: all) of a key, which is all that a bus needs. Cheap; accepts any text."""
     chunks = key.rsplit("/", 4)
+    if len(chunks) >= 4 and chunks[1] == DATA:
+        return DATA, ""
     if len(chunks) == 5 and (chunks[1] == CARRYING or (chunks[3] in ADDRESSED_KINDS and chunks[2] != OPERATOR)):
         return chunks[3], chunks[4]
     if len(chunks) == 5 and chunks[3] in PERSONAL_KINDS and chunks[2] != OPERATOR:
         return chunks[3], ""
-    return DATA if len(chunks) == 4 and chunks[1] == DATA else chunks[-1], ""
+    return chunks[-1], ""

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable
-from itertools import pairwise
+from collections.abc import Callable, Collection, Iterable
+from itertools import combinations
 
 from agents.mission import Mission
 from agents.records import Carried
@@ -51,19 +51,40 @@ class DataRoutes:
 
     def carrier(self, incarnation: int, kept: bytes) -> Carrier:
         """The carrier of a process of this peer, given what the one before has kept."""
-        base, person = self._mission.base_station.name, self._mission.tracked_agent.name
-        to = base if self._name != base else person if person in self._peers else None
-        is_end = self._name in (base, person)
-        return Carrier(self._name, incarnation, to, self._mission.channels, self._links, probes=is_end, kept=kept)
+        mission = self._mission
+        to: str | list[str] | None = mission.base_station.name
+        if self._name == to:
+            persons = [person.name for person in mission.persons if person.name in self._peers]
+            to = persons if mission.crew else next(iter(persons), None)
+        is_end = mission.entry(self._name).role != "robot"
+        return Carrier(self._name, incarnation, to, mission.channels, self._links, probes=is_end, kept=kept)
 
     def _links(self) -> KnownLinks:
         """What is known now. Any thread."""
         if not self._mission.is_relayed:  # nobody measures links then, and only a fault cuts one
             robots = {robot.name: dict.fromkeys(self._peers, 1.0) for robot in self._mission.robots}
             return KnownLinks(robots | {self._name: {peer: float(peer in self._linked) for peer in self._peers}})
-        # Members hear each other over routers as if these were not there.
-        members = [end for ends in self._planned() for end in ends if end in self._peers]
-        return KnownLinks(self._team_links.delivery(), [ends for ends in pairwise(members) if ends[0] != ends[1]])
+        return KnownLinks(self._team_links.delivery(), links_between(self._peers, self._planned()))
+
+
+def links_between(peers: Collection[str], tree: Iterable[NamedEdge]) -> list[NamedEdge]:
+    """The pairs of peers that a tree joins directly or over routers alone: peers hear each other through routers.
+
+    Args:
+        peers: the names of all peers. Any other name in the tree is a router's, or that of a person without a peer.
+        tree: links from the base station outward; each comes after the one that leads to its first end.
+    """
+    groups: list[list[str]] = []
+    around: dict[str, list[str]] = {}
+    """Router → the peers that it joins, together with the routers next to it."""
+    for parent, child in tree:
+        if (group := around.get(parent)) is None:
+            groups.append(group := [parent] if parent in peers else [])
+        if child in peers:
+            group.append(child)
+        else:
+            around[child] = group
+    return [ends for group in groups for ends in combinations(group, 2)]
 
 
 def describe_arrival(arrival: Arrival, now_s: float) -> Carried:

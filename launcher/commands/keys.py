@@ -26,7 +26,8 @@ HolderName = Annotated[
     str,
     typer.Argument(
         metavar="NAME",
-        help="A peer (base, agent, robot1 …), a robot's driver (robot1_driver), or any other name for an operator.",
+        help="A peer (base, agent, robot1 …, or a person of the scenario in PLACE), a robot's driver (robot1_driver), "
+        "or any other name for an operator.",
     ),
 ]
 KeysPlace = Annotated[
@@ -45,7 +46,7 @@ def init(place: KeysPlace = KEYS) -> None:
         names = [*_peers(place), LAUNCHER]
         folder.create()
         for name in names:
-            folder.add(name)
+            folder.add(name, is_peer=name != LAUNCHER)
         tell(f"{folder.path} has a certificate authority, and keys for {', '.join(names)}.")
         tell("Keep authority.key secret: anybody who has it can make keys.")
 
@@ -53,23 +54,19 @@ def init(place: KeysPlace = KEYS) -> None:
 @app.command()
 def add(name: HolderName, place: KeysPlace = KEYS) -> None:
     """Make a new key for a peer, a driver or an operator."""
-    from protocol.credentials.holders import holder_named
     from protocol.credentials.key_folder import KeyFolder, as_day
 
     with plainly():
         folder = KeyFolder(_folder(place))
-        folder.add(name)
-        tell(
-            f"{folder.path / name}.key is for {holder_named(name).office} {name}, until {as_day(folder.ends_s(name))}."
-        )
-        if holder_named(name).office == "peer":
+        folder.add(name, is_peer=name in _peers(place))
+        tell(f"{folder.path / name}.key is for {folder.office(name)} {name}, until {as_day(folder.ends_s(name))}.")
+        if folder.office(name) == "peer":
             tell("If this peer runs on another host, run `sightline prepare` again, and copy its folder there.")
 
 
 @app.command(name="list")
 def show(place: KeysPlace = KEYS) -> None:
     """List the certificates, when they expire, and whether they are valid."""
-    from protocol.credentials.holders import holder_named
     from protocol.credentials.key_folder import KeyFolder, as_day
 
     with plainly():
@@ -78,7 +75,7 @@ def show(place: KeysPlace = KEYS) -> None:
         table = Table("name", "role", "expires", "state")
         for name in folder.names():
             doubt = folder.doubt(name, time.time()).removeprefix(f"the certificate of {name} ")
-            table.add_row(name, holder_named(name).office, as_day(folder.ends_s(name)), doubt or "valid")
+            table.add_row(name, folder.office(name), as_day(folder.ends_s(name)), doubt or "valid")
         out.print(table)
 
 

@@ -34,6 +34,10 @@ def key_folder(file: Path, scenario: Scenario) -> str:
         )
     try:
         for name in (*scenario.processes, LAUNCHER):
+            if name in scenario.agents and folder.office(name) != "peer":
+                raise KeyFault(
+                    f"{folder.path} has no key for the peer of {name}", f"`sightline keys add {name} {file}` makes it"
+                )
             folder.credential(name, time.time())
     except KeyFault as fault:
         raise ScenarioFault(f"{file}: network.keys: {fault}") from fault

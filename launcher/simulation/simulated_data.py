@@ -1,4 +1,4 @@
-"""Runs a :class:`~protocol.carrying.carrier.Carrier` in virtual time, for the texts of a simulated person."""
+"""Runs a :class:`~protocol.carrying.carrier.Carrier` in virtual time, for the texts of simulated persons."""
 
 from __future__ import annotations
 
@@ -26,6 +26,7 @@ class SimulatedData:
         runs: says whether the process runs now.
         record: takes a record of the peer.
         kept: what the process before has kept of its texts.
+        called: is told the name of a crew's person whose mayday has reached the base station.
     """
 
     def __init__(
@@ -37,10 +38,11 @@ class SimulatedData:
         runs: Callable[[], bool],
         record: Callable[[float, AnyRecord], None],
         kept: bytes,
+        called: Callable[[str], None] = lambda _: None,
     ) -> None:
         self.kept = kept
         self._time, self._carrier, self._team, self._bus = time, carrier, team, bus
-        self._runs, self._record = runs, record
+        self._runs, self._record, self._called = runs, record, called
         self._due_s = math.inf
         self._carry_out([])
 
@@ -68,6 +70,8 @@ class SimulatedData:
                 self._bus.publish(Address(self._team, self._bus.peer, CARRY, to=effect.neighbour).key, effect.payload)
             elif isinstance(effect, Arrival):
                 self._record(now_s, describe_arrival(effect, now_s))
+                if effect.is_call_for_help:
+                    self._called(effect.agent)
             elif isinstance(effect, KeepTexts):
                 self.kept = effect.content
         if (due_s := max(self._carrier.next_s, now_s + LOOK_S)) < self._due_s:

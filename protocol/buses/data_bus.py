@@ -84,7 +84,7 @@ class DataBus:
         senders, remote = "*" if is_end else name, zenoh.Locality.REMOTE
         for expression, handle in (
             (keys.Address(team, "*", keys.CARRY, to=name).key, self._hear),
-            (keys.data_key(team, senders, MAYDAY), partial(self._take, maydays=True)),
+            (keys.data_key(team, senders, MAYDAY, "**"), partial(self._take, maydays=True)),
             (keys.data_key(team, senders, "**"), partial(self._take, maydays=False)),
         ):
             ring: Any = zenoh.handlers.RingChannel(MOST_WAITING)
@@ -100,14 +100,17 @@ class DataBus:
         """Take what a program has put, if it is this reader's. Maydays have their own, so no flood delays them."""
         key, attachment = str(sample.key_expr), _attachment(sample)
         _, _, sender, channel = (*key.split("/", 3), "")[:4]
-        if (channel == MAYDAY) is not maydays:
+        if (channel.partition("/")[0] == MAYDAY) is not maydays:
             return
         if sample.kind != zenoh.SampleKind.PUT or attachment == CARRIED or sender in self._others:
             return
         payload, encoding = sample.payload.to_bytes(), str(sample.encoding)
         if self._identity is not None and (doubt := self._identity.judge(key, payload, attachment)):
             reason = f"{doubt}; sign it with a key of the team, and put that key's name in the place of the sender"
-            receipt = Receipt(sender=sender, channel=channel, digest=digest_of(payload), state="refused", reason=reason)
+            channel, _, agent = channel.partition("/")
+            receipt = Receipt(
+                sender=sender, channel=channel, digest=digest_of(payload), state="refused", reason=reason, agent=agent
+            )
             self._call(lambda _: [receipt])
         else:
             self._call(lambda now_s: self._carrier.put(sender, channel, payload, encoding, now_s))
@@ -163,7 +166,7 @@ class DataBus:
                 lane = MAYDAY if effect.channel == MAYDAY else "text"
                 self._lanes[lane].put((key, msgspec.json.encode(effect), "application/json", None))
             case Capacity():
-                key = keys.capacity_key(self._team, self._name)
+                key = keys.capacity_key(self._team, self._name, effect.agent)
                 self._put_now(key, msgspec.json.encode(effect), "application/json", None)
 
     def _put_now(

@@ -57,15 +57,15 @@ class DataClient:
         for expression, read in (
             *((keys.data_key(team, "*", channel), _read_datum) for channel in channels),
             *((keys.receipt_key(team, "*", channel), partial(_read_json, Receipt)) for channel in channels),
-            (keys.capacity_key(team, peer), partial(_read_json, Capacity)),
+            (keys.capacity_key(team, peer, "**"), partial(_read_json, Capacity)),
         ):
             ring: Any = zenoh.handlers.RingChannel(1024)
             subscriber = self._session.declare_subscriber(expression, ring, allowed_origin=zenoh.Locality.REMOTE)
             threading.Thread(target=_pass_on, args=(subscriber, read, deliver), name="data client", daemon=True).start()
 
-    def put(self, channel: str, payload: bytes) -> None:
-        """Send a message to the other end. Only a receipt tells that the peer has taken it."""
-        key, is_voice = keys.data_key(self._team, self.sender, channel), channel == VOICE
+    def put(self, channel: str, payload: bytes, agent: str = "") -> None:
+        """Send a message to the other end, or to one person of a crew. Only a receipt tells that the peer has it."""
+        key, is_voice = keys.data_key(self._team, self.sender, channel, agent), channel == VOICE
         with suppress(zenoh.ZError):  # the session is closed
             self._session.put(
                 key, payload, attachment=None if self._identity is None else self._identity.seal(key, payload),

@@ -1,13 +1,15 @@
 """One peer's part in carrying users' data: it takes messages in, hands packets on, and delivers what is for it.
 
-The base station sends to the person; every other peer sends to the base station. A pure core: it knows no clock, socket
-or thread. Times are mission time, seconds.
+The base station sends to the person, or to the persons of a crew; every other peer sends to the base station. Each
+person has their own streams, so a person out of contact holds up no other. A pure core: it knows no clock, socket or
+thread. Times are mission time, seconds.
 """
 
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import Final, Literal, NamedTuple, TypeAlias
 
 import msgspec
@@ -48,7 +50,7 @@ TEXT_WINDOW_BYTES: Final = PIECE_BYTES
 """Length of the texts of one channel that may be under way."""
 
 PAST_TEXTS: Final = 100
-"""Number of texts of each channel that a peer can tell a program which comes later. So no flood hides a mayday."""
+"""Number of texts of each channel and person that a peer can tell a later program. So no flood hides a mayday."""
 
 
 class Handover(NamedTuple):
@@ -66,6 +68,13 @@ class Arrival(NamedTuple):
     kind: ChannelKind
     links: int
     """Over how many its last piece has come."""
+    agent: str = ""
+    """At the base station of a crew: the person whose peer has sent it."""
+
+    @property
+    def is_call_for_help(self) -> bool:
+        """Whether it is a mayday of a person of a crew that has reached the base station."""
+        return bool(self.agent) and self.datum.channel == channels.MAYDAY
 
 
 class KeepTexts(NamedTuple):
@@ -81,17 +90,40 @@ class _Texts(msgspec.Struct):
     """What survives a restart."""
 
     outflows: dict[str, Outflow] = {}
+    """By channel; those to a person of a crew by ``person/channel``."""
     arrived: dict[str, tuple[int, int]] = {}
     """Origin and channel, also of bulk → stream and number of the piece that begins the next message."""
     past: list[PastText] = []
 
 
+@dataclass
+class _FarEnd:
+    """A peer that this one sends to, and the state of what is sent there."""
+
+    name: str
+    agent: str
+    """The same name if it is a person of a crew; else empty."""
+    probes_s: float
+    """When the next probe is due."""
+    outflows: dict[str, Outflow] = field(default_factory=dict)
+    """By channel."""
+    pacer: Pacer = field(default_factory=Pacer)
+    sends_s: float = math.inf
+    echo: tuple[Echo, float] | None = None
+    """The last one, and when it came."""
+    confirmed_bytes: int = 0
+    """Since the last probe."""
+    voice_until_s: float = -math.inf
+    """When the voice sent so far would have left at its greatest rate."""
+    voice_refused_s: float = -math.inf
+
+
 class Carrier:
-    """See the module.
+    """Carries the data of one peer.
 
     Args:
         name, incarnation: of this peer.
-        to: the peer that it sends to; None: there is none, as the person carries no device.
+        to: the peer that it sends to, or the peers of a crew's persons; None: the person carries no device.
         declared: the channels besides the built-in ones.
         links: returns what this peer knows of the links.
         probes: whether it measures the capacity, as the two ends do.
@@ -102,38 +134,38 @@ class Carrier:
         self,
         name: str,
         incarnation: int,
-        to: str | None,
+        to: str | Sequence[str] | None,
         declared: Mapping[str, ChannelKind],
         links: Callable[[], KnownLinks],
         *,
         probes: bool = False,
         kept: bytes = b"",
     ) -> None:
-        self._name, self._incarnation, self._to, self._links = name, incarnation, to, links
+        self._name, self._incarnation, self._links = name, incarnation, links
         self._kinds = {**declared, **BUILT_IN}
         try:
             self._texts = msgspec.msgpack.decode(kept, type=_Texts)
         except msgspec.DecodeError:
             self._texts = _Texts()
-        self._outflows = dict(self._texts.outflows)
+        self._has_crew = not (to is None or isinstance(to, str))
+        self._ends = {
+            end: _FarEnd(end, end if self._has_crew else "", -math.inf if probes else math.inf)
+            for end in ([to] if isinstance(to, str) else to or ())
+        }
+        for end in self._ends.values():
+            for stored, outflow in self._texts.outflows.items():
+                agent, _, channel = stored.rpartition("/")
+                if agent == end.agent:
+                    end.outflows[channel], end.sends_s = outflow, -math.inf
         self._inflows = {source: Inflow(*reached) for source, reached in self._texts.arrived.items()}
-        """By channel, and by ``origin/channel``."""
-        self._pacer = Pacer()
-        self._sends_s = -math.inf if self._outflows else math.inf
-        self._probes_s = -math.inf if probes and to is not None else math.inf
-        self._echo: tuple[Echo, float] | None = None
-        """The last one, and when it came."""
-        self._confirmed_bytes = 0
-        """Since the last probe."""
-        self._voice_until_s = self._voice_refused_s = -math.inf
-        """When the voice sent so far would have left at its greatest rate; when the last refusal was told."""
+        """By ``origin/channel``."""
         self._sounded_s: dict[tuple[str, str], float] = {}
         """Origin and channel → when the latest sound was taken that has been delivered."""
 
     @property
     def next_s(self) -> float:
         """When to call :meth:`wake`."""
-        return min(self._sends_s, self._probes_s)
+        return min((min(end.sends_s, end.probes_s) for end in self._ends.values()), default=math.inf)
 
     @property
     def past_texts(self) -> tuple[PastText, ...]:
@@ -141,21 +173,35 @@ class Carrier:
         return tuple(self._texts.past)
 
     def put(self, sender: str, channel: str, payload: bytes, encoding: str, now_s: float) -> list[CarrierEffect]:
-        """Take a program's message, or refuse it."""
-        kind = self._kinds.get(channel)
-        if reason := self._object_to(sender, channel, kind, len(payload)):
-            return [_receipt(Datum(sender[:32], channel[:32], payload), "refused", reason)]
-        datum = Datum(sender, channel, payload, encoding[:200], now_s)
+        """Take a program's message, or refuse it.
+
+        At the base station of a crew it is for all persons, and gets receipts for each. The channel ``text/anna``
+        stands for the channel ``text`` to that person alone.
+        """
+        channel, _, agent = channel.partition("/") if self._has_crew else (channel, "", "")
+        if reason := self._object_to(sender, channel, agent, len(payload)):
+            return [_receipt(Datum(sender[:32], channel[:32], payload), agent[:32], "refused", reason)]
+        datum, kind = Datum(sender, channel, payload, encoding[:200], now_s), self._kinds[channel]
+        ends = [self._ends[agent]] if agent else list(self._ends.values())
         if kind == "voice":
-            return list(self._sound(datum, now_s))
-        outflow = self._outflows.setdefault(channel, Outflow(self._incarnation))
-        outflow.waiting.append(datum)
+            return [effect for end in ends for effect in self._sound(end, datum, now_s)]
         effects: list[CarrierEffect] = []
-        if kind == "text":
-            self._texts.outflows[channel] = outflow
-            self._remember(datum, "waiting")
+        takers = []
+        for end in ends:
+            outflow = end.outflows.setdefault(channel, Outflow(self._incarnation))
+            if reason := _lack_of_room(outflow, kind, len(payload)):
+                effects.append(_receipt(datum, end.agent, "refused", reason))
+                continue
+            outflow.waiting.append(datum)
+            takers.append(end)
+            if kind == "text":
+                self._texts.outflows[f"{end.agent}/{channel}" if end.agent else channel] = outflow
+        if takers and kind == "text":
+            self._remember(datum, "waiting", agent, tuple(end.agent for end in takers if end.agent))
             effects.append(self._keep())
-        return [*effects, _receipt(datum, "accepted"), *self._send(now_s)]
+        for end in takers:
+            effects += [_receipt(datum, end.agent, "accepted"), *self._send(end, now_s)]
+        return effects
 
     def hear(self, payload: bytes, now_s: float) -> list[CarrierEffect]:
         """Take a neighbour's packet."""
@@ -165,71 +211,71 @@ class Carrier:
         if packet.to != self._name:
             return list(self._hand_on(structs.replace(packet, passed=(*packet.passed, self._name))))
         origin, cargo = packet.passed[0], packet.cargo
+        end = self._ends.get(origin)
+        agent = "" if end is None else end.agent
         match cargo:
             case Sound(datum) if self._kinds.get(datum.channel) == "voice":
                 is_next = datum.taken_s > self._sounded_s.get((origin, datum.channel), -math.inf)
                 if is_next and abs(now_s - datum.taken_s) <= channels.VOICE_LATE_S:
                     self._sounded_s[origin, datum.channel] = datum.taken_s
-                    return [Arrival(datum, "voice", len(packet.passed))]
+                    return [Arrival(datum, "voice", len(packet.passed), agent)]
             case StreamPiece():
-                return list(self._take_piece(packet, cargo, now_s))
-            case Acknowledgement() if origin == self._to:
-                return [*self._take_answer(cargo, len(packet.passed), now_s), *self._send(now_s)]
+                return list(self._take_piece(packet, cargo, agent, now_s))
+            case Acknowledgement() if end is not None:
+                return [*self._take_answer(end, cargo, len(packet.passed), now_s), *self._send(end, now_s)]
             case Probe():
                 return list(self._start(origin, Echo(packet.sent_s, (*packet.passed, self._name)), now_s))
-            case Echo() if origin == self._to and cargo.answers_s < now_s:
-                self._echo = cargo, now_s
+            case Echo() if end is not None and cargo.answers_s < now_s:
+                end.echo = cargo, now_s
         return []
 
     def wake(self, now_s: float) -> list[CarrierEffect]:
         """Send what is due."""
-        effects = list(self._send(now_s)) if now_s >= self._sends_s else []
-        if now_s >= self._probes_s and self._to is not None:
-            effects += [self._capacity(now_s), *self._start(self._to, Probe(bytes(PROBE_BYTES)), now_s)]
-            self._probes_s, self._confirmed_bytes = now_s + PROBE_S, 0
+        effects: list[CarrierEffect] = []
+        for end in self._ends.values():
+            if now_s >= end.sends_s:
+                effects += self._send(end, now_s)
+            if now_s >= end.probes_s:
+                effects += [_capacity(end, now_s), *self._start(end.name, Probe(bytes(PROBE_BYTES)), now_s)]
+                end.probes_s, end.confirmed_bytes = now_s + PROBE_S, 0
         return effects
 
-    def _object_to(self, sender: str, channel: str, kind: ChannelKind | None, length: int) -> str:
+    def _object_to(self, sender: str, channel: str, agent: str, length: int) -> str:
         """Why a message is refused, and what to do; empty if it is not."""
         if not is_name(sender):
             return "the sender in the key is not a name; use up to 32 lower-case letters, digits and _, a letter first"
-        if kind is None:
+        if (kind := self._kinds.get(channel)) is None:
             return f"there is no such channel; use one of {', '.join(sorted(self._kinds))}, or declare it in [channels]"
-        if self._to is None:
-            return "the person carries no peer that could receive it; set device = true in [agent]"
+        if not self._ends:
+            table = "[agents.NAME]" if self._has_crew else "[agent]"
+            return f"the person carries no peer that could receive it; set device = true in {table}"
+        if agent and agent not in self._ends:
+            return f"no person of this name carries a peer; use one of {', '.join(self._ends)}, or none for all"
         if length > LONGEST_BYTES[kind]:
             return f"it has {length} bytes, and {kind} allows {LONGEST_BYTES[kind]}; split it"
-        outflow = self._outflows.get(channel)
-        if outflow is not None and (
-            len(outflow.waiting) >= channels.MOST_WAITING
-            or outflow.waiting_bytes + length > channels.WAITING_BYTES[kind]
-        ):
-            waits = f"{len(outflow.waiting)} messages with {outflow.waiting_bytes} bytes wait in this channel"
-            return f"{waits}; send it again after the next receipt that says 'delivered'"
         return ""
 
-    def _sound(self, datum: Datum, now_s: float) -> Iterator[CarrierEffect]:
-        assert self._to is not None
+    def _sound(self, end: _FarEnd, datum: Datum, now_s: float) -> Iterator[CarrierEffect]:
         lasts_s = 8.0 * (len(datum.payload) + channels.VOICE_HEAD_BYTES) / channels.VOICE_BIT_S
-        until_s, reason = max(self._voice_until_s, now_s) + lasts_s, ""
+        until_s, reason = max(end.voice_until_s, now_s) + lasts_s, ""
         if until_s > now_s + channels.VOICE_LATE_S:
             reason = f"voice is limited to {channels.VOICE_BIT_S // 1000} kbit/s; lower the rate of the encoder"
-        elif sent := list(self._start(self._to, Sound(datum), now_s)):
-            self._voice_until_s = until_s
+        elif sent := list(self._start(end.name, Sound(datum), now_s)):
+            end.voice_until_s = until_s
             yield from sent
         else:
-            reason = f"there is no route to {self._to}, and voice is not kept; repeat it later, or send a text"
-        if reason and now_s >= self._voice_refused_s + PROBE_S:
-            self._voice_refused_s = now_s
-            yield _receipt(datum, "refused", reason)
+            reason = f"there is no route to {end.name}, and voice is not kept; repeat it later, or send a text"
+        if reason and now_s >= end.voice_refused_s + PROBE_S:
+            end.voice_refused_s = now_s
+            yield _receipt(datum, end.agent, "refused", reason)
 
-    def _send(self, now_s: float) -> Iterator[CarrierEffect]:
+    def _send(self, end: _FarEnd, now_s: float) -> Iterator[CarrierEffect]:
         """Send the pieces that windows and rate allow: texts first, and bulk by turns of its channels."""
-        busy = {channel: outflow for channel, outflow in self._outflows.items() if outflow.waiting}
-        self._sends_s = now_s + LOOK_S if busy else math.inf
-        if not busy or self._to is None or next_hop(self._links(), self._name, self._to) is None:
+        busy = {channel: outflow for channel, outflow in end.outflows.items() if outflow.waiting}
+        end.sends_s = now_s + LOOK_S if busy else math.inf
+        if not busy or next_hop(self._links(), self._name, end.name) is None:
             return
-        pacer, bulk = self._pacer, [channel for channel in busy if self._kinds.get(channel) == "bulk"]
+        pacer, bulk = end.pacer, [channel for channel in busy if self._kinds.get(channel) == "bulk"]
         for channel, outflow in busy.items():
             is_lost = outflow.give_up(max(now_s - pacer.patience_s, outflow.answered_s - OVERTAKEN_S))
             if channel in bulk:
@@ -237,11 +283,11 @@ class Carrier:
                     pacer.lost(now_s)
                 continue
             while outflow.flying_bytes < TEXT_WINDOW_BYTES and (piece := outflow.next_piece(now_s)):
-                yield from self._start(self._to, piece, now_s)
+                yield from self._start(end.name, piece, now_s)
         flying_bytes = sum(busy[channel].flying_bytes for channel in bulk)
         while bulk and (not flying_bytes or flying_bytes + PIECE_BYTES <= pacer.window_bytes):
             if now_s < pacer.next_s:
-                self._sends_s = min(self._sends_s, pacer.next_s)
+                end.sends_s = min(end.sends_s, pacer.next_s)
                 break
             channel = bulk.pop(0)
             if (piece := busy[channel].next_piece(now_s)) is not None:
@@ -249,10 +295,10 @@ class Carrier:
                 flying_bytes += length
                 pacer.sent(length, now_s)
                 bulk.append(channel)
-                self._outflows[channel] = self._outflows.pop(channel)  # the others come first next time
-                yield from self._start(self._to, piece, now_s, is_bulk=True)
+                end.outflows[channel] = end.outflows.pop(channel)  # the others come first next time
+                yield from self._start(end.name, piece, now_s, is_bulk=True)
 
-    def _take_piece(self, packet: Packet, piece: StreamPiece, now_s: float) -> Iterator[CarrierEffect]:
+    def _take_piece(self, packet: Packet, piece: StreamPiece, agent: str, now_s: float) -> Iterator[CarrierEffect]:
         origin, channel = packet.passed[0], piece.datum.channel
         kind, source = self._kinds.get(channel), f"{origin}/{channel}"
         inflow = self._inflows.get(source)
@@ -264,35 +310,27 @@ class Carrier:
         if arrived:
             self._texts.arrived[source] = inflow.stream, inflow.below - len(inflow.parts)
             for datum in arrived if kind == "text" else ():
-                self._remember(datum, "received")
+                self._remember(datum, "received", agent)
             yield self._keep()
-        yield from (Arrival(datum, kind, len(packet.passed)) for datum in arrived)
+        yield from (Arrival(datum, kind, len(packet.passed), agent) for datum in arrived)
         yield from self._start(origin, inflow.answer(channel, packet.sent_s), now_s)
 
-    def _take_answer(self, answer: Acknowledgement, links: int, now_s: float) -> Iterator[CarrierEffect]:
-        outflow = self._outflows.get(answer.channel)
+    def _take_answer(self, end: _FarEnd, answer: Acknowledgement, links: int, now_s: float) -> Iterator[CarrierEffect]:
+        outflow = end.outflows.get(answer.channel)
         if outflow is None or answer.answers_s > now_s:
             return
         whole, confirmed_bytes = outflow.acknowledge(answer)
-        self._confirmed_bytes += confirmed_bytes
+        end.confirmed_bytes += confirmed_bytes
         if self._kinds.get(answer.channel) == "bulk":
-            self._pacer.answered(now_s - answer.answers_s, confirmed_bytes, links, now_s)
+            end.pacer.answered(now_s - answer.answers_s, confirmed_bytes, links, now_s)
         elif whole:
             past = self._texts.past
             for row, text in enumerate(past):
                 if (text.channel, text.state) == (answer.channel, "waiting") and text.at_s <= whole[-1].taken_s:
-                    past[row] = structs.replace(text, state="delivered")
+                    others = tuple(agent for agent in text.waits_for if agent != end.agent)
+                    past[row] = structs.replace(text, state="waiting" if others else "delivered", waits_for=others)
             yield self._keep()
-        yield from (_receipt(datum, "delivered") for datum in whole)
-
-    def _capacity(self, now_s: float) -> Capacity:
-        waiting = {channel: outflow.waiting_bytes for channel, outflow in self._outflows.items() if outflow.waiting}
-        if self._echo is None or now_s > self._echo[1] + 2.0 * PROBE_S:
-            return Capacity(route=(), round_trip_s=None, at_least_bit_s=0, waiting_bytes=waiting)
-        echo, round_trip_s = self._echo[0], self._echo[1] - self._echo[0].answers_s
-        lasted_s = PROBE_S + now_s - self._probes_s
-        bit_s = min(8.0 * max(PROBE_BYTES / round_trip_s, self._confirmed_bytes / lasted_s), channels.BULK_BIT_S)
-        return Capacity(route=echo.route, round_trip_s=round_trip_s, at_least_bit_s=int(bit_s), waiting_bytes=waiting)
+        yield from (_receipt(datum, end.agent, "delivered") for datum in whole)
 
     def _start(self, to: str, cargo: Cargo, now_s: float, *, is_bulk: bool = False) -> Iterator[Handover]:
         return self._hand_on(Packet((self._name,), to, now_s, is_bulk, cargo))
@@ -301,11 +339,17 @@ class Carrier:
         if (neighbour := next_hop(self._links(), self._name, packet.to, packet.passed)) is not None:
             yield Handover(neighbour, encode_packet(packet), packet.is_bulk)
 
-    def _remember(self, datum: Datum, state: Literal["waiting", "received"]) -> None:
-        text = datum.payload.decode(errors="replace")
+    def _remember(
+        self, datum: Datum, state: Literal["waiting", "received"], agent: str, waits_for: tuple[str, ...] = ()
+    ) -> None:
         past = self._texts.past
-        past.append(PastText(sender=datum.sender, channel=datum.channel, text=text, at_s=datum.taken_s, state=state))
-        rows = [row for row, other in enumerate(past) if other.channel == datum.channel]
+        past.append(
+            PastText(
+                sender=datum.sender, channel=datum.channel, text=datum.payload.decode(errors="replace"),
+                at_s=datum.taken_s, state=state, agent=agent, waits_for=waits_for,
+            )
+        )  # fmt: skip
+        rows = [row for row, other in enumerate(past) if (other.channel, other.agent) == (datum.channel, agent)]
         if len(rows) > PAST_TEXTS:
             del past[rows[0]]
 
@@ -313,6 +357,26 @@ class Carrier:
         return KeepTexts(msgspec.msgpack.encode(self._texts))
 
 
-def _receipt(datum: Datum, state: Literal["accepted", "delivered", "refused"], reason: str = "") -> Receipt:
+def _lack_of_room(outflow: Outflow, kind: ChannelKind, length: int) -> str:
+    """Why a further message of so many bytes cannot wait in a stream, and what to do; empty if it can."""
+    if len(outflow.waiting) < channels.MOST_WAITING and outflow.waiting_bytes + length <= channels.WAITING_BYTES[kind]:
+        return ""
+    waits = f"{len(outflow.waiting)} messages with {outflow.waiting_bytes} bytes wait in this channel"
+    return f"{waits}; send it again after the next receipt that says 'delivered'"
+
+
+def _capacity(end: _FarEnd, now_s: float) -> Capacity:
+    waiting = {channel: outflow.waiting_bytes for channel, outflow in end.outflows.items() if outflow.waiting}
+    if end.echo is None or now_s > end.echo[1] + 2.0 * PROBE_S:
+        return Capacity(route=(), round_trip_s=None, at_least_bit_s=0, waiting_bytes=waiting, agent=end.agent)
+    echo, round_trip_s = end.echo[0], end.echo[1] - end.echo[0].answers_s
+    lasted_s = PROBE_S + now_s - end.probes_s
+    bit_s = min(8.0 * max(PROBE_BYTES / round_trip_s, end.confirmed_bytes / lasted_s), channels.BULK_BIT_S)
+    return Capacity(
+        route=echo.route, round_trip_s=round_trip_s, at_least_bit_s=int(bit_s), waiting_bytes=waiting, agent=end.agent
+    )
+
+
+def _receipt(datum: Datum, agent: str, state: Literal["accepted", "delivered", "refused"], reason: str = "") -> Receipt:
     digest = digest_of(datum.payload)
-    return Receipt(sender=datum.sender, channel=datum.channel, digest=digest, state=state, reason=reason)
+    return Receipt(sender=datum.sender, channel=datum.channel, digest=digest, state=state, reason=reason, agent=agent)

@@ -19,6 +19,8 @@ class Receipt(msgspec.Struct, frozen=True, kw_only=True):
     """``delivered``: the peer at the other end has it. Voice gets a receipt only if it is refused."""
     reason: str = ""
     """Why it was refused, and what to do."""
+    agent: str = ""
+    """At the base station of a crew: the person whom this receipt is about."""
 
 
 class Capacity(msgspec.Struct, frozen=True, kw_only=True):
@@ -31,6 +33,8 @@ class Capacity(msgspec.Struct, frozen=True, kw_only=True):
     """A rate that the chain has just carried. It is a lower bound, and a low one while nobody sends bulk."""
     waiting_bytes: dict[str, int]
     """Channel → length of the messages that have not arrived yet."""
+    agent: str = ""
+    """At the base station of a crew: the person at the other end."""
 
 
 class PastText(msgspec.Struct, frozen=True, kw_only=True):
@@ -43,6 +47,10 @@ class PastText(msgspec.Struct, frozen=True, kw_only=True):
     at_s: float
     """Mission time at which its first peer took it."""
     state: Literal["waiting", "delivered", "received"]
+    agent: str = ""
+    """At the base station of a crew: the person who has sent it, or whom it is for; empty: it is for all."""
+    waits_for: tuple[str, ...] = ()
+    """The persons of a crew who do not have it yet."""
 
 
 def digest_of(payload: bytes) -> str:

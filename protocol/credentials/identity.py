@@ -11,7 +11,7 @@ from typing import Final
 from protocol import keys
 from protocol.credentials.certificates import AUTHORITY
 from protocol.credentials.guard import Guard
-from protocol.credentials.holders import Doubt, KeyFault, Speaker, holder_named
+from protocol.credentials.holders import Doubt, KeyFault, Speaker
 from protocol.credentials.key_folder import REVOKED, KeyFolder
 from protocol.credentials.shared_keys import SharedKeys
 from protocol.credentials.signer import Signer
@@ -40,7 +40,7 @@ class Identity:
         self._folder = KeyFolder(folder.absolute())
         self._clock = clock
         credential, shared_keys = self._folder.credential(name, clock()), None
-        if holder_named(name).office == "peer":  # others speak and listen little
+        if self._folder.office(name) == "peer":  # others speak and listen little
             shared_keys = SharedKeys(name, credential, clock())
         self._signer = Signer(credential, shared_keys)
         self._guard = Guard(self._folder.authority(), voters, shared_keys)

@@ -14,6 +14,7 @@ from __future__ import annotations
 import os
 import time
 from collections.abc import Collection
+from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Final
@@ -31,7 +32,7 @@ from protocol.credentials.certificates import (
     recognise,
 )
 from protocol.credentials.guard import Guard
-from protocol.credentials.holders import KeyFault, holder_named
+from protocol.credentials.holders import Holder, KeyFault, Office, holder_named
 
 VALID_DAYS: Final = 365.0
 AUTHORITY_DAYS: Final = 3650.0
@@ -56,10 +57,20 @@ class KeyFolder:
         self._make()
         self._write(AUTHORITY, make_authority(time.time_ns(), AUTHORITY_DAYS))
 
-    def add(self, name: str, days: float = VALID_DAYS) -> None:
-        """Make a key and a certificate for a name. Those that it had stay valid unless they are revoked."""
-        holder = holder_named(name)
+    def add(self, name: str, days: float = VALID_DAYS, *, is_peer: bool = False) -> None:
+        """Make a key and a certificate for a name. Those that it had stay valid unless they are revoked.
+
+        A name keeps the office that it has here. ``is_peer`` makes it a peer's, as a person of a crew needs.
+        """
+        holder = Holder(holder_named(name).name, "peer" if is_peer else self.office(name))
         self._write(name, issue(self._read(AUTHORITY), holder, time.time_ns(), days))
+
+    def office(self, name: str) -> Office:
+        """What a name's certificate makes of its holder; without a readable certificate, what the name suggests."""
+        with suppress(KeyFault):
+            if (known := recognise(self._certificate(name), self.authority())) is not None:
+                return known.holder.office
+        return holder_named(name).office
 
     def revoke(self, name: str) -> None:
         """Make all present certificates of a name void."""
