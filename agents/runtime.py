@@ -149,6 +149,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     from agents.body_places import BODIES, BodyPlaces
     from agents.composition import Casting
     from agents.drivers.guarded import GuardedDriver
+    from agents.drivers.simulated_battery import SimulatedBattery
     from agents.mission_clock import MissionClock
     from agents.passing_on import heard_kinds, pass_on
     from agents.peer_loop import LaterRecords, PeerLoop
@@ -204,6 +205,8 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
         record=records.record, called=lambda person: inbox.put(Called(person)),
     )  # fmt: skip
 
+    battery = SimulatedBattery.of(mission, name, None if bodies is None else bodies.charge(name))
+
     def poll() -> None:
         bus.poll()
         if links is not None:
@@ -215,6 +218,8 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
         shell.wake()
         if bodies is not None:
             bodies.put(name, driver.place)
+            if battery is not None:
+                bodies.set_charge(name, battery.charge)
 
     try:
         shell = PeerShell(
@@ -236,6 +241,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
             repeat=bus.repeat,
             delivery=lambda: None if relaying is None else relaying.delivery,
             send_data=data.put,
+            battery=battery,
         )
         shell.start()
         loop = PeerLoop(shell, relaying, inbox, records, now, wake)

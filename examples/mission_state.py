@@ -20,17 +20,19 @@ config.insert_json5("connect/timeout_ms", "-1")  # go on dialling: peers may com
 config.insert_json5("connect/exit_on_failure", "false")
 config.insert_json5("scouting/multicast/enabled", "false")
 
-said, known, person = queue.SimpleQueue(), set(), "not found yet"
+said, known, places = queue.SimpleQueue(), set(), {}
 with zenoh.open(config) as session:
     for kind in ("estimate", "chain", "alarm"):
-        session.declare_subscriber(f"{mission['team']}/v1/*/{kind}", said.put)
+        session.declare_subscriber(f"{mission['team']}/v1/*/{kind}/**", said.put)  # in a crew, the person follows
     while True:
         body = json.loads(said.get().payload.to_string())["body"]
         if body["kind"] == "estimate" and body["center"]:
             (x, y), area_m2, age_s = body["center"], body["area_m2"], body["age_s"]
-            person = f"in a region of {area_m2:.1f} m² around ({x:.1f}, {y:.1f}), heard {age_s:.1f} s ago"
+            who = "person" if body["agent"] == "agent" else body["agent"]
+            places[who] = f"{who} in a region of {area_m2:.1f} m² around ({x:.1f}, {y:.1f}), heard {age_s:.1f} s ago"
         elif body["kind"] == "chain":
-            print(f"\r{body['leader'] or 'nobody'} leads; {body['text']}; person {person}\033[K", end="", flush=True)
+            persons = "; ".join(places.values()) or "person not found yet"
+            print(f"\r{body['leader'] or 'nobody'} leads; {body['text']}; {persons}\033[K", end="", flush=True)
         elif body["kind"] == "alarm":
             alarms = {(alarm["cause"], alarm["who"]): alarm for alarm in body["alarms"]}
             for new in alarms.keys() - known:

@@ -12,13 +12,15 @@ from pathlib import Path
 import zenoh
 
 mission, picture = json.loads(Path(sys.argv[1]).read_bytes()), Path(sys.argv[2]).read_bytes()
-team, sender = mission["team"], sys.argv[3] if len(sys.argv) > 3 else "agent"  # with keys: the name of yours
+persons = {peer["name"]: peer["endpoint"] for peer in mission["roster"] if peer["role"] == "tracked_agent"}
+team, sender = mission["team"], sys.argv[3] if len(sys.argv) > 3 else next(iter(persons))  # with keys: your key's name
+person = sender if sender in persons else next(iter(persons))
 config = zenoh.Config.from_json5('{mode: "peer", listen: {endpoints: []}, scouting: {multicast: {enabled: false}}}')
-config.insert_json5("connect/endpoints", json.dumps([p["endpoint"] for p in mission["roster"] if p["name"] == "agent"]))
+config.insert_json5("connect/endpoints", json.dumps([persons[person]]))
 with zenoh.open(config) as session:
     receipts = session.declare_subscriber(f"{team}/receipt/{sender}/pictures")
     patience_s = time.monotonic() + 10.0
-    while not list(session.get(f"{team}/texts/agent")):  # a put before the link is up would be lost
+    while not list(session.get(f"{team}/texts/{person}")):  # a put before the link is up would be lost
         if time.monotonic() > patience_s:
             sys.exit("The person's peer does not answer: check that the mission runs, and whether it needs keys.")
         time.sleep(0.1)

@@ -1,4 +1,4 @@
-"""How a mission stands, as a ``visualization_msgs/MarkerArray``: the team, its chain, and where the agent may be."""
+"""How a mission stands, as a ``visualization_msgs/MarkerArray``: the team, its chain, and where each person may be."""
 
 from __future__ import annotations
 
@@ -31,14 +31,15 @@ class MissionMarkers:
 
     Args:
         frame: that of the map.
-        radius_m: of the robots.
+        radius_m: of the spheres that stand for robots and persons.
     """
 
     def __init__(self, frame: str, radius_m: float) -> None:
         self._frame, self._radius_m = frame, radius_m
         self._bodies: dict[str, tuple[Point, Color, float]] = {}
         """Peer → place, colour, when it said so."""
-        self._estimate: tuple[EstimateReport, float] | None = None
+        self._estimates: dict[str, tuple[EstimateReport, float]] = {}
+        """By person."""
         self._chain: tuple[ChainReport, float] | None = None
 
     def hear(self, envelope: Envelope, now_s: float) -> None:
@@ -49,8 +50,9 @@ class MissionMarkers:
             case Intent(position=position):
                 self._bodies[envelope.sender] = position, AGENT, now_s
             case EstimateReport() as estimate:
-                if self._estimate is None or estimate.epoch >= self._estimate[0].epoch:
-                    self._estimate = estimate, now_s
+                before = self._estimates.get(estimate.agent)
+                if before is None or estimate.epoch >= before[0].epoch:
+                    self._estimates[estimate.agent] = estimate, now_s
             case ChainReport() as chain:
                 if self._chain is None or chain.epoch >= self._chain[0].epoch:
                     self._chain = chain, now_s
@@ -60,13 +62,11 @@ class MissionMarkers:
         since_s = now_s - SILENT_S
         bodies = {peer: (place, color) for peer, (place, color, at_s) in self._bodies.items() if at_s >= since_s}
         markers = []
-        if self._estimate is not None and self._estimate[1] >= since_s:
-            estimate = self._estimate[0]
-            rings = [pairwise((*ring, ring[0])) for ring in estimate.outline]
+        if estimates := [estimate for estimate, at_s in self._estimates.values() if at_s >= since_s]:
+            rings = [pairwise((*ring, ring[0])) for estimate in estimates for ring in estimate.outline]
             sides = [(end, AGENT) for ring in rings for side in ring for end in side]
             markers.append(self._marker("estimate", LINES, sides, 0.05))
-            if estimate.center is not None:
-                bodies.setdefault(estimate.agent, (estimate.center, AGENT))
+            bodies = {one.agent: (one.center, AGENT) for one in estimates if one.center is not None} | bodies
         if self._chain is not None and self._chain[1] >= since_s:
             links = [link for link in self._chain[0].links if bodies.keys() >= {*link.ends}]
             ends = [(bodies[end][0], SEES[link.sees]) for link in links for end in link.ends]

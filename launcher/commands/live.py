@@ -15,6 +15,7 @@ from launcher.commands.ending import REPORT, conclude_with_report, print_failure
 from launcher.commands.options import DurationOption, FaultFile, ScenarioName, Verbose, WithConsole
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, read_point, tell
+from launcher.wording import in_prose
 
 if TYPE_CHECKING:
     from launcher.live.run import RunOutcome
@@ -58,15 +59,16 @@ def run(
 
 def order(
     what: Annotated[
-        Literal["hold", "go_on", "go", "leave", "meet", "close", "open"],
-        typer.Argument(metavar="ORDER", help="hold, go_on, go, leave, meet, close or open."),
+        Literal["hold", "go_on", "go", "leave", "prefer", "meet", "close", "open"],
+        typer.Argument(metavar="ORDER", help="hold, go_on, go, leave, prefer, meet, close or open."),
     ],
     words: Annotated[
         list[str] | None,
         typer.Argument(
-            metavar="[ROBOT] [X,Y]...",
+            metavar="[NAME] [X,Y]...",
             help="hold and go_on take a robot, or none for all. leave takes a robot, go a robot and a position, meet a "
-            "position. close and open take two opposite corners of a rectangle, or the corners of a polygon. Metres.",
+            "position. close and open take two opposite corners of a rectangle, or the corners of a polygon. Metres. "
+            "In a crew, prefer and leave take a person, and go_on with that person takes both back.",
         ),
     ] = None,
     run: Annotated[str | None, typer.Option(help="Folder or name of the run; the latest if not given.")] = None,
@@ -74,13 +76,14 @@ def order(
     """Give a running team an order, such as to hold, or to close an area of the map."""
     from agents.mission_clock import MissionClock
     from launcher.live.operator import send_order
-    from launcher.live.order_words import describe_order, read_order
+    from launcher.live.order_words import addressed, describe_order, read_order
     from launcher.scenario_file.run_folder import RunFolder
 
     with plainly():
         instruction, area = read_order(what, words or ())
         folder = RunFolder.find(run)
         mission = folder.read_mission()
+        instruction = addressed(instruction, mission)
         reply = send_order(mission, instruction, area, MissionClock(folder.path, mission.epoch_unix_s).unix_s)
         if not reply.accepted:
             raise ScenarioFault(f"the team refused the order: {reply.reason}")
@@ -90,20 +93,23 @@ def order(
 def goal(
     place: Annotated[str, typer.Argument(metavar="X,Y", help="The goal, in metres.")],
     run: Annotated[str | None, typer.Option(help="Folder or name of the run; the latest if not given.")] = None,
+    person: Annotated[str | None, typer.Option(metavar="NAME", help="In a crew: the person who is to go.")] = None,
 ) -> None:
     """Send the simulated person of a running mission to a goal."""
     from agents.mission_clock import MissionClock
     from launcher.live.operator import send_goal
+    from launcher.live.order_words import choose_person
     from launcher.scenario_file.run_folder import RunFolder
 
     with plainly():
         x, y = read_point(place, "X,Y")
         folder = RunFolder.find(run)
         mission = folder.read_mission()
-        reply = send_goal(mission, (x, y), MissionClock(folder.path, mission.epoch_unix_s).unix_s)
+        name = choose_person(mission, person, [name for name, one in mission.crew.items() if one.simulated])
+        reply = send_goal(mission, (x, y), MissionClock(folder.path, mission.epoch_unix_s).unix_s, name)
         if not reply.accepted:
-            raise ScenarioFault(f"the person cannot go to ({x:.1f}, {y:.1f}): {reply.reason}")
-        tell(f"The person goes to ({x:.1f}, {y:.1f}).")
+            raise ScenarioFault(f"{in_prose(name)} cannot go to ({x:.1f}, {y:.1f}): {reply.reason}")
+        tell(f"{name if mission.crew else 'The person'} goes to ({x:.1f}, {y:.1f}).")
 
 
 def fault(
@@ -169,7 +175,7 @@ def _run(
                 from launcher.console.beside import show_beside
 
                 stack.enter_context(show_beside(folder, console=console, live=live))
-            if read[0].agent.device:
+            if any(person.device for person in read[0].persons.values()):
                 from launcher.device.beside import serve_device
 
                 stack.enter_context(serve_device(folder))

@@ -44,7 +44,9 @@ class Companion:
 
 
 @contextlib.contextmanager
-def companion(module: str, folder: RunFolder, *words: str, descriptors: tuple[int, ...] = ()) -> Iterator[None]:
+def companion(
+    module: str, folder: RunFolder, *words: str, descriptors: tuple[int, ...] = (), log_name: str = ""
+) -> Iterator[None]:
     """Run a module beside this process until the block ends.
 
     Args:
@@ -52,8 +54,9 @@ def companion(module: str, folder: RunFolder, *words: str, descriptors: tuple[in
         folder: of the run; what the module prints goes to a log there.
         words: further arguments.
         descriptors: open files that it inherits.
+        log_name: of its log, without the ending; empty: the last part of the module's name.
     """
-    with (folder.path / "logs" / f"{module.rpartition('.')[2]}.log").open("ab") as log:
+    with (folder.path / "logs" / f"{log_name or module.rpartition('.')[2]}.log").open("ab") as log:
         process = subprocess.Popen(
             [sys.executable, "-m", module, str(folder.path), *words],
             stdin=subprocess.DEVNULL,

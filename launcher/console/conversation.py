@@ -5,6 +5,7 @@ not taken yet, and texts that it has refused.
 
 An operator acknowledges a mayday with a text on the channel ``mayday`` that names it by its time
 (:func:`acknowledgement_of`). So an acknowledgement that a break has delayed never counts for a later mayday.
+In a crew it goes to the person who has called, and counts for no other.
 """
 
 from __future__ import annotations
@@ -42,8 +43,8 @@ class Conversation:
         self._lines: dict[str, TextLine] = {}
         self._put_s: dict[str, float] = {}
         """Id of a line that the peer does not have → when it was put last; minus infinity: never."""
-        self._ids: dict[tuple[str, str, float], str] = {}
-        """Sender, channel and time of each text that the peer has told last → id of its line."""
+        self._ids: dict[tuple[str, str, float, str], str] = {}
+        """Sender, channel, time and person of each text that the peer has told last → id of its line."""
 
     @property
     def lines(self) -> tuple[TextLine, ...]:
@@ -55,17 +56,26 @@ class Conversation:
         """Whether there are texts that the peer has neither taken nor refused."""
         return bool(self._put_s)
 
-    def write(self, token: str, channel: str, text: str, now_s: float) -> None:
-        """Take a page's text. A page that repeats it under the same token sends it only once."""
+    def write(self, token: str, channel: str, text: str, now_s: float, agent: str = "") -> None:
+        """Take a page's text, for one person of a crew or for all. A page that repeats a token sends it only once."""
         if token not in self._lines:
             self._put_s[token] = -math.inf
-            self._add(TextLine(id=token, sender=self._sender, channel=channel, text=text, at_s=now_s, state="sending"))
+            self._add(
+                TextLine(
+                    id=token, sender=self._sender, channel=channel, text=text, at_s=now_s, state="sending",
+                    agents=_named(agent),
+                )
+            )  # fmt: skip
 
     def hear(self, receipt: Receipt) -> None:
         """Note a refusal. The peer tells all other states with its texts."""
-        if receipt.state == "refused" and (line := self._find_put(receipt.sender, receipt.channel, receipt.digest)):
+        if receipt.state != "refused":
+            return
+        content = receipt.sender, receipt.channel, receipt.digest
+        if line := self._find_put(*content, receipt.agent) or self._find_put(*content, ""):
             del self._put_s[line.id]
-            self._lines[line.id] = structs.replace(line, state="refused", reason=receipt.reason)
+            agents = _named(receipt.agent)  # the others may have got a text that was for all
+            self._lines[line.id] = structs.replace(line, state="refused", reason=receipt.reason, agents=agents)
 
     def learn(self, past: Sequence[PastText], now_s: float) -> list[TextLine]:
         """Take in the texts that the peer has just told. Return the lines that are to be put now."""
@@ -73,25 +83,26 @@ class Conversation:
         for text in past:
             if text.channel not in SHOWN_CHANNELS:
                 continue
-            key = text.sender, text.channel, text.at_s
-            is_new, name = key not in known, known.get(key, f"{text.sender}/{text.channel}/{text.at_s!r}")
+            key = text.sender, text.channel, text.at_s, text.agent
+            is_new, name = key not in known, known.get(key, f"{text.sender}/{text.channel}/{text.at_s!r}{text.agent}")
             if is_new and text.state != "received":
-                own = self._find_put(text.sender, text.channel, digest_of(text.text.encode()))
+                own = self._find_put(text.sender, text.channel, digest_of(text.text.encode()), text.agent)
                 if own is not None:
                     name = own.id
                     del self._put_s[name]
             self._ids[key] = name
             if is_new or name in self._lines:
-                self._add(TextLine(id=name, **structs.asdict(text)))
+                fields = structs.asdict(text)
+                self._add(TextLine(id=name, agents=_named(fields.pop("agent")), **fields))
         due = [name for name, put_s in self._put_s.items() if now_s >= put_s + AGAIN_S]
         self._put_s |= dict.fromkeys(due, now_s)
         return [self._lines[name] for name in due]
 
-    def _find_put(self, sender: str, channel: str, digest: str) -> TextLine | None:
+    def _find_put(self, sender: str, channel: str, digest: str, agent: str) -> TextLine | None:
         """The oldest line with this content that has been put, and that the peer is not known to have."""
         put = (self._lines[name] for name, put_s in self._put_s.items() if put_s > -math.inf)
-        wanted = sender, channel, digest
-        return next((one for one in put if (one.sender, one.channel, digest_of(one.text.encode())) == wanted), None)
+        alike = (one for one in put if (one.sender, one.channel, one.agents) == (sender, channel, _named(agent)))
+        return next((one for one in alike if digest_of(one.text.encode()) == digest), None)
 
     def _add(self, line: TextLine) -> None:
         self._lines[line.id] = line
@@ -101,6 +112,10 @@ class Conversation:
                 del self._lines[min(settled, key=lambda one: one.channel == MAYDAY).id]
 
 
+def _named(agent: str) -> tuple[str, ...]:
+    return (agent,) if agent else ()
+
+
 def acknowledgement_of(mayday_at_s: float) -> str:
     """The text that acknowledges the mayday which its first peer took at this mission time."""
     return f"{_ACKNOWLEDGED}{mayday_at_s:.1f} s"
@@ -108,15 +123,16 @@ def acknowledgement_of(mayday_at_s: float) -> str:
 
 def fold_acknowledgements(lines: Iterable[TextLine]) -> tuple[TextLine, ...]:
     """The lines without acknowledgements; each mayday has the state of its acknowledgement instead."""
-    shown, answers = list[TextLine](), dict[str, TextLine]()
+    shown, answers = list[TextLine](), dict[tuple[str, tuple[str, ...]], TextLine]()
     for line in lines:
         if line.channel != MAYDAY or not line.text.startswith(_ACKNOWLEDGED):
             shown.append(line)
         elif line.state != "refused":
-            answers[line.text] = line
+            answers[line.text, line.agents] = line
         else:  # the operator must see why
             shown.append(line)
     for row, line in enumerate(shown):
-        if line.channel == MAYDAY and (answer := answers.get(acknowledgement_of(line.at_s))):
+        text = acknowledgement_of(line.at_s)
+        if line.channel == MAYDAY and (answer := answers.get((text, line.agents)) or answers.get((text, ()))):
             shown[row] = structs.replace(line, acknowledgement=answer.state)
     return tuple(shown)

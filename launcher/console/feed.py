@@ -9,14 +9,14 @@ from typing import Final, TypeAlias
 from launcher.console.frames import MessagesFrame
 from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.keys import parse
-from protocol.messages import STANDS_FOR_S, Envelope, MalformedMessage, MapCorrections, MapReport, decode
+from protocol.messages import STANDS_FOR_S, Envelope, MalformedMessage, MapCorrections, MapReport, decode, subject_of
 
 REPLIES: Final = frozenset({"order_reply", "goal_reply"})
 """Each of these counts. Of other kinds, a speaker's latest message replaces those before."""
 
 KINDS: Final = REPLIES | {
     "heartbeat", "state", "intent", "deployment", "topology", "estimate", "chain", "alarm", "map", "advice",
-    "map_corrections",
+    "map_corrections", "battery", "relief",
 }  # fmt: skip
 """Kinds of messages that pages draw from."""
 
@@ -24,7 +24,7 @@ PAST_S: Final = 300
 """Pages that come later are told what a running team has said in so many seconds before."""
 
 Gathered: TypeAlias = dict[tuple[str, str, int], Envelope]
-"""Messages by speaker, kind and, of replies, their number."""
+"""Messages by speaker, kind with the person whom they are about and, of replies, their number."""
 
 
 class Feed:
@@ -78,7 +78,7 @@ class Feed:
         if isinstance(envelope.body, MapCorrections):
             self.corrections = max(self.corrections, envelope.body, key=lambda body: body.revision)
             return None
-        before = self.latest.get((envelope.sender, envelope.kind, 0))
+        before = self.latest.get(_slot(envelope))
         if before is not None and _order(envelope) <= _order(before):
             return None  # late, or heard twice
         gather(self.latest, [envelope], replies=False)
@@ -129,7 +129,7 @@ class Past:
 
 
 def gather(gathered: Gathered, messages: Iterable[Envelope], *, replies: bool = True) -> None:
-    """Add messages to others, in their order. Each replaces the one before of its speaker and kind, replies aside.
+    """Add messages to others, in their order. Each replaces the last of its speaker, kind and person, replies aside.
 
     Args:
         gathered: is changed.
@@ -138,9 +138,14 @@ def gather(gathered: Gathered, messages: Iterable[Envelope], *, replies: bool = 
     """
     for message in messages:
         if message.kind not in REPLIES:
-            gathered[message.sender, message.kind, 0] = message
+            gathered[_slot(message)] = message
         elif replies:
             gathered[message.sender, message.kind, message.sequence] = message
+
+
+def _slot(envelope: Envelope) -> tuple[str, str, int]:
+    about = subject_of(envelope.body)
+    return envelope.sender, f"{envelope.kind}/{about}" if about else envelope.kind, 0
 
 
 def _order(envelope: Envelope) -> tuple[int, int]:

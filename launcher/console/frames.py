@@ -78,6 +78,9 @@ class TruthFrame(_Frame, frozen=True, kw_only=True, tag="truth"):
 
     time_s: float
     agent: Point
+    """Of a crew, the first person of ``crew``."""
+    crew: dict[str, Point] = {}
+    """The same for each simulated person of a crew."""
 
 
 class PlayingFrame(_Frame, frozen=True, kw_only=True, tag="playing"):
@@ -122,6 +125,10 @@ class TextLine(msgspec.Struct, frozen=True, kw_only=True):
     """Why it was refused."""
     acknowledgement: TextState | None = None
     """The state of the acknowledgement of a mayday; None: this end knows of none."""
+    agents: tuple[str, ...] = ()
+    """At the base station of a crew: the person who has sent it, or those whom it is for; empty: it is for all."""
+    waits_for: tuple[str, ...] = ()
+    """The persons of a crew who do not have it yet."""
 
 
 class TextsFrame(_Frame, frozen=True, kw_only=True, tag="texts"):
@@ -137,6 +144,11 @@ class CapacityFrame(_Frame, frozen=True, kw_only=True, tag="capacity"):
     """None: the peer at this end is silent."""
     voice_refusal: str
     """Why that peer has just refused voice; empty if it has not."""
+    crew: dict[str, Capacity] = {}
+    """At the base station of a crew: what the chain carries to each person. ``capacity`` is then the least of those
+    that are reached."""
+    speaker: str = ""
+    """The person of a crew whose voice is played."""
 
 
 ConsoleFrame: TypeAlias = (
@@ -159,6 +171,8 @@ class WantedGoal(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Where a simulated person shall go."""
 
     position: Point
+    agent: Name | None = None
+    """The person of a crew who is to go; None: the first person."""
 
 
 class WantedFault(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -200,6 +214,8 @@ class Write(_Sending, frozen=True, kw_only=True, tag="write"):
 
     channel: Literal["text", "mayday"]
     text: Annotated[str, msgspec.Meta(min_length=1)]
+    agent: Name | None = None
+    """The person of a crew whom it is for; None: all."""
 
 
 class Acknowledge(_Sending, frozen=True, kw_only=True, tag="acknowledge"):
@@ -207,6 +223,15 @@ class Acknowledge(_Sending, frozen=True, kw_only=True, tag="acknowledge"):
 
     at_s: float
     """That of its :class:`TextLine`."""
+    agent: Name | None = None
+    """The person of a crew who has called."""
+
+
+class SpeakTo(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="speak_to", forbid_unknown_fields=True):
+    """A page says whom its voice is for from now on."""
+
+    agent: Name | None = None
+    """A person of a crew; None: all."""
 
 
 def describe_mission(mission: Mission) -> dict[str, Any]:
@@ -214,4 +239,10 @@ def describe_mission(mission: Mission) -> dict[str, Any]:
     told = {field: msgspec.to_builtins(getattr(mission, field)) for field in SHOWN}
     told["roster"] = [{key: entry[key] for key in ("name", "role", "start")} for entry in told["roster"]]
     told["routers"] = mission.routers
+    told["radii_m"] = {robot.name: mission.for_robot(robot.name).robot_radius_m for robot in mission.robots}
+    peers = {entry.name for entry in mission.processes}
+    told["crew"] = {
+        name: {"speed_m_s": one.speed_m_s, "simulated": one.simulated, "has_peer": name in peers}
+        for name, one in mission.crew.items()
+    }
     return told

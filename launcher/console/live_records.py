@@ -7,10 +7,11 @@ from collections.abc import Iterator
 
 from agents.mission import Mission
 from agents.recording.recorder import REFEREE
-from agents.records import Advance, AnyRecord, Connectivity, Decision, Estimate, LogLine, Ordered, Track
+from agents.records import Advance, AnyRecord, Charge, Connectivity, Decision, Estimate, LogLine, Ordered, Track
 from protocol.messages import (
     Alarm,
     AlarmReport,
+    BatteryReport,
     ChainReport,
     DeploymentOrder,
     Envelope,
@@ -29,7 +30,9 @@ class LiveRecords:
     """
 
     def __init__(self, mission: Mission) -> None:
-        self._mission = mission
+        self._mission, self._persons = mission, mission.person_traits
+        self._radii_m = {entry.name: mission.for_robot(entry.name).robot_radius_m for entry in mission.roster}
+        self._radii_m |= {name: traits.radius_m for name, traits in self._persons.items()}
         self._places: dict[str, Point] = {}
         self._finished: dict[str, int] = {}
         """Robot → number of stages that it has finished."""
@@ -49,10 +52,12 @@ class LiveRecords:
                     yield speaker, record
             case ChainReport():
                 yield REFEREE, self._chain(body)
-            case EstimateReport(center=center) if center is not None:
-                self._places[self._mission.tracked_agent.name] = center
-                if not self._mission.announces:
+            case EstimateReport(center=center, agent=agent) if center is not None and agent in self._persons:
+                self._places[agent] = center
+                if not self._persons[agent].announces:
                     yield self._mission.base_station.name, _estimate(body, center)
+            case BatteryReport():
+                yield speaker, Charge(charge=body.charge, endurance_s=body.endurance_s, charging=body.charging)
             case AlarmReport(alarms=alarms):
                 lasting = {(alarm.cause, alarm.who): alarm for alarm in alarms}
                 for which in lasting.keys() - self._alarms.keys():
@@ -64,12 +69,12 @@ class LiveRecords:
 
     def _track(self, speaker: str, body: State | Intent) -> Track:
         self._places[speaker] = body.position
-        mission, role = self._mission, self._mission.entry(speaker).role
+        role = self._mission.entry(speaker).role
         if isinstance(body, State) and body.progress is not None:
             self._finished[speaker] = body.progress.finished
         return Track(
             role=role, position=body.position, velocity=body.velocity, mode=body.mode, path=body.path,
-            radius_m=mission.agent_radius_m if role == "tracked_agent" else mission.robot_radius_m,
+            radius_m=self._radii_m[speaker],
             target=body.target if isinstance(body, State) else body.goal,
             heading_rad=body.heading_rad if isinstance(body, State) else None,
         )  # fmt: skip
@@ -107,5 +112,5 @@ class LiveRecords:
 def _estimate(report: EstimateReport, center: Point) -> Estimate:
     return Estimate(
         center=center, area_m2=report.area_m2, age_s=report.age_s or 0.0, rings=report.outline,
-        made=0, heard=0, held=0, folded=0, late=0, refused=0, compared_s=0.0, fingerprint=None,
+        made=0, heard=0, held=0, folded=0, late=0, refused=0, compared_s=0.0, fingerprint=None, agent=report.agent,
     )  # fmt: skip

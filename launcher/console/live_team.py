@@ -38,6 +38,7 @@ from launcher.console.source import Reply
 from launcher.console.talk import Talk
 from launcher.live.fault_order import FaultOrder, give_order
 from launcher.live.observer import UNLINKED_S
+from launcher.live.order_words import why_no_goal
 from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault
 from protocol.buses.inbox import Inbox
@@ -99,9 +100,9 @@ class LiveTeam:
             mission.team, name, None, mission.endpoints, self._inbox.put, operator=True, kinds=KINDS, identity=identity
         )
         self._requests = Requests(mission.team, name, self._bus.publish, lambda: mission.epoch_unix_s + now_s())
-        has_peer = mission.tracked_agent in mission.processes
+        has_peer = any(person in mission.processes for person in mission.persons)
         self.talk = Talk(mission.team, mission.base_station, now_s, identity) if has_peer else None
-        """Joins pages to the base station, for texts and voice; None: the person carries no peer."""
+        """Joins pages to the base station, for texts and voice; None: no person carries a peer."""
         self._launcher = ThreadPoolExecutor(1, "console faults")
         self._causing: list[tuple[int, Future[str], Reply]] = []
 
@@ -148,8 +149,8 @@ class LiveTeam:
         """Ask something of the team."""
         if ask.order is not None:
             self._requests.order(ask.id, ask.order, reply, time.monotonic(), ask.area)
-        elif ask.goal is not None and self._mission.agent_simulated:
-            self._requests.send_agent(ask.id, ask.goal.position, reply, time.monotonic())
+        elif ask.goal is not None and not why_no_goal(self._mission, ask.goal.agent):
+            self._requests.send_agent(ask.id, ask.goal.position, reply, time.monotonic(), ask.goal.agent)
         elif ask.fault is not None and self._cause is not None:
             self._causing.append((ask.id, self._launcher.submit(self._cause, as_fault_order(ask.fault)), reply))
         else:

@@ -147,7 +147,7 @@ class Player:
             if said:
                 frames.append(MessagesFrame(time_s=last.time_s, messages=said))
             if last.agent is not None:
-                frames.append(TruthFrame(time_s=last.time_s, agent=last.agent))
+                frames.append(TruthFrame(time_s=last.time_s, agent=last.agent, crew=dict(last.crew)))
             self._shown = count
         if self._film.reel.texts(self._at_s) != self._texts:
             frames.append(self._arrived())
@@ -165,7 +165,7 @@ class Player:
                 MessagesFrame(time_s=moment.time_s, messages=self._film.reel.latest(self._shown)),
             ]
             if moment.agent is not None:
-                frames.append(TruthFrame(time_s=moment.time_s, agent=moment.agent))
+                frames.append(TruthFrame(time_s=moment.time_s, agent=moment.agent, crew=dict(moment.crew)))
         return frames
 
     def _peers(self, up: frozenset[str]) -> PeersFrame:

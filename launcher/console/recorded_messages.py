@@ -17,6 +17,7 @@ from agents.records import (
     Advised,
     AnyRecord,
     Carried,
+    Charge,
     Connectivity,
     Decision,
     Estimate,
@@ -33,6 +34,7 @@ from protocol.messages import (
     Advice,
     AnyBody,
     Authority,
+    BatteryReport,
     ChainLink,
     ChainReport,
     DeploymentOrder,
@@ -66,9 +68,9 @@ def make_reel(records: Iterable[tuple[float, str, AnyRecord]], mission: Mission)
     known = list(records)
     remade = _Remade(mission, complete=any(isinstance(record, Told) for _, _, record in known))
     reel, names, seen_s = Reel(), {entry.name for entry in mission.roster}, dict[str, float]()
-    agent, number = mission.tracked_agent.name, 0
+    persons, number = mission.person_traits, 0
     for moment, group in groupby(known, key=lambda entry: int(entry[0] / MOMENT_S)):
-        at_s, place = round((moment + 1) * MOMENT_S, 3), None
+        at_s = round((moment + 1) * MOMENT_S, 3)
         tracks: dict[str, Track] = {}
         said: list[Envelope] = []
         for time_s, peer, record in group:
@@ -81,7 +83,7 @@ def make_reel(records: Iterable[tuple[float, str, AnyRecord]], mission: Mission)
                 reel.revisions.add(at_s, record.body)
                 continue
             if isinstance(record, Carried):
-                reel.add_text(time_s, record, at_base=peer == mission.base_station.name)
+                reel.add_arrival(time_s, peer, record, mission)
             if isinstance(record, Mishap) and record.kind in DEADLY and not record.over:
                 for name in record.who:
                     seen_s.pop(name, None)
@@ -89,12 +91,12 @@ def make_reel(records: Iterable[tuple[float, str, AnyRecord]], mission: Mission)
                 number += 1
                 said.append(_envelope(speaker, number, mission.epoch_unix_s + time_s, body))
         for peer, track in tracks.items():
-            place = track.position if peer == agent else place
-            if (state := _report(track, mission)) is not None:
+            if (state := _report(track, announces=peer in persons and persons[peer].announces)) is not None:
                 number += 1
                 said.append(_envelope(peer, number, mission.epoch_unix_s + at_s, state))
         up = frozenset(peer for peer, last_s in seen_s.items() if last_s > at_s - PRESENT_S)
-        reel.add(Instant(at_s, tuple(said), up, place))
+        places = {name: tracks[name].position for name in persons if name in tracks}
+        reel.add(Instant.of(at_s, tuple(said), up, places))
     return reel
 
 
@@ -110,7 +112,9 @@ class _Remade:
         self._base, self._agent = mission.base_station.name, mission.tracked_agent.name
         self._complete = complete
         self._order: DeploymentOrder | None = None
-        self._advice: Advice | None = None
+        self._persons = mission.person_traits.keys()
+        self._advice: dict[str, Advice] = {}
+        """The latest on the device of each person."""
         self._leader: str | None = None
         self._epoch = 0
         self._holds: tuple[bool | None, float] = (None, 0.0)
@@ -121,12 +125,15 @@ class _Remade:
         match record:
             case Told(body=body):
                 yield peer, body
-            case Advised():
-                epoch = 0 if record.is_own else self._epoch
-                self._advice = Advice(epoch=epoch, what=record.what, valid_for_s=UNTIL_NEXT_S, text=record.text)
-                yield peer, self._advice
-            case Mishap(over=False) if record.kind in DEADLY and self._agent in record.who and self._advice is not None:
-                yield self._agent, structs.replace(self._advice, valid_for_s=0.0)
+            case Advised(what=what, text=text):
+                epoch, agent = 0 if record.is_own else self._epoch, peer if peer in self._persons else self._agent
+                self._advice[agent] = Advice(epoch=epoch, what=what, valid_for_s=UNTIL_NEXT_S, text=text, agent=agent)
+                yield peer, self._advice[agent]
+            case Mishap(over=False) if record.kind in DEADLY:
+                for agent in self._advice.keys() & record.who:
+                    yield agent, structs.replace(self._advice[agent], valid_for_s=0.0)
+            case Charge(charge=charge, endurance_s=endurance_s, charging=charging):
+                yield peer, BatteryReport(charge=charge, endurance_s=endurance_s, charging=charging)
             case Decision(deployment=order):
                 self._order = order
                 yield peer, order
@@ -168,14 +175,14 @@ class _Remade:
         )  # fmt: skip
 
 
-def _report(track: Track, mission: Mission) -> State | Intent | None:
+def _report(track: Track, *, announces: bool) -> State | Intent | None:
     """What a peer said of its own body. An agent that announces nothing said nothing."""
     if track.role != "tracked_agent":
         return State(
             position=track.position, velocity=track.velocity, mode=track.mode, target=track.target, path=track.path,
             heading_rad=track.heading_rad,
         )  # fmt: skip
-    if not mission.announces:
+    if not announces:
         return None
     return Intent(position=track.position, velocity=track.velocity, mode=track.mode, goal=track.target, path=track.path)
 

@@ -3,15 +3,19 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Final
 
+from msgspec import structs
+
+from agents.mission import Mission
 from agents.records import Carried
 from launcher.console.conversation import MOST_LINES, SHOWN_CHANNELS, fold_acknowledgements
 from launcher.console.feed import Gathered, gather
 from launcher.console.frames import MessagesFrame, TextLine
 from launcher.console.revisions import RevisionLog
+from protocol.keys import AGENT
 from protocol.messages import Envelope, Point
 
 MOMENT_S: Final = 0.1
@@ -34,7 +38,14 @@ class Instant:
     up: frozenset[str]
     """Whose processes were up."""
     agent: Point | None
-    """Where the agent truly was; None: nobody knows."""
+    """Where the agent truly was, or the first person of ``crew``; None: nobody knows."""
+    crew: Mapping[str, Point] = field(default_factory=dict)
+    """The same for each person of a crew."""
+
+    @classmethod
+    def of(cls, time_s: float, said: tuple[Envelope, ...], up: frozenset[str], places: Mapping[str, Point]) -> Instant:
+        """A moment at which the persons truly were at these positions, metres, map frame."""
+        return cls(time_s, said, up, next(iter(places.values()), None), {} if AGENT in places else places)
 
 
 @dataclass
@@ -55,19 +66,25 @@ class Reel:
         self.moments.append(moment)
         gather(self._latest, moment.said, replies=False)
 
-    def add_text(self, time_s: float, arrived: Carried, *, at_base: bool) -> None:
+    def add_arrival(self, time_s: float, peer: str, arrived: Carried, mission: Mission) -> None:
+        """Add the next message that has arrived at a peer of a mission."""
+        at_base = peer == mission.base_station.name
+        person = arrived.sender if at_base else peer
+        self.add_text(time_s, arrived, at_base=at_base, agents=(person,) if person in mission.crew else ())
+
+    def add_text(self, time_s: float, arrived: Carried, *, at_base: bool, agents: tuple[str, ...] = ()) -> None:
         """Add the next message that has arrived at an end of the chain; pages see it as the base station did."""
         if arrived.channel in SHOWN_CHANNELS:
             line = TextLine(
                 id=str(len(self._texts)), sender=arrived.sender, channel=arrived.channel, text=arrived.text,
-                at_s=time_s - arrived.took_s, state="received" if at_base else "delivered",
+                at_s=time_s - arrived.took_s, state="received" if at_base else "delivered", agents=agents,
             )  # fmt: skip
             self._texts.append((time_s, line))
 
     def texts(self, time_s: float) -> tuple[TextLine, ...]:
         """The latest texts that have arrived until a time."""
         count = bisect_right(self._texts, time_s, key=lambda entry: entry[0])
-        return fold_acknowledgements(line for _, line in self._texts[max(count - MOST_LINES, 0) : count])
+        return _merged(fold_acknowledgements(line for _, line in self._texts[max(count - MOST_LINES, 0) : count]))
 
     @property
     def ends_s(self) -> float:
@@ -97,6 +114,17 @@ class Reel:
         step = max(round(1.0 / MOMENT_S), -(-len(self.moments) // MOST_PAST))
         parts = (self.moments[begin : begin + step] for begin in range(0, len(self.moments), step))
         return tuple(MessagesFrame(time_s=part[-1].time_s, messages=_said(part)) for part in parts)
+
+
+def _merged(lines: Iterable[TextLine]) -> tuple[TextLine, ...]:
+    """The lines with one for each message, however many persons of a crew it has reached."""
+    merged: dict[object, TextLine] = {}
+    for line in lines:
+        is_copy = line.agents and line.state == "delivered"
+        key = (line.sender, line.channel, line.text, round(line.at_s, 1)) if is_copy else line.id
+        first = merged.setdefault(key, line)
+        merged[key] = structs.replace(first, agents=tuple(dict.fromkeys((*first.agents, *line.agents))))
+    return tuple(merged.values())
 
 
 def _said(moments: Iterable[Instant]) -> tuple[Envelope, ...]:

@@ -7,6 +7,8 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Final
 
+from msgspec import structs
+
 from launcher.console.frames import AnswerFrame
 from launcher.console.source import Reply
 from launcher.live.order_words import describe_order, describe_place
@@ -61,17 +63,14 @@ class Requests:
         self, number: int, order: Instruction, reply: Reply, now_s: float, area: tuple[Point, ...] | None = None
     ) -> None:
         """Give the team an order. ``area`` is the polygon to close or open, metres, map frame."""
-        body = OperatorOrder(
-            what=order.what, robot=order.robot, place=order.place, area=area, correlation=secrets.token_hex(8)
-        )
+        body = OperatorOrder(**structs.asdict(order), area=area, correlation=secrets.token_hex(8))
         self._add(_Request(number, body, describe_order(order), reply, now_s + ANSWER_WITHIN_S, now_s))
 
-    def send_agent(self, number: int, goal: Point, reply: Reply, now_s: float) -> None:
-        """Send a simulated agent somewhere."""
-        body = Goal(goal=goal, correlation=secrets.token_hex(8))
-        self._add(
-            _Request(number, body, f"the person walks to {describe_place(goal)}", reply, now_s + ANSWER_WITHIN_S, now_s)
-        )
+    def send_agent(self, number: int, goal: Point, reply: Reply, now_s: float, agent: str | None = None) -> None:
+        """Send a simulated person somewhere: the one of a crew that ``agent`` names, or else the first."""
+        body = Goal(goal=goal, correlation=secrets.token_hex(8), agent=agent)
+        done = f"{agent or 'the person'} walks to {describe_place(goal)}"
+        self._add(_Request(number, body, done, reply, now_s + ANSWER_WITHIN_S, now_s))
 
     def hear(self, envelope: Envelope) -> None:
         """Tell the page, if the message answers a request."""

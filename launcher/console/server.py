@@ -35,6 +35,7 @@ from launcher.console.frames import (
     EndedFrame,
     MessagesFrame,
     Play,
+    SpeakTo,
     TextsFrame,
     Write,
 )
@@ -84,6 +85,8 @@ class OpenPage:
     """A page that is connected."""
 
     def __init__(self, connection: ServerConnection) -> None:
+        self.speaks_to = ""
+        """The person of a crew whom its voice is for; empty: all."""
         self.greeted = False
         """Whether it knows what it must know to begin with."""
         self._connection = connection
@@ -220,7 +223,7 @@ class ConsoleServer:
                 if isinstance(message, str):
                     await self._take(page, message)
                 elif self._talk is not None:
-                    self._talk.speak(page, message)
+                    self._talk.speak(page, message, page.speaks_to)
         except ConnectionClosed:
             pass
         finally:
@@ -235,12 +238,14 @@ class ConsoleServer:
             loop.call_soon_threadsafe(page.put, _written([answer]))
 
         try:
-            wish = msgspec.json.decode(text, type=Ask | Play | Write | Acknowledge)
+            wish = msgspec.json.decode(text, type=Ask | Play | Write | Acknowledge | SpeakTo)
         except msgspec.DecodeError as problem:
             reply(AnswerFrame(id=_number(text), accepted=False, text=f"invalid request: {problem}"))
             return
         if isinstance(wish, Play):
             await self._with_source(lambda: self._source.play(wish))
+        elif isinstance(wish, SpeakTo):
+            page.speaks_to = wish.agent or ""
         elif isinstance(wish, Ask):
             await self._with_source(lambda: self._source.ask(wish, reply))
         elif self._talk is None:

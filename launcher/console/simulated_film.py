@@ -16,6 +16,7 @@ from launcher.console.requests import Requests
 from launcher.console.showing import show
 from launcher.console.source import Reply
 from launcher.live.fault_order import FaultOrder, check_order, describe_done, faults_of
+from launcher.live.order_words import why_no_goal
 from launcher.scenario_file.fault_timetable import LEADER, Cut, Kill, Partition
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation.simulation import SimulatedTeam
@@ -57,18 +58,18 @@ class SimulatedFilm:
             known = len(self._team.carried)
             self._team.time.run_until(ends_s)
             for arrived_s, peer, text in self._team.carried[known:]:
-                self.reel.add_text(arrived_s, text, at_base=peer == self.mission.base_station.name)
-            agent = self._team.peers.get(self.mission.tracked_agent.name)
-            place = None if agent is None else agent.place
+                self.reel.add_arrival(arrived_s, peer, text, self.mission)
+            peers = self._team.peers
+            places = {name: peers[name].place for name in self.mission.person_traits if name in peers}
             self.reel.revisions.add(ends_s, self._feed.corrections)
-            self.reel.add(Instant(ends_s, self._feed.take(), self._feed.up, place))
+            self.reel.add(Instant.of(ends_s, self._feed.take(), self._feed.up, places))
 
     def ask(self, ask: Ask, reply: Reply) -> None:
         """Ask something of the simulated team."""
         if ask.order is not None:
             self._requests.order(ask.id, ask.order, reply, self.reel.ends_s, ask.area)
-        elif ask.goal is not None and self.mission.agent_simulated:
-            self._requests.send_agent(ask.id, ask.goal.position, reply, self.reel.ends_s)
+        elif ask.goal is not None and not why_no_goal(self.mission, ask.goal.agent):
+            self._requests.send_agent(ask.id, ask.goal.position, reply, self.reel.ends_s, ask.goal.agent)
         elif ask.fault is not None:
             try:
                 answer = AnswerFrame(id=ask.id, accepted=True, text=self._cause(as_fault_order(ask.fault)))

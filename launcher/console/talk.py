@@ -36,6 +36,10 @@ class SpeakersTurn:
         self._speaker: object = None
         self._until_s = -math.inf
 
+    def speaker(self, now_s: float) -> object:
+        """Who has the turn; None if nobody has."""
+        return self._speaker if now_s < self._until_s else None
+
     def take(self, speaker: object, now_s: float) -> bool:
         """Whether a packet of this speaker passes now."""
         if speaker != self._speaker and now_s < self._until_s:
@@ -61,7 +65,8 @@ class Talk:
         self._lock, self._changed, self._open = threading.Lock(), threading.Event(), True
         self._conversation = Conversation(peer.name if identity is None else identity.name)
         self._speaking, self._hearing = SpeakersTurn(), SpeakersTurn()
-        self._capacity: tuple[Capacity | None, float] = None, -math.inf
+        self._capacities: dict[str, tuple[Capacity, float]] = {}
+        """Person of a crew, or "" → the latest capacity, and when it came. Replaced whole, for other threads."""
         self._refusal = "", -math.inf
         self._told: list[ConsoleFrame] = []
         self._client = DataClient(team, peer.name, peer.endpoint, self._hear, identity, (*SHOWN_CHANNELS, VOICE))
@@ -71,13 +76,16 @@ class Talk:
         """What a page must know to begin with."""
         with self._lock:
             lines = self._conversation.lines
-        (capacity, capacity_s), (refusal, refusal_s) = self._capacity, self._refusal
-        since_s = self._now_s() - STANDS_S
+        now_s, (refusal, refusal_s) = self._now_s(), self._refusal
+        since_s, speaker = now_s - STANDS_S, self._hearing.speaker(now_s)
+        fresh = {agent: capacity for agent, (capacity, at_s) in self._capacities.items() if at_s > since_s}
         return [
             TextsFrame(lines=lines),
             CapacityFrame(
-                capacity=capacity if capacity_s > since_s else None,
+                capacity=min(fresh.values(), key=lambda one: (not one.route, one.at_least_bit_s), default=None),
                 voice_refusal=refusal if refusal_s > since_s else "",
+                crew={agent: capacity for agent, capacity in fresh.items() if agent},
+                speaker=str(speaker) if speaker in fresh else "",
             ),
         ]
 
@@ -92,13 +100,13 @@ class Talk:
             (wish.channel, wish.text) if isinstance(wish, Write) else (MAYDAY, acknowledgement_of(wish.at_s))
         )
         with self._lock:
-            self._conversation.write(wish.token, channel, text, self._now_s())
+            self._conversation.write(wish.token, channel, text, self._now_s(), wish.agent or "")
         self._changed.set()
 
-    def speak(self, page: object, packet: bytes) -> None:
-        """Send a packet of a page's voice, unless another page is speaking. Never waits."""
+    def speak(self, page: object, packet: bytes, agent: str = "") -> None:
+        """Send a packet of a page's voice, to all or to one person, unless another page is speaking. Never waits."""
         if self._speaking.take(page, self._now_s()):
-            self._client.put(VOICE, packet)
+            self._client.put(VOICE, packet, agent)
 
     def close(self) -> None:
         """Leave."""
@@ -109,7 +117,7 @@ class Talk:
     def _hear(self, tidings: Tidings) -> None:
         now_s = self._now_s()
         if isinstance(tidings, Capacity):
-            self._capacity = tidings, now_s
+            self._capacities = self._capacities | {tidings.agent: (tidings, now_s)}
         elif tidings.channel != VOICE:
             if isinstance(tidings, Receipt):
                 with self._lock:
@@ -129,5 +137,5 @@ class Talk:
                 due = [] if past is None else self._conversation.learn(past, self._now_s())
                 hurries = past is None or self._conversation.is_sending
             for line in due:
-                self._client.put(line.channel, line.text.encode())
+                self._client.put(line.channel, line.text.encode(), *line.agents)
             self._changed.wait(HURRY_S if hurries else ASK_S)

@@ -1,4 +1,4 @@
-"""The person's page beside a launcher: ``python -m launcher.device RUN ADDRESS LISTENER``. It ends with its parent."""
+"""A person's page beside a launcher, with which it ends: ``python -m launcher.device RUN ADDRESS LISTENER PERSON``."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from launcher.scenario_file.run_folder import RunFolder
 
 if __name__ == "__main__":
     this, folder = Companion("device"), RunFolder(Path(sys.argv[1]))
-    door = msgspec.json.decode(note_of(folder, sys.argv[2]).read_bytes(), type=Door)
+    person, farewell = sys.argv[4], "The mission has ended on this device."
+    door = msgspec.json.decode(note_of(folder, sys.argv[2], person).read_bytes(), type=Door)
     with socket.socket(fileno=int(sys.argv[3])) as listener:
-        serve_phone(folder, door, listener, enough=this.is_alone, farewell="The mission has ended on this device.")
+        serve_phone(folder, door, listener, enough=this.is_alone, farewell=farewell, person=person)

@@ -29,7 +29,7 @@ class AdviceSource:
     """A :class:`~launcher.console.source.Source` that shows nothing else of the team, and takes no orders.
 
     Args:
-        mission: the team's.
+        mission: the team's, as this person sees it (:meth:`~agents.mission.Mission.for_person`).
         now_s: mission time.
         identity: opens the link in a team that has keys.
     """
@@ -48,12 +48,13 @@ class AdviceSource:
 
     def greeting(self) -> list[ConsoleFrame]:
         """The advice in force, with the time for which it is still valid; a frame without messages if there is none."""
-        now_s, envelope = self._now_s(), self._feed.latest.get((self._person, "advice", 0))
-        if envelope is not None and isinstance(advice := envelope.body, Advice):
-            left_s = advice.valid_for_s - max(self._epoch_unix_s + now_s - envelope.sent_at_s, 0.0)
-            if left_s > 0.0:
-                aged = structs.replace(envelope, body=structs.replace(advice, valid_for_s=left_s))
-                return [MessagesFrame(time_s=now_s, messages=(aged,))]
+        now_s = self._now_s()
+        for envelope in self._feed.latest.values():
+            if isinstance(advice := envelope.body, Advice) and advice.agent == self._person:
+                left_s = advice.valid_for_s - max(self._epoch_unix_s + now_s - envelope.sent_at_s, 0.0)
+                if left_s > 0.0:
+                    aged = structs.replace(envelope, body=structs.replace(advice, valid_for_s=left_s))
+                    return [MessagesFrame(time_s=now_s, messages=(aged,))]
         return [MessagesFrame(time_s=now_s, messages=())]
 
     def look(self) -> list[ConsoleFrame]:

@@ -6,7 +6,7 @@ import contextlib
 from collections.abc import Iterator
 
 from agents.led_clock import LED_CLOCK
-from agents.mission import Mission
+from agents.mission import Mission, RosterEntry
 from launcher.console.companion import companion
 from launcher.console.door import LOOPBACK, is_own_address
 from launcher.device.phone_page import open_phone_door
@@ -14,37 +14,44 @@ from launcher.hosts.places import address_of, elsewhere
 from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import err, tell
+from launcher.wording import in_prose
 from protocol.credentials.holders import is_exposed
 
 
 @contextlib.contextmanager
 def serve_device(folder: RunFolder) -> Iterator[None]:
-    """Print the address of the person's page, and serve the page in a companion process until the block ends.
+    """Print the address of each person's page, and serve each page in a companion process until the block ends.
 
-    It does nothing unless the mission has ``agent_device`` and the person's peer runs on this host. The page listens
-    on that peer's address if other machines can reach it and the team has keys, and else on 127.0.0.1. If it cannot
-    listen, a warning is printed and the run goes on.
+    A person gets a page if they carry a device and their peer runs on this host. The page listens on that peer's
+    address if other machines can reach it and the team has keys, and else on 127.0.0.1. If it cannot listen, a warning
+    is printed and the run goes on.
 
     Args:
         folder: of the run on this host.
     """
     mission = folder.read_mission()
     with contextlib.ExitStack() as stack:
-        if mission.agent_device and _runs_here(mission, folder):
-            endpoint = mission.tracked_agent.endpoint
-            host = address_of(endpoint)[0] if mission.keys and is_exposed(endpoint) else LOOPBACK
+        for person in mission.persons:
+            if not (mission.person_traits[person.name].device and _runs_here(mission, person, folder)):
+                continue
+            name = person.name
+            host = address_of(person.endpoint)[0] if mission.keys and is_exposed(person.endpoint) else LOOPBACK
             try:
-                with open_phone_door(folder, host)[1] as listener:
-                    number = listener.fileno()
-                    stack.enter_context(companion("launcher.device", folder, host, str(number), descriptors=(number,)))
+                with open_phone_door(folder, host, person=name)[1] as listener:
+                    number, log = listener.fileno(), f"device_{name}" if mission.crew else ""
+                    stack.enter_context(
+                        companion(
+                            "launcher.device", folder, host, str(number), name, descriptors=(number,), log_name=log
+                        )
+                    )
             except (ScenarioFault, OSError) as problem:
-                tell(f"Warning: the person has no page: {problem}; `sightline device` serves it", err, "yellow")
+                tell(f"Warning: {in_prose(name)} has no page: {problem}; `sightline device` serves it", err, "yellow")
         yield
 
 
-def _runs_here(mission: Mission, folder: RunFolder) -> bool:
-    """Whether the person's peer runs on the host of this folder."""
-    person, has_joined = mission.tracked_agent, (folder.path / LED_CLOCK).exists()
+def _runs_here(mission: Mission, person: RosterEntry, folder: RunFolder) -> bool:
+    """Whether a person's peer runs on the host of this folder."""
+    has_joined = (folder.path / LED_CLOCK).exists()
     if person.name not in elsewhere(mission):
         return not has_joined
     return has_joined and is_own_address(address_of(person.endpoint)[0])

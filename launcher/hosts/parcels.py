@@ -77,7 +77,7 @@ def take_into(run: Path, peers: Sequence[str]) -> Callable[[bytes], bytes | None
 
 def _belongs_to(file: str, peers: Sequence[str]) -> bool:
     """Whether a file, relative to the folder of a run, is of these peers, of their launcher, or of their page."""
-    names = {name for peer in peers for name in (peer, f"launcher_{peer}")}
+    names = {name for peer in peers for name in (peer, f"launcher_{peer}", f"device_{peer}")}
     if "agent" in peers:
         names.add("device")
     return _FILE.fullmatch(file) is not None and Path(file).name.partition(".")[0] in names

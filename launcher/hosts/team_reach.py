@@ -10,19 +10,19 @@ from agents.mission import Mission
 def relays_to(mission: Mission, unheard: Collection[tuple[str, str]]) -> dict[str, tuple[str, ...]]:
     """Peer → the relays on a shortest path to it from the base station. Peers without a path are left out.
 
-    A link counts if each end hears the other. The person's peer relays nothing. O(n²) for n peers.
+    A link counts if each end hears the other. A person's peer relays nothing. O(n²) for n peers.
 
     Args:
         mission: the roster.
         unheard: pairs of peers of which the first gets no answer from the second. All other pairs hear each other.
     """
-    base, person = mission.base_station.name, mission.tracked_agent.name
+    base, persons = mission.base_station.name, mission.person_traits.keys()
     broken = {frozenset(pair) for pair in unheard}
     relays: dict[str, tuple[str, ...]] = {base: ()}
     waiting = [base]
     for peer in waiting:  # breadth first: the list grows meanwhile
         for other in (entry.name for entry in mission.processes):
-            if other not in relays and peer != person and frozenset((peer, other)) not in broken:
+            if other not in relays and peer not in persons and frozenset((peer, other)) not in broken:
                 relays[other] = () if peer == base else (*relays[peer], peer)
                 waiting.append(other)
     return relays

@@ -67,7 +67,7 @@ def join_team(
 ) -> int:
     """Run these peers of a prepared folder until the run is over, or a signal comes. Return the exit status.
 
-    ``beside`` accompanies the person's peer, if that is among them.
+    ``beside`` accompanies the peers of persons, if any is among them.
 
     Raises:
         ScenarioFault: the folder, a name or a driver does not fit.
@@ -226,7 +226,7 @@ class _Guest:
             )
             self._team.launch()
             self._tell(f"The run has begun, with {' and '.join(self._names)} here, for {self._team.folder}.")
-            if self._mission.tracked_agent.name in self._names:
+            if any(person.name in self._names for person in self._mission.persons):
                 self._beside.enter_context(self._accompany(RunFolder(self._team.folder)))
         elif word.missing:
             self._tell(f"{self._host} is reachable, and waits for {', '.join(word.missing)}.")

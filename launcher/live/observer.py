@@ -5,13 +5,22 @@
 
 from __future__ import annotations
 
-import math
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 
 from agents.mission import Mission
+from launcher.live.person_view import (
+    REPORT_LASTS_S,
+    SILENT_AFTER_S,
+    Contact,
+    ContactView,
+    PersonDisc,
+    PersonStatus,
+    PersonView,
+    replaces,
+)
 from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.election import LEASE_S
-from protocol.keys import parse
+from protocol.keys import AGENT, parse
 from protocol.messages import (
     ChainReport,
     DeploymentOrder,
@@ -21,21 +30,21 @@ from protocol.messages import (
     Intent,
     MalformedMessage,
     Point,
+    ReliefReport,
     State,
     VoteRequest,
     decode,
 )
 
-SILENT_AFTER_S = 2.0
-"""A peer that is silent for longer counts as down, even if its token is there."""
+__all__ = [
+    "HEARD_KINDS", "REPORT_LASTS_S", "SILENT_AFTER_S", "UNLINKED_S", "Contact", "PeerStatus", "PersonDisc", "Status",
+    "TeamView",
+]  # fmt: skip
 
 UNLINKED_S = 1.0
 """On several hosts a peer whose token has gone may still be heard over others. It is down once it is silent so long."""
 
-REPORT_LASTS_S = 4.0
-"""The chain is reported twice a second, and an election takes a second or two. An older report may be false by now."""
-
-HEARD_KINDS = frozenset({"heartbeat", "state", "intent", "vote_request", "deployment", "estimate", "chain"})
+HEARD_KINDS = frozenset({"heartbeat", "state", "intent", "vote_request", "deployment", "estimate", "chain", "relief"})
 """What a listener has to hear."""
 
 
@@ -54,28 +63,8 @@ class PeerStatus:
 
 
 @dataclass(frozen=True, slots=True)
-class Contact:
-    """Whether the person is joined to the base station."""
-
-    holds: bool | None
-    """None: the team cannot tell, or has not reported it lately."""
-    since_s: float
-    """Mission time from which on that has been so."""
-    by_map: bool = False
-    """Whether the team takes that from its map, for lack of a measurement."""
-
-
-@dataclass(frozen=True, slots=True)
-class PersonDisc:
-    """A disc that contains the team's whole estimate of where the person is. Metres, map frame."""
-
-    center: Point
-    radius_m: float
-
-
-@dataclass(frozen=True, slots=True)
 class Status:
-    """The team at one moment."""
+    """The team at one moment. For a crew, ``contact`` is about all persons, and ``persons`` has each of them."""
 
     peers: tuple[PeerStatus, ...]
     goal: Point | None
@@ -88,6 +77,15 @@ class Status:
     """Of a person who does not announce a position; None: the team has not found the person yet."""
     contact: Contact | None
     """None before the team's first report."""
+    crew: tuple[PersonStatus, ...] = ()
+    """Each person of a crew; ``goal`` and ``whereabouts`` above are those of the first. Empty without a crew."""
+    relief: ReliefReport | None = None
+    """What the leader has lately said of the batteries."""
+
+    @property
+    def persons(self) -> tuple[PersonStatus, ...]:
+        """Each person, with or without a crew."""
+        return self.crew or (PersonStatus(AGENT, self.goal, self.whereabouts, self.contact),)
 
     @property
     def up(self) -> int:
@@ -120,11 +118,10 @@ class TeamView:
     goal: Point | None = None
     deployment: DeploymentOrder | None = None
     _known: dict[str, _Known] = field(default_factory=dict)
-    _estimate: tuple[EstimateReport, float] | None = None
-    """The latest estimate, and when it was heard."""
-    _chain: tuple[ChainReport, float] | None = None
-    """The latest report of the chain, and when it was heard."""
-    _contact: Contact | None = None
+    _persons: dict[str, PersonView] = field(default_factory=dict)
+    _contact: ContactView = field(default_factory=ContactView)
+    _relief: tuple[ReliefReport, float] | None = None
+    """The latest report of the batteries, and when it was heard."""
     _read: dict[str, bytes] = field(default_factory=dict)
     """Key → what came last under it: where peers pass on what they hear, the same comes from several."""
     _latest_term: tuple[int, str] = (-1, "")
@@ -134,6 +131,10 @@ class TeamView:
 
     def __post_init__(self) -> None:
         self._known = {entry.name: _Known() for entry in self.mission.roster}
+        self._persons = {
+            name: PersonView(name, traits.speed_m_s, announces=traits.announces)
+            for name, traits in self.mission.person_traits.items()
+        }
 
     def handle(self, event: BusEvent, now_s: float) -> None:
         """Take in one event of the bus."""
@@ -172,15 +173,20 @@ class TeamView:
             case State(position=position, mode=mode, progress=progress):
                 known.position, known.mode, known.obeying = position, mode, progress is not None
             case Intent(position=position, mode=mode, goal=goal):
-                known.position, known.mode, self.goal = position, mode, goal
+                known.position, known.mode = position, mode
+                if envelope.sender in self._persons:
+                    self._persons[envelope.sender].goal = goal
+                if envelope.sender == self.mission.tracked_agent.name:
+                    self.goal = goal
             case VoteRequest(epoch=epoch, warrant=warrant) if warrant is not None:
                 self._note_leader(epoch, envelope.sender, now_s)
-            case EstimateReport() as estimate:
-                if _replaces(estimate, self._estimate, now_s):
-                    self._estimate = estimate, now_s
+            case EstimateReport() as estimate if estimate.agent in self._persons:
+                self._persons[estimate.agent].hear(estimate, now_s)
             case ChainReport() as chain:
-                if _replaces(chain, self._chain, now_s):
-                    self._note_contact(chain, now_s)
+                for view in (self._contact, *self._persons.values()):
+                    view.hear(chain, now_s)
+            case ReliefReport() as relief if replaces(relief, self._relief, now_s):
+                self._relief = relief, now_s
             case DeploymentOrder() as deployment:
                 self._note_leader(deployment.authority.epoch, envelope.sender, now_s)
                 if self.deployment is None or _later(deployment, self.deployment):
@@ -194,36 +200,13 @@ class TeamView:
         """The team now."""
         peers = tuple(self._peer(entry.name, now_s) for entry in self.mission.processes)
         base = next(peer for peer in peers if peer.name == self.mission.base_station.name)
-        if self._contact is not None and self._chain is not None:
-            holds = self._chain[0].holds if now_s < self._chain[1] + REPORT_LASTS_S else None
-            if base.mode == "lost" and not base.up:  # the team takes longer to notice and report that
-                holds = False
-            if holds is not self._contact.holds:
-                self._contact = Contact(holds, now_s)
-            by_map = holds is not None and holds is self._chain[0].holds and self._chain[0].rests_on == "map"
-            self._contact = replace(self._contact, by_map=by_map)
-        return Status(peers, self.goal, self.deployment, self.leader(now_s), self._whereabouts(now_s), self._contact)
-
-    def _note_contact(self, chain: ChainReport, now_s: float) -> None:
-        """Take in a report. Contact counts from when it is shown again: a new leader may have missed the break."""
-        said_s, before = max(0.0, now_s - chain.since_s), self._contact
-        self._chain = chain, now_s
-        if before is None:
-            self._contact = Contact(chain.holds, said_s)
-        elif chain.holds and before.holds and said_s > before.since_s + SILENT_AFTER_S:
-            self._contact = Contact(True, said_s)  # there was a break whose reports were lost
-        elif before.holds and not chain.holds:
-            self._contact = Contact(chain.holds, max(said_s, before.since_s))
-
-    def _whereabouts(self, now_s: float) -> PersonDisc | None:
-        """The farthest corner of the region gives the radius, which grows by what the person can have walked since."""
-        if self._estimate is None or self.mission.announces:
-            return None
-        estimate, heard_s = self._estimate
-        if (center := estimate.center) is None:
-            return None
-        farthest_m = max((math.dist(center, corner) for ring in estimate.outline for corner in ring), default=0.0)
-        return PersonDisc(center, farthest_m + self.mission.agent_speed_m_s * (now_s - heard_s))
+        is_lost = base.mode == "lost" and not base.up
+        persons = tuple(person.at(now_s, base_is_lost=is_lost) for person in self._persons.values())
+        relief = self._relief[0] if self._relief is not None and now_s < self._relief[1] + REPORT_LASTS_S else None
+        return Status(
+            peers, self.goal, self.deployment, self.leader(now_s), persons[0].whereabouts,
+            self._contact.at(now_s, base_is_lost=is_lost), persons if self.mission.crew else (), relief,
+        )  # fmt: skip
 
     def _note_leader(self, epoch: int, leader: str, now_s: float) -> None:
         """A leader has spoken. Leaders of earlier terms do not count."""
@@ -236,13 +219,6 @@ class TeamView:
         up = silent_s < SILENT_AFTER_S if known.token else bool(self.mission.meeting) and silent_s < UNLINKED_S
         mode = known.mode if up or not known.spoke else "lost"
         return PeerStatus(name, up, mode, known.position, known.obeying)
-
-
-def _replaces(
-    report: ChainReport | EstimateReport, before: tuple[ChainReport | EstimateReport, float] | None, now_s: float
-) -> bool:
-    """Whether a report counts. One of an earlier epoch does only when the later speaker has fallen silent."""
-    return before is None or report.epoch >= before[0].epoch or now_s > before[1] + SILENT_AFTER_S
 
 
 def _later(new: DeploymentOrder, old: DeploymentOrder) -> bool:

@@ -12,6 +12,7 @@ import msgspec
 
 from agents.mission import Mission
 from agents.team_identity import identity_of
+from launcher.live.order_words import why_no_goal
 from launcher.scenario_file.scenario import ScenarioFault
 from protocol.buses.bus import Received
 from protocol.buses.inbox import Inbox
@@ -41,26 +42,31 @@ ORDER_WITHIN_S = 8.0
 _Reply = TypeVar("_Reply", GoalReply, OrderReply)
 
 
-def send_goal(mission: Mission, goal: Point, clock: Callable[[], float] = time.time) -> GoalReply:
+def send_goal(
+    mission: Mission, goal: Point, clock: Callable[[], float] = time.time, agent: str | None = None
+) -> GoalReply:
     """Ask the agent to go somewhere, repeatedly until it answers.
 
     Args:
         mission: the team's.
         goal: where to go.
         clock: seconds since 1970 by the team's clock.
+        agent: the person of a crew who is to go; None: the first person.
 
     Raises:
         KeyFault: the team has keys, and none here is for the launcher.
-        ScenarioFault: the team does not run, or the agent does not answer within :data:`ANSWER_WITHIN_S`.
+        ScenarioFault: there is no such simulated person, the team does not run, or the person does not answer
+            within :data:`ANSWER_WITHIN_S`.
     """
-    if not mission.agent_simulated:
-        raise ScenarioFault(f"team '{mission.team}' follows a real person, who takes no goals; tell them yourself")
-    request = Goal(goal=goal, correlation=secrets.token_hex(8))
-    reply = _ask(mission, request, GoalReply, [mission.tracked_agent.name], ANSWER_WITHIN_S, clock)
+    if reason := why_no_goal(mission, agent):
+        raise ScenarioFault(reason)
+    name = agent or mission.tracked_agent.name
+    request = Goal(goal=goal, correlation=secrets.token_hex(8), agent=name if mission.crew else None)
+    reply = _ask(mission, request, GoalReply, [name], ANSWER_WITHIN_S, clock)
     if reply is None:
         raise ScenarioFault(
-            f"the simulated person of team '{mission.team}' did not answer within {ANSWER_WITHIN_S:g} s; "
-            "its process may be restarting: look at the run's status, and try again"
+            f"{name if mission.crew else 'the simulated person'} of team '{mission.team}' did not answer within "
+            f"{ANSWER_WITHIN_S:g} s; its process may be restarting: look at the run's status, and try again"
         )
     return reply
 

@@ -59,15 +59,14 @@ class Replacements:
         mission = self._mission
         if name not in {robot.name for robot in mission.robots}:
             raise ScenarioFault(f"{AT} {text_of(at)} is for robots, and {name} is not a robot; leave it out")
-        self._ground.check_walk(
-            "robots.radius_m", {AT: at}, mission.clear_radius_m, mission.base_station.start, "base.position"
-        )
-        for entry in (mission.tracked_agent, *mission.robots):
+        radii_m = {person: traits.radius_m for person, traits in mission.person_traits.items()}
+        radii_m |= {robot.name: mission.for_robot(robot.name).clear_radius_m for robot in mission.robots}
+        self._ground.check_walk("robots.radius_m", {AT: at}, radii_m[name], mission.base_station.start, "base.position")
+        for entry in (*mission.persons, *mission.robots):
             place = self._find(entry.name) or entry.start
-            radius_m = mission.agent_radius_m if entry is mission.tracked_agent else mission.clear_radius_m
-            least_m = mission.clear_radius_m + radius_m + CLEAR_M
+            least_m = radii_m[name] + radii_m[entry.name] + CLEAR_M
             if entry.name != name and math.dist(at, place) < least_m:
                 raise ScenarioFault(
                     f"{AT} {text_of(at)} is {math.dist(at, place):.2f} m from {entry.name}, which may be driving; "
-                    f"keep {least_m:.2f} m away from every robot and the person"
+                    f"keep {least_m:.2f} m away from every robot and {'every' if mission.crew else 'the'} person"
                 )

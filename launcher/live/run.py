@@ -82,7 +82,7 @@ def run(
     timetable: Path | None,
     beside: Callable[[RunFolder], contextlib.AbstractContextManager[None]] = lambda _: contextlib.nullcontext(),
 ) -> RunOutcome:
-    """Run a scenario with real processes until its time is over, or Ctrl-C, or the agent is lost for good.
+    """Run a scenario with real processes until its time is over, or Ctrl-C, or all persons are lost for good.
 
     Args:
         file: the scenario.
@@ -122,7 +122,10 @@ def run(
     radio = RadioProcess(mission) if is_modelled else None  # it listens, so nothing is refused now
     mission = structs.replace(mission if radio is None else radio.mission, epoch_unix_s=time.time())
     folder.write(file, mission, preparation.environment, preparation.casting.true_floor, preparation.casting.scenery)
-    team = f"base station, {'person, ' if mission.agent_simulated else ''}{counted(len(mission.robots), 'robot')}"
+    persons = [entry.name for entry in mission.processes if entry.name in mission.crew]
+    if mission.agent_simulated and not mission.crew:
+        persons = ["person"]
+    team = ", ".join(("base station", *persons, counted(len(mission.robots), "robot")))
     tell(
         f"Starting {len(here)} process{'es' * (len(here) != 1)} ({team}) for {folder.path}; Ctrl-C stops them.",
         console,
@@ -334,8 +337,9 @@ def _note_step(team: RunningTeam) -> None:
 
 
 def _irreplaceable_loss(peers: PeerProcesses, mission: Mission) -> str:
-    """Say so if the agent will not come back. A team can lose any other peer and go on."""
-    agent = mission.tracked_agent.name
-    if not mission.agent_simulated or not (why := peers.gone(agent)):
+    """Say so if no person will come back. A team can lose any other peer and go on."""
+    fates = {name: peers.gone(name) if traits.simulated else "" for name, traits in mission.person_traits.items()}
+    if not all(fates.values()):
         return ""
-    return f"the run ended because {agent} {why}, so there is no person to follow"
+    why = " and ".join(f"{name} {fate}" for name, fate in fates.items())
+    return f"the run ended because {why}, so there is no person to follow"

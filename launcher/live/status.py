@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import math
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 
 from rich.console import Console
 from rich.live import Live
@@ -13,6 +13,7 @@ from rich.text import Text
 
 from agents.mission import Mission
 from launcher.live.observer import Status
+from launcher.live.person_view import STATES, PersonStatus
 from launcher.terminal import tell
 from launcher.wording import counted
 from protocol.messages import Point
@@ -45,11 +46,11 @@ def shown(mission: Mission, console: Console) -> Iterator[Callable[[Status, floa
         with Live(console=console, auto_refresh=False, transient=True) as live:
             yield lambda status, now_s: live.update(draw(status, mission, now_s), refresh=True)
         return
-    said: tuple[float, tuple[str, int]] = (-LINE_S, ("", 0))
+    said: tuple[float, object] = (-LINE_S, None)
 
     def say(status: Status, now_s: float) -> None:
         nonlocal said
-        state = _contact(status).plain, status.up
+        state = _contact(status).plain, status.up, [_standing(person) for person in status.crew]
         if now_s >= said[0] + LINE_S or state != said[1]:
             said = (now_s, state)
             tell(describe(status, mission, now_s), console)
@@ -63,10 +64,28 @@ def describe(status: Status, mission: Mission, now_s: float) -> str:
     if status.deployment is None:
         parts.append("starting")
     else:
-        parts += [_leads(status, mission), counted(status.relays, "relay"), f"person {_person(status, mission)}"]
+        parts += [_leads(status, mission), counted(status.relays, "relay")]
+        parts += _crew(status.crew) or [f"person {_person(status.persons[0], mission)}"]
     if strays := ", ".join(peer.name for peer in status.peers if peer.up and peer.mode == "lost"):
         parts.append(f"{strays} without a position (see logs/)")
     return f"{_contact(status).plain} · now {now_s:.1f} s · {', '.join(parts)}"
+
+
+def _crew(crew: Sequence[PersonStatus]) -> list[str]:
+    """The persons of a crew, grouped by how they stand."""
+    groups: dict[str, list[str]] = {}
+    for person in crew:
+        groups.setdefault(_standing(person), []).append(person.name)
+    return [f"{' + '.join(names)} {standing}" for standing, names in groups.items()]
+
+
+def _standing(person: PersonStatus) -> str:
+    """Whether a person of a crew is in contact, and what the team does about it."""
+    if person.state == "outside":
+        return "outside"
+    holds = None if person.contact is None else person.contact.holds
+    words = {True: "in contact", False: "OUT OF CONTACT", None: "unknown"}[holds]
+    return f"{words} ({STATES[person.state]})" if person.state in STATES else words
 
 
 def draw(status: Status, mission: Mission, now_s: float) -> Table:
@@ -77,7 +96,7 @@ def draw(status: Status, mission: Mission, now_s: float) -> Table:
     table = Table(
         title=Text(" · ").join([_contact(status), Text(f"{mission.team} at {now_s:.0f}{length}"), leads]),
         title_justify="left",
-        caption=Text(_deployment(status)),
+        caption=Text(_deployment(status) + ("" if status.relief is None else f"\nbatteries: {status.relief.text}")),
         caption_justify="left",
         box=None,
         pad_edge=False,
@@ -88,14 +107,27 @@ def draw(status: Status, mission: Mission, now_s: float) -> Table:
     spare = (
         {placement.robot: placement.spare for placement in status.deployment.placements} if status.deployment else {}
     )
+    tasks = {person.name: _task(person, mission) for person in status.persons}
+    duties = {} if status.relief is None else {duty.robot: duty for duty in status.relief.robots}
     for peer, entry in zip(status.peers, mission.processes, strict=True):
-        task = {"base_station": "base station", "tracked_agent": _person(status, mission)}.get(entry.role, "")
+        task = "base station" if entry.role == "base_station" else tasks.pop(peer.name, "")
         if entry.role == "robot" and peer.name in spare:
             task = "spare" if spare[peer.name] else "relay"
+        if (duty := duties.get(peer.name)) is not None:
+            doing = "" if duty.duty == "in_use" else duty.duty.replace("_", " ")
+            task = ", ".join(filter(None, (doing or task, f"battery {math.floor(100.0 * duty.charge)} %")))
         if peer.mode == "lost":
             task = f"see logs/{peer.name}.log"
         table.add_row(peer.name, Text(peer.mode, _COLOURS.get(peer.mode, "")), _place(peer.position), task)
+    for name, task in tasks.items() if mission.crew else ():
+        table.add_row(name, "no device", _place(None), task)
     return table
+
+
+def _task(person: PersonStatus, mission: Mission) -> str:
+    if not mission.crew:
+        return _person(person, mission)
+    return "outside" if person.state == "outside" else f"{_standing(person)}, {_person(person, mission)}"
 
 
 def _deployment(status: Status) -> str:
@@ -129,13 +161,13 @@ def _leads(status: Status, mission: Mission) -> str:
     return f"no leader ({there} of {len(voters.voters)} voters up, {voters.majority} needed)"
 
 
-def _person(status: Status, mission: Mission) -> str:
+def _person(person: PersonStatus, mission: Mission) -> str:
     """What is known of the person: the announced goal, or a distance that is rounded up so that it stays a bound."""
-    if mission.announces:
-        return f"walks to ({_place(status.goal)})" if status.goal else "has no goal"
-    if (known := status.whereabouts) is None:
+    if mission.person_traits[person.name].announces:
+        return f"walks to ({_place(person.goal)})" if person.goal else "has no goal"
+    if (known := person.whereabouts) is None:
         # The first report of contact can arrive before the first estimate.
-        return "not located yet" if status.contact is not None and status.contact.holds else "not found yet"
+        return "not located yet" if person.contact is not None and person.contact.holds else "not found yet"
     return f"within {math.ceil(10.0 * known.radius_m) / 10.0:.1f} m of ({_place(known.center)})"
 
 

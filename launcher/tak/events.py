@@ -1,4 +1,4 @@
-"""The status of a team as Cursor on Target: an event for the person, for each peer that is up, and for the chain.
+"""The status of a team as Cursor on Target: an event for each person and their chain, and for each peer that is up.
 
 Source: M. Kristan et al., "Cursor-on-Target message router user's guide", MITRE, 2009.
 """
@@ -12,6 +12,7 @@ from xml.etree.ElementTree import Element, SubElement, tostring
 
 from agents.mission import GeographicAnchor, Mission
 from launcher.live.observer import Status
+from launcher.live.person_view import STATES, PersonStatus
 from planning.map_files.reference_systems import metres_per_radian
 from protocol.messages import Point
 
@@ -41,29 +42,39 @@ def to_degrees(anchor: GeographicAnchor, position: Point) -> tuple[float, float]
 def describe_status(status: Status, mission: Mission, anchor: GeographicAnchor, unix_s: float) -> list[bytes]:
     """The events of one moment, each an XML document. Whose position is not known has none, and goes stale in TAK."""
     places = {peer.name: peer.position for peer in status.peers if peer.up and peer.position is not None}
-    errors_m = {robot.name: mission.pose_error_m for robot in mission.robots}
-    person, contact = mission.tracked_agent.name, status.contact
-    if status.whereabouts is not None:
-        places[person], errors_m[person] = status.whereabouts.center, status.whereabouts.radius_m
-    words, colour = _CONTACT[None if contact is None else contact.holds]
-    words += ", by the map" if contact is not None and contact.by_map else ""
+    errors_m = {robot.name: mission.for_robot(robot.name).pose_error_m for robot in mission.robots}
+    labels = {name: f"{mission.team} {name}" for name in places}
+    for person in status.persons:
+        if person.state == "outside":
+            places.pop(person.name, None)
+        elif person.whereabouts is not None:
+            places[person.name], errors_m[person.name] = person.whereabouts.center, person.whereabouts.radius_m
+        labels[person.name] = f"{mission.team} {person.name if status.crew else 'person'}: {_in_words(person)}"
     events = []
     for name, place in places.items():
-        label = f"{mission.team} person: {words}" if name == person else f"{mission.team} {name}"
         kind, error_m = TYPES[mission.entry(name).role], errors_m.get(name, 0.0)
         events.append(
-            _event(f"sightline.{mission.team}.{name}", kind, label, to_degrees(anchor, place), error_m, unix_s)
+            _event(f"sightline.{mission.team}.{name}", kind, labels[name], to_degrees(anchor, place), error_m, unix_s)
         )
-    if status.deployment is not None and status.deployment.edges:
+    if status.deployment is not None:
         places |= {router.name: router.position for router in status.deployment.routers}
-        members = dict.fromkeys(end for ends in status.deployment.edges for end in ends)
-        if members.keys() <= places.keys():
-            line = [to_degrees(anchor, places[name]) for name in members]
-            label = f"{mission.team} chain: {words}"
-            events.append(
-                _line(_event(f"sightline.{mission.team}.chain", "u-d-f", label, line[0], None, unix_s), line, colour)
-            )
+        for person in status.persons:  # a line in TAK cannot branch
+            members = dict.fromkeys(end for ends in status.deployment.for_person(person.name).edges for end in ends)
+            if members and members.keys() <= places.keys():
+                line = [to_degrees(anchor, places[name]) for name in members]
+                uid, chain = (f"chain.{person.name}", f"chain to {person.name}") if status.crew else ("chain", "chain")
+                label = f"{mission.team} {chain}: {_in_words(person)}"
+                event = _event(f"sightline.{mission.team}.{uid}", "u-d-f", label, line[0], None, unix_s)
+                events.append(_line(event, line, _CONTACT[None if person.contact is None else person.contact.holds][1]))
     return [tostring(event, encoding="UTF-8", xml_declaration=True) for event in events]
+
+
+def _in_words(person: PersonStatus) -> str:
+    """Whether a person is in contact, on what that rests, and what the team does about it."""
+    contact = person.contact
+    words = _CONTACT[None if contact is None else contact.holds][0]
+    words += ", by the map" if contact is not None and contact.by_map else ""
+    return f"{words}, {STATES[person.state]}" if person.state in STATES else words
 
 
 def _event(

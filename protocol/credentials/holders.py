@@ -77,8 +77,7 @@ def holder_named(name: str) -> Holder:
     """The holder of a name.
 
     Base station, agent and robots are peers, ``robot1_driver`` is the program that moves the body of robot1,
-    ``base_driver`` the one that ranges for the base station, and any other name is an operator's. The persons of a crew
-    have names of their own, so only a certificate tells that they are peers.
+    ``base_driver`` the one that ranges for the base station, and any other name is an operator's.
 
     Raises:
         KeyFault: the text cannot be a name.

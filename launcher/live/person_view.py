@@ -1,0 +1,130 @@
+"""What a listener knows of a person: whether they are in contact, and where they are. Pure; times are mission time."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass, replace
+from typing import Final
+
+from protocol.messages import ChainReport, EstimateReport, Point, ReliefReport
+
+SILENT_AFTER_S: Final = 2.0
+"""A peer that is silent for longer counts as down, even if its token is there."""
+
+REPORT_LASTS_S: Final = 4.0
+"""The chain is reported twice a second, and an election takes a second or two. An older report may be false by now."""
+
+Report = ChainReport | EstimateReport | ReliefReport
+
+STATES: Final = {"at_risk": "at risk", "given_up": "given up", "sought": "searched for"}
+"""Words for those states of a person that an operator must be told."""
+
+
+@dataclass(frozen=True, slots=True)
+class Contact:
+    """Whether the person is joined to the base station."""
+
+    holds: bool | None
+    """None: the team cannot tell, or has not reported it lately."""
+    since_s: float
+    """Mission time from which on that has been so."""
+    by_map: bool = False
+    """Whether the team takes that from its map, for lack of a measurement."""
+
+
+@dataclass(frozen=True, slots=True)
+class PersonDisc:
+    """A disc that contains the team's whole estimate of where the person is. Metres, map frame."""
+
+    center: Point
+    radius_m: float
+
+
+@dataclass(frozen=True, slots=True)
+class PersonStatus:
+    """One person at one moment. The fields without a meaning here are those of the team's ``Status``."""
+
+    name: str
+    goal: Point | None
+    whereabouts: PersonDisc | None
+    contact: Contact | None
+    state: str = "kept"
+    """As in the latest report of the chain."""
+
+
+class ContactView:
+    """Follows the reports of the chain: of the whole team, or of one person."""
+
+    def __init__(self) -> None:
+        self.chain: tuple[ChainReport, float] | None = None
+        """The latest report, and when it was heard."""
+        self._contact: Contact | None = None
+
+    def hear(self, chain: ChainReport, now_s: float) -> None:
+        """Take in a report. Contact counts from when it is shown again: a new leader may have missed the break."""
+        if not replaces(chain, self.chain, now_s):
+            return
+        said_s, before = max(0.0, now_s - chain.since_s), self._contact
+        self.chain = chain, now_s
+        if before is None:
+            self._contact = Contact(chain.holds, said_s)
+        elif chain.holds and before.holds and said_s > before.since_s + SILENT_AFTER_S:
+            self._contact = Contact(True, said_s)  # there was a break whose reports were lost
+        elif before.holds and not chain.holds:
+            self._contact = Contact(chain.holds, max(said_s, before.since_s))
+
+    def at(self, now_s: float, *, base_is_lost: bool) -> Contact | None:
+        """The contact now; None before the first report."""
+        if self._contact is not None and self.chain is not None:
+            holds = self.chain[0].holds if now_s < self.chain[1] + REPORT_LASTS_S else None
+            if base_is_lost:  # the team takes longer to notice and report that
+                holds = False
+            if holds is not self._contact.holds:
+                self._contact = Contact(holds, now_s)
+            by_map = holds is not None and holds is self.chain[0].holds and self.chain[0].rests_on == "map"
+            self._contact = replace(self._contact, by_map=by_map)
+        return self._contact
+
+
+class PersonView:
+    """Follows what a team says of one person.
+
+    Args:
+        name: of the person.
+        speed_m_s: their greatest speed.
+        announces: whether they announce their position, which makes the estimate needless.
+    """
+
+    def __init__(self, name: str, speed_m_s: float, *, announces: bool) -> None:
+        self.goal: Point | None = None
+        self._name, self._speed_m_s, self._announces = name, speed_m_s, announces
+        self._contact = ContactView()
+        self._estimate: tuple[EstimateReport, float] | None = None
+
+    def hear(self, report: ChainReport | EstimateReport, now_s: float) -> None:
+        """Take in the team's report of the chain, or its estimate of this person."""
+        if isinstance(report, ChainReport):
+            self._contact.hear(report.for_person(self._name), now_s)
+        elif replaces(report, self._estimate, now_s):
+            self._estimate = report, now_s
+
+    def at(self, now_s: float, *, base_is_lost: bool) -> PersonStatus:
+        """The person now."""
+        own = () if self._contact.chain is None else self._contact.chain[0].persons
+        contact = self._contact.at(now_s, base_is_lost=base_is_lost)
+        return PersonStatus(self._name, self.goal, self._whereabouts(now_s), contact, own[0].state if own else "kept")
+
+    def _whereabouts(self, now_s: float) -> PersonDisc | None:
+        """The farthest corner of the region gives the radius, which grows by what the person can have walked since."""
+        if self._estimate is None or self._announces:
+            return None
+        estimate, heard_s = self._estimate
+        if (center := estimate.center) is None:
+            return None
+        farthest_m = max((math.dist(center, corner) for ring in estimate.outline for corner in ring), default=0.0)
+        return PersonDisc(center, farthest_m + self._speed_m_s * (now_s - heard_s))
+
+
+def replaces(report: Report, before: tuple[Report, float] | None, now_s: float) -> bool:
+    """Whether a report counts. One of an earlier epoch does only when the later speaker has fallen silent."""
+    return before is None or report.epoch >= before[0].epoch or now_s > before[1] + SILENT_AFTER_S
