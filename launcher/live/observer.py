@@ -183,8 +183,9 @@ class TeamView:
             case EstimateReport() as estimate if estimate.agent in self._persons:
                 self._persons[estimate.agent].hear(estimate, now_s)
             case ChainReport() as chain:
-                for view in (self._contact, *self._persons.values()):
-                    view.hear(chain, now_s)
+                self._contact.hear(chain, now_s)
+                for person in self._persons.values():
+                    person.hear(chain, now_s)
             case ReliefReport() as relief if replaces(relief, self._relief, now_s):
                 self._relief = relief, now_s
             case DeploymentOrder() as deployment:
