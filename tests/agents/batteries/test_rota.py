@@ -30,11 +30,11 @@ def test_robots_that_start_full_together_take_turns() -> None:
 def test_without_relief_a_robot_goes_home_all_the_same_and_the_operator_knows_beforehand() -> None:
     team = Corridor(POSTS_M, 4)
     foreseen_s = team.rota.lasts_s(team.run(1).roll())
-    team.run(1000)
+    team.run(650)
     assert team.vacant_s[0] == pytest.approx(foreseen_s, abs=3.0)
     assert team.alarms_s[0] <= team.vacant_s[0] - 30
     assert team.least_charge > 0.0
-    assert team.holders, "robots return to the posts"
+    assert len(team.holders) == 4, "the robots have returned to the posts"
 
 
 def test_too_few_spares_are_foreseen() -> None:
