@@ -39,6 +39,9 @@ ASSUMED_S: Final = 600.0
 THERE_M: Final = 0.8
 """A robot that is this near to its charging position has arrived."""
 
+MOVED_M: Final = 0.2
+"""A robot that has moved so far between two rolls drives."""
+
 PLUGGED_S: Final = 60.0
 """A robot whose charge has not risen for so long at home is worth an alarm."""
 
@@ -79,13 +82,10 @@ class ReliefDesk:
         self._epoch = 0
         self._duties: dict[str, RobotDuty] = {}
         """As last published, by whichever leader."""
+        self._were: dict[str, Point] = {}
+        """Where the robots were at the last roll."""
         self._risen: dict[str, tuple[float, float]] = {}
         """Robot at home → its charge when that last rose, and the mission time then."""
-
-    @property
-    def empty(self) -> tuple[str, ...]:
-        """The robots that cannot drive."""
-        return tuple(name for name, one in self._duties.items() if one.duty == "empty") if self._duties else ()
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Remember another leader's duties, or begin or end a roll."""
@@ -114,7 +114,7 @@ class ReliefDesk:
         The default planner weighs their way home against the chain. Other policies and searches know nothing of
         batteries, so these robots are sent as an operator would send them. So is a robot that is overdue.
         """
-        if not self._duties:
+        if not any(one.place for one in self._duties.values()):
             return request
         why = None if request.previous is None else request.previous.why
         weighs = self._has_own_policy and not (why is not None and why.searches)
@@ -126,7 +126,7 @@ class ReliefDesk:
                 homeward[name] = one.place
             else:
                 sent[name] = one.place
-        return replace(request, homeward=homeward, sent=sent)
+        return replace(request, homeward=homeward, sent=sent, must_arrive=bool(self._rota.overdue))
 
     def _positions(self) -> dict[str, Point]:
         return {name: position for name in self._builds if (position := self._position_of(name)) is not None}
@@ -140,17 +140,19 @@ class ReliefDesk:
         homes_s = {name: length_m / self._builds[name].robot_speed_m_s for name, length_m in found.lengths_m.items()}
         reserves = {name: self._reserve(name, heard[name], homes_s.get(name, 0.0), now_s) for name in heard}
         sent = {one.robot for one in instructions if one.robot and one.place}
-        posts = 0 if order is None else order.relays_needed
+        posts = order.relays_needed if order is not None and order.decision else len(positions)
         roll = Roll(
             reserves={name: one for name, one in reserves.items() if name not in held | empty},
             others=len(positions.keys() - heard.keys() - held - sent),
             relays=() if order is None else {relay.robot for relay in order.relays},
             at_home={name for name in heard if self._is_home(name, positions[name])},
+            driving={name for name, at in positions.items() if math.dist(at, self._were.get(name, at)) > MOVED_M},
             sent=sent,
             posts=posts,
             most_posts=found.most_relays,
         )
         self._rota.update(roll)
+        self._were = positions
         before, self._duties, self._epoch = self._duties, {}, term.epoch
         places = self._choose_places(found.positions, before, positions)
         for name, (report, _) in heard.items():
@@ -165,7 +167,11 @@ class ReliefDesk:
         halted = reserves.keys() if None in held else held - {one.robot for one in instructions if one.what == "leave"}
         self.concerns = [
             *(words.empty(name, positions[name]) for name in sorted(empty)),
-            *(words.no_relief(name, reserves[name].leaves_in_s) for name in self._rota.unrelieved(roll)),
+            *(
+                words.no_relief(name, reserves[name].leaves_in_s)
+                for name in self._rota.unrelieved(roll)
+                if name not in halted
+            ),
             *(
                 words.held_low(name)
                 for name, one in reserves.items()

@@ -9,9 +9,9 @@ The rules, the strongest first:
 1. A robot that has just enough charge left to drive home goes, relieved or not. It is *overdue*.
 2. A robot that is due is relieved, if the others suffice for the posts.
 3. If robots are lacking, a charging robot returns before it is full.
-4. While the team can spare a robot, the robot that is due first goes early if waiting would make another one late
-   (:mod:`agents.batteries.turns`). This staggers robots that have started full together. A robot without a post also
-   goes once it is half empty, since that disturbs no chain.
+4. While the team can spare a robot, the standing robot that is due first goes early if waiting would make another
+   one late (:mod:`agents.batteries.turns`). This staggers robots that have started full together. A standing robot
+   without a post also goes once it is half empty, since that disturbs no chain.
 """
 
 from __future__ import annotations
@@ -45,6 +45,8 @@ class Roll:
     """The robots that have a post."""
     at_home: Collection[str] = ()
     """The robots that stand where they can charge."""
+    driving: Collection[str] = ()
+    """The robots that drive. The planner wants them somewhere, so they are not sent home early."""
     sent: Collection[str] = ()
     """The robots that operators have sent somewhere. They relieve nobody, and stay until they are overdue."""
     posts: int = 0
@@ -65,6 +67,8 @@ class Rota:
         """Of each robot of the last roll."""
         self.overdue: set[str] = set()
         """The robots that drive home whatever becomes of the chain."""
+        self._front_s = 0.0
+        """The drive from the farthest post to the base station."""
 
     def update(self, roll: Roll) -> None:
         """Apply the rules to the team as it is now."""
@@ -104,7 +108,7 @@ class Rota:
             for name, one in roll.reserves.items()
             if name in roll.relays
             and name not in roll.at_home
-            and (one.leaves_in_s < 0.5 * HANDOVER_S if self.duties[name] in AWAY else one.due_in_s <= 0.0)
+            and (one.leaves_in_s < HANDOVER_S if self.duties[name] in AWAY else one.due_in_s <= 0.0)
         ]
 
     def _advance(self, name: str, roll: Roll) -> Duty:
@@ -125,6 +129,8 @@ class Rota:
     def _recall(self, roll: Roll) -> None:
         """Call robots back until each post has one, and there is one to spare for a relief or the next post."""
         front_s = max((roll.reserves[name].home_s for name in roll.relays if name in roll.reserves), default=0.0)
+        # While posts are vacant, the relays that are left do not tell how far the farthest is.
+        self._front_s = front_s = front_s if len(roll.relays) >= roll.posts else max(front_s, self._front_s)
         away = [name for name, duty in self.duties.items() if duty in AWAY and name not in {*self.overdue, *roll.sent}]
         is_due = any(roll.reserves[name].due_in_s <= 0.0 for name in self._working(roll))
         wanted = roll.posts + (is_due or self._has_plenty(roll))
@@ -138,7 +144,8 @@ class Rota:
         if self._has_plenty(roll):
             kept = min(max(roll.posts, roll.most_posts) + 1, self._count(roll) - 1)
         turns, names = self._spare(roll, kept), self._working(roll)
-        worth = [name for name in names if roll.reserves[name].charge < WORTH_CHARGING and name not in roll.at_home]
+        standing = [name for name in names if name not in roll.driving and name not in roll.at_home]
+        worth = [name for name in standing if roll.reserves[name].charge < WORTH_CHARGING]
         if turns <= 0 or not worth:
             return
         idle = [name for name in worth if name not in roll.relays and roll.reserves[name].charge < IDLE_CHARGES]

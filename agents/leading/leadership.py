@@ -145,16 +145,20 @@ class Leadership:
             effects += leading.collect()
         return effects
 
+    def _direct(self, request: PlanRequest | None) -> PlanRequest | None:
+        """The request with the robots that are to charge."""
+        return request if request is None or self._relief is None else self._relief.direct(request)
+
     def _ask(self, leading: LeaderTerm, now_s: float, effects: list[Effect]) -> PlanRequest | None:
         """The request to plan now. With auctions, one has to close first."""
         busy = self._asked is not None
         if self._auctioneer is None:
-            return leading.ask(now_s, busy=busy)
+            return self._direct(leading.ask(now_s, busy=busy))
         bids = None if busy else self._auctioneer.take()
         if bids is not None:
-            request = leading.ask_now(now_s)
+            request = self._direct(leading.ask_now(now_s))
             return None if request is None else replace(request, bids=bids)
-        draft = leading.draft(now_s, busy=busy or self._auctioneer.busy)
+        draft = self._direct(leading.draft(now_s, busy=busy or self._auctioneer.busy))
         if draft is not None:
             effects += self._auctioneer.hold(draft)
         return None
