@@ -261,7 +261,8 @@ class PeerShell:
         blocked = self._sensing is not None and self._sensing.is_blocked
         if self._fallible is None:
             pose = self._driver.pose()
-            battery = self._battery and self._battery.follow(pose if self._truth is None else self._truth(), now_s)
+            place = pose if self._truth is None else self._truth()
+            battery = None if self._battery is None else self._battery.follow(place, now_s)
             return Woken(pose, False, self._hears(), self._delivery(), None, blocked, battery)
         for mishap in self._fallible.mishaps():
             self._record(now_s, mishap)

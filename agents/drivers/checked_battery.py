@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-import math
-from typing import Any
+from typing import Any, Final
 
 from agents.driver import Battery
 from agents.drivers.checked_answers import Wrong
+
+LONGEST_S: Final = 1e7
+"""Messages hold no longer endurance."""
 
 
 def checked_battery(answer: Any) -> Battery | Wrong | None:
@@ -24,6 +26,6 @@ def checked_battery(answer: Any) -> Battery | Wrong | None:
         return Wrong(f"battery() returned values that are not numbers: {str(answer)[:200]}")
     if not 0.0 <= battery.charge <= 1.0:
         return Wrong(f"battery() returned a charge of {battery.charge:g}, which is not a share from 0 to 1")
-    if endurance_s is not None and not 0.0 <= endurance_s < math.inf:
+    if endurance_s is not None and not 0.0 <= endurance_s <= LONGEST_S:
         return Wrong(f"battery() returned an endurance of {endurance_s:g} s")
     return battery

@@ -9,7 +9,7 @@ from typing import Annotated, Literal, TypeAlias
 
 import msgspec
 
-from protocol.messages.wire_types import Count, MessageBody, Name, Point, Seconds, Share, Text
+from protocol.messages.wire_types import Count, Extent, MessageBody, Name, Point, Seconds, Share, Text
 
 Duty: TypeAlias = Literal["in_use", "being_relieved", "going_home", "charging", "ready", "empty"]
 """What the leader does with a robot's battery."""
@@ -20,7 +20,7 @@ class BatteryReport(MessageBody, frozen=True, kw_only=True, tag="battery"):
 
     charge: Share
     """0: empty; 1: full."""
-    endurance_s: Seconds | None = None
+    endurance_s: Extent | None = None
     """How long the robot can drive with this charge; null: unknown."""
     charging: bool = False
     full_in_s: Seconds | None = None
@@ -32,7 +32,7 @@ class RobotDuty(msgspec.Struct, frozen=True, kw_only=True):
 
     robot: Name
     charge: Share
-    endurance_s: Seconds | None = None
+    endurance_s: Extent | None = None
     """As in ``battery``."""
     duty: Duty
     """``in_use``: the planner uses the robot. ``being_relieved``: it keeps its post until another robot has taken

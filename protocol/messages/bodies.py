@@ -67,7 +67,7 @@ class BodyBattery(msgspec.Struct, frozen=True, kw_only=True):
 
     charge: Share
     """0: empty; 1: full."""
-    endurance_s: Seconds | None = None
+    endurance_s: Extent | None = None
     """How long the robot can drive with this charge; null: unknown."""
     charging: bool = False
 
