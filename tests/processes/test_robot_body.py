@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
-from agents.driver import Pose
+from agents.driver import Battery, Pose
 from agents.drivers.guarded import GuardedDriver
 from agents.drivers.zenoh_driver import ZenohDriver
 from protocol.buses.zenoh_bus import free_endpoints
@@ -140,3 +140,17 @@ def test_scans_and_link_qualities_reach_the_peer_checked(driver: tuple[ZenohDriv
         scan["step_rad"] = 90
         wait_for(lambda: look("base") or any("give angles in radians" in text for text in troubles))
         wait_for(lambda: look("robot9") or any("named 'robot9', which is not" in text for text in troubles))
+
+
+def test_a_charge_reaches_the_peer_checked(driver: tuple[ZenohDriver, str]) -> None:
+    robot, endpoint = driver
+    body = GuardedDriver(make_mission((0.0, 0.0), (5.0, 0.0), [(9.0, 9.0), (1.0, 2.0)]), "robot2", lambda: robot)
+    with open_session(None, [endpoint]) as session:
+
+        def say(charge: float) -> str:
+            session.put("body/v1/robot2/battery", json.dumps({"charge": charge}))
+            body.advance(time.monotonic())
+            return " ".join(mishap.text for mishap in body.mishaps())
+
+        wait_for(lambda: "battery" not in say(0.4) and body.battery == Battery(0.4))
+        wait_for(lambda: "body/v1/robot2/battery is not a valid message" in say(40))
