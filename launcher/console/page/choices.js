@@ -2,7 +2,7 @@
 
 import { place as words } from "./words.js";
 
-/** @import {Askable, Instruction, Peer, Point, Wish} from "./types.js" */
+/** @import {Askable, Instruction, Mission, Peer, Point, Wish} from "./types.js" */
 
 /** How long a fault lasts: as long as those of the keys on the launcher's terminal. */
 const FAULT_S = 5;
@@ -24,9 +24,11 @@ const AREA_ORDERS = /** @type {const} */ ([
 ]);
 
 /**
- * A choice has either a `wish` to send, or `sends`: the robot whose goal the operator points at next.
+ * A choice has either a `wish` to send, or `sends`: the robot or person whose goal the operator points at next.
+ * Or it has `addresses`: the person whom the operator writes or talks to next.
  * With a live team, the operator has to confirm its `question` first.
- * @typedef {{key: string, label: string, wish?: Wish, sends?: string, fault?: boolean, question?: Question}} Choice
+ * @typedef {{key: string, label: string, wish?: Wish, sends?: string, addresses?: string, fault?: boolean,
+ *   question?: Question}} Choice
  * @typedef {{title: string, detail: string, yes: string}} Question
  */
 
@@ -38,34 +40,46 @@ export const GO_ON = { key: "o", label: "Go on", wish: { order: { what: "go_on",
 
 /**
  * @param {Point} place
- * @param {string | null} robot that is chosen
+ * @param {Peer | null} chosen
  * @param {Askable[]} may be asked
+ * @param {string[] | null} walkers the persons of a crew who take goals; null: there is no crew
  * @returns {Choice[]}
  */
-export function choicesAt(place, robot, may) {
+export function choicesAt(place, chosen, may, walkers) {
   const there = words(place);
   const rounded = toCentimetres(place);
   /** @type {Choice[]} */
   const choices = [];
   if (may.includes("order")) {
-    if (robot) choices.push(sending(robot, place));
+    if (chosen?.role === "robot") choices.push(sending(chosen, place));
     const order = /** @type {Instruction} */ ({ what: "meet", robot: null, place: rounded });
-    choices.push({ key: "m", label: `Meet the person at ${there}`, wish: { order } });
+    choices.push({ key: "m", label: `Meet the ${walkers ? "crew" : "person"} at ${there}`, wish: { order } });
   }
-  if (may.includes("goal")) {
-    choices.push({ key: "p", label: `Send the person to ${there}`, wish: { goal: { position: rounded } } });
+  if (!may.includes("goal")) return choices;
+  if (!walkers) {
+    return [...choices, { key: "p", label: `Send the person to ${there}`, wish: { goal: { position: rounded } } }];
   }
-  return choices;
+  if (chosen && walkers.includes(chosen.name)) return [...choices, sending(chosen, place)];
+  const each = walkers.map((name, i) => ({ ...sending({ name, role: "tracked_agent" }, place), key: String(i + 1) }));
+  return [...choices, ...each];
 }
 
 /**
- * @param {string} robot
+ * @param {Pick<Peer, "name" | "role">} peer a robot, or a simulated person of a crew
  * @param {Point} place
  * @returns {Choice}
  */
-export function sending(robot, place) {
-  const order = /** @type {Instruction} */ ({ what: "go", robot, place: toCentimetres(place) });
-  return { key: "r", label: `Send ${robot} to ${words(place)}`, wish: { order } };
+export function sending({ name, role }, place) {
+  const [label, position] = [`Send ${name} to ${words(place)}`, toCentimetres(place)];
+  return role === "robot"
+    ? { key: "r", label, wish: { order: { what: "go", robot: name, place: position } } }
+    : { key: "p", label, wish: { goal: { position, agent: name } } };
+}
+
+/** @param {Instruction} order that is in force @returns {Choice} */
+export function takingBack({ robot, agent = null }) {
+  const label = agent ? `Follow ${agent} as usual` : `Go on: ${robot ?? "all robots"}`;
+  return { key: "o", label, wish: { order: { what: "go_on", robot, place: null, agent } } };
 }
 
 /**
@@ -100,6 +114,36 @@ function killQuestion(name) {
 /** @param {Point} place @returns {Point} */
 function toCentimetres([x, y]) {
   return [Number(x.toFixed(2)), Number(y.toFixed(2))];
+}
+
+/**
+ * @param {Peer} peer a person of a crew
+ * @param {Mission["crew"][string]} traits
+ * @param {Instruction[]} standing orders that are in force
+ * @param {Askable[]} may be asked
+ * @param {boolean} talks whether the console can send texts and voice
+ * @returns {Choice[]}
+ */
+export function choicesForPerson(peer, { simulated, has_peer }, standing, may, talks) {
+  const { name } = peer;
+  /** @type {Choice[]} */
+  const choices = [];
+  if (talks && has_peer) choices.push({ key: "w", label: `Write or talk to ${name}`, addresses: name });
+  if (simulated && may.includes("goal")) choices.push({ key: "p", label: `Send ${name} to a position …`, sends: name });
+  if (may.includes("order")) {
+    const told = standing.find((order) => order.agent === name);
+    const give = (/** @type {Instruction["what"]} */ what) => ({
+      order: { what, robot: null, place: null, agent: name },
+    });
+    if (!told) choices.push({ key: "f", label: `Keep ${name} first if robots are too few`, wish: give("prefer") });
+    else choices.push({ ...takingBack(told), ...(told.what === "mayday" && { label: `End the mayday of ${name}` }) });
+    if (told?.what !== "leave") {
+      const detail = `This team is live. It will neither follow ${name} nor search, and raises no alarm about ${name}.`;
+      const question = { title: `Has ${name} left the building?`, detail, yes: `${name} has left` };
+      choices.push({ key: "l", label: `${name} has left the building`, wish: give("leave"), question });
+    }
+  }
+  return has_peer ? [...choices, ...choicesFor(peer, standing, may)] : choices;
 }
 
 /**

@@ -1,14 +1,24 @@
 /** What the operator sees and can do; puts the parts together. */
 
-import { choicesAt, choicesFor, choicesForArea, GO_ON, HOLD_ALL, sending } from "./choices.js";
+import {
+  choicesAt,
+  choicesFor,
+  choicesForArea,
+  choicesForPerson,
+  GO_ON,
+  HOLD_ALL,
+  sending,
+  takingBack,
+} from "./choices.js";
 import { askFirst } from "./confirmation.js";
+import { showBadges, showPersons } from "./crew.js";
 import { Feed } from "./feed.js";
 import { History } from "./history.js";
 import { listen } from "./keys.js";
 import { showCapacity, showLinks } from "./links.js";
 import { part } from "./lists.js";
 import { Chart } from "./map/chart.js";
-import { personOf } from "./map/scene.js";
+import { placeOf } from "./map/scene.js";
 import { MaydayBanner } from "./mayday.js";
 import { Menu } from "./menu.js";
 import { note } from "./notes.js";
@@ -36,7 +46,7 @@ const ROBOT_TRAIL_S = 12;
 const STRIP_S = 300;
 
 /** @param {TextLine} line */
-const sender = (line) => (line.sender === "agent" ? "the person" : line.sender);
+const sender = (line) => line.agents[0] ?? (line.sender === "agent" ? "the person" : line.sender);
 
 export class OperatorConsole {
   feed = new Feed(
@@ -69,7 +79,7 @@ export class OperatorConsole {
   latest = null;
   /** @type {Moment | null} an earlier one that the operator looks at */
   past = null;
-  /** @type {string | null} robot whose place the operator points at next */
+  /** @type {string | null} robot or person whose goal the operator points at next */
   sends = null;
   connected = false;
   ended = "";
@@ -85,6 +95,8 @@ export class OperatorConsole {
     part("now").onclick = () => this.backToNow();
     part("hold").onclick = () => this.choose(HOLD_ALL);
     part("go-on").onclick = () => this.choose(GO_ON);
+    const to = /** @type {HTMLSelectElement} */ (part("to"));
+    to.onchange = () => this.talk.address(to.value || null);
     listen(this);
     showPlayer(this);
   }
@@ -92,12 +104,6 @@ export class OperatorConsole {
   /** What the map shows. */
   get shown() {
     return this.past ?? this.latest;
-  }
-
-  /** Name of the robot that is chosen, if one is. */
-  get selectedRobot() {
-    const peer = this.latest?.peers.get(this.chart.selected ?? "");
-    return peer?.role === "robot" ? peer.name : null;
   }
 
   /** @param {boolean} connected */
@@ -123,7 +129,7 @@ export class OperatorConsole {
     if (frame.kind === "ended") this.ended = frame.text;
     if (!this.team) return;
     if (frame.kind === "peers") this.team.setUp(frame.up);
-    if (frame.kind === "truth") this.team.setTruth(frame.agent);
+    if (frame.kind === "truth") this.team.setTruth(frame);
     if (frame.kind === "past") {
       const [first, second] = frame.frames;
       if (second) this.history.step_s = Math.ceil(second.time_s - first.time_s);
@@ -153,10 +159,23 @@ export class OperatorConsole {
     [this.mission, this.source, this.may, this.playing] = [mission, source, orders, null];
     [this.team, this.past, this.ended] = [new Team(mission), null, ""];
     this.revisions = new Revisions();
-    this.chart.radius_m = mission.robot_radius_m;
+    this.chart.radii_m = new Map(Object.entries(mission.radii_m));
+    this.startCrew(mission.crew);
     this.heard_ms = performance.now();
     part("player").hidden = true;
     part("team-tools").hidden = !orders.includes("order");
+  }
+
+  /** Show the parts of the page that only a crew has, or hide them. @param {Mission["crew"]} crew */
+  startCrew(crew) {
+    const names = Object.keys(crew);
+    this.talk.isCrew = document.body.classList.toggle("crew", names.length > 0);
+    const reached = names.filter((name) => crew[name].has_peer);
+    const to = /** @type {HTMLSelectElement} */ (part("to"));
+    to.replaceChildren(new Option("all persons", ""), ...reached.map((name) => new Option(name)));
+    if (this.talk.to && !reached.includes(this.talk.to)) this.talk.address(null);
+    to.value = this.talk.to ?? "";
+    this.strip.setPersons(names);
   }
 
   /** @param {Moment} moment @param {boolean} still */
@@ -164,7 +183,7 @@ export class OperatorConsole {
     const { time_s } = moment;
     const trails = [...moment.peers.values()].map(({ name, role }) => {
       const own = role === "tracked_agent";
-      const place = (/** @type {Moment} */ then) => (own ? personOf(then)?.place : then.peers.get(name)?.place);
+      const place = (/** @type {Moment} */ then) => placeOf(then, name);
       return { name, points: this.history.trail(place, time_s - (own ? PERSON_TRAIL_S : ROBOT_TRAIL_S), time_s) };
     });
     this.chart.setAreas(this.revisions.at(time_s));
@@ -183,6 +202,7 @@ export class OperatorConsole {
     part("detail").textContent = detail;
     part("remedy").textContent = remedy;
     showRoute(part("route"), this.connected ? this.latest : null);
+    showBadges(part("badges"), this.isHeard ? this.latest : null);
     const { latest, shown, past, playing, source } = this;
     part("clock").textContent = latest ? clock(latest.time_s) : "";
     const kind = { live: "Live", simulation: "Simulation", recording: "Recording" }[source];
@@ -193,21 +213,17 @@ export class OperatorConsole {
     this.hint(this.hintText());
     if (!latest || !shown) return;
     const given = latest.chain?.instructions ?? [];
-    /** @type {HTMLButtonElement} */ (part("go-on")).disabled = given.every((order) => order.robot !== null);
+    /** @type {HTMLButtonElement} */ (part("go-on")).disabled = given.every((order) => order.robot || order.agent);
     showFacts(part("facts"), shown, this.ledFor(shown));
     showAlarms(part("alarms"), shown);
     showLinks(part("links"), shown);
-    showInstructions(part("standing"), shown.chain?.instructions ?? [], (robot) => {
-      this.choose({
-        ...GO_ON,
-        label: `Go on: ${robot ?? "all robots"}`,
-        wish: { order: { what: "go_on", robot, place: null } },
-      });
-    });
-    showPeers(part("peers"), shown, this.chart.selected, (peer, button) => {
+    showInstructions(part("standing"), shown.chain?.instructions ?? [], (order) => this.choose(takingBack(order)));
+    const pick = (/** @type {Peer} */ peer, /** @type {HTMLElement} */ button) => {
       const box = button.getBoundingClientRect();
       this.tap(null, peer, [box.left, box.bottom - 10]);
-    });
+    };
+    showPersons(part("persons"), shown, this.chart.selected, pick);
+    showPeers(part("peers"), shown, this.chart.selected, pick);
     const span = playing
       ? { from_s: 0, to_s: playing.duration_s }
       : { from_s: Math.max(this.history.span?.from_s ?? 0, latest.time_s - STRIP_S), to_s: latest.time_s };
@@ -221,6 +237,12 @@ export class OperatorConsole {
     part("answering").hidden = !talk.chain;
     talk.show();
     showCapacity(talk);
+  }
+
+  /** Whether the latest moment is the present one, as far as the page can tell. */
+  get isHeard() {
+    const isSilent = this.ended || performance.now() - this.heard_ms > SILENT_MS;
+    return this.connected && !(this.source === "live" && isSilent);
   }
 
   verdict() {
@@ -262,18 +284,31 @@ export class OperatorConsole {
    */
   tap(place, peer, at) {
     if (this.chart.marking && place) return this.markCorner(place);
-    if (this.sends && place) return this.choose(sending(this.sends, place));
+    const sent = this.latest?.peers.get(this.sends ?? "");
+    if (sent && place) return this.choose(sending(sent, place));
     if (peer) this.select(peer.name);
     if (this.past || !this.shown) return;
-    const standing = this.shown.chain?.instructions ?? [];
-    const choices = peer
-      ? choicesFor(peer, standing, this.may)
-      : place
-        ? choicesAt(place, this.selectedRobot, this.may)
-        : [];
+    const choices = this.choices(this.shown, place, peer);
     if (!choices.length) return;
     if (!peer) this.setTarget(place);
     this.menu.open(peer ? peer.name : "Here", choices, at);
+  }
+
+  /**
+   * What can be ordered for a peer, or else at a place.
+   * @param {Moment} moment
+   * @param {Point | null} place
+   * @param {Peer | null} peer
+   */
+  choices({ chain, peers, persons, isCrew }, place, peer) {
+    const [standing, crew] = [chain?.instructions ?? [], this.mission?.crew ?? {}];
+    if (peer?.role === "tracked_agent") {
+      return choicesForPerson(peer, crew[peer.name], standing, this.may, Boolean(this.talk.chain));
+    }
+    if (peer || !place) return peer ? choicesFor(peer, standing, this.may) : [];
+    const walkers = isCrew ? persons.filter(({ name, outside }) => crew[name].simulated && !outside) : null;
+    const chosen = peers.get(this.chart.selected ?? "") ?? null;
+    return choicesAt(place, chosen, this.may, walkers?.map(({ name }) => name) ?? null);
   }
 
   /** Let the operator mark an area next, or not. Orders are about the present map. @param {boolean} on */
@@ -315,15 +350,20 @@ export class OperatorConsole {
   }
 
   /** @param {Choice} choice */
-  carryOut({ label, wish, sends }) {
+  carryOut({ label, wish, sends, addresses }) {
+    if (addresses) {
+      /** @type {HTMLSelectElement} */ (part("to")).value = addresses;
+      this.talk.address(addresses);
+      part("text").focus();
+    }
     this.sends = sends ?? null;
     if (wish) note(part("notes"), label, this.feed.ask(wish));
     this.write();
   }
 
-  /** @param {string | null} robot */
-  select(robot) {
-    this.chart.selected = robot;
+  /** @param {string | null} peer */
+  select(peer) {
+    this.chart.selected = peer;
     this.chart.touch();
     this.write();
   }

@@ -89,6 +89,11 @@ export class Feed {
     if (this.#socket && this.isOpen && this.#socket.bufferedAmount < WAITING_BYTES) this.#socket.send(packet);
   }
 
+  /** @param {string | null} agent the person of a crew whom voice is for from now on; null: all */
+  speakTo(agent) {
+    this.#send({ kind: "speak_to", agent });
+  }
+
   /** @param {Play} how to go on with a simulation or recording */
   play(how) {
     this.#send({ kind: "play", ...how });

@@ -2,6 +2,7 @@
 
 import { showHelp } from "./help.js";
 import { readPalette } from "./map/palette.js";
+import { placeOf } from "./map/scene.js";
 import { SPEEDS } from "./player.js";
 
 /** @import {OperatorConsole} from "./console.js" */
@@ -105,7 +106,7 @@ function toggleTruth({ chart }) {
 /** @param {OperatorConsole} page */
 function chooseNext(page) {
   const names = [...(page.shown?.peers.values() ?? [])]
-    .filter((peer) => peer.role !== "tracked_agent")
+    .filter((peer) => page.shown?.isCrew || peer.role !== "tracked_agent")
     .map(({ name }) => name);
   page.select(names[(names.indexOf(page.chart.selected ?? "") + 1) % names.length] ?? null);
 }
@@ -127,7 +128,8 @@ function move(page, [right, down]) {
 function offer(page) {
   const { chart, shown } = page;
   const robot = chart.target ? null : (shown?.peers.get(chart.selected ?? "") ?? null);
-  const place = robot ? robot.place : (chart.target ?? chart.view.center);
+  const place =
+    shown && robot ? (placeOf(shown, robot.name) ?? chart.view.center) : (chart.target ?? chart.view.center);
   if (place) page.tap(robot ? null : place, robot, chart.toWindow(place));
 }
 

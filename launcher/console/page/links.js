@@ -20,9 +20,18 @@ export function linkHolds({ holds, sees, rests_on = "map" }) {
 }
 
 /**
- * How a link is drawn.
- * @param {boolean | null} holds
+ * How a link is drawn. One that does not hold is a gap if a person behind it is not known to be in contact.
+ * @param {ChainLink} link
  * @param {Chain} chain
+ */
+export function kindOf(link, chain) {
+  const behind = chain.persons.filter(({ links }) => links.some(({ ends }) => `${ends}` === `${link.ends}`));
+  return linkKind(linkHolds(link), chain.persons.length ? { holds: behind.every(({ holds }) => holds) } : chain);
+}
+
+/**
+ * @param {boolean | null} holds
+ * @param {Pick<Chain, "holds">} chain
  * @returns {LinkKind}
  */
 export function linkKind(holds, chain) {
@@ -33,17 +42,19 @@ export function linkKind(holds, chain) {
  * @param {HTMLElement} list
  * @param {Moment} moment
  */
-export function showLinks(list, { chain, peers }) {
+export function showLinks(list, { chain, peers, isCrew }) {
   const called = (/** @type {string} */ end) =>
-    peers.get(end)?.role === "tracked_agent" ? "person" : shortened(end, 9);
+    !isCrew && peers.get(end)?.role === "tracked_agent" ? "person" : shortened(end, 9);
+  const depths = isCrew ? branching(chain?.links ?? []) : null;
   keep(
     list,
-    chain?.links ?? [],
+    depths ? [...depths.keys()] : (chain?.links ?? []),
     ({ ends }) => ends.join(" "),
     (entry, link) => {
       const [holds, delivery] = [linkHolds(link), link.delivery ?? null];
       const share = holds && delivery !== null ? `${Math.floor(100 * delivery + 1e-6)} %` : "holds";
-      entry.className = chain ? linkKind(holds, chain) : "";
+      entry.className = chain ? kindOf(link, chain) : "";
+      entry.style.setProperty("--depth", String(depths?.get(link) ?? 0));
       entry.title = delivery === null ? "" : "Share of the recent messages or ranges that got through";
       fill(entry, [
         ["b", link.ends.map(called).join(" – ")],
@@ -53,13 +64,35 @@ export function showLinks(list, { chain, peers }) {
   );
 }
 
+/**
+ * The links of a tree, branch by branch, each with the number of links before it.
+ * @param {ChainLink[]} links
+ */
+function branching(links) {
+  /** @type {Map<ChainLink, number>} */
+  const depths = new Map();
+  const descend = (/** @type {string} */ from, /** @type {number} */ depth) => {
+    const onward = links.filter((link) => link.ends[0] === from && !depths.has(link));
+    for (const link of onward) {
+      depths.set(link, depth);
+      descend(link.ends[1], depth + 1);
+    }
+  };
+  for (const { ends } of links) descend(ends[0], 0);
+  return depths;
+}
+
 /** Say what the chain carries at present. @param {Talk} talk */
-export function showCapacity({ chain, obstacle }) {
-  const capacity = chain?.capacity;
+export function showCapacity({ chain, capacity, obstacle, to }) {
   if (!capacity || obstacle) return setText(part("capacity"), chain ? `No data gets through: ${obstacle}.` : "");
   const { at_least_bit_s: bit_s, round_trip_s, route } = capacity;
   const rate = bit_s < 1e6 ? `${Math.floor(bit_s / 1e3)}\u00a0kbit/s` : `${Math.floor(bit_s / 1e5) / 10}\u00a0Mbit/s`;
   const hops = route.length > 2 ? `over ${route.length - 1} links` : "directly";
   const trip = `${Math.ceil(1000 * (round_trip_s ?? 0))}\u00a0ms`;
-  setText(part("capacity"), sentence(`the chain carries at least ${rate}, ${hops}; a round trip takes ${trip}`));
+  const which = to
+    ? `the chain to ${to}`
+    : Object.keys(chain?.crew ?? {}).length > 1
+      ? "the slowest chain"
+      : "the chain";
+  setText(part("capacity"), sentence(`${which} carries at least ${rate}, ${hops}; a round trip takes ${trip}`));
 }

@@ -2,7 +2,7 @@
 
 import { part, setText } from "./lists.js";
 import { isMuted, playTune } from "./talk/sound.js";
-import { clock } from "./words.js";
+import { clock, listed } from "./words.js";
 
 /** @import {Tune} from "./talk/sound.js" */
 /** @import {Talk} from "./talk/talk.js" */
@@ -40,10 +40,13 @@ export class MaydayBanner {
     part("mayday").hidden = !last;
     if (!last) return false;
     const more = calls.length > 1 ? ` (${calls.length} calls)` : "";
-    setText(part("mayday-title"), `Mayday from ${this.#sender(last)} at ${clock(last.at_s ?? 0)}${more}`);
-    setText(part("mayday-text"), last.text);
+    const latest = new Map(calls.map((call) => [this.#sender(call), call.text]));
+    setText(part("mayday-title"), `Mayday from ${listed([...latest.keys()])} at ${clock(last.at_s ?? 0)}${more}`);
+    const texts = [...latest].map(([caller, text]) => `${caller}: ${text}`);
+    setText(part("mayday-text"), latest.size > 1 ? texts.join("\n") : last.text);
     part("acknowledge").onclick = () => {
-      for (const { at_s } of calls) talk.send({ kind: "acknowledge", at_s: at_s ?? 0 });
+      for (const { at_s, agents } of calls)
+        talk.send({ kind: "acknowledge", at_s: at_s ?? 0, agent: agents[0] ?? null });
     };
     if (!isMuted() && !talk.speaker.isHearing && performance.now() > this.#sounded_ms + AGAIN_MS) {
       this.#sounded_ms = performance.now();

@@ -1,11 +1,12 @@
 /** The lists beside the map. */
 
+import { describeOutlook, dutyOf, LOW, percent } from "./batteries.js";
 import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
 import { subject } from "./verdict.js";
 import { ADVICE, instruction, lasting, MODES, sentence, shortened, within } from "./words.js";
 
-/** @import {Alarm, Instruction, Moment, Peer} from "./types.js" */
+/** @import {Alarm, Instruction, Moment, Peer, Person} from "./types.js" */
 
 /**
  * Let a long name go on in the next line after `_`.
@@ -16,7 +17,7 @@ function breakable(name) {
 }
 
 /**
- * @param {Moment["advice"]} advice
+ * @param {Person["advice"]} advice
  * @returns {[string, string]} the advice, and whether the person is known to have it
  */
 function describeAdvice(advice) {
@@ -35,7 +36,9 @@ function describeAdvice(advice) {
  * @param {Moment} moment
  * @param {number} led_s for how long the present leader has led
  */
-export function showFacts(list, { chain, estimate, within_m, peers, relays, advice }, led_s) {
+export function showFacts(list, moment, led_s) {
+  const { chain, peers, relays, persons, isCrew } = moment;
+  const [{ estimate, within_m, advice }, outlook] = [persons[0], describeOutlook(moment)];
   const robots = [...peers.values()].filter((peer) => peer.role === "robot");
   const there = robots.filter(isThere);
   const used = there.filter((robot) => relays.has(robot.name)).length;
@@ -45,20 +48,26 @@ export function showFacts(list, { chain, estimate, within_m, peers, relays, advi
   const leader = chain?.leader;
   const gone = leader && peers.get(leader)?.up === false;
   const led = gone ? "no contact; election under way" : leader ? `for ${lasting(led_s)}` : "election under way";
-  const roles = `${used} assigned to the chain, ${there.length - used} spare`;
+  const away = there.filter(
+    ({ name, battery }) => !relays.has(name) && ["going_home", "charging", "empty"].includes(battery?.duty ?? ""),
+  ).length;
+  const roles = `${used} assigned to the ${isCrew ? "tree" : "chain"}, ${there.length - used - away} spare`;
   /** @type {[string, string, string][]} */
   const facts = [
     ["The person’s position", size, heard],
     ["Advice to the person", ...describeAdvice(advice)],
     ["Leader", breakable(leader ?? "none"), led],
-    ["Robots", `${there.length} of ${robots.length} available`, roles],
+    ["Robots", `${there.length} of ${robots.length} available`, away ? `${roles}, ${away} off duty` : roles],
   ];
-  if (!list.children.length) list.append(...facts.map(() => document.createElement("div")));
+  if (isCrew) facts.splice(0, 2); // the list of persons has these
+  if (outlook) facts.push(["Batteries", ...outlook]);
+  if (list.children.length !== facts.length) list.replaceChildren(...facts.map(() => document.createElement("div")));
   facts.forEach(([name, value, more], i) => {
     const entry = /** @type {HTMLElement} */ (list.children[i]);
     if (!entry.children.length) {
       const [title, words] = [document.createElement("dt"), document.createElement("dd")];
       title.textContent = name;
+      entry.dataset.fact = name;
       words.append(document.createElement("span"), document.createElement("small"));
       entry.append(title, words);
     }
@@ -107,7 +116,7 @@ export function showAlarms(list, { alarms, over, chain, peers }) {
 /**
  * @param {HTMLElement} section
  * @param {Instruction[]} instructions
- * @param {(robot: string | null) => void} takeBack the last order for a robot, or for the team
+ * @param {(order: Instruction) => void} takeBack
  */
 export function showInstructions(section, instructions, takeBack) {
   section.hidden = !instructions.length;
@@ -117,7 +126,7 @@ export function showInstructions(section, instructions, takeBack) {
     const [words, button] = [document.createElement("span"), document.createElement("button")];
     words.textContent = sentence(instruction(order)).slice(0, -1);
     button.textContent = "Take back";
-    button.onclick = () => takeBack(order.robot);
+    button.onclick = () => takeBack(order);
     entry.append(words, button);
   });
 }
@@ -141,16 +150,29 @@ export function showPeers(list, { peers, relays, chain }, selected, choose) {
       if (!entry.children.length) entry.append(document.createElement("button"));
       const button = /** @type {HTMLButtonElement} */ (entry.children[0]);
       const [{ name, lost, up }, fixed] = [peer, peer.role === "base_station"];
-      const mode = fixed ? "base station" : peer.mode ? MODES[peer.mode] : "starting";
+      const mode = fixed ? "base station" : dutyOf(peer) || (peer.mode ? MODES[peer.mode] : "starting");
       const state = out.has(name) ? "taken out" : lost ? "not localised" : up ? mode : "no contact";
       fill(button, [
         ["b", shortened(name, 18)],
         ["span", up && chain?.leader === name ? `leader, ${state}` : state],
+        ["output", peer.battery ? percent(peer.battery) : ""],
       ]);
+      showCharge(/** @type {HTMLElement} */ (button.children[2]), peer.battery);
       const kind = fixed ? "base" : relays.has(name) ? "relay" : "spare";
       button.className = isThere(peer) ? kind : "away";
       button.ariaPressed = String(name === selected);
       button.onclick = () => choose(peer, button);
     },
   );
+}
+
+/** @param {HTMLElement} gauge @param {Peer["battery"]} battery */
+function showCharge(gauge, battery) {
+  gauge.hidden = !battery;
+  if (!battery) return;
+  gauge.role = "img"; // or screen readers would announce each change
+  gauge.ariaLabel = `battery ${percent(battery)}`;
+  gauge.style.setProperty("--charge", `${100 * battery.charge}%`);
+  gauge.classList.toggle("low", battery.charge < LOW);
+  gauge.title = battery.endurance_s === null ? "" : `Can drive for about ${lasting(battery.endurance_s)}`;
 }

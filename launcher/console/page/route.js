@@ -33,7 +33,7 @@ export function stops({ chain, peers }) {
  * @param {Moment | null} moment
  */
 export function showRoute(list, moment) {
-  const wanted = moment ? stops(moment) : [];
+  const wanted = moment && !moment.isCrew ? stops(moment) : [];
   const shape = JSON.stringify(wanted);
   if (list.dataset.shape === shape) return;
   list.dataset.shape = shape;

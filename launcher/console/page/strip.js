@@ -1,12 +1,13 @@
 /** The last minutes: contact, how well the person's place is known, who led, and what was wrong. */
 
+import { standingOf } from "./crew.js";
 import { FONT } from "./map/marks.js";
 import { hatching, prepared } from "./map/palette.js";
 import { clock, shortened } from "./words.js";
 
 /** @import {History} from "./history.js" */
 /** @import {Palette} from "./map/palette.js" */
-/** @import {Moment} from "./types.js" */
+/** @import {Moment, Standing} from "./types.js" */
 
 const NAMES_PX = 62;
 
@@ -14,6 +15,9 @@ const NAMES_PX = 62;
 const END_PX = 7;
 const LEAST_S = 60;
 const ROWS = { contact: 2, place: 22, leader: 48, faults: 68, axis: 90 };
+
+/** Height of the row of one person of a crew. Their rows take the place of the first one. */
+const PERSON_PX = 13;
 
 /** A region of this radius fills its row. */
 const FULL_M = 5;
@@ -23,6 +27,8 @@ const FULL_M = 5;
 export class Strip {
   /** @type {Span} */
   span = { from_s: 0, to_s: LEAST_S };
+  /** @type {string[]} of a crew */
+  #persons = [];
 
   /**
    * @param {HTMLCanvasElement} canvas
@@ -41,6 +47,17 @@ export class Strip {
     canvas.addEventListener("pointermove", (event) => event.buttons && point(event));
   }
 
+  /** @param {string[]} names of a crew's persons; none without a crew */
+  setPersons(names) {
+    this.#persons = names;
+    this.canvas.style.setProperty("--more", `${this.#more_px}px`);
+  }
+
+  /** How much higher the strip is than for one person. */
+  get #more_px() {
+    return Math.max(0, PERSON_PX * this.#persons.length - 16);
+  }
+
   /**
    * @param {History} history
    * @param {Span} span of time to be shown
@@ -52,16 +69,16 @@ export class Strip {
     const context = prepared(this.canvas);
     context.font = `500 12px ${FONT}`;
     context.textBaseline = "middle";
+    this.#drawContacts(context, history, colours);
+    context.translate(0, this.#more_px);
     context.fillStyle = colours.soft;
     for (const [row, name] of /** @type {const} */ ([
-      ["contact", "Contact"],
       ["place", "Region"],
       ["leader", "Leader"],
       ["faults", "Faults"],
     ])) {
       context.fillText(name, 0, ROWS[row] + (row === "place" ? 12 : 8));
     }
-    this.#drawContact(context, history, colours);
     this.#drawPlace(context, history, colours);
     this.#drawLeaders(context, history, colours);
     this.#drawFaults(context, history, colours);
@@ -108,27 +125,41 @@ export class Strip {
   }
 
   /** @param {CanvasRenderingContext2D} context @param {History} history @param {Palette} colours */
-  #drawContact(context, history, colours) {
-    for (const { value, from_s, to_s } of this.#runs(history, ({ chain }) => chain?.holds ?? null)) {
-      const [x, width] = [this.#x(from_s), this.#x(to_s) - this.#x(from_s)];
-      if (value === null) {
-        context.fillStyle = colours.faint;
-        context.fillRect(x, ROWS.contact + 6, width, 4);
-      } else if (value) {
-        context.fillStyle = colours.held;
-        context.fillRect(x, ROWS.contact + 4, width + 0.5, 8);
-      } else {
-        context.fillStyle = hatching(context, colours.broken, 3);
-        context.fillRect(x, ROWS.contact, width, 16);
-        context.strokeStyle = colours.broken;
-        context.strokeRect(x + 0.5, ROWS.contact + 0.5, Math.max(1, width - 1), 15);
+  #drawContacts(context, history, colours) {
+    /** @type {[string, (moment: Moment) => Standing | "outside"][]} */
+    const rows = this.#persons.map((name, i) => [name, ({ persons }) => standingOf(persons[i]).standing]);
+    const height = rows.length ? PERSON_PX - 2 : 16;
+    if (!rows.length) {
+      rows.push(["Contact", ({ chain }) => (chain?.holds ? "held" : chain?.holds === false ? "broken" : "unsure")]);
+    }
+    for (const [i, [name, read]] of rows.entries()) {
+      const top = ROWS.contact + i * PERSON_PX;
+      context.fillStyle = colours.soft;
+      context.fillText(shortened(name, 9), 0, top + height / 2, NAMES_PX - 4);
+      for (const { value, from_s, to_s } of this.#runs(history, read)) {
+        const [x, width] = [this.#x(from_s), this.#x(to_s) - this.#x(from_s)];
+        if (value === "unsure") {
+          context.fillStyle = colours.faint;
+          context.fillRect(x, top + height / 2 - 2, width, 4);
+        } else if (value === "held") {
+          context.fillStyle = colours.held;
+          context.fillRect(x, top + height / 4, width + 0.5, height / 2);
+        } else if (value === "shaky") {
+          context.fillStyle = colours.shaky;
+          context.fillRect(x, top + 1, width + 0.5, height - 2);
+        } else if (value === "broken") {
+          context.fillStyle = hatching(context, colours.broken, 3);
+          context.fillRect(x, top, width, height);
+          context.strokeStyle = colours.broken;
+          context.strokeRect(x + 0.5, top + 0.5, Math.max(1, width - 1), height - 1);
+        }
       }
     }
   }
 
   /** @param {CanvasRenderingContext2D} context @param {History} history @param {Palette} colours */
   #drawPlace(context, history, colours) {
-    const radii = this.#runs(history, ({ within_m }) => within_m);
+    const radii = this.#runs(history, largestRegion_m);
     context.fillStyle = colours.person;
     for (const { value, from_s, to_s } of radii) {
       const height = value === null ? 0 : 2 + 18 * Math.min(1, value / FULL_M);
@@ -190,11 +221,17 @@ export class Strip {
     }
     const x = this.#x(Math.min(at_s, to_s));
     context.fillStyle = colours.ink;
-    context.fillRect(x - 1, 0, 2, ROWS.axis);
+    context.fillRect(x - 1, -this.#more_px, 2, ROWS.axis + this.#more_px);
     context.beginPath();
     context.arc(x, ROWS.axis - 2, 5, 0, 2 * Math.PI);
     context.fill();
   }
+}
+
+/** The radius of the largest region of a person who is inside; null: there is none. @param {Moment} moment */
+function largestRegion_m({ persons }) {
+  const radii_m = persons.flatMap(({ within_m, outside }) => (outside || within_m === null ? [] : [within_m]));
+  return radii_m.length ? Math.max(...radii_m) : null;
 }
 
 /** Names of those who have spoken and are silent. @param {Moment} moment */

@@ -1,8 +1,8 @@
 /** What the team has said, as one moment after the other. */
 
-import { distance_m } from "./words.js";
+import { PersonNews } from "./person_news.js";
 
-/** @import {Advice, Alarms, Chain, Deployment, Envelope, Estimate, Mission, MessagesFrame, Moment, Peer, Point} from "./types.js" */
+/** @import {Alarms, Battery, Chain, Deployment, Envelope, Mission, MessagesFrame, Moment, Peer, Point, Relief} from "./types.js" */
 
 /** Somebody who speaks for the team with an earlier epoch counts only after such a silence. */
 const SILENCE_S = 2;
@@ -25,28 +25,32 @@ export class Team {
   #heard_s = new Map();
   /** @type {{body: Chain, time_s: number} | null} */
   #chain = null;
-  /** @type {{body: Estimate, time_s: number} | null} */
-  #estimate = null;
+  /** @type {Map<string, PersonNews>} */
+  #persons = new Map();
   /** @type {{body: Alarms, time_s: number} | null} */
   #alarms = null;
-  /** @type {Map<boolean, {body: Advice, time_s: number}>} the latest of the person's peer (true), and of a leader */
-  #advice = new Map();
+  /** @type {Map<string, {body: Battery, time_s: number}>} */
+  #batteries = new Map();
+  /** @type {{body: Relief, time_s: number} | null} */
+  #relief = null;
   /** @type {Deployment | null} */
   #deployment = null;
-  /** @type {Point | null} */
-  #truth = null;
   #time_s = 0;
   /** @type {ReadonlyMap<string, Point>} */
   #routers;
-  #person_m_s;
+  #isCrew;
 
   /** @param {Mission} mission */
   constructor(mission) {
     this.#routers = new Map(Object.entries(mission.routers));
-    this.#person_m_s = mission.agent_speed_m_s;
+    this.#isCrew = Object.keys(mission.crew).length > 0;
     for (const { name, role, start } of mission.roster) {
       const place = role === "tracked_agent" ? null : start;
-      this.#peers.set(name, { name, role, up: false, lost: false, mode: null, place, heading_rad: null, path: [] });
+      const unknown = { mode: null, heading_rad: null, battery: null };
+      this.#peers.set(name, { name, role, up: false, lost: false, place, path: [], ...unknown });
+      if (role === "tracked_agent") {
+        this.#persons.set(name, new PersonNews(this.#isCrew ? mission.crew[name].speed_m_s : mission.agent_speed_m_s));
+      }
     }
   }
 
@@ -55,16 +59,20 @@ export class Team {
     this.#up = new Set(names);
   }
 
-  /** @param {Point} place of the agent in truth */
-  setTruth(place) {
-    this.#truth = place;
+  /** @param {{agent: Point, crew: {[name: string]: Point}}} truth where the persons really are */
+  setTruth({ agent, crew }) {
+    for (const [name, news] of this.#persons) {
+      if (!this.#isCrew) news.truth = agent;
+      else if (Object.hasOwn(crew, name)) news.truth = crew[name];
+    }
   }
 
   /** @param {MessagesFrame} frame */
   take(frame) {
     if (frame.time_s < this.#time_s) {
-      this.#chain = this.#estimate = this.#alarms = this.#deployment = null; // wound back
-      this.#advice.clear();
+      this.#chain = this.#relief = this.#alarms = this.#deployment = null; // wound back
+      this.#batteries.clear();
+      for (const news of this.#persons.values()) news.forget();
     }
     this.#time_s = frame.time_s;
     for (const envelope of frame.messages) this.#hear(envelope);
@@ -75,50 +83,45 @@ export class Team {
     const untold_s = this.#chain && this.#time_s - this.#chain.time_s;
     const placements = this.#deployment?.placements ?? [];
     const nodes = this.#deployment?.nodes ?? [];
+    const chain = untold_s !== null && untold_s < OLD_S ? (this.#chain?.body ?? null) : null;
+    const relief = this.#relief && this.#time_s < this.#relief.time_s + OLD_S ? this.#relief.body : null;
+    const peers = [...this.#peers.values()].map((peer) => {
+      return { ...peer, up: this.#isUp(peer.name), battery: this.#batteryOf(peer.name, relief) };
+    });
+    const persons = [...this.#persons].map(([name, news]) => {
+      const last = this.#chain?.body.persons.find(({ agent }) => agent === name) ?? null;
+      return { name, ...news.at(this.#time_s), contact: chain && last, outside: last?.state === "outside" };
+    });
     return {
       time_s: this.#time_s,
-      peers: new Map([...this.#peers].map(([name, peer]) => [name, { ...peer, up: this.#isUp(name) }])),
+      peers: new Map(peers.map((peer) => [peer.name, peer])),
       relays: new Set(placements.filter((placement) => !placement.spare).map((placement) => placement.robot)),
       routers: new Map([
         ...this.#routers,
         ...nodes.map(({ name, position }) => /** @type {const} */ ([name, position])),
       ]),
-      chain: untold_s !== null && untold_s < OLD_S ? (this.#chain?.body ?? null) : null,
+      chain,
       untold_s,
-      estimate: this.#aged(),
-      within_m: this.#within_m(),
+      persons,
+      isCrew: this.#isCrew,
       alarms: this.#alarms?.body.alarms ?? [],
       over: this.#alarms?.body.over ?? [],
-      truth: this.#truth,
-      advice: this.#adviceInForce(),
+      relief,
     };
   }
 
-  /** On several hosts the person's peer may be out of the console's reach. Then the leader's word is all there is. */
-  #adviceInForce() {
-    for (const onDevice of [true, false]) {
-      const said = this.#advice.get(onDevice);
-      if (said && this.#time_s < said.time_s + said.body.valid_for_s) return { body: said.body, onDevice };
-    }
-    return null;
-  }
-
-  /** The last word on where the person is, as old as it is by now. @returns {Estimate | null} */
-  #aged() {
-    if (!this.#estimate) return null;
-    const { body, time_s } = this.#estimate;
-    return { ...body, age_s: body.age_s === null ? null : body.age_s + this.#time_s - time_s };
-  }
-
-  /** The distance to the farthest corner of the person's region, and what the person can have walked since. */
-  #within_m() {
-    if (!this.#estimate) return null;
-    const { center, outline, age_s } = this.#estimate.body;
-    if (!center) return null;
-    const farthest_m = outline.flat().reduce((most_m, corner) => Math.max(most_m, distance_m(center, corner)), 0);
-    // The team lets a region grow until it reports it. An announced position stays a point.
-    const walked_s = this.#time_s - this.#estimate.time_s + (outline.length ? 0 : (age_s ?? 0));
-    return farthest_m + this.#person_m_s * walked_s;
+  /**
+   * A robot's own word on its charge goes first; the leader's is all there is of a robot out of the console's reach.
+   * @param {string} name
+   * @param {Relief | null} relief
+   * @returns {Peer["battery"]}
+   */
+  #batteryOf(name, relief) {
+    const [own, led] = [this.#batteries.get(name), relief?.robots.find(({ robot }) => robot === name)];
+    const known = own && (!led || this.#time_s < own.time_s + OLD_S) ? own.body : led;
+    if (!known) return null;
+    const duty = led?.duty ?? (own?.body.charging ? "charging" : null);
+    return { charge: known.charge, endurance_s: known.endurance_s, duty };
   }
 
   /** @param {Envelope} envelope */
@@ -140,9 +143,14 @@ export class Team {
     } else if (body.kind === "chain") {
       if (this.#speaks(body, this.#chain)) this.#chain = { body, time_s: this.#time_s };
     } else if (body.kind === "estimate") {
-      if (this.#speaks(body, this.#estimate)) this.#estimate = { body, time_s: this.#time_s };
+      const news = this.#persons.get(body.agent);
+      if (news && this.#speaks(body, news.estimate)) news.estimate = { body, time_s: this.#time_s };
     } else if (body.kind === "advice") {
-      this.#advice.set(peer.role === "tracked_agent", { body, time_s: this.#time_s });
+      this.#persons.get(body.agent)?.advice.set(sender === body.agent, { body, time_s: this.#time_s });
+    } else if (body.kind === "battery") {
+      this.#batteries.set(sender, { body, time_s: this.#time_s });
+    } else if (body.kind === "relief") {
+      if (this.#speaks(body, this.#relief)) this.#relief = { body, time_s: this.#time_s };
     } else if (body.kind === "alarm") {
       if (this.#speaks(body, this.#alarms)) this.#alarms = { body, time_s: this.#time_s };
     }

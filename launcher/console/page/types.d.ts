@@ -8,7 +8,10 @@ export interface Mission {
   team: string;
   roster: { name: string; role: Role; start: Point }[];
   routers: { [name: string]: Point };
-  robot_radius_m: number;
+  /** Of each robot. */
+  radii_m: { [name: string]: number };
+  /** Empty without a crew. */
+  crew: { [name: string]: { speed_m_s: number; simulated: boolean; has_peer: boolean } };
   agent_radius_m: number;
   agent_speed_m_s: number;
   duration_s: number | null;
@@ -42,9 +45,10 @@ export interface RevisionFrame {
 }
 
 export interface Instruction {
-  what: "hold" | "go" | "leave" | "meet" | "go_on";
+  what: "hold" | "go" | "leave" | "meet" | "go_on" | "prefer" | "mayday";
   robot: string | null;
   place: Point | null;
+  agent?: string | null;
 }
 
 export interface Heartbeat {
@@ -99,6 +103,17 @@ export interface ChainLink {
   since_s: number;
 }
 
+export type PersonState = "kept" | "at_risk" | "given_up" | "sought" | "outside";
+
+export interface PersonContact {
+  agent: string;
+  state: PersonState;
+  holds: boolean | null;
+  rests_on: "measurements" | "map";
+  since_s: number;
+  links: ChainLink[];
+}
+
 export interface Chain {
   kind: "chain";
   epoch: number;
@@ -110,6 +125,8 @@ export interface Chain {
   instructions: Instruction[];
   last_place: Point | null;
   last_place_s: number | null;
+  /** Empty without a crew. */
+  persons: PersonContact[];
   text: string;
 }
 
@@ -130,6 +147,7 @@ export interface Alarms {
 
 export interface Advice {
   kind: "advice";
+  agent: string;
   epoch: number;
   what: "go" | "slow" | "wait" | "back";
   for_s: number | null;
@@ -138,7 +156,26 @@ export interface Advice {
   text: string;
 }
 
-export type Body = Heartbeat | State | Intent | Deployment | Estimate | Chain | Alarms | Advice;
+export interface Battery {
+  kind: "battery";
+  /** 0: empty; 1: full. */
+  charge: number;
+  endurance_s: number | null;
+  charging: boolean;
+}
+
+export type Duty = "in_use" | "being_relieved" | "going_home" | "charging" | "ready" | "empty";
+
+export interface Relief {
+  kind: "relief";
+  epoch: number;
+  robots: { robot: string; charge: number; endurance_s: number | null; duty: Duty }[];
+  outlook: "for_good" | "limited" | "unknown";
+  lasts_s: number | null;
+  text: string;
+}
+
+export type Body = Heartbeat | State | Intent | Deployment | Estimate | Chain | Alarms | Advice | Battery | Relief;
 
 export interface Envelope {
   sender: string;
@@ -190,16 +227,30 @@ export interface TextLine {
   state: TextState;
   reason: string;
   acknowledgement: TextState | null;
+  /** In a crew: the person who has sent it, or those whom it is for; empty: it is for all. */
+  agents: string[];
+  waits_for: string[];
+}
+
+export interface Capacity {
+  route: string[];
+  round_trip_s: number | null;
+  at_least_bit_s: number;
 }
 
 export interface CapacityFrame {
   kind: "capacity";
-  capacity: { route: string[]; round_trip_s: number | null; at_least_bit_s: number } | null;
+  capacity: Capacity | null;
   voice_refusal: string;
+  /** To each person of a crew. */
+  crew: { [name: string]: Capacity };
+  /** The person of a crew whose voice is played. */
+  speaker: string;
 }
 
 export type Sending =
-  { kind: "write"; channel: "text" | "mayday"; text: string } | { kind: "acknowledge"; at_s: number };
+  | { kind: "write"; channel: "text" | "mayday"; text: string; agent: string | null }
+  | { kind: "acknowledge"; at_s: number; agent: string | null };
 
 export type Frame =
   | CapacityFrame
@@ -212,7 +263,7 @@ export type Frame =
   | { kind: "map"; map: FloorMap }
   | { kind: "past"; frames: MessagesFrame[] }
   | { kind: "peers"; up: string[] }
-  | { kind: "truth"; time_s: number; agent: Point }
+  | { kind: "truth"; time_s: number; agent: Point; crew: { [name: string]: Point } }
   | { kind: "ended"; text: string };
 
 export interface Fault {
@@ -226,7 +277,7 @@ export interface Wish {
   order?: Instruction | { what: "close" | "open" };
   /** The polygon that the order closes or opens. */
   area?: Point[];
-  goal?: { position: Point };
+  goal?: { position: Point; agent?: string };
   fault?: Fault;
 }
 
@@ -242,6 +293,23 @@ export interface Peer {
   place: Point | null;
   heading_rad: number | null;
   path: Point[];
+  /** Of a robot; null: it says no charge. The duty is null while no leader reports one. */
+  battery: { charge: number; endurance_s: number | null; duty: Duty | null } | null;
+}
+
+/** What is known of one person. */
+export interface Person {
+  name: string;
+  estimate: Estimate | null;
+  /** The person is at most this far from the estimate's centre; null: nothing is known. */
+  within_m: number | null;
+  truth: Point | null;
+  /** The advice in force, and whether the person's own peer reports it; null: none is known. */
+  advice: { body: Advice; onDevice: boolean } | null;
+  /** Of a person of a crew, as the chain's report has it; null: there is no report, or no crew. */
+  contact: PersonContact | null;
+  /** Whether the person has not come in yet, or has left, by the last report however old. */
+  outside: boolean;
 }
 
 /** All that the page knows of one moment. Moments are never changed. */
@@ -254,14 +322,13 @@ export interface Moment {
   chain: Chain | null;
   /** How long nobody has said anything of the chain; null: nobody ever has. */
   untold_s: number | null;
-  estimate: Estimate | null;
-  /** The person is at most this far from the estimate's centre; null: nothing is known. */
-  within_m: number | null;
+  /** One, or a crew in the order of the scenario. */
+  persons: Person[];
+  isCrew: boolean;
   alarms: Alarm[];
   over: Alarm[];
-  truth: Point | null;
-  /** The advice in force, and whether the person's own peer reports it; null: none is known. */
-  advice: { body: Advice; onDevice: boolean } | null;
+  /** What a leader has lately said of the batteries. */
+  relief: Relief | null;
 }
 
 export type Standing = "held" | "shaky" | "broken" | "unsure";

@@ -1,9 +1,9 @@
 /** Is the person safe? One sentence, and what it rests on. */
 
 import { linkHolds } from "./links.js";
-import { clock, lasting, sentence } from "./words.js";
+import { clock, lasting, listed, sentence } from "./words.js";
 
-/** @import {Alarm, Chain, Evidence, Moment, Peer, Standing} from "./types.js" */
+/** @import {Alarm, Chain, Evidence, Moment, Peer, PersonContact, Standing} from "./types.js" */
 
 /** @typedef {{standing: Standing, title: string, detail: string, remedy?: string}} Verdict */
 
@@ -29,6 +29,7 @@ export function judge(moment, steady_s) {
         };
   }
   const since = lasting(steady_s);
+  if (moment.isCrew) return judgeCrew(moment, chain, since);
   const unheard = moment.alarms.find((alarm) => alarm.cause === "agent_unheard");
   if (unheard) {
     const remedy = sentence(unheard.remedy);
@@ -47,11 +48,59 @@ export function judge(moment, steady_s) {
     };
   }
   const held = chain.instructions.some(({ what, robot }) => what === "hold" && robot === null);
-  const detail = `${whereBroken(moment, chain)}, for ${since}.${held ? " An operator has ordered the robots to hold." : ""}`;
+  const detail = `${whereBroken(moment, chain.links, "the person")}, for ${since}.${held ? " An operator has ordered the robots to hold." : ""}`;
   const alarm = moment.alarms.find(({ cause }) => cause === "chain_broken");
   return alarm
     ? { standing: "broken", title: `Contact is broken${basis}`, detail, remedy: sentence(alarm.remedy) }
     : { standing: "shaky", title: `Contact is interrupted${basis}`, detail };
+}
+
+/**
+ * The worst that is true of any person of a crew.
+ * @param {Moment} moment
+ * @param {Chain} chain
+ * @param {string} since for how long contact with all of them has been as it is
+ * @returns {Verdict}
+ */
+function judgeCrew(moment, chain, since) {
+  const inside = chain.persons.filter(({ state }) => state !== "outside");
+  if (!inside.length) return { standing: "unsure", title: "Nobody is inside", detail: "The team follows no person." };
+  const names = (/** @type {PersonContact[]} */ some) => listed(some.map(({ agent }) => agent));
+  const are = (/** @type {PersonContact[]} */ some) =>
+    some.length > 3 ? `${some.length} of ${inside.length} persons are` : `${names(some)} ${some[1] ? "are" : "is"}`;
+  const inState = (/** @type {PersonContact["state"]} */ wanted) => inside.filter(({ state }) => state === wanted);
+  const [givenUp, atRisk, sought] = [inState("given_up"), inState("at_risk"), inState("sought")];
+  const wants = [
+    givenUp.length ? `The robots are too few, and the team has given up ${names(givenUp)}.` : "",
+    atRisk.length ? `The robots will be too few for ${names(atRisk)} if everybody walks on.` : "",
+    sought.length ? `The team searches for ${names(sought)}.` : "",
+  ].filter((text) => text);
+  const remedyOf = (/** @type {string[]} */ causes) => {
+    const alarm = moment.alarms.find(({ cause }) => causes.includes(cause));
+    return alarm && sentence(alarm.remedy);
+  };
+  const basis = (/** @type {PersonContact[]} */ some) =>
+    some.some(({ rests_on }) => rests_on === "map") ? ", by the map" : "";
+  const lost = inside.filter(({ holds }) => holds === false);
+  if (lost.length) {
+    const remedy = remedyOf(["chain_broken", "agent_unheard", "too_few_robots"]);
+    const where = `${whereBroken(moment, lost[0].links, lost[0].agent)}, for ${lasting(lost[0].since_s)}.`;
+    const held = chain.instructions.some(({ what, robot }) => what === "hold" && robot === null);
+    const explained = lost.every(({ state }) => state === "given_up" || state === "sought");
+    const detail = [explained ? "" : where, ...wants, held ? "An operator has ordered the robots to hold." : ""];
+    const title = `${are(lost)} out of contact${basis(lost)}`;
+    return { standing: remedy || explained ? "broken" : "shaky", title, detail: detail.join(" ").trim(), remedy };
+  }
+  const unknown = inside.filter(({ holds }) => holds === null);
+  if (unknown.length) {
+    const detail = [`The team does not know whether ${are(unknown)} connected.`, ...wants].join(" ");
+    return { standing: "unsure", title: "Contact is uncertain", detail };
+  }
+  const all = inside.length > 2 ? `All ${inside.length} persons are` : are(inside);
+  const title = `${all} in contact${basis(inside)}`;
+  return givenUp.length || atRisk.length
+    ? { standing: "shaky", title, detail: wants.join(" "), remedy: remedyOf(["too_few_robots"]) }
+    : { standing: "held", title, detail: `Linked to the base station, without a break for ${since}.` };
 }
 
 /**
@@ -93,14 +142,15 @@ function isPerson(peer) {
 
 /**
  * @param {Moment} moment
- * @param {Chain} chain
+ * @param {Chain["links"]} links to one person
+ * @param {string} person what to call them
  */
-function whereBroken({ peers }, chain) {
+function whereBroken({ peers }, links, person) {
   const base = [...peers.values()].find((peer) => peer.role === "base_station");
   if (base && !base.up) return "The base station is unreachable";
-  const gap = chain.links.find((link) => linkHolds(link) === false);
-  if (!gap) return "No link reaches the person";
-  const ends = gap.ends.map((end) => (isPerson(peers.get(end)) ? "the person" : end));
+  const gap = links.find((link) => linkHolds(link) === false);
+  if (!gap) return `No link reaches ${person}`;
+  const ends = gap.ends.map((end) => (isPerson(peers.get(end)) ? person : end));
   return `${MISSING[gap.rests_on]} between ${ends[0]} and ${ends[1]}`;
 }
 

@@ -1,6 +1,6 @@
 /** Numbers, places and names in words. */
 
-/** @import {Advice, Instruction, Mode, Point} from "./types.js" */
+/** @import {Advice, Duty, Instruction, Mode, Point} from "./types.js" */
 
 /** @type {Record<Mode, string>} */
 export const MODES = {
@@ -14,6 +14,16 @@ export const MODES = {
 
 /** @type {Record<Advice["what"], string>} */
 export const ADVICE = { go: "Go on", slow: "Slow down", wait: "Wait here", back: "Go back" };
+
+/** @type {Record<Duty, string>} empty: the robot works as any other */
+export const DUTIES = {
+  in_use: "",
+  being_relieved: "being relieved",
+  going_home: "going to charge",
+  charging: "charging",
+  ready: "ready",
+  empty: "battery empty",
+};
 
 /**
  * Mission time as on a clock.
@@ -60,14 +70,22 @@ export function sentence(text) {
   return /[.!?]$/.test(whole) ? whole : `${whole}.`;
 }
 
+/** Names in a sentence: "anna, ben and carl". @param {string[]} names */
+export function listed(names) {
+  const short = names.map((name) => shortened(name, 18));
+  return short.length > 1 ? `${short.slice(0, -1).join(", ")} and ${short.at(-1)}` : short.join("");
+}
+
 /** @param {Instruction} order */
-export function instruction({ what, robot, place: where }) {
-  const who = robot ?? "all robots";
+export function instruction({ what, robot, place: where, agent }) {
+  const who = agent ?? robot ?? "all robots";
   const there = where ? place(where) : "";
   return {
     hold: `${who}: hold`,
     go: `${who}: go to ${there}`,
-    leave: `${who}: out of the team`,
+    leave: agent ? `${who}: has left` : `${who}: out of the team`,
+    prefer: `${who}: is kept first`,
+    mayday: `${who}: is kept first, after a mayday`,
     meet: `meet the person at ${there}`,
     go_on: `${who}: go on`,
   }[what];

@@ -2,7 +2,7 @@
 
 import { showAdvice } from "./advice.js";
 import { Feed } from "./feed.js";
-import { part } from "./lists.js";
+import { part, setText } from "./lists.js";
 import { MaydayButton } from "./mayday_button.js";
 import { Talk } from "./talk/talk.js";
 
@@ -61,6 +61,7 @@ class Phone {
       this.advice = body?.kind === "advice" ? body : null;
       this.advised = { steady_ms: performance.now(), wall_ms: Date.now() };
       if (this.advice) this.ended = "";
+      if (this.advice && this.advice.agent !== "agent") showOwner(this.advice.agent);
     }
     this.show();
   }
@@ -74,6 +75,12 @@ class Phone {
     this.talk.show();
     this.mayday.show();
   }
+}
+
+/** The phones of a crew look alike, so each says whose it is. @param {string} name */
+function showOwner(name) {
+  setText(part("owner"), name);
+  document.title = `${name} · Sightline`;
 }
 
 /** @type {WakeLockSentinel | undefined} */

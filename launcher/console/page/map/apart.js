@@ -12,13 +12,13 @@ const GAP_PX = 2;
 const ROUNDS = 12;
 
 /**
- * Where to draw everybody. Person and base station stay at their places, relays near theirs; spares make room.
+ * Where to draw everybody. The base station and a single person stay at their places, relays and the persons of a crew
+ * near theirs; spares make room.
  * @param {Moment} moment
  * @param {(name: string) => Point | null} screen place of a peer, pixels
- * @param {string | undefined} person
- * @param {number} radius of a robot, pixels
+ * @param {(name: string) => number} radius of a robot, pixels
  */
-export function placeSigns({ peers, relays }, screen, person, radius) {
+export function placeSigns({ peers, relays, persons, isCrew }, screen, radius) {
   /** @type {Sign[]} */
   const signs = [];
   const add = (/** @type {string} */ name, /** @type {number} */ size, /** @type {number} */ ease) => {
@@ -27,9 +27,9 @@ export function placeSigns({ peers, relays }, screen, person, radius) {
   };
   for (const { name, role } of peers.values()) {
     if (role === "base_station") add(name, BASE_PX, 0);
-    else if (role === "robot") add(name, radius, relays.has(name) ? 0.2 : 1);
+    else if (role === "robot") add(name, radius(name), relays.has(name) ? 0.2 : 1);
   }
-  if (person) add(person, PERSON_PX, 0);
+  for (const { name } of persons) add(name, PERSON_PX, isCrew ? 0.1 : 0);
   return movedApart(signs);
 }
 

@@ -6,7 +6,7 @@ import { Floor } from "./floor.js";
 import { showLegend } from "./legend.js";
 import { prepared, readPalette } from "./palette.js";
 import { showScale } from "./scale.js";
-import { drawScene, personOf, whoIsAt } from "./scene.js";
+import { drawScene, whoIsAt } from "./scene.js";
 import { Gliding } from "./smooth.js";
 import { View } from "./view.js";
 
@@ -34,7 +34,8 @@ export class Chart {
   box = null;
   following = false;
   showsTruth = false;
-  radius_m = 0.2;
+  /** @type {Extras["radii_m"]} */
+  radii_m = new Map();
   /** @type {Extras["trails"]} */
   trails = [];
   /** @type {Map<string, Point>} where the signs of peers are, pixels */
@@ -165,8 +166,8 @@ export class Chart {
     this.#floorDirty = false;
     const context = prepared(this.canvas);
     if (this.moment) {
-      const { trails, selected, target, showsTruth: truth, radius_m } = this;
-      const extras = { place, trails, selected, target, truth, radius_m };
+      const { trails, selected, target, showsTruth: truth, radii_m } = this;
+      const extras = { place, trails, selected, target, truth, radii_m };
       this.#signs = drawScene(context, this.view, this.colours, this.moment, extras);
     }
     if (this.box) drawBox(context, this.view.toScreen(this.box[0]), this.view.toScreen(this.box[1]), this.colours);
@@ -176,7 +177,7 @@ export class Chart {
 
   /** @param {Extras["place"]} place */
   #follow(place) {
-    const name = this.selected ?? (this.moment && personOf(this.moment)?.name);
+    const name = this.selected ?? this.moment?.persons.find(({ outside }) => !outside)?.name;
     const aim = name ? place(name) : null;
     if (!aim || distance_m(aim, this.view.center) < 0.02) return;
     this.view.follow(aim, 0.2);

@@ -65,6 +65,26 @@ export function drawRobot(context, [x, y], { radius, mode, heading_rad, relay, t
 }
 
 /**
+ * A robot's charge: a bar below its sign.
+ * @param {Context} context
+ * @param {Point} at of the bar's middle, pixels
+ * @param {number} charge 0 to 1
+ * @param {string} colour
+ * @param {Palette} colours
+ */
+export function drawCharge(context, [x, y], charge, colour, colours) {
+  context.save();
+  context.fillStyle = colours.panel;
+  context.strokeStyle = colours.soft;
+  context.lineWidth = 1;
+  context.fillRect(x - 9, y - 2.5, 18, 5);
+  context.strokeRect(x - 9, y - 2.5, 18, 5);
+  context.fillStyle = colour;
+  context.fillRect(x - 8.5, y - 2, 17 * charge, 4);
+  context.restore();
+}
+
+/**
  * A router: a small triangle.
  * @param {Context} context
  * @param {Point} at pixels

@@ -1,19 +1,26 @@
 /** Draws the team on the map. */
 
-import { linkHolds, linkKind } from "../links.js";
+import { dutyOf, LOW } from "../batteries.js";
+import { priorityOf, standingOf } from "../crew.js";
+import { kindOf } from "../links.js";
 import { distance_m, lasting, MODES, shortened, within } from "../words.js";
 import { placeSigns } from "./apart.js";
 import { outlined } from "./floor.js";
 import { drawLabels } from "./labels.js";
-import { drawBase, drawLink, drawPerson, drawRobot, drawRouter, drawTarget, drawTether } from "./marks.js";
+import { drawBase, drawCharge, drawLink, drawPerson, drawRobot, drawRouter, drawTarget, drawTether } from "./marks.js";
 import { hatching } from "./palette.js";
 
 /** @import {Label} from "./labels.js" */
 /** @import {Palette} from "./palette.js" */
-/** @import {Estimate, Moment, Peer, Point} from "../types.js" */
+/** @import {Estimate, Moment, Peer, Person, Point} from "../types.js" */
 /** @import {View} from "./view.js" */
 
+/** However far the map is zoomed out, the smallest robot has the first radius, and larger ones up to the second. */
 const ROBOT_PX = 9;
+const LARGE_ROBOT_PX = 14;
+
+/** Opacity of what does not concern the selected person. */
+const FADED = 0.25;
 
 /** A region that is older, or larger, is not a place any more. */
 const FRESH_S = 2;
@@ -27,7 +34,7 @@ const PLACE_M = 3;
  * @property {string | null} selected
  * @property {Point | null} target
  * @property {boolean} truth whether to show where the person really is
- * @property {number} radius_m of a robot
+ * @property {ReadonlyMap<string, number>} radii_m of each robot
  */
 
 /**
@@ -39,39 +46,44 @@ const PLACE_M = 3;
  * @returns {Map<string, Point>} where the signs of peers are, pixels
  */
 export function drawScene(context, view, colours, moment, extras) {
-  const agent = personOf(moment);
+  const inside = moment.persons.filter(({ outside }) => !outside);
   const screen = (/** @type {string} */ name) => {
     const point = extras.place(name) ?? moment.routers.get(name) ?? null;
     return point && view.toScreen(point);
   };
-  if (moment.estimate) drawRegion(context, view, colours, moment.estimate);
+  const chosen = inside.find(({ name }) => name === extras.selected);
+  for (const person of inside) {
+    const share = person === chosen || !moment.isCrew ? 1 : chosen ? FADED : 0.6;
+    if (person.estimate) drawRegion(context, view, colours, person.estimate, share);
+  }
   const trails = extras.trails.map(({ name, points }) => ({ name, points: [...points, extras.place(name)] }));
-  drawTrails(context, view, colours, trails, agent?.name);
+  drawTrails(context, view, colours, trails, moment);
   for (const peer of moment.peers.values()) drawWay(context, view, colours, peer, extras.place(peer.name));
-  drawChain(context, colours, moment, screen);
+  drawChain(context, colours, moment, screen, chosen);
   for (const place of moment.routers.values()) drawRouter(context, view.toScreen(place), colours);
   for (const order of moment.chain?.instructions ?? []) {
     if (order.place) drawFlag(context, view.toScreen(order.place), colours);
   }
-  const radius = Math.max(ROBOT_PX, extras.radius_m * view.scale);
-  const signs = placeSigns(moment, screen, agent?.name, radius);
-  drawPeers(context, colours, moment, extras, { signs, screen, radius }, agent);
-  if (extras.truth && moment.truth) drawTruth(context, view.toScreen(moment.truth), colours);
+  const smallest_m = Math.min(...extras.radii_m.values());
+  const radius = (/** @type {string} */ name) => {
+    const radius_m = extras.radii_m.get(name) ?? smallest_m;
+    return Math.max(Math.min((ROBOT_PX * radius_m) / smallest_m, LARGE_ROBOT_PX), radius_m * view.scale);
+  };
+  const signs = placeSigns(moment, screen, radius);
+  drawPeers(context, colours, moment, extras, { signs, screen, radius });
+  for (const { truth } of extras.truth ? inside : []) if (truth) drawTruth(context, view.toScreen(truth), colours);
   if (extras.target) drawTarget(context, view.toScreen(extras.target), colours);
   return signs;
 }
 
 /**
- * The person as the team knows it.
+ * Where a peer or a person is, as the team knows it; null: unknown, or the person is outside.
  * @param {Moment} moment
+ * @param {string} name
  */
-export function personOf({ estimate, within_m, peers }) {
-  const peer = [...peers.values()].find((one) => one.role === "tracked_agent");
-  const name = peer?.name ?? estimate?.agent;
-  const place = peer?.place ?? estimate?.center;
-  if (!name || !place) return null;
-  const fresh = (estimate?.age_s ?? 0) < FRESH_S && (within_m ?? 0) < PLACE_M;
-  return { name, place, fresh };
+export function placeOf({ peers, persons }, name) {
+  const person = persons.find((one) => one.name === name);
+  return person?.outside ? null : (peers.get(name)?.place ?? person?.estimate?.center ?? null);
 }
 
 /**
@@ -79,18 +91,19 @@ export function personOf({ estimate, within_m, peers }) {
  * @param {View} view
  * @param {Palette} colours
  * @param {Estimate} estimate
+ * @param {number} share of the full opacity
  */
-function drawRegion(context, view, colours, { outline }) {
+function drawRegion(context, view, colours, { outline }, share) {
   if (!outline.length) return;
   const path = outlined(outline.map((ring) => ring.map((point) => view.toScreen(point))));
   context.save();
-  context.globalAlpha = 0.16;
+  context.globalAlpha = 0.16 * share;
   context.fillStyle = colours.person;
   context.fill(path, "evenodd");
-  context.globalAlpha = 0.35;
+  context.globalAlpha = 0.35 * share;
   context.fillStyle = hatching(context, colours.person, 6);
   context.fill(path, "evenodd");
-  context.globalAlpha = 1;
+  context.globalAlpha = share;
   context.strokeStyle = colours.person;
   context.lineWidth = 2;
   context.stroke(path);
@@ -102,17 +115,17 @@ function drawRegion(context, view, colours, { outline }) {
  * @param {View} view
  * @param {Palette} colours
  * @param {{name: string, points: (Point | null)[]}[]} trails
- * @param {string | undefined} person
+ * @param {Moment} moment
  */
-function drawTrails(context, view, colours, trails, person) {
+function drawTrails(context, view, colours, trails, { persons, isCrew }) {
   context.save();
   for (const { name, points } of trails) {
-    const own = name === person;
+    const own = persons.some((person) => person.name === name);
     context.strokeStyle = own ? colours.person : colours.robot;
-    context.lineWidth = own ? 3 : 2;
+    context.lineWidth = own && !isCrew ? 3 : 2;
     const shown = points.filter((point) => point !== null).map((point) => view.toScreen(point));
     for (let i = 1; i < shown.length; i++) {
-      context.globalAlpha = (own ? 0.7 : 0.35) * (i / shown.length);
+      context.globalAlpha = (own && !isCrew ? 0.7 : 0.35) * (i / shown.length);
       context.beginPath();
       context.moveTo(...shown[i - 1]);
       context.lineTo(...shown[i]);
@@ -152,13 +165,18 @@ function drawWay(context, view, colours, peer, place) {
  * @param {Palette} colours
  * @param {Moment} moment
  * @param {(name: string) => Point | null} screen
+ * @param {Person | undefined} chosen whose chain stands out from the tree
  */
-function drawChain(context, colours, { chain }, screen) {
+function drawChain(context, colours, { chain }, screen, chosen) {
   if (!chain) return;
+  const own = chosen?.contact?.links.map(({ ends }) => `${ends}`);
+  context.save();
   for (const link of chain.links) {
+    context.globalAlpha = !own || own.includes(`${link.ends}`) ? 1 : FADED;
     const [from, to] = link.ends.map(screen);
-    if (from && to) drawLink(context, from, to, linkKind(linkHolds(link), chain), colours);
+    if (from && to) drawLink(context, from, to, kindOf(link, chain), colours);
   }
+  context.restore();
 }
 
 /**
@@ -166,10 +184,9 @@ function drawChain(context, colours, { chain }, screen) {
  * @param {Palette} colours
  * @param {Moment} moment
  * @param {Extras} extras
- * @param {{signs: Map<string, Point>, screen: (name: string) => Point | null, radius: number}} places pixels
- * @param {ReturnType<typeof personOf>} person
+ * @param {{signs: Map<string, Point>, screen: (name: string) => Point | null, radius: (name: string) => number}} places pixels
  */
-function drawPeers(context, colours, moment, extras, { signs, screen, radius }, person) {
+function drawPeers(context, colours, moment, extras, { signs, screen, radius: radiusOf }) {
   /** @type {Label[]} */
   const labels = [];
   const robots = [...moment.peers.values()].filter((peer) => peer.role === "robot");
@@ -182,10 +199,15 @@ function drawPeers(context, colours, moment, extras, { signs, screen, radius }, 
     const at = signs.get(robot.name);
     if (!at) continue;
     const [relay, there, chosen] = [moment.relays.has(robot.name), isThere(robot), robot.name === extras.selected];
+    const [{ mode, heading_rad, battery }, radius] = [robot, radiusOf(robot.name)];
     if (chosen) drawRing(context, at, radius + 8, colours.ink);
-    const { mode, heading_rad } = robot;
     drawRobot(context, at, { radius, mode, heading_rad, relay, there }, colours);
-    const odd = mode === "retreating" ? ` · ${MODES[mode]}` : "";
+    if (battery && there) {
+      const colour = battery.charge < LOW ? colours.broken : colours.held;
+      drawCharge(context, [at[0], at[1] + radius + 5], battery.charge, colour, colours);
+    }
+    const doing = mode === "retreating" ? MODES[mode] : battery?.duty === "ready" ? "" : dutyOf(robot);
+    const odd = doing && ` · ${doing}`;
     const text = `${shortened(robot.name, 18)}${there ? odd : robot.lost ? " · not localised" : " · no contact"}`;
     const colour = relay || chosen ? colours.ink : colours.soft;
     labels.unshift({ text, at, gap: radius + 5, colour, weight: relay || chosen ? 600 : 450, needed: relay || chosen });
@@ -197,16 +219,42 @@ function drawPeers(context, colours, moment, extras, { signs, screen, radius }, 
     const text = `${shortened(base.name, 18)}${isThere(base) ? "" : " · no contact"}`;
     labels.unshift({ text, at, gap: 15, colour: colours.ink, weight: 600, needed: true });
   }
-  const at = person && signs.get(person.name);
-  if (at) {
-    drawPerson(context, at, colours, person.fresh);
-    const age_s = moment.estimate?.age_s ?? 0;
-    const old = age_s >= FRESH_S ? ` · ${lasting(age_s)} ago` : "";
-    const size = person.fresh ? "" : ` · within ${within(moment.within_m ?? 0)}`;
-    const text = `${shortened(person.name, 18)}${size}${old}`;
-    labels.unshift({ text, at, gap: 18, colour: colours.person, weight: 700, needed: true });
+  for (const person of moment.persons) {
+    const at = signs.get(person.name);
+    if (!at) continue;
+    drawTether(context, screen(person.name), at, colours.person);
+    if (person.name === extras.selected) drawRing(context, at, 23, colours.ink);
+    labels.unshift(markPerson(context, colours, moment, person, at));
   }
   drawLabels(context, labels, colours);
+}
+
+/**
+ * Draw a person's sign. In a crew, a ring and a word mark those who need attention.
+ * @param {CanvasRenderingContext2D} context
+ * @param {Palette} colours
+ * @param {Moment} moment
+ * @param {Person} person
+ * @param {Point} at pixels
+ * @returns {Label}
+ */
+function markPerson(context, colours, moment, person, at) {
+  const age_s = person.estimate?.age_s ?? 0;
+  const fresh = age_s < FRESH_S && (person.within_m ?? 0) < PLACE_M;
+  drawPerson(context, at, colours, fresh);
+  const words = [shortened(person.name, 18)];
+  let colour = colours.person;
+  if (moment.isCrew) {
+    const [{ standing, note }, hasCalled] = [standingOf(person), priorityOf(moment, person.name) === "mayday"];
+    words.push(hasCalled ? "MAYDAY" : "", note);
+    if (hasCalled || standing === "broken" || standing === "shaky") {
+      colour = hasCalled || standing === "broken" ? colours.broken : colours.shaky;
+      drawRing(context, at, 18, colour);
+    }
+  } else if (!fresh) {
+    words.push(`within ${within(person.within_m ?? 0)}`, age_s >= FRESH_S ? `${lasting(age_s)} ago` : "");
+  }
+  return { text: words.filter((word) => word).join(" · "), at, gap: 18, colour, weight: 700, needed: true };
 }
 
 /** @param {Peer} peer */
@@ -262,15 +310,15 @@ function drawTruth(context, at, colours) {
 }
 
 /**
- * Whose sign is at a point of the screen; the person has none of their own to touch.
+ * Whose sign is at a point of the screen; a single person has none of their own to touch.
  * @param {Moment} moment
  * @param {Map<string, Point>} signs pixels
  * @param {Point} at pixels
  */
-export function whoIsAt({ peers }, signs, at) {
+export function whoIsAt({ peers, isCrew }, signs, at) {
   const near = [...signs]
     .map(([name, sign]) => ({ peer: peers.get(name), away: distance_m(sign, at) }))
-    .filter(({ peer }) => peer && peer.role !== "tracked_agent")
+    .filter(({ peer }) => peer && (isCrew || peer.role !== "tracked_agent"))
     .sort((one, other) => one.away - other.away)[0];
   return near?.peer && near.away < 20 ? near.peer : null;
 }

@@ -1,7 +1,7 @@
 /** Lets signs glide from one place to the next, as messages come ten times a second and less often. */
 
 import { distance_m } from "../words.js";
-import { personOf } from "./scene.js";
+import { placeOf } from "./scene.js";
 
 /** @import {Moment, Point} from "../types.js" */
 
@@ -23,12 +23,12 @@ export class Gliding {
    * @param {boolean} still whether to be there at once
    */
   aim(moment, now_ms, still) {
-    /** @type {[string, Point | null][]} */
-    const places = [...moment.peers.values()].map((peer) => [peer.name, peer.place]);
-    const person = personOf(moment);
-    if (person) places.push([person.name, person.place]);
-    for (const [name, to] of places) {
-      if (!to) continue;
+    for (const name of moment.peers.keys()) {
+      const to = placeOf(moment, name);
+      if (!to) {
+        this.#glides.delete(name);
+        continue;
+      }
       const before = this.#glides.get(name);
       const from = this.place(name, now_ms);
       if (still || !before || !from || distance_m(from, to) > JUMP_M) {

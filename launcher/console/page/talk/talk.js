@@ -1,7 +1,7 @@
 /** Messages and push-to-talk, the same at both ends of the chain. The page has the elements that are named here. */
 
 import { fill, keep, part, setText } from "../lists.js";
-import { clock, sentence } from "../words.js";
+import { clock, listed, sentence } from "../words.js";
 import { whileHeld } from "./held.js";
 import { Microphone } from "./microphone.js";
 import { isMuted, signal } from "./sound.js";
@@ -28,6 +28,10 @@ export class Talk {
   /** @type {CapacityFrame | null} null: the server has offered no talk */
   chain = null;
   speaker = new Speaker();
+  /** Whether the other end is a crew. */
+  isCrew = false;
+  /** @type {string | null} the person of a crew whom texts and voice are for; null: all */
+  to = null;
   /** @type {TextLine[] | null} null: the server has told none yet */
   #told = null;
   /** @type {Map<string, {sending: Sending, refusal: string}>} what the peer is not known to have, by token */
@@ -60,22 +64,39 @@ export class Talk {
   get lines() {
     const unsent = [...this.#unsent.values()].filter(({ refusal }) => !refusal).map(({ sending }) => sending);
     const lines = (this.#told ?? []).map((line) => {
-      const answered = unsent.some((sending) => sending.kind === "acknowledge" && sending.at_s === line.at_s);
+      const answered = unsent.some(
+        (one) => one.kind === "acknowledge" && one.at_s === line.at_s && one.agent === (line.agents[0] ?? null),
+      );
       return answered ? { ...line, acknowledgement: line.acknowledgement ?? "sending" } : line;
     });
     for (const [id, { sending, refusal }] of this.#unsent) {
       if (sending.kind !== "write" || lines.some((line) => line.id === id)) continue;
-      const [{ channel, text }, state] = [sending, /** @type {TextState} */ (refusal ? "refused" : "sending")];
-      lines.push({ id, sender: "", channel, text, at_s: null, state, reason: refusal, acknowledgement: null });
+      const [{ channel, text, agent }, state] = [sending, /** @type {TextState} */ (refusal ? "refused" : "sending")];
+      const unknown = { sender: "", at_s: null, acknowledgement: null, waits_for: [] };
+      lines.push({ id, channel, text, state, reason: refusal, agents: agent ? [agent] : [], ...unknown });
     }
     return lines;
   }
 
+  /** What the chain carries to the chosen person, or to all who are reached; null: the near end is silent. */
+  get capacity() {
+    if (!this.#feed.isOpen || !this.chain) return null;
+    return this.to ? (this.chain.crew[this.to] ?? null) : this.chain.capacity;
+  }
+
   /** Why nothing gets to the other end at present; empty if something does. */
   get obstacle() {
-    const capacity = this.#feed.isOpen ? this.chain?.capacity : null;
+    const { capacity, to, isCrew } = this;
     if (!capacity) return `${this.#ends.near} does not answer`;
-    return capacity.route.length ? "" : `${this.#ends.far} does not answer`;
+    if (capacity.route.length) return "";
+    return isCrew && !to ? "no device answers" : `${to ? `the device of ${to}` : this.#ends.far} does not answer`;
+  }
+
+  /** Choose whom texts and voice are for. @param {string | null} person of a crew; null: all */
+  address(person) {
+    this.to = person;
+    this.#feed.speakTo(person);
+    this.show();
   }
 
   /** @param {Frame} frame */
@@ -97,7 +118,7 @@ export class Talk {
 
   /** @param {"text" | "mayday"} channel @param {string} text */
   write(channel, text) {
-    this.send({ kind: "write", channel, text });
+    this.send({ kind: "write", channel, text, agent: this.to });
   }
 
   /** Send something now, or as soon as there is a connection. @param {Sending} sending */
@@ -110,6 +131,7 @@ export class Talk {
 
   /** Send what has waited for a connection. */
   resend() {
+    if (this.to) this.#feed.speakTo(this.to);
     for (const [token, { sending, refusal }] of this.#unsent) if (!refusal) this.#offer(token, sending);
   }
 
@@ -124,6 +146,7 @@ export class Talk {
       ({ id }) => id,
       (entry, line) => {
         entry.className = `${line.state} ${line.channel}`;
+        entry.classList.toggle("aside", Boolean(this.to && line.agents.length && !line.agents.includes(this.to)));
         fill(entry, [
           ["span", line.text],
           ["small", this.#describe(line)],
@@ -137,12 +160,13 @@ export class Talk {
     const [speaks, hears] = [this.#microphone.isSending, this.speaker.isHearing];
     const unheard = this.obstacle && (speaks || part("speak").matches(".held"));
     part("speak").dataset.state = unheard ? "unheard" : speaks ? "speaking" : hears ? "hearing" : "";
-    setText(
-      part("speak"),
-      unheard ? "Nobody hears you" : speaks ? "Speak now" : hears ? "Receiving voice" : "Hold to talk",
-    );
+    const heard = this.chain?.speaker ? `${this.chain.speaker} speaks` : "Receiving voice";
+    const idle = this.isCrew ? `Hold to talk to ${this.to ?? "all"}` : "Hold to talk";
+    setText(part("speak"), unheard ? "Nobody hears you" : speaks ? "Speak now" : hears ? heard : idle);
     const fault = this.speaker.fault || this.chain?.voice_refusal;
-    const blocked = this.obstacle && `${sentence(this.obstacle)} Messages wait; voice is lost.`;
+    const silent = Object.entries(this.to ? {} : (this.chain?.crew ?? {})).filter(([, { route }]) => !route.length);
+    const gap = this.obstacle || (silent.length ? `no answer from ${listed(silent.map(([name]) => name))}` : "");
+    const blocked = gap && `${sentence(gap)} Messages wait; voice is lost.`;
     setText(part("talk-fault"), this.#microphone.fault || blocked || (fault ? sentence(fault) : ""));
     part("muted").hidden = !this.chain || !isMuted();
   }
@@ -156,10 +180,10 @@ export class Talk {
 
   /** @param {TextLine} line */
   #describe(line) {
-    const { at_s, state, reason, channel, acknowledgement } = line;
+    const { at_s, state, reason, channel, acknowledgement, agents, waits_for } = line;
     const states = {
       sending: `not sent yet: waiting for ${this.#ends.near}`,
-      waiting: "waiting for the chain",
+      waiting: `waiting for ${agents.length || !waits_for.length ? "the chain" : listed(waits_for)}`,
       delivered: "✓ delivered",
       refused: `✕ refused: ${reason}`,
       received: this.#ends.sender(line),
@@ -167,7 +191,8 @@ export class Talk {
     /** @type {Partial<Record<TextState, string>>} */
     const answers = { sending: "acknowledgement not sent yet", waiting: "acknowledgement waits for the chain" };
     const answer = acknowledgement && (answers[acknowledgement] ?? "acknowledged");
-    const words = [at_s === null ? "" : clock(at_s), channel === "mayday" ? "mayday" : "", states[state], answer];
+    const to = this.isCrew && state !== "received" ? `to ${listed(agents) || "all"}` : "";
+    const words = [at_s === null ? "" : clock(at_s), to, channel === "mayday" ? "mayday" : "", states[state], answer];
     return words.filter((word) => word).join(" · ");
   }
 }

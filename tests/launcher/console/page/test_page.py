@@ -241,17 +241,19 @@ def test_the_person_is_in_contact_only_while_somebody_says_so_and_the_base_stati
 REPORTS = """async () => {
     const part = (file) => import(new URL(file, document.baseURI).href);
     const [{ Team }, { History }, { within }] = await Promise.all(["team.js", "history.js", "words.js"].map(part));
-    const team = new Team({ roster: [{ name: "base" }], routers: {}, agent_speed_m_s: 1.5 });
+    const roster = [{ name: "base" }, { name: "agent", role: "tracked_agent" }];
+    const team = new Team({ roster, routers: {}, crew: {}, agent_speed_m_s: 1.5 });
     const history = new History();
+    const common = { epoch: 1, agent: "agent", persons: [] };
     const say = (time_s, ...bodies) => {
-        team.take({ time_s, messages: bodies.map((body) => ({ sender: "base", body: { epoch: 1, ...body } })) });
+        team.take({ time_s, messages: bodies.map((body) => ({ sender: "base", body: { ...common, ...body } })) });
         history.add(team.moment());
         return team.moment();
     };
     for (let time_s = 0; time_s <= 27; time_s++) say(time_s, { kind: "chain", holds: time_s !== 22, since_s: time_s });
     const corridor = [[-2, -0.5], [13.62, -0.5], [13.62, 0.5], [-2, 0.5]];
     const now = say(27, { kind: "estimate", center: [0, 0], area_m2: 15.62, outline: [corridor], age_s: 9 });
-    return [history.steady_s(now), within(now.within_m), within(say(29).within_m), within(2.01)];
+    return [history.steady_s(now), ...[now, say(29)].map(({ persons }) => within(persons[0].within_m)), within(2.01)];
 }"""
 
 
@@ -266,7 +268,7 @@ CROWD = """async () => {
     const { placeSigns } = await import(new URL("map/apart.js", document.baseURI).href);
     const peers = new Map([["base", { name: "base", role: "base_station" }]]);
     for (const name of ["a", "b", "c", "d"]) peers.set(name, { name, role: "robot" });
-    return [...placeSigns({ peers, relays: new Set(["a"]) }, () => [50, 50], undefined, 9).values()];
+    return [...placeSigns({ peers, relays: new Set(["a"]), persons: [] }, () => [50, 50], () => 9).values()];
 }"""
 """Where the page draws five who are all at one place, pixels."""
 
@@ -297,7 +299,7 @@ MEASURED = """async () => {
     const peers = new Map([["base", { role: "base_station", up: true }], ["ann", { role: "tracked_agent" }]]);
     const told = (holds, sees, rests_on, delivery) => {
         const links = [{ ends: ["base", "ann"], sees, holds, rests_on, delivery }];
-        const chain = { holds, rests_on: "measurements", links, instructions: [] };
+        const chain = { holds, rests_on: "measurements", links, instructions: [], persons: [] };
         const list = document.createElement("ul");
         showLinks(list, { chain, peers });
         const { title, detail } = judge({ peers, routers: new Map(), alarms: [], chain }, 7);

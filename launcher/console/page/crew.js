@@ -1,0 +1,100 @@
+/** The persons of a crew: how each of them stands, in the page's head and in a list. */
+
+import { linkHolds } from "./links.js";
+import { fill, keep } from "./lists.js";
+import { ADVICE, lasting, shortened, within } from "./words.js";
+
+/** @import {Moment, Peer, Person, PersonState, Standing} from "./types.js" */
+
+/** @type {Partial<Record<PersonState, string>>} what an operator must be told besides the contact */
+const STATES = { at_risk: "at risk", given_up: "given up", sought: "searched for" };
+
+/** A region that is older is worth a word. */
+const FRESH_S = 2;
+
+/**
+ * How a person of a crew stands, and that in a few words.
+ * @param {Person} person
+ * @returns {{standing: Standing | "outside", words: string, note: string}} `note` is empty if all is well
+ */
+export function standingOf({ contact, outside }) {
+  if (outside) return { standing: "outside", words: "outside", note: "outside" };
+  const state = (contact && STATES[contact.state]) ?? "";
+  const and = (/** @type {string} */ words) => (state ? `${words}, ${state}` : words);
+  if (!contact || contact.holds === null)
+    return { standing: "unsure", words: and("unknown"), note: state || "unknown" };
+  if (!contact.holds) return { standing: "broken", words: and("no contact"), note: state || "no contact" };
+  const isShaky = contact.state === "at_risk" || contact.state === "given_up";
+  return { standing: isShaky ? "shaky" : "held", words: and("in contact"), note: isShaky ? state : "" };
+}
+
+/**
+ * Why the team keeps a person before the others, if it does.
+ * @param {Moment} moment
+ * @param {string} name
+ */
+export function priorityOf({ chain }, name) {
+  const orders = chain?.instructions.filter(({ agent }) => agent === name).map(({ what }) => what) ?? [];
+  return orders.includes("mayday") ? "mayday" : orders.includes("prefer") ? "preferred" : "";
+}
+
+/**
+ * A badge for each person in the page's head.
+ * @param {HTMLElement} list
+ * @param {Moment | null} moment
+ */
+export function showBadges(list, moment) {
+  keep(
+    list,
+    moment?.isCrew ? moment.persons : [],
+    ({ name }) => name,
+    (entry, person) => {
+      const { standing, words } = standingOf(person);
+      entry.className = standing;
+      entry.title = `${person.name}: ${words}`;
+      entry.textContent = shortened(person.name, 12);
+    },
+  );
+}
+
+/**
+ * @param {HTMLElement} list
+ * @param {Moment} moment
+ * @param {string | null} selected
+ * @param {(peer: Peer, button: HTMLElement) => void} choose
+ */
+export function showPersons(list, moment, selected, choose) {
+  keep(
+    list,
+    moment.isCrew ? moment.persons : [],
+    ({ name }) => name,
+    (entry, person) => {
+      if (!entry.children.length) entry.append(document.createElement("button"));
+      const button = /** @type {HTMLButtonElement} */ (entry.children[0]);
+      const [{ name }, { standing, words }] = [person, standingOf(person)];
+      const priority = person.outside ? "" : priorityOf(moment, name);
+      fill(button, [
+        ["b", shortened(name, 14)],
+        ["em", priority],
+        ["span", words],
+        ["small", person.outside ? "" : details(person)],
+      ]);
+      button.className = `${standing} ${priority}`;
+      button.ariaPressed = String(name === selected);
+      const peer = moment.peers.get(name);
+      button.onclick = () => peer && choose(peer, button);
+    },
+  );
+}
+
+/** The person's link, region and advice. @param {Person} person */
+function details({ name, contact, estimate, within_m, advice }) {
+  const last = contact?.links.at(-1);
+  const via = last?.ends.includes(name) && linkHolds(last) ? `via ${last.ends.find((end) => end !== name)}` : "";
+  const link = contact?.holds === false ? `for ${lasting(contact.since_s)}` : via;
+  const age_s = estimate?.age_s ?? 0;
+  const old = age_s >= FRESH_S ? `, ${lasting(age_s)} ago` : "";
+  const region = within_m === null ? "not found yet" : `within ${within(within_m)}${old}`;
+  const told = advice ? `“${ADVICE[advice.body.what]}”${advice.onDevice ? "" : " not confirmed"}` : "";
+  return [link, region, told].filter((part) => part).join(" · ");
+}

@@ -1,0 +1,84 @@
+"""An operator sees each person of a crew and each battery in a real browser, and gives orders about persons."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from agents.mission import Mission
+from agents.situation.map_report import describe_map
+from launcher.console.frames import (
+    AnswerFrame,
+    Ask,
+    ConsoleFrame,
+    MapFrame,
+    MessagesFrame,
+    MissionFrame,
+    Play,
+    WantedGoal,
+    describe_mission,
+)
+from launcher.console.source import Reply
+from planning.environment import Environment
+from protocol.messages import Envelope, Instruction
+from tests.launcher.console.page.conftest import PATIENCE_MS, serving
+from tests.launcher.crew_messages import CREW, SAID
+
+expect.set_options(timeout=PATIENCE_MS)
+
+pytestmark = pytest.mark.timeout(240)  # a browser has much to do on a busy machine
+
+ROOM = Environment([(0, 0), (12, 0), (12, 8), (0, 8)], name="room")
+
+
+class Repeating:
+    """A running team that says the same again and again, and accepts all that is asked."""
+
+    def __init__(self, mission: Mission, said: tuple[Envelope, ...]) -> None:
+        self.asked: list[Ask] = []
+        self._mission, self._said = mission, said
+
+    def greeting(self) -> list[ConsoleFrame]:
+        mission = MissionFrame(mission=describe_mission(self._mission), source="live", orders=("order", "goal"))
+        return [mission, MapFrame(map=describe_map(ROOM))]
+
+    def look(self) -> list[ConsoleFrame]:
+        return [MessagesFrame(time_s=20.0, messages=self._said)]
+
+    def ask(self, ask: Ask, reply: Reply) -> None:
+        self.asked.append(ask)
+        reply(AnswerFrame(id=ask.id, accepted=True, text=f"request {len(self.asked)}"))
+
+    def play(self, wish: Play) -> None:
+        pass
+
+    def close(self) -> None:
+        pass
+
+
+def test_each_person_and_each_battery_is_shown_and_orders_name_the_person(page: Page, tmp_path: Path) -> None:
+    team = Repeating(CREW, SAID)
+    with serving(team, tmp_path / "address") as door:
+        page.goto(door.address)
+        expect(page.locator("#title")).to_have_text("ben is out of contact")
+        expect(page.locator("#detail")).to_contain_text("has given up ben")
+        expect(page.locator("#persons li")).to_have_text(
+            [
+                "annain contactvia robot1 · within 0.5 m · “Go on”",
+                "benno contact, given upfor 7 s · within 3.0 m · “Wait here”",
+                "carloutside",
+            ]
+        )
+        expect(page.locator("#peers li").last).to_have_text("robot2going to charge14 %")
+        expect(page.locator("#facts")).to_contain_text("Batterieslast about 4 min")
+
+        page.locator("#persons button", has_text="ben").click()
+        page.get_by_role("menuitem", name="Keep ben first").click()
+        page.locator("#team").click(position={"x": 130, "y": 120})
+        page.get_by_role("menuitem", name="Send ben").click()
+        expect(page.locator("#notes li").last).to_contain_text("Request 2")
+    assert team.asked[0].order == Instruction(what="prefer", agent="ben")
+    assert isinstance(goal := team.asked[1].goal, WantedGoal)
+    assert goal.agent == "ben"
