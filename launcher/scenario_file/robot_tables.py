@@ -20,7 +20,7 @@ Slip = Annotated[float, Meta(ge=0, le=0.5)]
 Latency = Annotated[float, Meta(ge=0, le=2)]
 Deceleration = Annotated[float, Meta(ge=0.1, le=100)]
 BatterySeconds = Annotated[float, Meta(ge=1, le=1e6)]
-Share = Annotated[float, Meta(gt=0, le=1)]
+ChargeShare = Annotated[float, Meta(gt=0, le=1)]
 
 MOST_ROBOTS = 40
 """Every peer is connected to every other. That works for about this many."""
@@ -49,7 +49,7 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     """Instead of ``ranging.bound_m``."""
     battery_s: BatterySeconds | None = None
     charge_s: BatterySeconds | None = None
-    charge: Share | None = None
+    charge: ChargeShare | None = None
 
     @property
     def differences(self) -> dict[str, Any]:
@@ -97,7 +97,7 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """How long a simulated robot drives on a full charge; if not given, for ever."""
     charge_s: BatterySeconds = CHARGE_S
     """How long an empty battery takes to charge."""
-    charge: Share = 1.0
+    charge: ChargeShare = 1.0
     """Share of a full charge at the start."""
 
     @property
