@@ -61,6 +61,9 @@ if TYPE_CHECKING:
 ARRIVED_M: Final = 1e-6
 """Distance to a goal within which a robot stands there: its steps add up with rounding."""
 
+UNTIL_EMPTY_S: Final = 1e4
+"""Price of goals that are not reached while a battery runs out: more than any link is worth."""
+
 
 @dataclass(frozen=True, eq=False)
 class Option:
@@ -156,6 +159,7 @@ class MotionPlanner:
         links: LinkModel | None = None,
         searches: bool = False,
         hasty: bool = False,
+        must_arrive: bool = False,
     ) -> PlannedMotion:
         """A motion to the goals of one of the options.
 
@@ -170,6 +174,7 @@ class MotionPlanner:
                 walls, and the one that finds it may hand back its way.
             hasty: whether the goals are near, and all that counts is to be there soon. Takes one option. Such
                 plans come often, so robots may hand back their ways.
+            must_arrive: whether the goals count for more than any link, because a battery runs out.
 
         Returns:
             The best motion found; at worst everybody stays at the onset.
@@ -212,7 +217,7 @@ class MotionPlanner:
                 found = self._find(onset, option, joined, agent, lost, links, effort)
                 holds_s = prospect.worth(_places(found.schedule, prospect.times_s, self._lag_s)[:, :members])
                 worth_s = holds_s - MOTION.laxity_s * (laxity - strictest) - MOTION.stranded_s * (not found.arrives)
-                worth_s -= parted_s * (laxity > 1)
+                worth_s -= parted_s * (laxity > 1) + UNTIL_EMPTY_S * (must_arrive and not found.arrives)
                 candidates.append(Candidate(worth_s, laxity, option, found))
                 if laxity == strictest and found.way == "direct" and holds_s >= hoped_s - MOTION.slower_s:
                     break
