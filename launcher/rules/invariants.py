@@ -22,7 +22,7 @@ from launcher.rules.body_rules import BodyRules
 from launcher.rules.kept_memory import count_kept
 from launcher.rules.lost_rules import LostRules
 from launcher.rules.order_rules import MotionRules, OrderRules
-from launcher.rules.set_rules import SetRules
+from launcher.rules.set_rules import SetRules, estimates_of
 from launcher.rules.tree_rules import TreeRules
 from launcher.rules.violation import BrokenRule
 from launcher.scenario_file.fault_timetable import Kill, Timetable
@@ -43,7 +43,7 @@ MOST_KEPT: Final[Mapping[type[object], int]] = {
     Inbox: 10_000,
 }
 """Things in the containers of two parts of a mind, of a whole peer, and of what waits for one that is paused; several
-times what healthy teams keep."""
+times what healthy teams keep. A peer has one estimate for each person."""
 
 JUDGED_KINDS: Final = frozenset({"deployment", "topology", "auction", "confirmation", "state", "vote_request"})
 
@@ -70,10 +70,10 @@ class Invariants:
 
     def __init__(self, mission: Mission, team: SimulatedTeam, faults: Timetable) -> None:
         keeps_disks = not any(isinstance(fault, Kill) and fault.disk == "lost" for fault in faults.faults)
-        self._team = team
+        self._team, self._further_persons = team, len(mission.persons) - 1
         self._rules: Sequence[Rules] = (OfficeRules(team.peers, keeps_disks), OrderRules(keeps_disks))
         if keeps_disks:
-            motions = MotionRules(team.peers, mission.margin_m)
+            motions = MotionRules(team.peers, {name: mission.for_robot(name).margin_m for name in team.peers})
             self._rules += (motions, TreeRules(mission.voters.voters), LostRules(mission, team.peers))
         if not mission.announces:
             self._rules += (SetRules(mission, team),)
@@ -109,9 +109,10 @@ class Invariants:
     def _look_at_memory(self) -> None:
         for peer in self._team.peers.values():
             parts: list[tuple[type[object], object]] = [(PeerShell, peer.shell), (Inbox, peer.inbox)]
-            parts += [(kind, peer.part(kind)) for kind in (Allegiance, SharedEstimate)]
+            parts += [(Allegiance, peer.part(Allegiance)), *((SharedEstimate, one) for one in estimates_of(peer))]
             for kind, kept in parts:
-                if kept is not None and (count := count_kept(kept)) > MOST_KEPT[kind]:
+                most = MOST_KEPT[kind] + (kind is PeerShell) * self._further_persons * MOST_KEPT[SharedEstimate]
+                if kept is not None and (count := count_kept(kept)) > most:
                     raise BrokenRule("memory is bounded", f"{kind.__name__} of {peer.name} keeps {count} items")
         self._team.time.call_at(self._team.time.now_s + COUNT_S, self._look_at_memory)
 

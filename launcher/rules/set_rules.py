@@ -1,4 +1,4 @@
-"""Rule on what peers know of an agent that tells nobody where it is: it is inside the set of each of them."""
+"""Rule on what peers know of persons who announce nothing: each of them is inside each peer's set of that person."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ import shapely
 
 from agents.mission import Mission
 from agents.sensing.shared_estimate import SharedEstimate
+from launcher.rules.person_rules import is_inside
 from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam
 from launcher.simulation.simulated_peer import SimulatedPeer
@@ -30,19 +31,26 @@ def may_be_at(estimate: SharedEstimate, point: Point, now_s: float) -> bool:
     return region is None or bool(shapely.dwithin(region, shapely.Point(point), TOLERANCE_M))
 
 
+def estimates_of(peer: SimulatedPeer) -> list[SharedEstimate]:
+    """A peer's estimates: one for each person who announces nothing, in roster order, if it is a voter that runs."""
+    return [part for part in getattr(peer.role, "parts", ()) if isinstance(part, SharedEstimate)]
+
+
 class SetRules:
-    """Compares sets with the true place of the agent.
+    """Compares sets with the true positions of the persons who are inside.
 
     Args:
-        mission: of the team; its agent does not announce.
+        mission: of the team; at least one person does not announce.
         team: has not begun.
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam) -> None:
-        self._team = team
-        self._agent = team.peers[mission.tracked_agent.name]
-        self._newest_s: dict[str, float] = {}
-        """By peer: when the newest range was measured that it knew of when that was looked at last."""
+        self._mission, self._team = mission, team
+        self._persons = [name for name, traits in mission.person_traits.items() if not traits.announces]
+        self._estimates: dict[str, tuple[object, dict[str, SharedEstimate]]] = {}
+        """By peer: its present role, and the estimates in that."""
+        self._newest_s: dict[tuple[str, str], float] = {}
+        """By peer and person: when the newest range was measured that it knew of when that was looked at last."""
         self._news = 0
         team.time.call_at(LOOK_S, self._look_at_all)
 
@@ -51,24 +59,31 @@ class SetRules:
 
     def look(self, peer: SimulatedPeer) -> None:
         """Look at the set of who has learned of a newer range, every now and then."""
-        estimate = peer.part(SharedEstimate)
-        if estimate is None or estimate.newest_s == self._newest_s.get(peer.name):
-            return
-        self._newest_s[peer.name] = estimate.newest_s
-        self._news += 1
-        if self._news % EVERY == 0:
-            self._judge(peer, estimate)
+        for person, estimate in self._of(peer).items():
+            if estimate.newest_s != self._newest_s.get((peer.name, person)):
+                self._newest_s[peer.name, person] = estimate.newest_s
+                self._news += 1
+                if self._news % EVERY == 0:
+                    self._judge(peer, person, estimate)
 
     def _look_at_all(self) -> None:
         for peer in self._team.peers.values():
-            if (estimate := peer.part(SharedEstimate)) is not None:
-                self._judge(peer, estimate)
+            for person, estimate in self._of(peer).items():
+                self._judge(peer, person, estimate)
         self._team.time.call_at(self._team.time.now_s + LOOK_S, self._look_at_all)
 
-    def _judge(self, peer: SimulatedPeer, estimate: SharedEstimate) -> None:
-        place = self._agent.place
-        if not may_be_at(estimate, place, peer.now_s):
+    def _of(self, peer: SimulatedPeer) -> dict[str, SharedEstimate]:
+        role, estimates = self._estimates.get(peer.name, (None, {}))
+        if role is not peer.role:
+            parts = estimates_of(peer)
+            estimates = dict(zip(self._persons, parts, strict=True)) if parts else {}
+            self._estimates[peer.name] = peer.role, estimates
+        return estimates
+
+    def _judge(self, peer: SimulatedPeer, person: str, estimate: SharedEstimate) -> None:
+        x, y = self._team.peers[person].place
+        if is_inside(self._mission, self._team, person) and not may_be_at(estimate, (x, y), peer.now_s):
+            who = f"{person} at " if self._mission.crew else ""
             raise BrokenRule(
-                "the person is inside every estimate",
-                f"({place[0]:.1f}, {place[1]:.1f}) is outside that of {peer.name}",
+                "the person is inside every estimate", f"{who}({x:.1f}, {y:.1f}) is outside that of {peer.name}"
             )

@@ -33,6 +33,7 @@ from tests.faults.chaos_mission import (
     read_case,
     write_case,
 )
+from tests.faults.crew_team import draw_crew_case
 from tests.faults.real_team import draw_changing_case, draw_inexact_case, draw_real_case, draw_real_cut_case
 from tests.faults.shrinking import shrink
 
@@ -49,6 +50,8 @@ DRAW: Final = {
     "inexact": draw_inexact_case,
     "walled": draw_walled_case,
     "changing": draw_changing_case,
+    "crews": draw_crew_case,
+    "fleets": lambda seed: draw_crew_case(seed, persons=1),
     "stuck": lambda seed: hamper(draw_case(seed) if seed % 2 else draw_real_case(seed)),
 }
 
@@ -77,8 +80,8 @@ def run_one(what: tuple[str, int]) -> Result:
     begun_s = time.process_time()
     verdict = run_chaos(case, keep=False)
     return Result(
-        kind, seed, "" if verdict.broken is None else str(verdict.broken), case.robots + 2, verdict.ended_s,
-        time.process_time() - begun_s, verdict.published, tuple(fault.kind for fault in case.faults),
+        kind, seed, "" if verdict.broken is None else str(verdict.broken), case.robots + 1 + max(case.persons, 1),
+        verdict.ended_s, time.process_time() - begun_s, verdict.published, tuple(fault.kind for fault in case.faults),
         verdict.led_after_s, verdict.planned_after_s, verdict.went_back,
     )  # fmt: skip
 
@@ -146,6 +149,8 @@ def main() -> int:
     parser.add_argument("--inexact", type=int, default=0, help="as --cut, with inexact robots that have wheels")
     parser.add_argument("--walled", type=int, default=0, help="with the light planner; radio ends at walls")
     parser.add_argument("--changing", type=int, default=0, help="as --real, with scanners; things come and go")
+    parser.add_argument("--crews", type=int, default=0, help="as --real, with crews, mixed robots and batteries")
+    parser.add_argument("--fleets", type=int, default=0, help="the same with one person")
     parser.add_argument("--seed", type=int, default=0, help="of the first mission")
     parser.add_argument("--processes", type=int, default=2)
     parser.add_argument("--case", type=Path, help="run the mission of this file, and print its history")
@@ -165,6 +170,8 @@ def main() -> int:
         ("inexact", options.inexact),
         ("walled", options.walled),
         ("changing", options.changing),
+        ("crews", options.crews),
+        ("fleets", options.fleets),
     ):
         if count:
             results = run_all([(kind, seed) for seed in range(options.seed, options.seed + count)], options.processes)

@@ -8,14 +8,18 @@ from hashlib import sha256
 
 import msgspec
 
+from agents.composition import Casting
+from agents.mission import Mission
 from agents.records import AnyRecord, LogLine, Mishap, Track
 from launcher.rules.invariants import Invariants
+from launcher.rules.person_rules import PersonRules
 from launcher.rules.recovery_rules import RecoveryRules
 from launcher.rules.thing_rules import ThingRules
 from launcher.rules.violation import BrokenRule
 from launcher.scenario_file.fault_timetable import Disk
 from launcher.simulation import SimulatedTeam
 from tests.faults.chaos_mission import WAY_BACK_S, ChaosCase
+from tests.faults.crew_team import crew_casting, crew_mission
 from tests.faults.light_team import LightCasting
 from tests.faults.real_team import changing_casting, real_casting, real_mission
 
@@ -55,6 +59,16 @@ class Verdict:
         return "\n".join(lines[-last:])
 
 
+def _cast(case: ChaosCase) -> tuple[Mission, Casting]:
+    if case.persons:
+        mission = crew_mission(case)
+        return mission, crew_casting(mission)
+    mission = real_mission(case) if case.map else case.mission()
+    if case.things:
+        return mission, changing_casting(mission, case)
+    return mission, real_casting(mission) if case.map else LightCasting(mission, walls=case.walls)
+
+
 def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
     """Run a mission until it ends or breaks a rule.
 
@@ -62,11 +76,7 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
         case: which mission.
         keep: the history.
     """
-    mission, timetable = real_mission(case) if case.map else case.mission(), case.timetable
-    if case.things:
-        casting = changing_casting(mission, case)
-    else:
-        casting = real_casting(mission) if case.map else LightCasting(mission, walls=case.walls)
+    (mission, casting), timetable = _cast(case), case.timetable
     history: list[Record] = []
 
     went_back: set[str] = set()
@@ -81,6 +91,8 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
     Invariants(mission, team, timetable)
     if case.things:
         ThingRules(mission, team, casting.truth.changing)
+    if case.persons:
+        PersonRules(mission, team)
     full_disks = any(isinstance(fault, Disk) and fault.full for fault in case.faults)
     way_back_s = WAY_BACK_S if case.walls else 0.0
     recovery = RecoveryRules(mission, team, full_disks=full_disks, way_back_s=way_back_s)

@@ -97,6 +97,11 @@ class ChaosCase(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     things: tuple[Thing, ...] = ()
     """On a map: what comes and goes there. Robots then have scanners."""
     bystanders: int = 0
+    persons: int = 0
+    """On a map: how many are drawn by :mod:`tests.faults.crew_team`; none: the next two do not count."""
+    mixed: bool = False
+    """Whether the robots differ."""
+    batteries: bool = False
     faults: tuple[Fault, ...] = ()
 
     @property
@@ -351,6 +356,11 @@ def write_case(case: ChaosCase) -> str:
         lines.append("walls = true")
     if case.bystanders:
         lines.append(f"bystanders = {case.bystanders}")
+    if case.persons:
+        lines += [
+            f"persons = {case.persons}",
+            *(f"{key} = true" for key in ("mixed", "batteries") if getattr(case, key)),
+        ]
     for thing in case.things:
         lines += ["", "[[things]]"]
         fields = msgspec.structs.asdict(thing).items()

@@ -52,13 +52,13 @@ def draw_inexact_case(seed: int) -> ChaosCase:
 def draw_changing_case(seed: int) -> ChaosCase:
     """Faults of all kinds while things come and go near the team, whose robots have scanners; some have bystanders."""
     case, chance = draw_real_case(seed), Random(f"{seed}/things")
-    starts = _places(case.map, RADIUS_M + SCANNED_M)
+    starts = start_places(case.map, RADIUS_M + SCANNED_M)
     things: list[Thing] = []
     count = chance.randint(2, 6)
     while len(things) < count:
         thing = _draw_thing(chance, chance.choice(starts), case.duration_s)
         shape = shapely.Polygon(thing.outline)
-        if shape.intersects(_environment(case.map).polygon) and shape.distance(shapely.MultiPoint(starts)) > 0.8:
+        if shape.intersects(load_environment(case.map).polygon) and shape.distance(shapely.MultiPoint(starts)) > 0.8:
             things.append(thing)
     return structs.replace(case, things=tuple(things), bystanders=chance.choice((0, 0, 1, 3)))
 
@@ -91,7 +91,7 @@ def real_mission(case: ChaosCase) -> Mission:
 
 def _exact_mission(case: ChaosCase) -> Mission:
     margin_m = INEXACT_M if case.inexact else SCANNED_M if case.things else 0.0
-    base, agent, *starts = _places(case.map, RADIUS_M + margin_m)
+    base, agent, *starts = start_places(case.map, RADIUS_M + margin_m)
     return Mission(
         team="team",
         map_path=case.map,
@@ -126,7 +126,7 @@ def _exact_mission(case: ChaosCase) -> Mission:
 def real_casting(mission: Mission) -> Casting:
     """Casts them; the planner of a map is built once."""
     return Casting(
-        mission, _environment(mission.map_path), _planner(mission.map_path, inexact=mission.body == "differential")
+        mission, load_environment(mission.map_path), _planner(mission.map_path, inexact=mission.body == "differential")
     )
 
 
@@ -134,28 +134,29 @@ def changing_casting(mission: Mission, case: ChaosCase) -> Casting:
     """Casts them in the world of a case that has things."""
     starts = tuple(entry.start for entry in mission.roster)
     scenery = Scenery(things=case.things, bystanders=case.bystanders, starts=starts)
-    return Casting(mission, _environment(case.map), scenery=scenery)
+    return Casting(mission, load_environment(case.map), scenery=scenery)
 
 
 @cache
-def _environment(name: str) -> Environment:
+def load_environment(name: str) -> Environment:
+    """A packaged map, which is read once."""
     return Environment.load(maps.path(name))
 
 
 @cache
 def _planner(name: str, *, inexact: bool) -> DeploymentPlanner:
     case = ChaosCase(seed=0, robots=MOST_ROBOTS, duration_s=1.0, map=name, inexact=inexact)
-    return Casting(real_mission(case), _environment(name)).planner()
+    return Casting(real_mission(case), load_environment(name)).planner()
 
 
 @cache
-def _places(name: str, radius_m: float) -> tuple[Point, ...]:
+def start_places(name: str, radius_m: float, count: int = 2 + MOST_ROBOTS) -> tuple[Point, ...]:
     """Of base station, agent and robots: in sight of the first, and none in another's way."""
-    environment, chance = _environment(name), Random(name)
+    environment, chance = load_environment(name), Random(name)
     free = environment.inflated(radius_m)
     west, south, east, north = free.bounds
     places: list[Point] = []
-    while len(places) < 2 + MOST_ROBOTS:
+    while len(places) < count:
         place = (round(chance.uniform(west, east), 2), round(chance.uniform(south, north), 2))
         apart = all(abs(place[0] - x) + abs(place[1] - y) > 4 * radius_m for x, y in places)
         if free.contains([place])[0] and apart and (not places or environment.line_of_sight(places[0], place)):

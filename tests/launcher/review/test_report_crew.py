@@ -2,16 +2,25 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import msgspec
 import pytest
 from msgspec import structs
 
 from agents.mission import Mission, OnDemand, PersonTraits, RosterEntry
-from agents.records import Attended, Estimate, Heeded
+from agents.recording.recorder import RerunRecorder
+from agents.records import Attended, Charge, Estimate, Heeded, Told
+from launcher.pages.run_page import RunPage
+from launcher.review.conclusion import MeasuredRun
+from launcher.review.recordings import read_records
+from launcher.review.referee import record_verdicts
 from launcher.review.report import Metrics, measure
 from launcher.review.verdict import tell_verdict
 from launcher.trace.mission_trace import MissionTrace
+from protocol.messages.batteries import Duty, ReliefReport, RobotDuty
 from tests.agents.conftest import make_mission
+from tests.agents.recording.test_recorder import rows
 from tests.launcher.review.test_report import CORNER, Records, shown, tracks
 
 HOME = [*tracks("base", (2.0, 9.0)), *tracks("robot2", (3.0, 9.0))]
@@ -93,3 +102,44 @@ def test_each_person_must_be_inside_their_own_set() -> None:
     assert [one.estimate.contained for one in (metrics, *metrics.persons.values())] == [0.5, 1.0, 0.0]
     assert (metrics.estimate.ranges, metrics.estimate.unshared) == (40, 0.0)
     assert metrics.failures == ("ben was outside 100.00 % of the estimates, last at 5.0 s",)
+
+
+def test_the_referee_the_recording_and_the_page_show_each_person(tmp_path: Path) -> None:
+    mission, file = structs.replace(crew_mission(enters_s=2.0), announces=False), tmp_path / "crew.rrd"
+    records = [*HOME, *tracks("anna", (1.0, 1.0)), *relay_until(5.0), *tracks("ben", (9.0, 2.0), 2.0, 8.0)]
+    records += [(2.0, "ben", Attended(inside=True)), (8.0, "ben", Attended(inside=False))]
+    records += [(4.0, "base", set_around_anna("anna", 3)), (4.0, "robot1", Charge(charge=0.25))]
+    trace = MissionTrace.of(records, mission, 10.0)
+    recorder = RerunRecorder(file, team="team", recording_id="run", peer="simulation")
+    recorder.log_blueprint(mission)
+    for record in sorted(records, key=lambda entry: entry[0]):
+        recorder.record(*record)
+    record_verdicts(trace, CORNER, recorder)
+    recorder.close()
+    lane = rows(file, "/contact/ben", "StateChange:state")
+    assert [state for _, (state,) in lane] == ["outside", "in contact", "no contact", "outside"]
+    assert [at_s for at_s, _ in lane] == pytest.approx([0.0, 2.0, 5.0, 8.0], abs=0.11)
+    assert rows(file, "/charge/robot1", "Scalars:scalars") == [(4.0, [25.0])]
+    assert rows(file, "/world/estimate/anna/base/outline", "LineStrips2D:strips")
+    metrics = measure(trace, CORNER)
+    assert (
+        measure(MissionTrace.of(read_records(file), mission, 10.0), CORNER).persons["anna"] == metrics.persons["anna"]
+    )
+    page = RunPage("crew", MeasuredRun(mission, CORNER, trace, metrics), complete=True, seed=1).write()
+    assert "anna in contact" in page
+    assert "ben at 5.0 s" in page
+
+
+def test_a_relief_counts_once_and_an_empty_battery_is_named() -> None:
+    def told(duty: Duty) -> Told:
+        robots = (RobotDuty(robot="robot1", charge=0.2, duty=duty),)
+        return Told(body=ReliefReport(epoch=1, robots=robots, outlook="unknown", text=""))
+
+    duties = ("in_use", "being_relieved", "going_home", "going_home", "charging")
+    records = [(float(at_s), "base", told(duty)) for at_s, duty in enumerate(duties)]
+    for at_s, charge in enumerate((0.3, 0.2, 0.1, 0.4, 0.7)):
+        records += [(at_s, "robot1", Charge(charge=charge, charging=at_s > 1))]
+        records += [(at_s, "robot2", Charge(charge=0.1 * (at_s < 3)))]
+    metrics = judge(records)
+    assert structs.astuple(metrics.batteries["robot1"]) == (0.1, 0.7, None, 2.0, (2.0,))
+    assert dict(tell_verdict({1: metrics}))["Batteries"] == "1 relief; robot2 ran empty at 3 s"

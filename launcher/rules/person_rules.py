@@ -1,0 +1,65 @@
+"""The rule on persons: no robot drives into one. A person may walk into a robot."""
+
+from __future__ import annotations
+
+import math
+from itertools import product
+from typing import Final
+
+from agents.mission import Mission
+from launcher.rules.body_rules import LOOK_S, ROUNDING_M
+from launcher.rules.violation import BrokenRule
+from launcher.simulation import SimulatedTeam
+from protocol.messages import Point
+
+NEARING_M_S: Final = 0.05
+"""A robot that nears a person more slowly stands."""
+
+AT_START_M: Final = 0.1
+"""A person who is this near to their start, when it is time to leave, has left."""
+
+
+def is_inside(mission: Mission, team: SimulatedTeam, person: str) -> bool:
+    """Whether a simulated person truly is in the building now."""
+    traits, now_s = mission.person_traits[person], team.time.now_s
+    if traits.leaves_s is not None and now_s >= traits.leaves_s:
+        return math.dist(team.peers[person].place, mission.entry(person).start) > AT_START_M
+    return now_s >= traits.enters_s
+
+
+class PersonRules:
+    """Compares the true positions of all robots with those of all persons who are inside.
+
+    Args:
+        mission: of the team; says how large robots and persons are.
+        team: has not begun.
+    """
+
+    def __init__(self, mission: Mission, team: SimulatedTeam) -> None:
+        self._mission, self._team = mission, team
+        self._touch_m = {
+            (robot.name, person): mission.for_robot(robot.name).robot_radius_m + traits.radius_m - ROUNDING_M
+            for robot, (person, traits) in product(mission.robots, mission.person_traits.items())
+        }
+        self._before: dict[str, Point] = {}
+        """Where the robots and the persons inside were at the last look."""
+        team.time.call_at(LOOK_S, self._look)
+
+    def _look(self) -> None:
+        mission, team = self._mission, self._team
+        names = [
+            *(robot.name for robot in mission.robots),
+            *(p for p in mission.person_traits if is_inside(mission, team, p)),
+        ]
+        before, now = self._before, {name: team.peers[name].place for name in names}
+        for (robot, person), touch_m in self._touch_m.items():
+            if person not in now or person not in before:
+                continue
+            apart_m = math.dist(before[robot], before[person])
+            nearing_m_s = (apart_m - math.dist(now[robot], before[person])) / LOOK_S
+            if math.dist(now[robot], now[person]) < touch_m <= apart_m and nearing_m_s > NEARING_M_S:
+                x, y = now[robot]
+                text = f"{robot} hit {person} at ({x:.2f}, {y:.2f}) with {nearing_m_s:.2f} m/s"
+                raise BrokenRule("no robot drives into a person", text)
+        self._before = now
+        team.time.call_at(team.time.now_s + LOOK_S, self._look)
