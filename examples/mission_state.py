@@ -13,9 +13,7 @@ import zenoh
 mission = json.loads(Path(sys.argv[1]).read_text(encoding="utf-8"))
 config = zenoh.Config()
 config.insert_json5("listen/endpoints", "[]")
-config.insert_json5(
-    "connect/endpoints", json.dumps([peer["endpoint"] for peer in mission["roster"] if peer["endpoint"]])
-)
+config.insert_json5("connect/endpoints", json.dumps([one["endpoint"] for one in mission["roster"] if one["endpoint"]]))
 config.insert_json5("connect/timeout_ms", "-1")  # go on dialling: peers may come later, or come back
 config.insert_json5("connect/exit_on_failure", "false")
 config.insert_json5("scouting/multicast/enabled", "false")
@@ -28,7 +26,7 @@ with zenoh.open(config) as session:
         body = json.loads(said.get().payload.to_string())["body"]
         if body["kind"] == "estimate" and body["center"]:
             (x, y), area_m2, age_s = body["center"], body["area_m2"], body["age_s"]
-            who = "person" if body["agent"] == "agent" else body["agent"]
+            who = body["agent"] if mission.get("crew") else "person"
             places[who] = f"{who} in a region of {area_m2:.1f} m² around ({x:.1f}, {y:.1f}), heard {age_s:.1f} s ago"
         elif body["kind"] == "chain":
             persons = "; ".join(places.values()) or "person not found yet"
