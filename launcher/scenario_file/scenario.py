@@ -11,7 +11,7 @@ import errno
 import re
 import stat
 from pathlib import Path
-from typing import Annotated, Any, Literal, get_type_hints
+from typing import Annotated, Any, Literal, get_args, get_type_hints
 
 import msgspec
 from msgspec import Meta
@@ -459,7 +459,8 @@ def _table_at(place: str) -> type[msgspec.Struct]:
 def _choices(place: str) -> list[str]:
     """The values that a key allows."""
     table, _, key = place.rpartition(".")
-    return list(get_type_hints(_table_at(table))[key].__args__)
+    allowed = get_args(get_type_hints(_table_at(table))[key])
+    return list(get_args(allowed[0]) or allowed)  # a key that may be left out has its values one level deeper
 
 
 def _unknown_key(key: str, place: str) -> str:

@@ -65,9 +65,9 @@ def find_reach(floor: Environment, space: Environment, radius_m: float, least_ra
     return FloorReach(1.0 - missed_m2 / floor.polygon.area, doors)
 
 
-def _narrowest(floor: Environment, chord: shapely.LineString, radius_m: float) -> shapely.Geometry:
+def _narrowest(floor: Environment, chord: shapely.LineString, radius_m: float) -> shapely.LineString:
     """The shortest line between the walls at the two ends of a chord, within the disc's radius of it."""
     walls = shapely.get_parts(shapely.line_merge(floor.polygon.boundary.intersection(chord.buffer(radius_m))))
     one, other = (int(shapely.distance(walls, shapely.Point(end)).argmin()) for end in chord.coords)
-    gap: shapely.Geometry = chord if one == other else shapely.shortest_line(walls[one], walls[other])
+    gap: shapely.LineString = chord if one == other else shapely.shortest_line(walls[one], walls[other])
     return gap

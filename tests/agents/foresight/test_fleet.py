@@ -1,0 +1,30 @@
+"""Missions of robots that differ, judged by where the bodies truly were."""
+
+import numpy as np
+
+from agents.mission import RobotBuild, Scripted
+from launcher.review.report import measure
+from launcher.simulation import simulate
+from planning.environment import Environment
+from tests.missions import make_mission
+
+FLOOR = Environment(
+    [(0, 0), (12, 0), (12, 7), (12.2, 7), (12.2, 0), (16, 0), (16, 10), (12.2, 10), (12.2, 7.9), (12, 7.9), (12, 10),
+     (8, 10), (8, 3), (0, 3)]
+)  # fmt: skip
+"""A corridor that turns left. A door of 0.9 m leads from its end into a room."""
+
+
+def test_a_slow_and_wide_robot_holds_the_first_corner_while_small_ones_follow_through_the_door():
+    small, wide = (RobotBuild(robot_radius_m=r, robot_speed_m_s=v) for r, v in ((0.2, 1.8), (0.5, 0.5)))
+    walk = Scripted(goals=((13.0, 1.0),), start_after_s=1.0)
+    mission = make_mission((1.0, 1.5), (7.0, 2.3), [(5.5, 2.3), (4.5, 2.3), (6.0, 0.8)], behaviour=walk)
+    mission = mission.with_fleet({"robot1": small, "robot2": small, "robot3": wide})
+    trace = simulate(mission, FLOOR, duration_s=20.0)
+    figures = measure(trace, FLOOR)
+    assert not figures.failures and figures.plans == 1 and figures.since_first_deployment.chain_connected > 0.95
+    trails = {trail.peer: trail for trail in trace.trails}
+    assert max(trails[name].positions[-1, 0] for name in ("robot1", "robot2")) > 12.2
+    slow = trails["robot3"]
+    assert FLOOR.line_of_sight(slow.positions[-1], [(1.0, 1.5), (10.0, 9.0)]).all(), "it sees along both corridors"
+    assert np.hypot(*np.diff(slow.positions, axis=0).T).sum() <= 0.5 * 20.0
