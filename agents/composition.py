@@ -121,10 +121,13 @@ class Casting:
         """
         mission, entry = self._mission, self._mission.entry(name)
         if entry.role == "tracked_agent":
-            device, meter = Device(mission, now_s), LinkMeter(mission, name, lambda: False, speaks=False)
+            own = mission.for_person(name)
+            device, meter = Device(own, now_s), LinkMeter(mission, name, lambda: False, speaks=False)
             parts: list[Part] = [device]
-            if mission.agent_simulated:
-                parts += self.truth.person(mission, now_s, lambda: device.advice.what, is_first=incarnation == 0)
+            if own.agent_simulated:
+                parts += self.truth.person(
+                    mission, now_s, lambda: device.advice.what, is_first=incarnation == 0, name=name
+                )
             team_links = TeamLinks(name, meter)
             parts += [*((meter, team_links) if mission.is_relayed else ()), DataRoutes(mission, name, team_links, None)]
         else:
@@ -139,12 +142,14 @@ class Casting:
                 heartbeat_s=1.0 / mission.heartbeat_hz,
                 now_s=now_s,
             )
-            parts, ranger, meter, reports = self.voters.compose(mission, allegiance, incarnation, now_s)
-            if ranger is not None and mission.agent_simulated:
-                before = parts.index(ranger)
-                parts[before:before] = self.truth.radio(mission, name, ranger)
-                if not mission.is_relayed:  # else peers know their links by what they hear
-                    parts.insert(before, self.truth.teammate_answers(mission, name, meter, reports.state))
+            parts, rangers, meter, reports = self.voters.compose(mission, allegiance, incarnation, now_s)
+            simulated = [person for person in rangers if mission.person_traits[person].simulated]
+            if simulated and not mission.is_relayed:  # else peers know their links by what they hear
+                answers = self.truth.teammate_answers(mission, name, meter, reports.state)
+                parts.insert(parts.index(rangers[simulated[0]]), answers)
+            for person in simulated:
+                before = parts.index(rangers[person])
+                parts[before:before] = self.truth.radio(mission.for_person(person), name, rangers[person])
         if (choice := mission.drivers.get(name)) is None:
             return Mind(parts), self.truth.body(mission, name, incarnation)
         guard = BaseRadio if entry.role == "base_station" else GuardedDriver

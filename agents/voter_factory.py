@@ -2,19 +2,25 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import partial
 from typing import NamedTuple
 
 from agents.advice.advisor import Advisor
+from agents.batteries.battery_watch import BatteryWatch
+from agents.batteries.relief_desk import ReliefDesk
 from agents.bodies.base_station import BaseStation
 from agents.bodies.node_dropper import NodeDropper
 from agents.bodies.robot import Robot
-from agents.driving.right_of_way import RightOfWay
+from agents.crew.attendance import Attendance
+from agents.crew.crew_tracker import CrewTracker
+from agents.crew.mayday_relay import MaydayRelay
+from agents.crew.person_senses import PersonSenses
+from agents.crew.right_of_way import CrewRightOfWay
 from agents.driving.scan_guard import ScanGuard
 from agents.leading.leadership import Leadership
 from agents.leading.request_maker import RequestMaker
 from agents.mapping.areas import STOPS_WHEELS, shapes_of
-from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_maker import MapMaker
 from agents.mapping.map_tables import Atlas, MapTables
 from agents.mapping.surveyor import Surveyor
@@ -23,15 +29,10 @@ from agents.mind import Part
 from agents.mission import MATCHED_M, Mission
 from agents.planner.planners import Planners, PresentPlanners
 from agents.policies.roadmap import Roadmap
-from agents.sensing.announced_place import AnnouncedPlace
-from agents.sensing.radio_checks import RadioChecks
 from agents.sensing.ranging import Ranger
-from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
-from agents.sensing.silent_radio import SilentRadio
-from agents.situation.agent_in_view import AgentInView, AnnouncedInView, RangedInView
 from agents.situation.situation_reports import SituationReports
-from agents.targets.tracker import AnnouncedTracker, RangedTracker
+from agents.targets.tracker import RangedTracker
 from agents.team.allegiance import Allegiance
 from agents.team.data_routes import DataRoutes
 from agents.team.latest_reports import LatestReports
@@ -42,7 +43,7 @@ from agents.team.team_links import TeamLinks
 from agents.tree.auction import Auctioneer
 from agents.tree.topology import TeamTree
 from planning.world.start_floor import has_plan
-from protocol.messages import Point
+from protocol.messages import Instruction, Point
 
 
 class VoterParts(NamedTuple):
@@ -50,8 +51,8 @@ class VoterParts(NamedTuple):
 
     parts: list[Part]
     """In the order in which they handle events: whom it obeys, what it knows, body, tree, leading, advice."""
-    ranger: Ranger | None
-    """The one among them that takes ranges; None if the person announces."""
+    rangers: dict[str, Ranger]
+    """For each person who does not announce, the one among them that takes ranges."""
     meter: LinkMeter
     """The one that measures its links."""
     reports: LatestReports
@@ -84,110 +85,119 @@ class VoterFactory:
             incarnation: of its process.
             now_s: the present time by its clock.
         """
-        name, person, plan = allegiance.name, mission.tracked_agent, self.atlas.plan
-        floor, links = plan.world.free, plan.nominal_links
-        start = person.start if mission.announces and mission.is_relayed else None
-        orders, reports = StandingOrders(allegiance), LatestReports(allegiance, person.name, start)
+        name, plan = allegiance.name, self.atlas.plan
+        links, traits = plan.nominal_links, mission.person_traits
+        starts = {
+            one.name: one.start if traits[one.name].announces and mission.is_relayed else None
+            for one in mission.persons
+        }
+        orders, reports = StandingOrders(allegiance), LatestReports(allegiance, mission.tracked_agent.name, crew=starts)
         team_map, planners = TeamMap(self.atlas, allegiance, reports), PresentPlanners(self.planners)
-        knowing: list[Part] = [allegiance, orders, reports, team_map]
-        place, estimate, ranger = AnnouncedPlace(person.name, mission.pose_error_m), None, None
-        tracker: AnnouncedTracker | RangedTracker
-        in_view: AgentInView
-        if mission.announces:
-            tracker, in_view = AnnouncedTracker(mission, reports), AnnouncedInView(links, place)
-            knowing.append(place)
-        else:
-            estimate = SharedEstimate(mission, name, incarnation, self.sight, now_s, orders.is_calm)
-            checks = RadioChecks(mission, name, floor, reports.state)
-            ranger = Ranger(mission, name, estimate, checks)
-            tracker = RangedTracker(mission, name, reports, estimate, plan.particle_filter)
-            in_view = RangedInView(mission, links, estimate)
-            knowing += [estimate, ranger, tracker]
-            team_map.users.append(partial(_show_senses, estimate, checks, tracker))
-        meter = LinkMeter(
-            mission,
-            name,
-            lambda: mission.ranging.needs_sight if estimate is None else not estimate.radios.through_walls,
-        )
-        team_links = TeamLinks(name, meter)
-        routes = DataRoutes(mission, name, team_links, lambda: () if orders.latest is None else orders.latest.edges)
-        knowing += [meter, team_links, routes]
-        link_watch = LinkWatch([entry.name for entry in mission.roster], reports.neighbours, team_links.between)
+        senses = {
+            person: PersonSenses(mission.for_person(person), name, plan, reports, incarnation, now_s, orders.is_calm)
+            for person in traits
+        }
+        team_map.users += [one.use_map for one in senses.values()]
+        estimates = {person: one.estimate for person, one in senses.items() if one.estimate is not None}
+
+        def instructions() -> Sequence[Instruction]:
+            return () if orders.latest is None else orders.latest.instructions
+
+        def needs_sight() -> bool:
+            if not estimates:
+                return mission.ranging.needs_sight
+            return not any(estimate.radios.through_walls for estimate in estimates.values())
 
         def position_of(other: str) -> Point | None:
             state = robot.state if robot is not None and other == name else reports.state(other)
             return None if state is None else state.position
 
-        map_maker = MapMaker(mission, self.atlas, team_map, allegiance, position_of, link_watch, estimate)
+        attendance = Attendance(
+            mission,
+            {person: one.source for person, one in senses.items()},
+            {person: one.heard_s for person, one in senses.items()},
+            instructions,
+        )
+        meter = LinkMeter(mission, name, needs_sight)
+        team_links = TeamLinks(name, meter)
+        routes = DataRoutes(mission, name, team_links, lambda: () if orders.latest is None else orders.latest.edges)
+        knowing: list[Part] = [
+            allegiance,
+            orders,
+            reports,
+            team_map,
+            *(part for one in senses.values() for part in one.parts),
+        ]
+        knowing += [*([attendance] if mission.crew else []), meter, team_links, routes]
+        link_watch = LinkWatch([entry.name for entry in mission.roster], reports.neighbours, team_links.between)
+        map_maker = MapMaker(mission, self.atlas, team_map, allegiance, position_of, link_watch, [*estimates.values()])
         body: Robot | BaseStation
         if mission.entry(name).role == "robot":
-            radio = None if estimate is None else SilentRadio(mission, name, self.sight, estimate, reports.heard_at)
-            right_of_way = RightOfWay(mission, floor, estimate or place, radio)
-            needs_scans = mission.scanner and (mission.pose_error_m > MATCHED_M or not has_plan(floor))
-            guard = ScanGuard(mission, needs_scans=needs_scans)
-            robot = body = Robot(
-                mission, name, team_map.judge, team_map.precedences, allegiance, orders, reports, right_of_way, now_s,
-                guard,
-            )  # fmt: skip
-            bodies = KnownBodies(
-                mission, name, reports, estimate or place, estimate.own_range if estimate else lambda: None
+            own, ways = mission.for_robot(name), {person: one.right_of_way() for person, one in senses.items()}
+            guard = ScanGuard(
+                own, needs_scans=own.scanner and (own.pose_error_m > MATCHED_M or not has_plan(plan.world.free))
             )
-            surveyor = Surveyor(mission, name, plan, bodies, guard, robot, partial(map_maker.observe, name))
+            gives_way = CrewRightOfWay(ways, attendance) if mission.crew else ways[mission.tracked_agent.name]
+            robot = body = Robot(
+                own, name, team_map.judge, team_map.precedences, allegiance, orders, reports, gives_way, now_s, guard
+            )
+            first, *others = senses.values()
+            bodies = first.known_bodies([one.known_bodies([]) for one in others])
+            surveyor = Surveyor(own, name, plan, bodies, guard, robot, partial(map_maker.observe, name))
             knowing += [surveyor, *([NodeDropper(name, orders)] if mission.nodes else [])]
-            if isinstance(tracker, RangedTracker):
+            for tracker in (one.tracker for one in senses.values() if isinstance(one.tracker, RangedTracker)):
                 tracker.sightings.watch(robot)
-            team_map.users += [surveyor.use_map, partial(_show_robot, mission, robot, right_of_way, guard, radio)]
+            team_map.users += [surveyor.use_map, partial(_show_robot, own, robot, guard)]
         else:
             robot, body = None, BaseStation(mission, links, orders, reports, now_s)
-        tree = TeamTree(mission, self.roadmap.links, allegiance, orders, reports, robot, estimate)
+        tree = TeamTree(mission, self.roadmap.links, allegiance, orders, reports, robot, estimates)
         negotiating: list[Part] = [tree]
         auctioneer = None
         if mission.topology == "auction":
             auctioneer = Auctioneer(allegiance, planners, mission.base_station.name)
             negotiating.append(auctioneer)
-        advisor = Advisor(
-            mission, links, allegiance, orders, reports, tracker, plan.breaks, robot, lambda: situation.holds
-        )
-        requests = RequestMaker(mission, plan.world, tracker, link_watch)
+        trackers = {person: one.tracker for person, one in senses.items()}
+        crew = CrewTracker(mission, trackers, attendance) if mission.crew else trackers[mission.tracked_agent.name]
+        requests = RequestMaker(mission, plan.world, crew, link_watch)
+        batteries = BatteryWatch(mission, name)
+        relief = ReliefDesk(mission, allegiance, orders, batteries, position_of, lambda: planners.planners.roadmap)
         leadership = Leadership(
-            mission, allegiance, tree, orders, reports, requests, planners, auctioneer, robot, now_s
+            mission, allegiance, tree, orders, reports, requests, planners, auctioneer, robot, now_s, relief
         )
-        situation: SituationReports = SituationReports(
-            mission, links, allegiance, orders, reports, in_view, leadership, robot, link_watch, now_s, team_links
-        )
+        situation = SituationReports(
+            mission, links, allegiance, orders, reports, {person: one.in_view for person, one in senses.items()},
+            leadership, robot, link_watch, now_s, team_links, attendance.is_inside,
+        )  # fmt: skip
+        advisors = {
+            person: Advisor(
+                one.mission, links, allegiance, orders, reports, one.tracker, plan.breaks[person], robot,
+                partial(situation.holds, person), partial(attendance.is_inside, person),
+            )
+            for person, one in senses.items()
+        }  # fmt: skip
 
         def show_leading(tables: MapTables) -> None:
             planners.planners = tables.planners
             requests.use_map(tables.world)
             tree.use_map(tables.roadmap.links)
-            advisor.use_map(tables.nominal_links, tables.breaks)
+            for person, advisor in advisors.items():
+                advisor.use_map(tables.nominal_links, tables.breaks[person])
             situation.use_map(tables.nominal_links, tables.alarming)
             if isinstance(body, BaseStation):
                 body.use_map(tables.nominal_links, tables.corrections.revision)
 
         team_map.users.append(show_leading)
-        parts = [*knowing, body, *negotiating, map_maker, leadership, situation, advisor]
-        return VoterParts(parts, ranger, meter, reports)
+        calls = (
+            [MaydayRelay(mission, instructions, lambda call: leadership.note_mayday(call))]
+            if mission.crew and robot is None
+            else []
+        )
+        leading: list[Part] = [map_maker, batteries, relief, *calls, leadership, situation, *advisors.values()]
+        rangers = {person: one.ranger for person, one in senses.items() if one.ranger is not None}
+        return VoterParts([*knowing, body, *negotiating, *leading], rangers, meter, reports)
 
 
-def _show_senses(estimate: SharedEstimate, checks: RadioChecks, tracker: RangedTracker, tables: MapTables) -> None:
-    """Give another revision of the map to the parts that locate the person."""
-    estimate.use_walls(tables.agent_sight)
-    checks.use_map(tables.world.free)
-    tracker.use_map(tables.world, tables.particle_filter)
-
-
-def _show_robot(
-    mission: Mission,
-    robot: Robot,
-    right_of_way: RightOfWay,
-    guard: ScanGuard,
-    radio: SilentRadio | None,
-    tables: MapTables,
-) -> None:
+def _show_robot(mission: Mission, robot: Robot, guard: ScanGuard, tables: MapTables) -> None:
     """Give another revision of the map to the parts that drive."""
     robot.use_map(tables.corrections.revision)
-    right_of_way.use_map(tables.world.free)
     guard.fence(shapes_of(tables.corrections.areas, {"closed", "blocked"} if mission.scanner else STOPS_WHEELS))
-    if radio is not None:
-        radio.use_map(tables.agent_sight, tables.world.sight(mission.margin_m))

@@ -25,7 +25,9 @@ def describe_plan(plan: Plan) -> str:
     """Why a plan has this chain, or none."""
     why, relays = plan.why, len(plan.relays)
     manned = count_relays(relays) if relays else "no relay needed"
-    if why is None:
+    if plan.branches:
+        text = _describe_tree(plan)
+    elif why is None:
         text = f"{count_relays(relays)}, as in the last plan"
     elif why.searches:
         who = "the relays stay, and the other robots search" if plan.edges else "all robots leave the chain to search"
@@ -54,7 +56,24 @@ def describe_plan(plan: Plan) -> str:
 
 def is_on_its_way(plan: Plan) -> bool:
     """Whether a plan makes no chain to the agent yet, though it has enough robots for one."""
+    if plan.branches:
+        return not plan.serves and all(branch.state != "given_up" for branch in plan.branches)
     return not plan.serves and 0 < plan.relays_needed <= len(plan.placements)
+
+
+def _describe_tree(plan: Plan) -> str:
+    """What a plan does for each person of a crew."""
+    parts = []
+    for branch in plan.branches:
+        chain = plan.for_person(branch.agent)
+        if branch.state == "sought":
+            does = "robots search"
+        elif branch.state == "given_up":
+            does = "the robots are too few"
+        else:
+            does = count_relays(len(chain.relays)) if chain.serves else "the robots are on their way"
+        parts.append(f"{branch.agent}: {does}")
+    return f"{count_relays(len(plan.relays))} in all ({'; '.join(parts)})"
 
 
 def _describe_miss(plan: Plan, why: ChainReason) -> str:

@@ -66,7 +66,7 @@ MAY_USE = {
     "agents/bodies": "agents agents/advice agents/driving agents/team planning/environment planning/links"
     " planning/paths protocol/carrying protocol/messages",
     "agents/ground_truth": "agents agents/advice agents/bodies agents/drivers agents/sensing agents/team"
-    " planning/environment planning/world protocol/messages",
+    " planning/environment planning/world protocol protocol/messages",
     "agents/advice": "agents agents/policies agents/targets agents/team agents/tree planning/environment planning/links"
     " planning/paths protocol/messages",
     "agents/targets": "agents agents/sensing agents/team planning/environment planning/links planning/paths"
@@ -75,10 +75,14 @@ MAY_USE = {
     " protocol/messages",
     "agents/foresight": "agents agents/drivers agents/policies agents/targets agents/tree planning/* protocol/messages",
     "agents/planner": "agents agents/driving agents/policies agents/targets planning/* protocol/messages",
+    "agents/crew": "agents agents/driving agents/mapping agents/sensing agents/situation agents/targets agents/team"
+    " protocol/messages",
+    "agents/batteries": "agents agents/drivers agents/policies agents/situation agents/team planning/paths"
+    " protocol/messages",
     "agents/tree": "agents agents/driving agents/sensing agents/team agents/policies planning/environment"
     " planning/certificate planning/links planning/paths protocol protocol/*",
     "agents/leading": "agents agents/driving agents/team agents/planner agents/policies agents/targets agents/tree"
-    " planning/links planning/paths planning/world protocol protocol/*",
+    " agents/batteries agents/crew agents/situation planning/links planning/paths planning/world protocol protocol/*",
     "agents/situation": "agents agents/sensing agents/team agents/tree planning/environment protocol/messages"
     " agents/mapping planning/links planning/world protocol/election protocol/relaying",
     "agents/mapping": "agents agents/advice agents/driving agents/planner agents/policies agents/sensing"
@@ -151,6 +155,7 @@ PURE += [
     "agents/advice/",
     "agents/foresight/",
     "agents/targets/",
+    "agents/crew/",
     "agents/ground_truth/",
     "agents/voter_factory.py",
 ]

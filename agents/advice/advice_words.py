@@ -22,6 +22,8 @@ NO_BASE: Final = "Wait here. The robots have no contact with the base station."
 INTERRUPTED: Final = "Wait here. Contact is interrupted."
 UNLED: Final = "Wait here. The team gives no advice at present."
 AT_THE_END: Final = "Wait here, or turn back. The robots cannot follow any farther."
+NEEDED_ELSEWHERE: Final = "Wait here, or turn back. The robots are too few, and others need them."
+GIVEN_UP: Final = "Go back. The robots are too few, and have to follow others."
 
 
 def describe_wait(for_s: float) -> str:

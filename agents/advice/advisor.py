@@ -14,7 +14,18 @@ from typing import Final, Protocol
 
 import numpy as np
 
-from agents.advice.advice_words import AT_THE_END, BY_STRICTNESS, PACES, REACTS_S, RISKY, WORDS, describe_wait
+from agents.advice.advice_words import (
+    AT_THE_END,
+    BY_STRICTNESS,
+    GIVEN_UP,
+    NEEDED_ELSEWHERE,
+    PACES,
+    REACTS_S,
+    RISKY,
+    WORDS,
+    Counsel,
+    describe_wait,
+)
 from agents.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
 from agents.advice.given_advice import GivenAdvice
 from agents.advice.lost_place import LostPlace
@@ -30,7 +41,7 @@ from agents.team.standing_orders import StandingOrders
 from agents.tree.surroundings import OwnBody
 from planning.links.link_model import LinkModel
 from planning.paths.polyline import length
-from protocol.messages import Advice, Point, State
+from protocol.messages import Advice, DeploymentOrder, Point, State
 
 ADVISING: Final = "advising"
 """Name of the job beside the control loop."""
@@ -61,6 +72,10 @@ SETTLED_S: Final = 2.0
 """After so long the estimate shows whether the person has followed an advice."""
 
 
+_SCARCE: Final[dict[str, tuple[Counsel, str]]] = {"at_risk": ("wait", NEEDED_ELSEWHERE), "given_up": ("back", GIVEN_UP)}
+"""The state of a person's branch → the mildest advice for it."""
+
+
 class LatestTarget(Protocol):
     """The part of a tracker that is used here (:mod:`agents.targets.tracker`)."""
 
@@ -72,7 +87,7 @@ class Advisor:
     """See the module. It needs no wake-ups of its own: every body wakes its mind often.
 
     Args:
-        mission: roster and speeds.
+        mission: roster and speeds; of a crew, the view for one person.
         links: the link model on the map as drawn.
         allegiance: says whether this peer leads.
         orders: the order in force.
@@ -81,6 +96,7 @@ class Advisor:
         breaks: foresees breaks.
         body: this peer's own body, if it is a robot.
         holds: says whether the chain holds; None: unknown.
+        is_inside: says whether the person is in the building at a time.
     """
 
     hears = frozenset[str]()
@@ -97,7 +113,10 @@ class Advisor:
         breaks: BreaksAhead,
         body: OwnBody | None,
         holds: Callable[[], bool | None],
+        is_inside: Callable[[float], bool] = lambda _: True,
     ) -> None:
+        self._agent, self._is_inside = mission.tracked_agent.name, is_inside
+        self._job = f"{ADVISING} {self._agent}" if mission.crew else ADVISING
         self._mission, self._links, self._allegiance, self._orders = mission, links, allegiance, orders
         self._reports, self._tracker, self._breaks, self._body, self._holds = reports, tracker, breaks, body, holds
         self._looking, self._given = Rhythm(LOOK_S, 0.0), GivenAdvice()
@@ -117,12 +136,12 @@ class Advisor:
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Have the advice chosen when that is due, and give it when that is done."""
-        if isinstance(event, JobDone) and event.job == ADVISING:
+        if isinstance(event, JobDone) and event.job == self._job:
             request, self._asked = self._asked, None
             if request is not None and not event.failure:
                 return self._advise(event.result, request, now_s)
         elif self._allegiance.term is not None and isinstance(event, Woken) and self._looking.due(now_s):
-            return self._look(now_s) if self._asked is None else ()
+            return self._look(now_s) if self._asked is None and self._is_inside(now_s) else ()
         return ()
 
     def _look(self, now_s: float) -> Iterable[Effect]:
@@ -141,10 +160,10 @@ class Advisor:
             request.position, now_s, in_contact=in_contact, is_seen=bool(person.ranged_by) or person.track is None
         )
         if in_contact:
-            return (Compute(ADVISING, choose_pace, (self._breaks, request, self._given.counsel, lost.place)),)
+            return (Compute(self._job, choose_pace, (self._breaks, request, self._given.counsel, lost.place)),)
         # To go back is of no use to a person whom a robot sees, or before the robots have had their turn.
         is_astray = not person.ranged_by and now_s > lost.linked_s + IDLE_S
-        return (Compute(ADVISING, choose_return, (self._breaks, request, lost.linked_at if is_astray else None)),)
+        return (Compute(self._job, choose_return, (self._breaks, request, lost.linked_at if is_astray else None)),)
 
     def _courses(self, now_s: float) -> list[MemberCourse]:
         """How the robots move. Their speeds are means over the last looks, as they stop and go behind a person."""
@@ -167,7 +186,7 @@ class Advisor:
         """The share of their speed at which the person is seen to walk. Notes their course."""
         speed_m_s = self._mission.agent_speed_m_s
         if person.track is None:
-            intent = self._reports.intent()
+            intent = self._reports.intent(self._agent)
             return 0.0 if intent is None else math.hypot(*intent.velocity) / speed_m_s
         x, y = person.track.velocities.mean(axis=0).tolist()
         if (measured_m_s := math.hypot(x, y)) >= WALKS * speed_m_s and self._holds():
@@ -199,15 +218,21 @@ class Advisor:
         can_follow = self._can_follow()
         is_risky = chosen.is_risky
         if counsel == "wait" and self._holds() is not False and now_s > self._moved_s + IDLE_S:
-            order = self._orders.latest  # nobody comes; a spare might if the person moved on
+            order = self._order()  # nobody comes; a spare might if the person moved on
             can_follow = can_follow and (order is None or any(one.spare for one in order.placements))
             counsel, is_risky = "slow" if can_follow else "wait", True
+        branch = None if self._orders.latest is None else self._orders.latest.branch(self._agent)
+        scarce = None if branch is None else _SCARCE.get(branch.state)
+        if scarce is not None:
+            counsel = max(counsel, scarce[0], key=BY_STRICTNESS.index)
         if BY_STRICTNESS.index(counsel) < BY_STRICTNESS.index(given.counsel) and now_s < given.since_s + HOLDS_S:
             counsel = given.counsel
         given.give(counsel, now_s)
         for_s, text = None, RISKY if counsel == "slow" and is_risky else WORDS[counsel]
         driving_s = [length(np.array(one.path)) / one.speed_m_s for one in request.members if one.speed_m_s]
-        if counsel == "wait" and not can_follow:
+        if scarce is not None and counsel == scarce[0]:
+            text = scarce[1]
+        elif counsel == "wait" and not can_follow:
             text = AT_THE_END
         elif counsel == "wait" and driving_s:
             for_s = round(float(np.median(driving_s)), 1)
@@ -215,12 +240,19 @@ class Advisor:
         self._calm_until_s = now_s + CALM_S - 0.5 * LOOK_S if self._is_calm else -math.inf
         way = chosen.way[:64] if counsel == "back" else ()
         valid_for_s = 2.4 * CALM_S if self._is_calm else 4.4 * LOOK_S  # some may be lost
-        advice = Advice(epoch=term.epoch, what=counsel, for_s=for_s, way=way, valid_for_s=valid_for_s, text=text)
+        advice = Advice(
+            epoch=term.epoch, what=counsel, for_s=for_s, way=way, valid_for_s=valid_for_s, text=text, agent=self._agent
+        )
         return (Publish(advice),)
+
+    def _order(self) -> DeploymentOrder | None:
+        """The person's part of the last order."""
+        order = self._orders.latest
+        return None if order is None else order.for_person(self._agent)
 
     def _can_follow(self) -> bool:
         """Whether the team has robots enough, and no operator holds them."""
-        order = self._orders.latest
+        order = self._order()
         if order is None:
             return True
         is_held = any(one.robot is None and one.what in ("hold", "meet") for one in order.instructions)

@@ -77,10 +77,11 @@ class BreaksAhead:
 
     Args:
         roadmap: the person's paths, and the speeds.
+        person: of a crew; empty: the one agent.
     """
 
-    def __init__(self, roadmap: Roadmap) -> None:
-        self._roadmap, self._mission = roadmap, roadmap.mission
+    def __init__(self, roadmap: Roadmap, person: str = "") -> None:
+        self._roadmap, self._mission = roadmap, roadmap.mission.for_person(person) if person else roadmap.mission
 
     def expect_s(self, request: AdviceRequest, strides: Sequence[Stride], head_start_s: float = 0.0) -> list[float]:
         """The expected seconds without contact for each stride, if the robots drive for some time before.

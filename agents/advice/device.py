@@ -37,7 +37,7 @@ class Device:
     """See the module.
 
     Args:
-        mission: the rates, and whether the person is simulated.
+        mission: the rates, and whether the person is simulated; of a crew, the view for this person.
         now_s: the present time.
     """
 
@@ -49,6 +49,7 @@ class Device:
         self._silent_s = max(SILENT_S, 1.4 / max(mission.control_hz, mission.heartbeat_hz))
         self._beats = not mission.agent_simulated
         """Whether it shows that this peer is alive. A simulated person does so itself."""
+        self._name, self._voters = mission.tracked_agent.name, frozenset(mission.voters.voters)
         self._base, self._base_s = mission.base_station.name, now_s
         """The base station, and when it was last heard."""
         self._given: Advice | None = None
@@ -58,12 +59,14 @@ class Device:
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note who is heard; say the advice when it changes, and repeat it."""
-        if isinstance(event, Heard):
+        if isinstance(event, Heard) and event.envelope.sender in self._voters:
             self._heard_s, body = now_s, event.envelope.body
             if event.envelope.sender == self._base:
                 self._base_s = now_s
-            if isinstance(body, Advice) and (
-                self._given is None or body.epoch >= self._given.epoch or now_s >= self._void_s
+            if (
+                isinstance(body, Advice)
+                and body.agent == self._name
+                and (self._given is None or body.epoch >= self._given.epoch or now_s >= self._void_s)
             ):
                 self._given, self._void_s = body, now_s + body.valid_for_s
         before, silent_s = self.advice, self._heard_s + self._silent_s
@@ -80,7 +83,9 @@ class Device:
             effects.append(Record(Advised(what=self.advice.what, text=self.advice.text, is_own=not self.advice.epoch)))
         if effects or now_s >= self._tells_s:
             self._tells_s = now_s + TELLS_S
-            effects.append(Publish(structs.replace(self.advice, valid_for_s=3.0 * TELLS_S), repeats=True))
+            effects.append(
+                Publish(structs.replace(self.advice, valid_for_s=3.0 * TELLS_S, agent=self._name), repeats=True)
+            )
             if self._beats:
                 effects.append(Publish(Heartbeat(role="tracked_agent", mode="waiting")))
         self.next_s = min(ends_s, self._tells_s)

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
+from agents.bodies.company import Company
 from agents.bodies.evasion import Evasion
 from agents.bodies.routine import Routine
 from agents.bodies.tour import Tour
 from agents.bodies.wander import Wanderer
-from agents.mission import Evading, Mission, Scripted, Touring, Wandering
+from agents.mission import Accompanying, Evading, Mission, Scripted, Touring, Wandering
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
@@ -46,6 +47,7 @@ def begin(
     geodesics: GeodesicMap | None = None,
     environment: Environment | None = None,
     team: Callable[[], Sequence[Point]] = tuple,
+    place_of: Callable[[str], Point | None] = lambda _: None,
 ) -> Routine:
     """Start the mission's behaviour.
 
@@ -55,6 +57,7 @@ def begin(
         geodesics: shortest paths there, if they have been found.
         environment: the map as drawn, if it is not ``free``.
         team: returns where base station and robots are.
+        place_of: returns where another person of the crew is; None: not in the building.
     """
     match mission.behaviour:
         case Scripted(goals=goals):
@@ -63,6 +66,8 @@ def begin(
             return Exploration(Wanderer(free, mission.seed, share))
         case Touring():
             return Tour(geodesics or GeodesicMap(free), mission.seed)
+        case Accompanying(person=other):
+            return Company(geodesics or GeodesicMap(free), lambda: place_of(other))
         case Evading():
             return Evasion(environment or free, geodesics or GeodesicMap(free), team)
         case _:

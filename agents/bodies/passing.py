@@ -9,7 +9,7 @@ aside.
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from itertools import pairwise
 from typing import Final
 
@@ -55,9 +55,14 @@ class Passing:
         mission: radii and manners.
         environment: the map as drawn; walls hide robots.
         free: where the centre of the agent can be.
+        crew: returns where the other persons in the building are. It walks round them as it does round robots.
     """
 
-    def __init__(self, mission: Mission, environment: Environment, free: Environment) -> None:
+    def __init__(
+        self, mission: Mission, environment: Environment, free: Environment, crew: Callable[[], Sequence[Point]] = tuple
+    ) -> None:
+        self._crew, self._persons = crew, list[Point]()
+        self._beside_m = 2.0 * mission.agent_radius_m
         self._environment, self._free = environment, free
         self._touch_m = mission.robot_radius_m + mission.agent_radius_m
         self._manners, self._base = mission.manners, mission.base_station.start
@@ -86,7 +91,7 @@ class Passing:
             follower.take(self._way_round(follower.remaining(position), others))
             leg = follower.steer(position)
         barring = [other for other in others if _nears(position, leg, other, self._apart_m(other))]
-        self.waits_for_robot = any(other != self._base for other in barring)
+        self.waits_for_robot = any(other != self._base and other not in self._persons for other in barring)
         if not barring:
             self._waits_since_s = math.inf
             return leg
@@ -113,11 +118,15 @@ class Passing:
 
     def _apart_m(self, other: Point) -> float:
         """How far it keeps from the centre of somebody. The base station never makes way, and is passed closely."""
+        if other in self._persons:
+            return self._beside_m
         return self._touch_m + (0.0 if other == self._base else self._manners.personal_distance_m)
 
     def _seen(self, position: Point, now_s: float) -> list[Point]:
-        """Where the robots are that it sees."""
-        places = []
+        """Where the robots and the other persons are that it sees."""
+        near = (other for other in self._crew() if math.dist(other, position) < NEAR_M)
+        self._persons = [other for other in near if self._environment.line_of_sight(position, other)]
+        places = [*self._persons]
         for state, heard_s in self._robots.values():
             (x, y), (u, v), age_s = state.position, state.velocity, min(now_s - heard_s, STEP_S)
             place = x + u * age_s, y + v * age_s

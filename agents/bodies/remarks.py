@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 
 from agents.mission import Remark
 from agents.role import Effect, Event, SendData, Woken
-from protocol.carrying.channels import TEXT
+from protocol.carrying.channels import MAYDAY, TEXT
 
 
 class Remarks:
@@ -32,5 +32,6 @@ class Remarks:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Send a text that is due."""
         if isinstance(event, Woken) and now_s >= self.next_s:
-            return (SendData(TEXT, self._coming.popleft().text.encode()),)
+            remark = self._coming.popleft()
+            return (SendData(MAYDAY if remark.mayday else TEXT, remark.text.encode()),)
         return ()

@@ -27,7 +27,7 @@ from agents.bodies.way_come import WayCome
 from agents.bodies.whims import Whims
 from agents.driver import patience_s
 from agents.driving.path_follower import STANDING, Leg, PathFollower, Routes, Unreachable
-from agents.mission import Mission, OnDemand, Replay
+from agents.mission import Accompanying, Mission, OnDemand, Replay
 from agents.records import Hindered, LogLine
 from agents.rhythm import EARLY_S
 from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
@@ -41,6 +41,9 @@ REMEMBERED_GOALS: Final = 256
 
 NOTHING_TO_DO_S: Final = 1.0
 """Time until a behaviour without a goal is asked again."""
+
+WATCHES_S: Final = 0.2
+"""The same for a person who stays with another."""
 
 GIVES_UP_S: Final = 30.0
 """It gives up a goal of its own from which advice has kept it for so long."""
@@ -84,6 +87,7 @@ class TrackedAgent:
         self._pause_s, self._idle_until_s = (
             (0.0, 0.0) if isinstance(behaviour, OnDemand | Replay) else (behaviour.pause_s, behaviour.start_after_s)
         )
+        self._asks_again_s = WATCHES_S if isinstance(behaviour, Accompanying) else NOTHING_TO_DO_S
         self._ordered: Point | None = None
         """An operator's goal that it has yet to begin."""
         self._errand: Literal["own", "ordered", "aside"] = "own"
@@ -130,6 +134,11 @@ class TrackedAgent:
                 return ()
             case _:
                 return ()
+
+    def send(self, goal: Point) -> None:
+        """Let the person walk to a goal, as an operator's goal would, unless they are on their way there already."""
+        if self._errand == "own" or self._mode != "moving":
+            self._ordered = goal
 
     def use_floor(self, free: Environment, routes: Routes, passing: Passing, position: Point, now_s: float) -> None:
         """Go on from a position on a floor that has changed. The other arguments are as for the class."""
@@ -247,7 +256,7 @@ class TrackedAgent:
             self._errand = "own" if self._postponed is None else "ordered"
             chosen, self._postponed = self._postponed or self._routine.choose(position), None
             if chosen is None:
-                self._idle_until_s = now_s + NOTHING_TO_DO_S
+                self._idle_until_s = now_s + self._asks_again_s
             else:
                 self._go(position, chosen, now_s)
 

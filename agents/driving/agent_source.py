@@ -6,6 +6,7 @@ from typing import Protocol
 
 import shapely
 
+from agents.driving.path_follower import Leg
 from protocol.messages import Point
 
 
@@ -57,3 +58,23 @@ class AgentRadio(Protocol):
 
     def has_failed(self, position: Point, now_s: float) -> bool:
         """Whether it fell silent in sight of the team, so that silence proves nothing. To be asked at every step."""
+
+
+class GivesWay(Protocol):
+    """Keeps a robot out of the way of the person (:class:`agents.driving.right_of_way.RightOfWay`), or of a crew."""
+
+    @property
+    def waits(self) -> bool:
+        """Whether it has just kept the robot from moving."""
+
+    def grant(self, leg: Leg, position: Point, longest_s: float, now_s: float) -> Leg:
+        """As much of a leg as leads nowhere where a person may be."""
+
+    def sees(self, now_s: float) -> bool:
+        """Whether this robot has just ranged a person."""
+
+    def leads_away(self, leg: Leg, position: Point, now_s: float) -> bool:
+        """Whether a leg takes the robot away from where it has just lost a person whom nobody sees."""
+
+    def is_stuck(self, position: Point, now_s: float, *, stands: bool, patient: bool = False) -> bool:
+        """Whether the robot and a person have been in each other's way for too long."""

@@ -94,6 +94,8 @@ class RightOfWay:
     ) -> None:
         self._environment, self._agent = environment, agent
         self._radio, self._silence_counts = radio, True
+        self._looks = mission.ranges or mission.announces
+        """Whether the robot would notice the agent. Without a ranging radio it never creeps on at a lost one."""
         self._apart_m = mission.clear_radius_m + mission.agent_radius_m
         self._touch_m = mission.robot_radius_m + mission.agent_radius_m
         self._agent_radius_m, self._agent_speed_m_s = mission.agent_radius_m, mission.agent_speed_m_s
@@ -141,6 +143,11 @@ class RightOfWay:
         self._braking.tell(math.hypot(*granted.velocity), now_s)
         return granted
 
+    def waive(self, leg: Leg, now_s: float) -> None:
+        """Take note of a leg that needs no grant, because the agent is not in the building."""
+        self.waits = False
+        self._braking.tell(math.hypot(*leg.velocity), now_s)
+
     def sees(self, now_s: float) -> bool:
         """Whether this robot has just ranged the agent."""
         return bool(self._agent.sees(now_s))
@@ -155,7 +162,7 @@ class RightOfWay:
             (one for one in faster if self._is_free(slowed(leg, position, one, step_s), position, step_s, now_s)),
             share,
         )
-        if self._silence_counts and share < 1.0:
+        if self._silence_counts and self._looks and share < 1.0:
             share = self._unseen_share(leg, position, step_s, now_s, share)
         if self._impasse.rests(now_s):
             share = 0.0

@@ -1,7 +1,8 @@
 """Reads the chain off the goals of the robots: which of them are relays, and over which routers it runs.
 
 The chain has few robots, few links that are new, and an end that is linked with much of where the target may be. If the
-goals make no chain to the target, the chain leads as near to it as they allow.
+goals make no chain to the target, the chain leads as near to it as they allow. The chains of a crew are
+read one after the other, and each may branch off from those before.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ from collections.abc import Collection, Mapping, Sequence
 from itertools import pairwise
 
 import numpy as np
+from msgspec import structs
 
 from agents.foresight.constants import FORESIGHT_COSTS
 from agents.foresight.scene import MoveScene
@@ -20,7 +22,7 @@ from agents.tree.link_sight import places_on
 from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
 from planning.radio.radio_weights import transmissions
-from protocol.messages import ChainReason, NamedEdge, Placement, Plan, Point, Router
+from protocol.messages import Branch, ChainReason, NamedEdge, Placement, Plan, Point, Router
 
 
 class ChainReader:
@@ -38,17 +40,24 @@ class ChainReader:
         self._routers, target = scene.network.links.working_routers, scene.target
         self._names = [base, *goals, *self._routers, target.name]
         self._positions = np.array([scene.model.base, *goals.values(), *self._routers.values()])
-        may_be = places_on(target.announced_path) if target.region is None else target.region.samples
+        may_be = places_on(target.announced_path) if target.announced_path else ()
+        may_be = may_be if target.region is None else target.region.samples
         self._possible = pulled_inside(scene.network.links.sight, may_be)
         self._costs = self._cost_links()
 
-    def plan(self, relays_needed: int | None) -> Plan:
-        """The plan with these goals, given the fewest relays that the target needs; None if no chain reaches it."""
-        request, target, names = self._request, self._scene.target, self._names
-        new_link = len(names) + FORESIGHT_COSTS.unseen if request.tree_rests else FORESIGHT_COSTS.new_link
-        standing = () if request.previous is None else request.previous.edges
-        costs = self._costs + new_link * self._find_new(standing)
-        rows = _cheapest_path(costs) or self._nearest_path(costs)
+    def plan(self, relays_needed: int | None, tree: Collection[NamedEdge] = (), *, is_sought: bool = False) -> Plan:
+        """The plan with these goals for this target alone.
+
+        Args:
+            relays_needed: the fewest relays that the target needs; None if no chain reaches it.
+            tree: the links that the chains of other persons have already.
+            is_sought: whether nobody ranges the person, so that the chain only leads towards the search.
+        """
+        target, names = self._scene.target, self._names
+        costs = self._branching_costs(tree)
+        rows = (None if is_sought else _cheapest_path(costs)) or (
+            self._nearest_path(costs) if self._scene.rows else [0]
+        )
         chain, serves = [names[row] for row in rows], rows[-1] == len(names) - 1
         relays = [name for name in chain if name in self._goals]
         placements = [Placement(robot=name, position=self._goals[name]) for name in relays]
@@ -74,12 +83,25 @@ class ChainReader:
             lower_bound_m=(prices.relay_m + prices.metres_per_weight) * needed if serves else None,
         )
 
+    def _branching_costs(self, tree: Collection[NamedEdge]) -> Floats:
+        """The costs of links, (n, n), if new ones have to be negotiated, and those of a tree are there anyway."""
+        request, names = self._request, self._names
+        new_link = len(names) + FORESIGHT_COSTS.unseen if request.tree_rests else FORESIGHT_COSTS.new_link
+        costs = self._costs + new_link * self._find_new(() if request.previous is None else request.previous.edges)
+        for parent, child in tree:
+            if child in names:
+                costs[:, names.index(child)] = np.inf
+                costs[names.index(parent), names.index(child)] = 0.0
+        return costs
+
     def _cost_links(self) -> Floats:
         """The cost of each link, (n, n), in relays; inf where there is none. The target is the last node."""
         scene, positions, links = self._scene, self._positions, self._scene.network.links
         first_router = 1 + len(self._goals)
         costs = np.full((len(self._names), len(self._names)), np.inf)
         entering = np.where(np.arange(len(positions)) < first_router, 1.0, FORESIGHT_COSTS.router)
+        entering[[1 + robot.row for robot in scene.moves if robot.row not in scene.rows]] += FORESIGHT_COSTS.borrowed
+        entering[[1 + row for row in scene.homeward]] = FORESIGHT_COSTS.homeward
         costs[:-1, :-1] = np.where(links.matrix(positions), entering, np.inf)
         likely, chances = pulled_inside(links.sight, scene.person.places[:, 1]), scene.person.chances
         ends = positions if scene.network.target_links.routers else positions[:first_router]
@@ -116,6 +138,24 @@ class ChainReader:
         end = self._possible[np.argmax(self._scene.network.links.direct(last, self._possible))]
         stops = [*self._positions[list(rows[:-1])], end]
         return float(sum(graph.direct_weights(one, [other])[0] for one, other in pairwise(stops)))
+
+
+def join_chains(chains: Sequence[Plan], branches: Sequence[Branch], relays_needed: int) -> Plan:
+    """The plan of a crew from that of each person, by falling priority. All have the same goals."""
+    edges = tuple(dict.fromkeys(edge for chain in chains for edge in chain.edges))
+    relays = {one.robot: one for chain in chains for one in chain.relays}
+    spares = (one for one in chains[0].placements if one.robot not in relays)
+    return structs.replace(
+        chains[0],
+        placements=(*relays.values(), *spares),
+        edges=edges,
+        routers=tuple(dict.fromkeys(router for chain in chains for router in chain.routers)),
+        cost=sum(chain.cost for chain in chains),
+        relays_needed=relays_needed,
+        total_cost_m=None,
+        lower_bound_m=None,
+        branches=tuple(branches),
+    )
 
 
 def _cheapest_path(costs: Floats) -> list[int] | None:

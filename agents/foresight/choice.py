@@ -7,17 +7,17 @@ as they stand. That finds no optimum, but the next plan goes on from this one.
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
+from collections.abc import Mapping
 from typing import NamedTuple
 
 import numpy as np
 
 from agents.foresight import cost_terms
-from agents.foresight.constants import FORESIGHT_COSTS
 from agents.foresight.cost_term import CostTerm
 from agents.foresight.moves import SAME_M, RobotMoves
 from agents.foresight.scene import MoveScene
-from planning.arrays import Bools, Floats, Ints
+from agents.foresight.uncrossing import uncross
+from planning.arrays import Bools, Floats
 from planning.readiness.moves import drive_apart
 
 
@@ -28,19 +28,43 @@ class ChosenMove(NamedTuple):
     """(2,) float, metres, map frame."""
     costs: dict[str, float]
     """Name of each cost term that applied → its cost of the move that the robot chose, before any exchange of goals."""
+    chosen_by: int | None = None
+    """The row of the robot that chose this goal, which is another after an exchange; None: this robot."""
+
+
+class _ForEachPerson(CostTerm):
+    """The sum of one kind of term over the persons of a crew."""
+
+    def __init__(self, scene: MoveScene, kind: type[CostTerm]) -> None:
+        super().__init__(scene)
+        self._is_branch = kind.scope == "branch"
+        self._terms = [kind(one) for one in scene.crew if one.rows or not self._is_branch]
+
+    def cost(self, robot: RobotMoves) -> Floats | None:
+        costs = [
+            cost * term.scene.weight if self._is_branch else cost
+            for term in self._terms
+            if (robot.row in term.scene.rows or not self._is_branch) and (cost := term.cost(robot)) is not None
+        ]
+        return np.sum(costs, axis=0) if costs else None
+
+    def note_choice(self, robot: RobotMoves) -> None:
+        for term in self._terms:
+            term.note_choice(robot)
 
 
 def choose_moves(scene: MoveScene) -> list[ChosenMove]:
-    """The move of each robot, by its row in the lineup.
+    """The move of each robot, by its row in the lineup, given the scene of the first person.
 
     Complexity: O(k e M) for k robots, e links among the stops, and M positions of the forecast.
     """
-    terms = [term(scene) for term in sorted(cost_terms.COST_TERMS, key=lambda term: term.comes_last)]
+    kinds = sorted(cost_terms.COST_TERMS, key=lambda kind: kind.comes_last)
+    terms = {kind.name: kind(scene) if kind.scope == "team" else _ForEachPerson(scene, kind) for kind in kinds}
     for robot in scene.turns:
         _choose(robot, terms)
-        for term in terms:
+        for term in terms.values():
             term.note_choice(robot)
-    scene.ousts, following = False, [term for term in terms if term.follows_others]
+    scene.ousts, following = False, {kind.name: terms[kind.name] for kind in kinds if kind.follows_others}
     for robot in sorted(scene.turns, key=lambda one: -one.lengths_m[one.chosen]):
         if _was_ousted(scene, robot):
             _choose(robot, following)
@@ -49,14 +73,15 @@ def choose_moves(scene: MoveScene) -> list[ChosenMove]:
         ChosenMove(robot.goals[robot.chosen], {name: float(cost[robot.chosen]) for name, cost in robot.costs.items()})
         for robot in scene.moves
     ]
-    return [own._replace(goal=chosen[row].goal) for own, row in zip(chosen, _uncross(scene), strict=True)]
+    owners = uncross(scene).tolist()
+    return [own._replace(goal=chosen[row].goal, chosen_by=row) for own, row in zip(chosen, owners, strict=True)]
 
 
-def _choose(robot: RobotMoves, terms: Sequence[CostTerm]) -> None:
+def _choose(robot: RobotMoves, terms: Mapping[str, CostTerm]) -> None:
     """Ask these terms, and let the robot take its cheapest move. The costs of other terms stay as they were."""
-    for term in terms:
+    for name, term in terms.items():
         if (cost := term.cost(robot)) is not None:
-            robot.costs[term.name] = cost
+            robot.costs[name] = cost
     robot.chosen = int(np.sum([*robot.costs.values()], axis=0).argmin())
 
 
@@ -65,7 +90,7 @@ def _was_ousted(scene: MoveScene, robot: RobotMoves) -> bool:
     return any(math.dist(goal, other.goals[other.chosen].tolist()) < apart_m for other in scene.others(robot))
 
 
-def _keep_joined(scene: MoveScene, terms: Sequence[CostTerm]) -> None:
+def _keep_joined(scene: MoveScene, terms: Mapping[str, CostTerm]) -> None:
     """A robot that would be left behind follows; where that takes longer, the others wait for it.
 
     If the others waited from the start, that robot would never have a reason to come.
@@ -87,22 +112,3 @@ def _keep_joined(scene: MoveScene, terms: Sequence[CostTerm]) -> None:
 def _find_cut_off(scene: MoveScene) -> Bools:
     """Which robots, in the order of their turns, are not joined to the base station at some moment."""
     return drive_apart(scene.tracks(scene.turns), scene.network.links.tables)[1:]
-
-
-def _uncross(scene: MoveScene) -> Ints:
-    """Whose goal each robot takes, (k,). Robots whose paths meet exchange goals if the sum of squared lengths falls.
-
-    Then nobody overtakes. Otherwise the first robot in a door would have to wait there for one behind it that goes
-    farther. A robot that stays is only sent on by one that would drive through it.
-    """
-    moves, apart_m, geodesics = scene.moves, scene.model.apart_m, scene.model.graph.geodesics
-    goals, tracks = np.array([robot.goals[robot.chosen] for robot in moves]), scene.tracks(moves)[1:]
-    through = np.linalg.norm(tracks[:, None] - tracks, axis=3).min(axis=2) < FORESIGHT_COSTS.through * apart_m
-    paths, going = np.concatenate([tracks, goals[:, None]], axis=1), np.array([robot.chosen > 0 for robot in moves])
-    meet = np.linalg.norm(paths[:, None, :, None] - paths[:, None], axis=4).min(axis=(2, 3)) < apart_m
-    pairs, owners = np.argwhere(np.triu(through | (meet & going & going[:, None]), 1)), np.arange(len(moves))
-    for pair in (*pairs, *pairs):  # one exchange can make another worthwhile
-        lengths_m = [[geodesics.length(moves[row].goals[0], goal) for goal in goals[owners[pair]]] for row in pair]
-        if math.hypot(lengths_m[0][1], lengths_m[1][0]) < math.hypot(lengths_m[0][0], lengths_m[1][1]) - SAME_M:
-            owners[pair] = owners[pair[::-1]]
-    return owners

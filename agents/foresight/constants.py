@@ -130,6 +130,12 @@ class ForesightConstants:
     """Cost of each second that the spares need to make a second chain. Chosen: well below that of lateness."""
     router: float = 0.1
     """What a router costs in the named chain, in relays. Chosen: little, so that it sets a robot free."""
+    borrowed: float = 2.0
+    """What a robot costs more there that serves another person. Chosen: it will not stay."""
+    homeward: float = 5.0
+    """What a robot costs there that has to charge. Chosen: more than any likely detour over others."""
+    given_up: float = 0.1
+    """The weight of a person who has been given up. Chosen: robots keep that link while it costs little."""
     unseen: float = 4.0
     """Links that it is worth for the end of the named chain to see the agent, whatever that does. Chosen."""
     new_link: float = 0.6

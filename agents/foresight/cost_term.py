@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from typing import ClassVar, Final
+from typing import ClassVar, Final, Literal
 
 from agents.foresight.moves import RobotMoves
 from agents.foresight.scene import MoveScene
@@ -21,6 +21,9 @@ class CostTerm(ABC):
 
     name: ClassVar[str]
     """Under which the recording shows it."""
+    scope: ClassVar[Literal["team", "person", "branch"]] = "team"
+    """``team``: one term for the plan, with the scene of the first person. ``person``: one for each person.
+    ``branch``: one for each person, which only the robots of that person's branch pay."""
     follows_others: ClassVar[bool] = False
     """Whether it is asked again when a robot reconsiders its move, because others have changed theirs."""
     comes_last: ClassVar[bool] = False

@@ -10,6 +10,7 @@ from agents.foresight.constants import FORESIGHT_COSTS
 from agents.foresight.cost_term import CostTerm
 from agents.foresight.moves import RobotMoves
 from agents.foresight.outlook import NEVER_S
+from agents.foresight.scene import MoveScene
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
 from planning.radio.radio_model import RadioModel
@@ -21,20 +22,28 @@ TELLING: Final = 0.1
 
 
 class BrokenLinks(CostTerm):
-    """The time for which the chain is broken on each forecast path, and robots are cut off from the base station."""
+    """The time for which the chain is broken on each forecast path of each person, and robots are cut off."""
 
     name = "broken_links"
     comes_last = True
     follows_others = True
 
+    def __init__(self, scene: MoveScene) -> None:
+        super().__init__(scene)
+        self._paths = np.concatenate([one.soon.places for one in scene.crew])
+        self._broken = np.concatenate(
+            [one.weight * scene.model.step_s * one.urgency.broken * one.soon.chances for one in scene.crew]
+        )
+        # A router ends no chain to a ranged person. With one such person in the crew, it ends none.
+        self._target_links = min((one.network.target_links for one in scene.crew), key=lambda links: len(links.routers))
+
     def cost(self, robot: RobotMoves) -> Floats:
         """Exact for the move that is cheapest in all; the others are only added up until they are dearer."""
         scene, step_s, network = self.scene, self.scene.model.step_s, self.scene.network
         so_far = np.sum([cost for name, cost in robot.costs.items() if name != self.name], axis=0)
-        broken = step_s * scene.urgency.broken * scene.soon.chances
         cut_off = step_s * (scene.urgency.broken if scene.insists else FORESIGHT_COSTS.parted_at_first)
-        others, models = scene.tracks(scene.others(robot)), (network.links.tables, network.target_links.tables)
-        total = price_breaks(so_far, robot.tracks, others, scene.soon.places, broken, cut_off, *models)
+        others, models = scene.tracks(scene.others(robot)), (network.links.tables, self._target_links.tables)
+        total = price_breaks(so_far, robot.tracks, others, self._paths, self._broken, cut_off, *models)
         return np.asarray(total - so_far)
 
 
@@ -57,6 +66,7 @@ class RangingGeometry(CostTerm):
     """Ranges that all come along one line, and so cannot tell the person from their mirror image."""
 
     name = "ranging_geometry"
+    scope = "branch"
     follows_others = True
 
     def cost(self, robot: RobotMoves) -> Floats | None:
@@ -77,6 +87,7 @@ class LinkQuality(CostTerm):
     """The packets that the best chain loses after the move, because its links are long for the radio."""
 
     name = "link_quality"
+    scope = "branch"
     follows_others = True
 
     def cost(self, robot: RobotMoves) -> Floats | None:

@@ -33,6 +33,7 @@ class LookAhead(CostTerm):
     """How far a spare is from where the person will be, if the person may be about to leave the explored floor."""
 
     name = "look_ahead"
+    scope = "branch"
 
     def __init__(self, scene: MoveScene) -> None:
         super().__init__(scene)
@@ -42,8 +43,8 @@ class LookAhead(CostTerm):
         ahead, geodesics = scene.later.during(slice(MOMENTS)), scene.model.graph.geodesics
         exposure = ahead.chances @ (frontier_distances_m(scene.frontier, ahead.places).min(axis=1) < NEAR_M)
         focus = geodesics.nearest(ahead.during(slice(2)).middle)
-        scouts = [robot for robot in scene.moves if robot.row not in scene.team.relays]
-        scouts = scouts or [scene.moves[scene.team.relays[-1]]]
+        scouts = [scene.moves[row] for row in scene.rows if row not in scene.relays]
+        scouts = scouts or [scene.moves[scene.relays[-1]]]
         away_m = [(robot.row, geodesics.lengths(focus, robot.goals)) for robot in scouts]
         for rank, (row, lengths_m) in enumerate(sorted(away_m, key=lambda one: float(one[1][0]))):
             beyond_m = np.maximum(lengths_m - FIRST_M - rank * NEXT_M, 0.0)

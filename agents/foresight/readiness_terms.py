@@ -24,6 +24,7 @@ class ChainLateness(CostTerm):
     """By how much the team is too late for any chain to the person, on each forecast path, up to 90 s ahead."""
 
     name = "chain_lateness"
+    scope = "branch"
 
     def __init__(self, scene: MoveScene) -> None:
         super().__init__(scene)
@@ -50,6 +51,7 @@ class SpareLateness(CostTerm):
     """
 
     name = "spare_lateness"
+    scope = "branch"
 
     def __init__(self, scene: MoveScene) -> None:
         super().__init__(scene)
@@ -66,18 +68,22 @@ class CornerLag(CostTerm):
     """How long after a person who walks far the first two robots pass where that person leaves the chain's sight."""
 
     name = "corner_lag"
+    scope = "branch"
 
     def __init__(self, scene: MoveScene) -> None:
         super().__init__(scene)
-        efforts_s2 = [robot.efforts_s2 for robot in scene.moves if scene.later.purpose]
-        self._lags_s, self._counts = scene.outlook.find_lags(scene.standing_chain, efforts_s2)
+        rows = scene.rows if scene.later.purpose else ()
+        lags_s, self._counts = scene.outlook.find_lags(
+            scene.standing_chain, [scene.moves[row].efforts_s2 for row in rows]
+        )
+        self._lags_s = dict(zip(rows, lags_s, strict=True))
 
     def cost(self, robot: RobotMoves) -> Floats | None:
         """None for a person who only looks around, or announces the path."""
         purpose = self.scene.later.purpose
         if not purpose:
             return None
-        others_s = [self._lags_s[other.row][other.chosen] for other in self.scene.others(robot)]
+        others_s = [lags_s[self.scene.moves[row].chosen] for row, lags_s in self._lags_s.items() if row != robot.row]
         return np.asarray(purpose * price_lags(self._lags_s[robot.row], others_s) @ self._counts)
 
 
@@ -85,6 +91,7 @@ class OffItinerary(CostTerm):
     """For an announced path: how much longer the chain would be broken (:mod:`agents.foresight.itinerary`)."""
 
     name = "itinerary"
+    scope = "branch"
 
     def __init__(self, scene: MoveScene) -> None:
         super().__init__(scene)
@@ -108,6 +115,7 @@ class SecondChain(CostTerm):
     """With ``redundancy = 2``: how long the spares need to make a chain that shares no relay or router."""
 
     name = "second_chain"
+    scope = "branch"
 
     def __init__(self, scene: MoveScene) -> None:
         super().__init__(scene)

@@ -1,8 +1,8 @@
-"""All that the cost terms of one plan share: the robots and their moves, the forecast, the links."""
+"""All that the cost terms of one plan share for one person: the robots and their moves, the forecast, the links."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TYPE_CHECKING
@@ -18,6 +18,7 @@ from agents.targets.target import Target
 from planning.arrays import Bools, Floats, Ints
 from planning.radio.radio_model import RadioModel
 from planning.readiness.effort import ChainEfforts
+from protocol.messages import Point
 
 if TYPE_CHECKING:
     from agents.foresight.itinerary import Draft
@@ -25,7 +26,10 @@ if TYPE_CHECKING:
 
 @dataclass(eq=False, kw_only=True)
 class MoveScene:
-    """One plan while its robots choose. The last three fields change from one choice to the next."""
+    """One plan while its robots choose. The last three fields change from one choice to the next.
+
+    Each person of a crew has a scene. These share the robots' moves, and the first one has the fields that change.
+    """
 
     model: MoveModel
     team: Lineup
@@ -42,6 +46,16 @@ class MoveScene:
     """Tells how many packets a link of some length loses; None if the length does not matter."""
     standing_routers: frozenset[str]
     """Names of the routers that the standing chain runs over."""
+    rows: Sequence[int]
+    """The rows of the robots that serve this person: the branch."""
+    is_aim_person: bool = True
+    """Whether the aim is the person, because the robots suffice."""
+    weight: float = 1.0
+    """How much this person's costs count. Persons who walk together share a weight of 1."""
+    homeward: Mapping[int, Point] = field(default_factory=dict)
+    """Row of each robot that is to charge → where."""
+    crew: Sequence[MoveScene] = ()
+    """The scenes of all persons, this one included, by falling priority."""
     frontier: Floats = field(default_factory=lambda: np.empty((0, 2, 2)))
     """(f, 2, 2) float, metres: the borders of the floor beyond which robots can explore."""
     itinerary: Draft | None = None
@@ -91,18 +105,24 @@ class MoveScene:
         return 1 + np.array([-1, *self.team.relays])
 
     @cached_property
+    def relays(self) -> list[int]:
+        """The rows of the standing chain's robots that belong to the branch, from the base station outward."""
+        return [row for row in self.team.relays if row in self.rows]
+
+    @cached_property
     def orders(self) -> list[tuple[int, ...]]:
         """Some orders in which the robots that take part could make chains; the relays keep their order in all."""
         team, geodesics = self.team, self.model.graph.geodesics
         ends = (geodesics.nearest(end) for end in (self.model.base, self.soon.middle))
         from_base_m, to_aim_m = (np.array([geodesics.length(end, robot) for robot in team.positions]) for end in ends)
-        spare = np.array([row not in team.relays for row in range(len(team.positions))])
+        spare = np.array([row not in self.relays for row in range(len(team.positions))])
         most = self.target.chains * int(self.network.relays.max()) + FORESIGHT_COSTS.more_robots
-        rows = np.lexsort((to_aim_m, spare))[: max(most, len(team.relays) + 1)]
+        rows = np.lexsort((to_aim_m, spare))
+        rows = rows[np.isin(rows, self.rows)][: max(most, len(self.relays) + 1)]
         orders = []
         for ranks in (from_base_m, -to_aim_m, from_base_m - to_aim_m, np.where(spare, -to_aim_m, -np.inf)):
             order = rows[np.argsort(ranks[rows], kind="stable")]
-            order[~spare[order]] = team.relays
+            order[~spare[order]] = self.relays
             orders.append(tuple(order.tolist()))
         return list(dict.fromkeys(orders))
 
@@ -114,6 +134,14 @@ class MoveScene:
         tried = [(order, efforts.of(efforts_s2[list(order)])) for order in self.orders]
         return tried[int(self.outlook.price(np.array([one.least() for _, one in tried])).argmin())]
 
+    def follow(self, turns: Sequence[RobotMoves]) -> None:
+        """Let the robots that take part in chains keep this order of choosing, which all persons share."""
+        members = [robot for robot in turns if robot in self.members]
+        if members != self.members:
+            efforts_s2 = np.array([robot.efforts_s2[robot.chosen] for robot in reversed(members)])
+            self.best_order = tuple(robot.row for robot in reversed(members)), self.best_order[1].of(efforts_s2)
+            self.members = members
+
     @cached_property
     def members(self) -> list[RobotMoves]:
         """The robots that take part in chains, from the end of the chain to the base station."""
@@ -122,7 +150,14 @@ class MoveScene:
     @cached_property
     def turns(self) -> list[RobotMoves]:
         """All robots in the order in which they choose. Those that no chain needs come last, and only make way."""
-        return [*self.members, *(robot for robot in self.moves if robot not in self.members)]
+        waiting = [[*scene.members] for scene in self.crew if scene.rows]
+        turns: list[RobotMoves] = []
+        while heads := [members[0] for members in waiting if members]:
+            # A robot of the trunk chooses after the robots beyond it on every branch, where the orders allow that.
+            robot = min(heads, key=lambda one: sum(one in members[1:] for members in waiting))
+            turns.append(robot)
+            waiting = [[one for one in members if one is not robot] for members in waiting]
+        return [*turns, *(robot for robot in self.moves if robot not in turns)]
 
     def others(self, robot: RobotMoves) -> list[RobotMoves]:
         """All robots but one."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from typing import Final
 
 import shapely
@@ -70,6 +70,7 @@ class Detours:
         walker: the person.
         goals: the walker's behaviour.
         now_s: returns the true mission time.
+        crew: returns where the other persons in the building are.
     """
 
     hears = frozenset({"state"})
@@ -82,7 +83,9 @@ class Detours:
         walker: TrackedAgent,
         goals: ReachableGoals,
         now_s: Callable[[], float],
+        crew: Callable[[], Sequence[Point]] = tuple,
     ) -> None:
+        self._crew = crew
         self._mission, self._floor, self._walker, self._goals, self._now_s = mission, floor, walker, goals, now_s
         self._minded = frozenset[int]()
         self._robots: dict[str, tuple[State, float]] = {}
@@ -113,7 +116,7 @@ class Detours:
         self._minded = things
         world = World(self._floor.among(things), position, (0, 1))  # as a revision, it stays out of the disk cache
         space = world.space(self._mission.agent_radius_m, position)
-        passing = Passing(self._mission, self._floor.sight(self._now_s()), space.free)
+        passing = Passing(self._mission, self._floor.sight(self._now_s()), space.free, self._crew)
         for robot, (state, heard_s) in self._robots.items():
             passing.hear(robot, state, heard_s)
         self._goals.free = space.free

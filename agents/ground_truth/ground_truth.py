@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from copy import copy
 from functools import partial
+from typing import Final
+
+from msgspec import structs
 
 from agents.advice.advice_words import Counsel
 from agents.bodies.behaviour import begin
@@ -27,6 +30,7 @@ from agents.ground_truth.stage import Stage
 from agents.ground_truth.teammate_answers import TeammateAnswers
 from agents.ground_truth.teammate_ranges import TeammateRanges
 from agents.ground_truth.thing_bumper import ThingBumper
+from agents.ground_truth.visit import Visit, is_there
 from agents.mind import Part
 from agents.mission import Mission, Replay
 from agents.scenery import BYSTANDER_RADIUS_M, NO_SCENERY, Scenery
@@ -38,6 +42,9 @@ from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from planning.world.world import World
 from protocol.messages import Point, State
+
+SEEDS_APART: Final = 1_000_003
+"""Between the seeds of two persons of a crew."""
 
 
 class GroundTruth:
@@ -81,8 +88,13 @@ class GroundTruth:
         """
         if self.scenery.simulator is None:
             return None
-        robots = {robot.name: SimulatedDisc(robot.start, mission.robot_radius_m) for robot in mission.robots}
-        people = {mission.tracked_agent.name: SimulatedDisc(mission.tracked_agent.start, mission.agent_radius_m)}
+        robots = {
+            robot.name: SimulatedDisc(robot.start, mission.for_robot(robot.name).robot_radius_m)
+            for robot in mission.robots
+        }
+        people = {
+            name: SimulatedDisc(mission.entry(name).start, one.radius_m) for name, one in mission.person_traits.items()
+        }
         for name, start in self.bystanders_at(mission.seed, 0.0).items():
             people[name] = SimulatedDisc(start, BYSTANDER_RADIUS_M)
         setup = SimulatorSetup(mission.seed, self.floor, self.scenery.things, robots, people)
@@ -103,8 +115,10 @@ class GroundTruth:
         if entry.role == "base_station":
             return DiscDriver(entry.start, 0.0)
         if entry.role == "tracked_agent":
-            room = self.room(mission.agent_radius_m, entry.start)
-            return DiscDriver(entry.start, mission.agent_speed_m_s, room, passes=self._bumper(mission.agent_radius_m))
+            person = mission.person_traits[name]
+            room = self.room(person.radius_m, entry.start)
+            return DiscDriver(entry.start, person.speed_m_s, room, passes=self._bumper(person.radius_m))
+        mission = mission.for_robot(name)
         seed, localisation = f"{mission.seed}/{name}/{incarnation}", None
         if mission.pose_noise_m > 0.0 or mission.pose_jump_m > 0.0:
             localisation = Localisation(
@@ -128,10 +142,15 @@ class GroundTruth:
 
     def _cast(self, mission: Mission, name: str, origin: Point, first_rad: float, now_s: float) -> Floats:
         """The true ranges of a robot's scanner. The base station takes no room."""
-        bodies = [(robot.name, mission.robot_radius_m) for robot in mission.robots if robot.name != name]
-        if mission.agent_simulated:
-            bodies.append((mission.tracked_agent.name, mission.agent_radius_m))
-        discs = [(*place, radius_m) for body, radius_m in bodies if (place := self._stage.place_of(body)) is not None]
+        bodies = [
+            (one.name, mission.fleet.get(one.name, mission).robot_radius_m)
+            for one in mission.robots
+            if one.name != name
+        ]
+        bodies += [(person, one.radius_m) for person, one in mission.person_traits.items() if one.simulated]
+        discs = [
+            (*place, radius_m) for body, radius_m in bodies if (place := self._place_of(mission, body)) is not None
+        ]
         discs += [(*bystander.place(now_s), BYSTANDER_RADIUS_M) for bystander in self.bystanders(mission.seed)]
         return cast_rays(origin, first_rad, RAYS, REACH_M, self.changing.walls(now_s), discs)
 
@@ -145,37 +164,64 @@ class GroundTruth:
         return (floor.unwalled or floor).line_of_sight(one, other)
 
     def person(
-        self, mission: Mission, now_s: float, advised: Callable[[], Counsel] | None = None, *, is_first: bool = True
+        self,
+        mission: Mission,
+        now_s: float,
+        advised: Callable[[], Counsel] | None = None,
+        *,
+        is_first: bool = True,
+        name: str = "",
     ) -> list[Part]:
-        """The parts of the simulated person's mind: walking, talking, and answering ranges unless the person announces.
+        """The parts of a simulated person's mind: walking, talking, and answering ranges unless the person announces.
 
         Args:
             mission: how the person behaves.
             now_s: the present time.
             advised: returns what the person's device says.
             is_first: whether no process has played the person before.
+            name: of the person, in a crew.
         """
+        own = mission.for_person(name) if mission.crew else mission
         walking: list[Part]
-        heeding = Heeding(advised) if mission.heeds and advised is not None else None
-        if isinstance(mission.behaviour, Replay):
-            walking = [ReplayedAgent(mission, mission.behaviour, now_s, heeding)]
+        heeding = Heeding(advised) if own.heeds and advised is not None else None
+        if isinstance(own.behaviour, Replay):
+            walking = [ReplayedAgent(own, own.behaviour, now_s, heeding)]
         else:
-            walking = self._walker(mission, now_s, heeding)
-        talker = [Remarks(mission.says, 0.0 if is_first else now_s)] if mission.says else []
-        return [*walking, *talker, *([] if mission.announces else [self._transponder(mission)])]
+            walking = self._walker(mission, own, now_s, heeding)
+        talker: list[Part] = [Remarks(own.says, 0.0 if is_first else now_s)] if own.says else []
+        radio: list[Part] = [] if own.announces else [self._transponder(own)]
+        if not mission.crew:
+            return [*walking, *talker, *radio]
+        others = [entry.name for entry in (*mission.robots, *mission.persons) if entry.name != name]
+        return [Visit(mission, name, walking, radio, partial(self._places_of, mission, others)), *talker]
 
-    def _walker(self, mission: Mission, now_s: float, heeding: Heeding | None) -> list[Part]:
-        """The parts of a person who chooses the path."""
-        space = self._world.space(mission.agent_radius_m, mission.tracked_agent.start)
-        passing = Passing(mission, self.floor, space.free)
+    def _walker(self, mission: Mission, own: Mission, now_s: float, heeding: Heeding | None) -> list[Part]:
+        """The parts of a person who chooses the path, given the mission and its view for that person."""
+        names, person = [entry.name for entry in mission.persons], own.tracked_agent
+        # Each person makes other choices; the first makes those of a mission without a crew.
+        own = structs.replace(own, seed=own.seed + SEEDS_APART * names.index(person.name))
+        crew = partial(self._places_of, mission, [name for name in names if name != person.name])
+        space, place_of = self._world.space(own.agent_radius_m, person.start), partial(self._place_of, mission)
+        passing = Passing(own, self.floor, space.free, crew)
         if not self.scenery.things:
-            routine = begin(mission, space.free, space.geodesics, self.floor, passing.team)
-            return [TrackedAgent(mission, space.free, space.geodesics, routine, passing, now_s, heeding)]
-        routine = begin(mission, space.free, space.geodesics, self.floor, lambda: detours.team())
+            routine = begin(own, space.free, space.geodesics, self.floor, passing.team, place_of)
+            return [TrackedAgent(own, space.free, space.geodesics, routine, passing, now_s, heeding)]
+        routine = begin(own, space.free, space.geodesics, self.floor, lambda: detours.team(), place_of)
         goals = ReachableGoals(routine, space.free)
-        walker = TrackedAgent(mission, space.free, space.geodesics, goals, passing, now_s, heeding)
-        detours: Detours = Detours(mission, self.changing, walker, goals, self._stage.now_s)
+        walker = TrackedAgent(own, space.free, space.geodesics, goals, passing, now_s, heeding)
+        detours: Detours = Detours(own, self.changing, walker, goals, self._stage.now_s, crew)
         return [detours, walker]
+
+    def _place_of(self, mission: Mission, name: str) -> Point | None:
+        """Where a body truly is; None if that is not known here, or it is that of a person outside the building."""
+        place = self._stage.place_of(name)
+        is_outside = (
+            place is not None and name in mission.crew and not is_there(mission, name, place, self._stage.now_s())
+        )
+        return None if is_outside else place
+
+    def _places_of(self, mission: Mission, names: Sequence[str]) -> list[Point]:
+        return [place for name in names if (place := self._place_of(mission, name)) is not None]
 
     def teammate_answers(
         self, mission: Mission, name: str, meter: LinkMeter, state_of: Callable[[str], State | None]
@@ -184,8 +230,18 @@ class GroundTruth:
         return TeammateAnswers(mission, name, self._transponder(mission, name), meter, state_of)
 
     def radio(self, mission: Mission, name: str, ranger: Ranger) -> list[Part]:
-        """The parts that play a voter's ranging radio. They have to come just before the ranger."""
+        """The parts that play a voter's ranging radio. They have to come just before the ranger.
+
+        Of a crew, ``mission`` is the view for the ranger's person.
+        """
+        person = mission.tracked_agent.name
         return [
             TeammateRanges(ranger, self._transponder(mission, name), name),
-            PersonRanges(ranger, self._transponder(mission, asker=name), name),
+            PersonRanges(
+                ranger,
+                self._transponder(mission, asker=name),
+                name,
+                person,
+                lambda place: is_there(mission, person, place, self._stage.now_s()),
+            ),
         ]

@@ -154,6 +154,7 @@ class LeaderTerm:
 
     def lead(self, now_s: float) -> None:
         """Take in what is new, and give the order that is due."""
+        self._desk.note("leave", self._requests.departed(now_s))
         self._obey_operators()
         self._follow(now_s)
         self._settle(now_s)
@@ -243,9 +244,9 @@ class LeaderTerm:
             return None
         if self._pending is not None or not self._is_complete(now_s) or HOLD in self._instructions:
             return None
-        person = self._requests.tracker.target(now_s)
-        expected = self._desk.expect(person, now_s)
-        if expected is None:
+        persons = self._requests.targets(self._instructions, now_s)
+        expected = self._desk.expect(persons, now_s)
+        if not expected:
             return None
         onset = self._dispatcher.onset(now_s)
         self._urgent = onset is None
@@ -254,14 +255,16 @@ class LeaderTerm:
         self._timer.note_request(self._requests.tracker.glance(now_s), now_s)
         previous, in_way, memory, world = self._plan, None, self._memory, self._requests.world
         if world is not self._planned_on:
-            self._planned_on, memory = world, PlanMemory(memory.search_map)  # the rest refers to other tables
+            self._planned_on, memory = world, memory.on_another_map
         self._dispatcher.cut_off = (
             {name for name, at in self.aside.items() if not world.free.contains([at])[0]} if world.is_revised else set()
         )
         self._given_up = self._given_up and self._stands
-        if self._given_up and person is not None and person.position is not None:
-            radius_m = self._mission.clear_radius_m
-            in_way = find_obstacle(person.position, [state.position for state in self._roll.states.values()], radius_m)
+        if self._given_up:
+            radius_m, robots = self._mission.clear_radius_m, [state.position for state in self._roll.states.values()]
+            positions = (one.position for one in persons if one.position is not None and not one.is_meeting_place)
+            obstacles = (find_obstacle(position, robots, radius_m) for position in positions)
+            in_way = next((obstacle for obstacle in obstacles if obstacle is not None), None)
             if previous is not None and in_way is not None and is_in_way(previous, in_way, radius_m):
                 previous = None
         return replace(
@@ -378,7 +381,11 @@ class LeaderTerm:
         if plan.serves != (before is None or before.serves):
             self._log("info" if plan.serves or is_on_its_way(plan) else "warning", describe_plan(plan))
         decides = is_decision(plan, before)
-        if before is not None and not decides and plan.placements == before.placements:
+        if (
+            before is not None
+            and not decides
+            and (plan.placements, plan.branches) == (before.placements, before.branches)
+        ):
             return
         self._order = renew(self._order, plan, decides=decides)
         self._order_at_s = self._ordered_s + PACE_S

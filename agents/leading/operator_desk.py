@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable
-from typing import Final
+from typing import Final, Literal
 
 from agents.leading.dispatcher import has_heard
 from agents.mission import Mission
@@ -17,7 +17,7 @@ from agents.role import Compute, Effect, Event, Heard, JobDone, Publish
 from agents.targets.target import Target
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
-from protocol.messages import Instruction, OperatorOrder, OrderReply, Point, Term, UnreadableOrder
+from protocol.messages import Instruction, Mayday, OperatorOrder, OrderReply, Point, Term, UnreadableOrder
 
 HOLD: Final = Instruction(what="hold")
 """Everybody is to hold."""
@@ -56,6 +56,7 @@ class OperatorDesk:
         """The order whose place a job looks at, and the term in which it was given."""
         self._allegiance, self._reports = allegiance, reports
         self._agent, self._chains = mission.tracked_agent.name, mission.redundancy
+        self._crew = tuple(mission.crew)
         self._robots = frozenset(robot.name for robot in mission.robots)
         self._voters, self._majority = mission.voters.voters, mission.voters.majority
         self._wanted: tuple[Term, tuple[Instruction, ...]] | None = None
@@ -84,23 +85,31 @@ class OperatorDesk:
         """Robots that are to go somewhere, and where to."""
         return {order.robot: order.place for order in self.standing if order.robot and order.place}
 
-    def expect(self, agent: Target | None, now_s: float) -> Target | None:
-        """What to make the chain to: the agent, or a meeting place to which the agent has yet to come.
+    def expect(self, persons: tuple[Target, ...], now_s: float) -> tuple[Target, ...]:
+        """What to make the chains to: each person, or a meeting place to which that person has yet to come.
 
-        An agent that has come ends the meeting.
+        A person who has come ends the meeting.
 
         Args:
-            agent: where it is; None: it has not been heard.
+            persons: those of whom anything is known, by falling priority.
             now_s: the present time.
         """
         meeting = next((order for order in self.standing if order.what == "meet"), None)
         if meeting is None or meeting.place is None:
-            return agent
-        if agent is not None and _is_at(agent, meeting.place, now_s):
+            return persons
+        name = meeting.agent or self._agent
+        if any(person.name == name and _is_at(person, meeting.place, now_s) for person in persons):
             if (term := self._allegiance.term) is not None:
                 self._wanted = term, tuple(order for order in self.standing if order != meeting)
-            return agent
-        return Target(name=self._agent, announced_path=(meeting.place,), is_meeting_place=True, chains=self._chains)
+            return persons
+        place = Target(name=name, announced_path=(meeting.place,), is_meeting_place=True, chains=self._chains)
+        return tuple(({one.name: one for one in persons} | {name: place}).values())
+
+    def note(self, what: Literal["mayday", "leave"], persons: Iterable[str]) -> None:
+        """Give an instruction for some persons of the crew without an operator, if this peer leads."""
+        for new in (Instruction(what=what, agent=person) for person in persons if person in self._crew):
+            if (term := self._allegiance.term) is not None and new not in self.standing:
+                self._wanted = term, instruct(self.standing, new)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take an order if this peer leads, and answer what can be answered."""
@@ -114,7 +123,9 @@ class OperatorDesk:
         self.next_s = math.inf
         if term is None or not self._allegiance.leads(now_s):
             return
-        if isinstance(event, Heard) and isinstance(event.envelope.body, OperatorOrder):
+        if isinstance(event, Heard) and isinstance(event.envelope.body, Mayday):
+            self.note("mayday", event.envelope.body.agents)
+        elif isinstance(event, Heard) and isinstance(event.envelope.body, OperatorOrder):
             order = event.envelope.body
             if order.what in ("close", "open"):
                 pass  # :mod:`agents.mapping.map_desk` takes these
@@ -142,7 +153,7 @@ class OperatorDesk:
             self.next_s = now_s + LOOK_S
 
     def _take(self, order: OperatorOrder, term: Term) -> None:
-        new = Instruction(what=order.what, robot=order.robot, place=order.place)
+        new = Instruction(what=order.what, robot=order.robot, place=order.place, agent=order.agent)
         self._wanted = term, instruct(self.standing, new)
         self._waiting.add(order.correlation)
 
@@ -152,7 +163,9 @@ class OperatorDesk:
             return order.fault
         if order.robot is not None and order.robot not in self._robots:
             return f"{order.robot} is not a robot of this team: choose one of {', '.join(sorted(self._robots))}"
-        if order.what in ("leave", "go") and order.robot is None:
+        if objection := self._object_to_person(order):
+            return objection
+        if order.what in ("leave", "go") and order.robot is None and order.agent is None:
             return f"the order '{order.what}' needs a robot: name one"
         if order.what == "meet" and order.robot is not None:
             return "the order 'meet' is for the whole team: name no robot"
@@ -163,6 +176,19 @@ class OperatorDesk:
         for robot, place in self.sent.items():
             if order.place is not None and robot != order.robot and math.dist(place, order.place) < self._apart_m:
                 return f"{robot} has already been sent to that position"
+        return ""
+
+    def _object_to_person(self, order: OperatorOrder) -> str:
+        """Why the person that an order names, or does not name, does not fit; empty if all is well."""
+        is_personal = order.what in ("prefer", "mayday")
+        if order.agent is None and not is_personal:
+            return ""
+        if not self._crew:
+            return "this mission has one person, and no crew: give an order that names no person"
+        if order.agent not in self._crew:
+            return f"the order '{order.what}' needs a person of this crew: name one of {', '.join(self._crew)}"
+        if order.robot is not None or not (is_personal or order.what in ("leave", "meet", "go_on")):
+            return "an order for a person is prefer, leave, meet or go_on, and names no robot"
         return ""
 
     def _is_known(self, term: Term) -> bool:
@@ -192,10 +218,16 @@ def _is_at(agent: Target, place: Point, now_s: float) -> bool:
 def instruct(standing: tuple[Instruction, ...], new: Instruction) -> tuple[Instruction, ...]:
     """The instructions that stand after a new one.
 
-    A robot has one at most. The team may have a meeting, and hold all the same until it may go on.
+    A robot has one at most. The team may have a meeting, and hold all the same until it may go on. A
+    person may have one of each kind, and loses all at once.
     """
+    if new.what == "go_on" and new.agent is not None:
+        return tuple(known for known in standing if known.agent != new.agent)
     if new.what == "go_on":
-        last = next((known for known in reversed(standing) if known.robot == new.robot), None)
+        own = (known for known in reversed(standing) if known.robot == new.robot)
+        last = next((known for known in own if known.agent is None or known.what == "meet"), None)
         return tuple(known for known in standing if known != last)
+    if new.agent is not None and new.what != "meet":
+        return (*(known for known in standing if known != new), new)
     kept = (known for known in standing if known.robot != new.robot or (new.robot is None and known.what != new.what))
     return (*kept, new)

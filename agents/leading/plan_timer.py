@@ -68,7 +68,7 @@ class PlanTimer:
             return True
         if self._person_m_s * passed_s < MOVED_M:  # though the middle of a set may have jumped
             return False
-        return glance.ranged_by != before.ranged_by or math.dist(glance.position, before.position) >= MOVED_M
+        return glance.differs(before, MOVED_M)
 
     def may_hurry(self, now_s: float, *, joins: bool) -> bool:
         """Whether a robot that ``joins`` or is held up gets a plan at once. A slow person leaves it time to wait."""

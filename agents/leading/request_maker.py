@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Protocol
 
+from agents.crew.crew_tracker import CrewTracker
 from agents.driving.movement_authority import Onset
 from agents.mission import Mission
 from agents.mission_links import planned_links
@@ -17,7 +18,7 @@ from agents.team.link_watch import LinkWatch
 from agents.wording import describe_place
 from planning.links.link_model import LinkModel
 from planning.world.world import World
-from protocol.messages import Point
+from protocol.messages import Instruction, Point
 
 
 class Tracker(Protocol):
@@ -39,16 +40,16 @@ class RequestMaker:
     Args:
         mission: the robots and their radios.
         world: the floor as the team believes it to be.
-        tracker: follows the person.
+        tracker: follows the person, or the crew.
         link_watch: knows which links and routers were measured to carry nothing.
     """
 
-    def __init__(self, mission: Mission, world: World, tracker: Tracker, link_watch: LinkWatch) -> None:
+    def __init__(self, mission: Mission, world: World, tracker: Tracker | CrewTracker, link_watch: LinkWatch) -> None:
         self.tracker = tracker
         self.world = world
         """The floor as the team believes it to be."""
         self._margin_m, self._link_watch = mission.margin_m, link_watch
-        self._robots = {robot.name: mission.robot_traits for robot in mission.robots}
+        self._robots = {robot.name: mission.for_robot(robot.name).robot_traits for robot in mission.robots}
         self._links = planned_links(mission, world.sight(mission.margin_m))
         self._explained = self._links
 
@@ -56,7 +57,19 @@ class RequestMaker:
         """Make the next requests for another revision of the map."""
         self.world, self._links = world, replace(self._links, sight=world.sight(self._margin_m))
 
-    def make(self, target: Target, onset: Onset, routers: Mapping[str, Point], now_s: float) -> PlanRequest:
+    def targets(self, instructions: Sequence[Instruction], now_s: float) -> tuple[Target, ...]:
+        """The persons of whom anything is known, by their priority under these instructions."""
+        if isinstance(self.tracker, CrewTracker):
+            return self.tracker.targets(instructions, now_s)
+        return () if (target := self.tracker.target(now_s)) is None else (target,)
+
+    def departed(self, now_s: float) -> list[str]:
+        """The persons of a crew who have just left the building."""
+        return self.tracker.attendance.departed(now_s) if isinstance(self.tracker, CrewTracker) else []
+
+    def make(
+        self, targets: tuple[Target, ...], onset: Onset, routers: Mapping[str, Point], now_s: float
+    ) -> PlanRequest:
         """A request for a team without a history. ``routers`` are those on the map and the nodes left behind."""
         links = replace(
             self._links,
@@ -67,7 +80,7 @@ class RequestMaker:
         if links != self._links:  # an equal model is kept, with the tables that it has built
             self._links = links
         return PlanRequest(
-            world=self.world, links=self._links, targets=(target,), robots=self._robots, onset=onset, time_s=now_s
+            world=self.world, links=self._links, targets=targets, robots=self._robots, onset=onset, time_s=now_s
         )
 
     def explain(self, links: LinkModel) -> Iterator[Effect]:

@@ -6,7 +6,7 @@ the one body that stands at the range just measured is the person, and that plac
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Final
 
 import numpy as np
@@ -52,6 +52,7 @@ class KnownBodies:
         reports: latest reports of the others.
         agent: what this robot knows of the person's position.
         own_range: returns this robot's last range to the person; None if there is none.
+        others: the same for each further person of a crew.
     """
 
     def __init__(
@@ -61,9 +62,10 @@ class KnownBodies:
         reports: LatestReports,
         agent: AgentSource,
         own_range: Callable[[], TimedRange | None],
+        others: Sequence[KnownBodies] = (),
     ) -> None:
         self._mission, self._reports, self._agent = mission, reports, agent
-        self._own_range = own_range
+        self._own_range, self._crew = own_range, (self, *others)
         self._others = [robot for robot in mission.robots if robot.name != name]
         self._fixed = [(x, y, FIXED_M) for x, y in (mission.base_station.start, *mission.routers.values())]
 
@@ -83,7 +85,10 @@ class KnownBodies:
         return known
 
     def on_person(self, hits: Floats, now_s: float) -> Bools:
-        """Which hits (m, 2), metres, in the order of their rays, may be on the person: (m,) bool."""
+        """Which hits (m, 2), metres, in the order of their rays, may be on a person: (m,) bool."""
+        return np.asarray(np.any([one._on_this_person(hits, now_s) for one in self._crew], axis=0))
+
+    def _on_this_person(self, hits: Floats, now_s: float) -> Bools:
         known = self._agent.where(now_s)
         circle = None if known is None or self._agent.is_out_of_sight(now_s) else known[0].circle
         if known is None or circle is None or not len(hits):
@@ -102,12 +107,15 @@ class KnownBodies:
     def find_person(self, origin: Point, hits: Floats, now_s: float) -> Point | None:
         """The person's centre; None unless exactly one body is at the range that this robot has just measured.
 
+        Of a crew, it looks for the person who is nearest.
+
         Args:
             origin: of the rays; metres, map frame.
             hits: (m, 2) in the order of their rays, without those that the map or the team explain.
             now_s: the present time.
         """
-        own, radius_m = self._fresh_range(now_s), self._mission.agent_radius_m
+        fresh = (own for one in self._crew if (own := one._fresh_range(now_s)) is not None)
+        own, radius_m = min(fresh, key=lambda one: one.range_m, default=None), self._mission.agent_radius_m
         if own is None or own.range_m > FARTHEST_M or not len(hits):
             return None
         runs, widths_m = _runs(hits)

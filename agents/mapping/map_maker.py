@@ -7,7 +7,7 @@ second. A new leader first waits for the latest revision that any voter has.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -59,7 +59,8 @@ class _Term:
     term: Term
     begun_s: float
     desk: MapDesk
-    walls: WallCheck
+    walls: list[WallCheck]
+    """One for each estimate."""
     disputes: Disputes = field(default_factory=Disputes)
     tiles: tuple[MapRevision, Tiles] | None = None
     """The cells behind a revision of its own."""
@@ -81,7 +82,7 @@ class MapMaker:
         allegiance: says whether this peer leads.
         position_of: returns where a robot is, this one too; None if it is not heard.
         link_watch: knows the links that carry nothing.
-        estimate: has the ranges; None if the person announces.
+        estimates: have the ranges, one for each person who does not announce.
     """
 
     hears = frozenset({"map_observation", "order"})
@@ -95,11 +96,11 @@ class MapMaker:
         allegiance: Allegiance,
         position_of: Callable[[str], Point | None],
         link_watch: LinkWatch,
-        estimate: SharedEstimate | None,
+        estimates: Sequence[SharedEstimate],
     ) -> None:
         self._mission, self._atlas, self._map, self._allegiance = mission, atlas, team_map, allegiance
         self._position_of, self._link_watch = position_of, link_watch
-        self._estimate = estimate if has_plan(atlas.plan.world.free) else None
+        self._estimates = estimates if has_plan(atlas.plan.world.free) else ()
         self._term: _Term | None = None
         self._job: tuple[_Term, MapRevision, bool] | None = None
         """The term and the revision that the running job builds on, and whether it carries out an order."""
@@ -134,7 +135,9 @@ class MapMaker:
         if leads is None:
             self._term = None
         elif self._term is None or self._term.term != leads:
-            self._term = _Term(leads, now_s, MapDesk(self._mission), WallCheck(self._mission))
+            self._term = _Term(
+                leads, now_s, MapDesk(self._mission), [WallCheck(self._mission) for _ in self._estimates]
+            )
         term = self._term
         if isinstance(event, JobDone) and event.job == REVISING:
             return self._finish(event, now_s)
@@ -175,10 +178,11 @@ class MapMaker:
         yield Compute(REVISING, revise, (self._atlas, before, revision, tiles, news, now_s))
 
     def _check_walls(self, term: _Term, now_s: float) -> None:
-        estimate = self._estimate
-        if estimate is not None and term.walls.is_due(estimate.newest_s, now_s):
+        for estimate, check in zip(self._estimates, term.walls, strict=True):
+            if not check.is_due(estimate.newest_s, now_s):
+                continue
             walls, ranges = self._map.tables.world.possible, estimate.latest(now_s).ranges
-            shape = term.walls.look(walls, ranges, stopped_by_walls=estimate.radios.stopped_by_walls)
+            shape = check.look(walls, ranges, stopped_by_walls=estimate.radios.stopped_by_walls)
             if shape is not None:
                 term.added[""] = area_of("doubted", shape, now_s + AHEAD_S)
 

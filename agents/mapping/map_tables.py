@@ -50,8 +50,8 @@ class Atlas:
         self._revised = lru_cache(KEPT)(lambda corrections: MapTables(self, corrections))
         self.possible = lru_cache(KEPT)(self._find_possible)
         """Doubted areas → all that is not known to be wall."""
-        self.agent_sight = lru_cache(KEPT)(self._find_agent_sight)
-        """Doubted areas → where the agent's disc can be, and from where one sees it."""
+        self.agent_sight = lru_cache(KEPT * len(self.mission.persons))(self._find_agent_sight)
+        """Doubted areas and a person's name → where that person's disc can be, and from where one sees it."""
 
     def tables(self, corrections: MapCorrections) -> MapTables:
         """The tables of a revision. Nothing is computed yet."""
@@ -63,9 +63,9 @@ class Atlas:
             return plan.possible
         return part_at(shapely.union_all([plan.possible.polygon, *map(shape_of, doubted)]), plan.anchor, plan.free.name)
 
-    def _find_agent_sight(self, doubted: tuple[MapArea, ...]) -> AgentSight:
+    def _find_agent_sight(self, doubted: tuple[MapArea, ...], person: str) -> AgentSight:
         """Only the plan's walls count: what scanners see may be a door. Unexplored space hides nobody for certain."""
-        mission, plan, possible = self.mission, self.planners.roadmap.world, self.possible(doubted)
+        mission, plan, possible = self.mission.for_person(person), self.planners.roadmap.world, self.possible(doubted)
         walked = World(possible, plan.anchor) if doubted or (mission.scanner and possible is not plan.free) else plan
         off_walls_m = mission.agent_radius_m - (UNNOTICED_M if mission.scanner else CLEARANCE_M)
         return AgentSight(
@@ -96,7 +96,10 @@ class MapTables:
     def prepare(self) -> None:
         """Build what every voter reads in its control loop. It takes some hundredths of a second, so a job calls it."""
         _ = self.judge, self.precedences, self.nominal_links.sight.triangles, self.roadmap.links.sight.triangles
-        _ = self.expectation, None if self._mission.announces else self.agent_sight
+        _ = (
+            self.expectation,
+            [self.sight_of(name) for name, one in self._mission.person_traits.items() if not one.announces],
+        )
 
     @cached_property
     def alarming(self) -> tuple[MapArea, ...]:
@@ -148,19 +151,24 @@ class MapTables:
         return nominal_links(self._mission, self.world.likely) if self.world.guessed else self.nominal_links
 
     @cached_property
-    def breaks(self) -> BreaksAhead:
-        """Foresees breaks of the chain, for advice."""
-        return BreaksAhead(self.roadmap)
+    def breaks(self) -> dict[str, BreaksAhead]:
+        """For each person, what foresees breaks of the chain, for advice."""
+        return {person.name: BreaksAhead(self.roadmap, person.name) for person in self._mission.persons}
 
     @property
     def agent_sight(self) -> AgentSight:
         """Where the agent's disc can be, and from where one sees it; for the shared estimate."""
-        return self._atlas.agent_sight(self.doubted)
+        return self.sight_of(self._mission.tracked_agent.name)
 
-    def particle_filter(self) -> ParticleFilter:
-        """The filter for the person's track. Its tables take long to build the first time."""
-        period_s = 1.0 / self._mission.ranging.rate_hz
-        return ParticleFilter(self.likely_links, self.roadmap.destinations, self._mission.agent_speed_m_s, period_s)
+    def sight_of(self, person: str) -> AgentSight:
+        """The same for a person of the crew."""
+        return self._atlas.agent_sight(self.doubted, person)
+
+    def particle_filter(self, person: str = "") -> ParticleFilter:
+        """The filter for the track of the agent, or of a person of the crew. Its tables take long to build at first."""
+        mission = self._mission.for_person(person) if person else self._mission
+        period_s = 1.0 / mission.ranging.rate_hz
+        return ParticleFilter(self.likely_links, self.roadmap.destinations, mission.agent_speed_m_s, period_s)
 
     @cached_property
     def expectation(self) -> Expectation:

@@ -31,6 +31,8 @@ from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.policies.site import Site
 from agents.targets.constants import SEARCH
+from agents.targets.search_map import SearchMap
+from agents.targets.target import Target
 from agents.wording import describe_place
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
@@ -55,7 +57,7 @@ class TeamPlanner:
         self._roadmap, self._mission, self._site = roadmap, roadmap.mission, Site.of(roadmap)
         judge = certificate_judge(roadmap.mission, roadmap.world)
         self._motions = MotionPlanner(
-            roadmap.mission, roadmap.links.sight, roadmap.graph, judge, roadmap.world.revision
+            roadmap.mission, roadmap.links.sight, roadmap.graph, judge, roadmap.world.revision, roadmap.fleet
         )
         policy = build_policy(policy_of(roadmap.mission), self._site)
         self._policy, self._pursues_s = PolicyPlanner(policy, self._site), getattr(policy, "pursues_s", SEARCH.leave_s)
@@ -77,7 +79,9 @@ class TeamPlanner:
             left_out=left_out,
             hemmed_in=hemmed_in,
             costs=posts.costs,
-            in_sight_s=self._time_in_sight(posts.plan, request),
+            in_sight_s=min(
+                self._time_in_sight(posts.plan.for_person(one.name), request, one) for one in request.targets
+            ),
             memory=replace(situation.plan_request.memory, of_policy=posts.memory),
         )
 
@@ -99,14 +103,19 @@ class TeamPlanner:
 
     def _look(self, request: PlanRequest) -> PlanRequest:
         """The request with what the team knows from the silence of its peers, which are where they will be."""
-        target, search_map = request.target, None
-        if not target.announced_path:
-            eyes = [position for name, position in request.onset.places.items() if name not in target.without_radio]
-            maps = self._roadmap.search_maps
-            search_map = maps.update(
-                request.memory.search_map, target.region, np.reshape(eyes, (-1, 2)), request.time_s
+        memory = request.memory
+        if not self._mission.crew:
+            return replace(
+                request, memory=replace(memory, search_map=self._search(request, request.target, memory.search_map))
             )
-        return replace(request, memory=replace(request.memory, search_map=search_map))
+        maps = {one.name: self._search(request, one, memory.search_maps.get(one.name)) for one in request.targets}
+        return replace(request, memory=replace(memory, search_maps={name: one for name, one in maps.items() if one}))
+
+    def _search(self, request: PlanRequest, target: Target, known: SearchMap | None) -> SearchMap | None:
+        if target.announced_path:
+            return None
+        eyes = [position for name, position in request.onset.places.items() if name not in target.without_radio]
+        return self._roadmap.search_maps.update(known, target.region, np.reshape(eyes, (-1, 2)), request.time_s)
 
     def _situate(self, request: PlanRequest) -> tuple[Situation, dict[str, Point]]:
         """What the policy is told, and the goals of the robots that operators have sent somewhere."""
@@ -121,6 +130,8 @@ class TeamPlanner:
     def _ask(self, situation: Situation) -> PlannedPosts:
         """The posts of the policy, or of a search if the person has been missed for too long."""
         request = situation.plan_request
+        if self._mission.crew:  # the others have to be held meanwhile, so the planner itself searches
+            return self._policy.plan(situation)
         patience_s = SEARCH.leave_s if request.target.track is None else self._pursues_s
         if self._mission.leave_chain_to_find and situation.robots and request.lost_for_s >= patience_s:
             return self._site.search(situation, keeps_relays=False)
@@ -137,13 +148,21 @@ class TeamPlanner:
             going = {name: robots[name] for name, goal in _goals(plan).items() if goal != robots[name]}
             plans += [exchange_goals(plan, self._motions.geodesics, some, request.previous) for some in (going, robots)]
         # Short moves need the target's whereabouts only to keep the link to an announced path.
-        agent = situation.whereabouts if not short_moves or request.target.announced_path else None
+        is_linked = not self._mission.crew and (not short_moves or request.target.announced_path)
+        agent = situation.whereabouts if is_linked else None
         links, failure = _links_of(plan, request, self._site.base), ""
 
         def attempt(choices: Collection[Plan], around: Mapping[str, Floats]) -> PlanResult:
             options = {_option(choice, request.previous, robots): choice for choice in choices}
             motion = self._motions.plan(
-                request.onset, [*options], agent, around, links=links, searches=searches, hasty=short_moves
+                request.onset,
+                [*options],
+                agent,
+                around,
+                links=links,
+                searches=searches,
+                hasty=short_moves,
+                must_arrive=request.must_arrive,
             )
             return PlanResult(options[motion.option], motion, short_moves=short_moves)
 
@@ -161,9 +180,9 @@ class TeamPlanner:
                 failure = str(problem)
         return PlanResult(_send(plan, sent), None, failure)
 
-    def _time_in_sight(self, plan: Plan, request: PlanRequest) -> float:
+    def _time_in_sight(self, plan: Plan, request: PlanRequest, target: Target) -> float:
         """How long after the onset the end of the chain keeps seeing the person, who may go anywhere from now on."""
-        target, speed_m_s = request.target, self._mission.agent_speed_m_s
+        speed_m_s = self._mission.agent_speed_m_s
         possible = np.array(target.announced_path[:1]) if target.region is None else _hull(target.region.samples)
         if not len(possible):
             return 0.0
@@ -179,10 +198,11 @@ def _obstacles(request: PlanRequest) -> Mapping[str, Floats]:
 
 
 def _without_last_link(plan: Plan, request: PlanRequest) -> Plan:
-    """The plan without a link to the person, if the chain is made to a meeting place that they have yet to reach."""
-    if not request.target.is_meeting_place or plan.why is None:
+    """The plan without the link to a person whose chain is made to a meeting place that they have yet to reach."""
+    expected = {target.name for target in request.targets if target.is_meeting_place}
+    if not expected or plan.why is None:
         return plan
-    edges = tuple(edge for edge in plan.edges if request.target.name not in edge)
+    edges = tuple(edge for edge in plan.edges if expected.isdisjoint(edge))
     return structs.replace(plan, edges=edges, why=structs.replace(plan.why, meets=True))
 
 
@@ -191,7 +211,8 @@ def _links_of(plan: Plan, request: PlanRequest, base: Point) -> LinkModel:
     links = request.links
     routers = {router.name: router.position for router in plan.routers}
     positions = {**routers, **_goals(plan)}
-    ends = [[positions.get(name, base) for name in edge] for edge in plan.edges if request.target.name not in edge]
+    persons = {target.name for target in request.targets}
+    ends = [[positions.get(name, base) for name in edge] for edge in plan.edges if persons.isdisjoint(edge)]
     relies = not links.silent_routers.isdisjoint(routers) or not all(links.carries(*pair) for pair in ends)
     return links.unmeasured if relies else links
 
@@ -207,7 +228,9 @@ def _goals(plan: Plan) -> dict[str, Point]:
 
 
 def _option(plan: Plan, before: Plan | None, robots: Collection[str]) -> Option:
-    relays = [_last_relay(known) for known in (plan, before) if known is not None]
+    plans = [known for known in (plan, before) if known is not None]
+    chains = (known.for_person(branch.agent) for known in plans for branch in known.branches)
+    relays = [_last_relay(chain) for chain in (*(known for known in plans if not known.branches), *chains)]
     return Option(_goals(plan), [name for name in dict.fromkeys(relays) if name is not None and name in robots])
 
 

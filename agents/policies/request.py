@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from agents.driving.movement_authority import Onset
@@ -29,6 +29,13 @@ class PlanMemory:
     """What the policy returned last time, such as an itinerary."""
     notes: dict[Any, Any] = field(default_factory=dict)
     """The dictionary that a policy may write to (:attr:`agents.policies.policy.Situation.notes`)."""
+    search_maps: Mapping[str, SearchMap] = field(default_factory=dict)
+    """The search map of each person of a crew who has one."""
+
+    @property
+    def on_another_map(self) -> PlanMemory:
+        """What still holds when the map has been revised. The rest refers to other tables."""
+        return PlanMemory(self.search_map, search_maps=self.search_maps)
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
@@ -40,7 +47,7 @@ class PlanRequest:
     links: LinkModel
     """Which positions are linked on that floor, with the routers by now and with what was measured."""
     targets: tuple[Target, ...]
-    """What the chain has to reach. A mission has one target."""
+    """What the chain has to reach, by falling priority: the person, or each person of a crew who is inside."""
     robots: Mapping[str, RobotTraits]
     """The traits of each robot on the roster."""
     onset: Onset
@@ -59,6 +66,10 @@ class PlanRequest:
     """Where no robot should drive or stand for the person's sake, (m, 2) float; None: nowhere."""
     sent: Mapping[str, Point] = field(default_factory=dict)
     """Robots that operators have sent somewhere, and where to. The chain does without them."""
+    homeward: Mapping[str, Point] = field(default_factory=dict)
+    """Robots that have to be relieved, and where they charge. No chain should count on them."""
+    must_arrive: bool = False
+    """Whether a robot has been sent home whatever becomes of the chain."""
     tree_rests: bool = False
     """Whether the tree has only just changed. Then it stays, unless it makes no chain."""
     bids: Bids | None = None
@@ -69,8 +80,20 @@ class PlanRequest:
     def target(self) -> Target:
         """The one target. Raises ValueError if there are more, or none."""
         if len(self.targets) != 1:
-            raise ValueError(f"the plan request has {len(self.targets)} targets, but planners support one")
+            raise ValueError(f"the plan request has {len(self.targets)} targets, but this policy plans for one person")
         return self.targets[0]
+
+    def for_target(self, target: Target) -> PlanRequest:
+        """The request as if this person of a crew were the only one; the request itself if there is no crew."""
+        previous, search_map = self.previous, self.memory.search_maps.get(target.name)
+        if self.targets == (target,) and search_map is None and (previous is None or not previous.branches):
+            return self
+        return replace(
+            self,
+            targets=(target,),
+            previous=None if previous is None else previous.for_person(target.name),
+            memory=replace(self.memory, search_map=search_map),
+        )
 
     @property
     def least_able(self) -> RobotTraits:

@@ -34,7 +34,11 @@ class RadioChecks:
         self._ranging, self._name = mission.ranging, name
         self._environment, self._state_of = environment, state_of
         self._reach_m = planned_reach_m(mission)
-        self._others = [peer for peer in mission.voters.voters if peer != name]
+        self._others = [
+            peer
+            for peer in mission.voters.voters
+            if peer != name and (peer == mission.base_station.name or mission.for_robot(peer).ranges)
+        ]
         self._turn = 0
 
     def use_map(self, environment: Environment) -> None:

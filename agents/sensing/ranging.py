@@ -80,8 +80,8 @@ class Ranger:
         self._asking = Rhythm(period_s, -AHEAD * period_s)
         self._reading: tuple[float | None] | None = None
         """The range that the built-in radio has just read without the bus, if it has tried."""
-        self._is_answered = mission.agent_simulated
-        """Whether there is an agent's process, which plays the built-in radio."""
+        self._is_answered = mission.agent_simulated and (mission.ranges or name == mission.base_station.name)
+        """Whether this peer has the built-in radio, and there is an agent's process that plays it."""
         self._asked = 0
         self._open: dict[str, tuple[float, Point]] = {}
 
@@ -93,7 +93,7 @@ class Ranger:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Ask when it is time; take the answers to the last questions, and the ranges of this body's own radio."""
         match event:
-            case Ranged(anchor, range_m, _, to) if to:
+            case Ranged(anchor, range_m, _, to) if to and to != self._agent:
                 if self._checks is not None and (check := self._checks.judge(to, anchor, range_m)) is not None:
                     self._real.append(check)
             case Ranged(anchor, range_m, bound_m):
@@ -132,7 +132,7 @@ class Ranger:
         self._open[correlation] = (now_s, position)
         if len(self._open) > MOST_OPEN:
             del self._open[next(iter(self._open))]
-        return Publish(RangeRequest(position=position, correlation=correlation))
+        return Publish(RangeRequest(position=position, correlation=correlation, agent=self._agent))
 
     def _take(self, reply: RangeReply, now_s: float) -> Iterable[Effect]:
         asked_s, anchor = self._open.pop(reply.correlation, (-math.inf, (0.0, 0.0)))
@@ -177,7 +177,11 @@ class Transponder:
         self._ranging = mission.ranging
         self._sees: Callable[[Point, Point], bool] = sees or (environment.unwalled or environment).line_of_sight
         self._reach_m = nominal_reach_m(mission.radio)
-        self._noise = Random(f"{mission.seed}/{owner}/ranging" if owner else f"{mission.seed}/ranging{asker}")
+        self._agent = mission.tracked_agent.name
+        seed = f"{mission.seed}/{self._agent}" if mission.crew else mission.seed
+        self._noise = Random(f"{seed}/{owner}/ranging" if owner else f"{seed}/ranging{asker}")
+        self._radios = {robot.name: mission.for_robot(robot.name).ranging for robot in mission.robots}
+        """Asker → the errors of its radio."""
         self._own_bias_m = 0.0 if owner else mission.ranging.simulated.bias_m.get(mission.tracked_agent.name, 0.0)
         self._waiting: dict[str, RangeRequest] = {}
         """The last question of each peer, until the next wake-up tells where the body is."""
@@ -196,7 +200,8 @@ class Transponder:
                     if self.answers(request.position, position):
                         yield Publish(self._reply(asker, request, position))
             case Heard(address, envelope) if isinstance(envelope.body, RangeRequest) and not address.operator:
-                self._waiting[address.speaker] = envelope.body
+                if envelope.body.agent == self._agent:
+                    self._waiting[address.speaker] = envelope.body
 
     def read_m(self, asker: str, anchor: Point, position: Point) -> float | None:
         """What the radio of an asker at ``anchor`` reads of one at ``position``, metres; None: it gets no answer."""
@@ -212,11 +217,12 @@ class Transponder:
 
     def _reply(self, asker: str, request: RangeRequest, position: Point) -> RangeReply:
         range_m = self._measure_m(asker, request.position, position)
-        return RangeReply(asker=asker, correlation=request.correlation, range_m=range_m, bound_m=self._ranging.bound_m)
+        bound_m = self._radios.get(asker, self._ranging).bound_m
+        return RangeReply(asker=asker, correlation=request.correlation, range_m=range_m, bound_m=bound_m)
 
     def _measure_m(self, asker: str, anchor: Point, position: Point) -> float:
         faults = self._ranging.simulated
-        error_m = self._ranging.noise_m * (2.0 * self._noise.random() - 1.0)
+        error_m = self._radios.get(asker, self._ranging).noise_m * (2.0 * self._noise.random() - 1.0)
         error_m += faults.bias_m.get(asker, 0.0) + self._own_bias_m
         if faults.wall_m and not self._sees(anchor, position):
             error_m += faults.wall_m

@@ -17,6 +17,8 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from typing import Final
 
+from msgspec import structs
+
 from agents.mission import Mission
 from agents.records import Estimate, LogLine
 from agents.rhythm import EARLY_S, Rhythm
@@ -101,6 +103,7 @@ class SharedEstimate:
         is_calm: Callable[[float], bool] = lambda _: False,
     ) -> None:
         self._name, self._speaks_for_all = name, name == mission.base_station.name
+        self.agent = mission.tracked_agent.name
         self._reported: set[str] = set()
         self._checks: tuple[Check, ...] = ()
         self._mission, self._sight, self._vetting = mission, sight, Vetting(mission, sight)
@@ -135,7 +138,9 @@ class SharedEstimate:
         self.newest_s = -math.inf
         """Time of the newest range that it knows."""
         self._said_s = -math.inf
-        self._asks = mission.agent_simulated
+        self._is_simulated = mission.agent_simulated
+        self._radioless = frozenset(one.name for one in mission.robots if not mission.for_robot(one.name).ranges)
+        self._asks = self._is_simulated and name not in self._radioless
         self._unseen_s = 2.0 / mission.ranging.rate_hz
         self._refused = 0
 
@@ -155,11 +160,13 @@ class SharedEstimate:
         """Take in the others' messages; send answers, digests and records that are due."""
         if isinstance(event, Heard):
             body = event.envelope.body
+            if not isinstance(body, Ranges | RangeDigest | RangeBase) or body.agent != self.agent:
+                return ()
             if isinstance(body, Ranges):
                 self._receive(body, now_s)
             elif isinstance(body, RangeDigest):
                 self._compare(event.address.speaker, event.envelope.incarnation, body, now_s)
-            elif isinstance(body, RangeBase):
+            else:
                 self._adopt(body, now_s)
         elif isinstance(event, Woken) and now_s >= self.next_s - EARLY_S:
             return self._work(now_s)
@@ -216,7 +223,7 @@ class SharedEstimate:
         self._ages_s.append(age_s)
         self.newest_s = max(self.newest_s, self._said_s)
         self._batches.note(self._name, self._said_s, now_s)
-        return (Publish(Ranges(ranges=tuple(map(range_to_wire, self._own)))),)
+        return (Publish(Ranges(ranges=tuple(map(range_to_wire, self._own)), agent=self.agent)),)
 
     @property
     def radios(self) -> LearnedBounds:
@@ -288,7 +295,7 @@ class SharedEstimate:
     @property
     def deaf(self) -> frozenset[str]:
         """The peers that may have no radio: they have never ranged the agent, and only the built-in radio is sure."""
-        return frozenset() if self._asks else self._voters - self._batches.ranged_s.keys()
+        return self._radioless if self._is_simulated else self._voters - self._batches.ranged_s.keys()
 
     @property
     def ranges(self) -> SharedRanges[SightedSet]:
@@ -318,7 +325,7 @@ class SharedEstimate:
         asks = self._joining or self._asks_s < math.inf or any(have.beyond for have in digest.heard.values())
         repeats = not asks and now_s < self._digested_s + CALM_DIGEST_S and self._is_calm(now_s)
         self._asks_s, self._digested_s = math.inf, self._digested_s if repeats else now_s
-        yield Publish(digest_to_wire(digest), repeats)
+        yield Publish(structs.replace(digest_to_wire(digest), agent=self.agent), repeats)
 
     def _describe(self, target: TargetSet, now_s: float) -> Estimate:
         ranges = self._ranges
@@ -336,6 +343,7 @@ class SharedEstimate:
             refused=self._refused,
             compared_s=compared_s,
             fingerprint=ranges.fingerprint(compared_s),
+            agent=self.agent,
         )
 
     def _receive(self, said: Ranges, now_s: float) -> None:
@@ -385,11 +393,11 @@ class SharedEstimate:
         """Send what others lack, if it is this peer's turn."""
         owed = self._debts.pay(now_s, MOST_RANGES)
         if BASE in owed and (base := self._ranges.base()) is not None:
-            said_base = base_to_wire(base)
+            said_base = structs.replace(base_to_wire(base), agent=self.agent)
             self._sight.remember(said_base, base.state.value)
             yield Publish(said_base)
         if owed:
             held = {(record.peer, record.number): record for record in self._ranges.log}
             said = [range_to_wire(held[record]) for record in owed if record in held]
             if said:
-                yield Publish(Ranges(ranges=tuple(said)))
+                yield Publish(Ranges(ranges=tuple(said), agent=self.agent))

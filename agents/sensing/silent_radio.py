@@ -57,7 +57,7 @@ class SilentRadio:
         self._reach_m = planned_reach_m(mission)
         self._unseen_s = 2.0 / mission.ranging.rate_hz
         self._judged_s, self._failed = -math.inf, False
-        self._margin_m = mission.margin_m
+        self._margin_m = mission.sight_margin_m
         self._hidden: Callable[[Point, Tile], shapely.Geometry] = sight.hidden
 
     def use_map(self, sight: AgentSight, certain: Environment) -> None:

@@ -95,7 +95,7 @@ class ChainWatch:
         found: dict[frozenset[str], bool | None] = {}
         for ends in edges:
             found[frozenset(ends)] = self._sees(ends, places, sees_agent)
-        self._link_watch.routers.look(edges, found, places, now_s)
+        self._link_watch.routers.look(edges, found, places, now_s, self._agent)
         self.silent = tuple(sorted(self._link_watch.routers.silent(now_s)))
         if self.silent:
             found |= {frozenset(ends): False for ends in edges if not set(ends).isdisjoint(self.silent)}

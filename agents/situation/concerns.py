@@ -14,7 +14,7 @@ from agents.situation.chain_watch import ChainWatch
 from agents.situation.situation_words import describe_time
 from agents.wording import count_relays, describe_place
 from protocol.election.roster import Roster
-from protocol.messages import DeploymentOrder, Instruction, MapArea, Point
+from protocol.messages import DeploymentOrder, Instruction, MapArea, Plan, Point
 from protocol.relaying.neighbour_table import HOLDS_S
 
 UNPROVEN_S: Final = 2.0
@@ -95,6 +95,19 @@ def chain_concerns(
             remedy += ", or send more robots"
         concerns.append(_under_orders(Concern("out_of_reach", text, remedy), instructions))
     return concerns
+
+
+def priority_concerns(plan: Plan, person: str) -> list[Concern]:
+    """Whether the robots are too few for a person of a crew, or will soon be."""
+    branch = plan.branch(person)
+    if branch is None or branch.state not in ("at_risk", "given_up"):
+        return []
+    kept = ", ".join(one.agent for one in plan.branches if one.state == "kept") or "the others"
+    text = f"the robots are too few for {person}, and keep contact with {kept}"
+    if branch.state == "at_risk":
+        text = f"the robots will soon be too few for {person}, and will then keep contact with {kept}"
+    remedy = f"ask {person} to come back, send more robots, or order the team to prefer {person}"
+    return [Concern("too_few_robots", text, remedy, person, patience_s=0.0)]
 
 
 def _under_orders(concern: Concern, instructions: Sequence[Instruction]) -> Concern:

@@ -19,6 +19,7 @@ def describe_chain(
     dead: Collection[NamedEdge] = (),
     *,
     by_map: bool = False,
+    called: str = PERSON,
 ) -> str:
     """Whether the chain holds, where it is broken, since when, and where the agent was last.
 
@@ -31,10 +32,11 @@ def describe_chain(
         silent: name of the base station, if it is not heard.
         dead: those of the links whose ends see each other, and do not hear each other.
         by_map: whether a link that matters is not measured.
+        called: what the text calls the agent.
     """
     where = ""
     if last is not None:
-        where = f"; {PERSON} was at {describe_place(last.center)} {describe_time(last.age_s)} ago"
+        where = f"; {called} was at {describe_place(last.center)} {describe_time(last.age_s)} ago"
     since = f"for {describe_time(since_s)}"
     if by_map and holds is not None and silent is None:
         since += ", by the map"
@@ -45,7 +47,7 @@ def describe_chain(
     if silent is not None:
         return f"broken {since}, because {silent} is unreachable{where}"
     gaps = [
-        " and ".join(PERSON if end == agent else end for end in link.ends)
+        " and ".join(called if end == agent else end for end in link.ends)
         + (" (no radio contact)" if link.ends in dead else "")
         for link in links
         if not (link.sees or link.holds)

@@ -8,6 +8,7 @@ announces its way walks that first, and may go anywhere from its end.
 from __future__ import annotations
 
 import math
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final
@@ -53,6 +54,19 @@ class PathForecast:
     def standing_at(cls, position: Floats, moments: int) -> PathForecast:
         """The forecast, for so many moments, of a target that stays at a position (2,), metres, for good."""
         return cls(np.tile(position, (1, moments, 1)), np.ones(1), np.full((1, moments), np.inf), stands=1.0)
+
+    @classmethod
+    def of_all(cls, forecasts: Sequence[PathForecast]) -> PathForecast:
+        """The paths of several persons, for the same moments. The chances add up to the number of persons.
+
+        A person who may stand gets a path that stays there.
+        """
+        places, chances = [], []
+        for one in forecasts:
+            places += [one.places, np.tile(one.chances @ one.places[:, 0], (1, one.places.shape[1], 1))]
+            chances += [(1.0 - one.stands) * one.chances, np.array([one.stands])]
+        paths = np.concatenate(places)
+        return cls(paths, np.concatenate(chances), np.zeros(paths.shape[:2]))
 
     @cached_property
     def middle(self) -> Floats:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import deque
+from collections.abc import Callable
 from typing import Final, Protocol
 
 import numpy as np
@@ -40,10 +41,11 @@ class Sightings:
 
     Args:
         speed_m_s: the person's greatest speed.
+        counts: says whether a sighting at a position and a time may be this person.
     """
 
-    def __init__(self, speed_m_s: float) -> None:
-        self._speed_m_s = speed_m_s
+    def __init__(self, speed_m_s: float, counts: Callable[[Point, float], bool] = lambda *_: True) -> None:
+        self._speed_m_s, self._counts = speed_m_s, counts
         self._seen: deque[tuple[float, float, float]] = deque(maxlen=64)
         self._last: dict[str, Point] = {}
         self._own: Watcher | None = None
@@ -61,7 +63,8 @@ class Sightings:
         """Note where a robot says that it sees the person, metres. It repeats that until its next scan."""
         if position is not None and position != self._last.get(robot):
             self._last[robot] = position
-            self._seen.append((now_s, *position))
+            if self._counts(position, now_s):
+                self._seen.append((now_s, *position))
 
     def track(self, now_s: float) -> ParticleTrack | None:
         """The track at present; None unless recent sightings lie on one walk."""

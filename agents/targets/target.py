@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -39,6 +40,8 @@ class Target:
     """Names of the peers that may have no ranging radio, so that their silence tells nothing."""
     chains: int = 1
     """How many chains without a common relay should reach the target: 1 or 2."""
+    is_urgent: bool = False
+    """Whether the person has called for help, or an operator prefers them. A search for them comes before others."""
 
     @property
     def position(self) -> Point | None:
@@ -54,3 +57,14 @@ class Glance(NamedTuple):
     position: Point
     """Roughly; metres, map frame."""
     ranged_by: frozenset[str] = frozenset()
+    others: tuple[Glance, ...] = ()
+    """The same for each further person of a crew."""
+
+    def differs(self, before: Glance, moved_m: float) -> bool:
+        """Whether somebody has come, gone, or moved so far since an earlier glance, or is ranged by other peers."""
+        if len(self.others) != len(before.others) or self.ranged_by != before.ranged_by:
+            return True
+        pairs = zip(self.others, before.others, strict=True)
+        return math.dist(self.position, before.position) >= moved_m or any(
+            one.differs(was, moved_m) for one, was in pairs
+        )

@@ -56,18 +56,18 @@ class AnnouncedTracker:
     """
 
     def __init__(self, mission: Mission, reports: LatestReports) -> None:
-        self._mission, self._reports = mission, reports
+        self._mission, self._reports, self._agent = mission, reports, mission.tracked_agent.name
         self._stop: Footprint | None = None
         """Where and when the person last got on along the announced path; None without a path."""
 
     def goal(self) -> object:
         """A value that changes when the person announces another goal, and when they are first heard."""
-        intent = self._reports.intent()
+        intent = self._reports.intent(self._agent)
         return None if intent is None else (intent.goal,)
 
     def glance(self, now_s: float) -> Glance | None:  # noqa: ARG002 - an intent that is too old is not given out
         """The announced position; None while the person is not heard."""
-        intent = self._reports.intent()
+        intent = self._reports.intent(self._agent)
         return None if intent is None else Glance(intent.position)
 
     def target(self, now_s: float) -> Target | None:
@@ -76,10 +76,10 @@ class AnnouncedTracker:
         The team goes on making the chain to a person who is not heard any more. So a part of the team that hears
         neither the person nor the base station does not stand there for good.
         """
-        path, mission = self._reports.agent_way(now_s), self._mission
+        path, mission = self._reports.agent_way(now_s, self._agent), self._mission
         if not path:
             return None
-        intent = self._reports.intent()
+        intent = self._reports.intent(self._agent)
         return Target(
             name=mission.tracked_agent.name,
             announced_path=path,
@@ -127,7 +127,8 @@ class RangedTracker:
         self._build_filter: Callable[[], ParticleFilter] | None = particle_filter
         """None as soon as the job has begun."""
         self.hears = frozenset({"state"} if mission.scanner or mission.drivers else ())
-        self.sightings = Sightings(mission.agent_speed_m_s)
+        self._job = f"{PREPARING} {mission.tracked_agent.name}" if mission.crew else PREPARING
+        self.sightings = Sightings(mission.agent_speed_m_s, self._may_be_at if mission.crew else lambda *_: True)
         self._outdated: Callable[[], ParticleFilter] | None = None
         """Builds the filter of a later revision. Only a peer that plans needs it."""
         self._explored: Environment | None = None
@@ -146,10 +147,10 @@ class RangedTracker:
         """Note where this peer is, and follow the recorded set if no plan has advanced the track lately."""
         if self._build_filter is not None and not self._is_building:
             build, self._build_filter, self._is_building = self._build_filter, None, True
-            return (Compute(PREPARING, build),)
+            return (Compute(self._job, build),)
         if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):
             self.sightings.note(event.envelope.sender, state.person_at, now_s)
-        elif isinstance(event, JobDone) and event.job == PREPARING:
+        elif isinstance(event, JobDone) and event.job == self._job:
             self._filter, self._is_building = event.result or self._filter, False
         elif isinstance(event, Woken):
             self._position = None if event.lost else event.position
@@ -197,6 +198,12 @@ class RangedTracker:
             return None
         return Target(name=self._mission.tracked_agent.name, track=self.track, ranged_by=self._estimate.seen_by(now_s))
 
+    def _may_be_at(self, position: Point, now_s: float) -> bool:
+        """Whether a body that a scanner shows may be this person."""
+        known = self._estimate.where(now_s)
+        walked_m = 0.0 if known is None else self._mission.agent_speed_m_s * (now_s - known[1])
+        return known is not None and known[0].is_near(BESIDE_M + walked_m, position)
+
     def _stand_by(self, region: TargetSet) -> None:
         if self._standby is not None or self.track is None or region.time_s >= self.track.time_s + STANDBY_S:
             self._standby = region
@@ -206,10 +213,9 @@ class RangedTracker:
         if self._filter is None:
             return
         estimate, time_s = self._estimate, region.time_s
-        seen, known = self.sightings.track(time_s), estimate.where(time_s)
-        if seen is not None and known is not None:
+        if (seen := self.sightings.track(time_s)) is not None:
             x, y = seen.places.mean(axis=0).tolist()
-            if known[0].is_near(BESIDE_M + self._mission.agent_speed_m_s * (time_s - known[1]), (x, y)):
+            if self._may_be_at((x, y), time_s):
                 self._standby = None
                 self._follow(self._filter.on_floor(seen), region)
                 return

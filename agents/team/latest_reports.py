@@ -7,7 +7,7 @@ that joins late or loses messages knows everything within a second, without aski
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from itertools import pairwise, takewhile
 from typing import Final
 
@@ -35,17 +35,24 @@ class LatestReports:
         allegiance: tells who is present.
         agent: name of the agent, the only peer whose ``intent`` counts.
         start: where it is supposed to be until it is heard, if radio may not reach it there.
+        crew: the same for each person of a crew.
     """
 
     hears = frozenset({"state", "intent"})
     next_s = float("inf")
 
-    def __init__(self, allegiance: Allegiance, agent: str, start: Point | None = None) -> None:
+    def __init__(
+        self,
+        allegiance: Allegiance,
+        agent: str,
+        start: Point | None = None,
+        crew: Mapping[str, Point | None] | None = None,
+    ) -> None:
         self._allegiance, self._is_there = allegiance, allegiance.is_there
-        self._agent, self._start = agent, start
+        self._agent, self._starts = agent, {agent: start, **(crew or {})}
         self._known: dict[str, Known] = {}
-        self._announced_s = 0.0
-        """When the agent's last intent came."""
+        self._announced_s: dict[str, float] = {}
+        """When each person's last intent came."""
         self._lost: set[str] = set()
         """Robots that say that they do not know where they are: nothing else that they say of their bodies counts."""
         self._behind: dict[str, tuple[Point, ...]] = {}
@@ -59,7 +66,7 @@ class LatestReports:
         """Remember a report, and whom this peer hears itself."""
         if isinstance(event, Heard):  # the most frequent first
             peer, body = event.envelope.sender, event.envelope.body
-            if isinstance(body, State if peer != self._agent else Intent):
+            if isinstance(body, Intent if peer in self._starts else State):
                 if isinstance(body, State):
                     if body.hears is not None:
                         self._hears[peer] = frozenset(body.hears)
@@ -70,7 +77,7 @@ class LatestReports:
                         self._lost.discard(peer)
                     self._follow(peer, body)
                 else:
-                    self._announced_s = now_s
+                    self._announced_s[peer] = now_s
                 self._known[peer] = Known(body, event.envelope.incarnation)
         elif isinstance(event, Woken):
             self._own = None if event.hears is None else frozenset(event.hears)
@@ -111,24 +118,25 @@ class LatestReports:
         known = self._known.get(robot)
         return None if known is None else known.body.position
 
-    def intent(self) -> Intent | None:
-        """The last report of an announcing agent, as :meth:`body`."""
-        body = self.body(self._agent)
+    def intent(self, person: str = "") -> Intent | None:
+        """The last report of an announcing agent, or person of a crew, as :meth:`body`."""
+        body = self.body(person or self._agent)
         return body if isinstance(body, Intent) else None
 
-    def agent_way(self, now_s: float) -> tuple[Point, ...]:
+    def agent_way(self, now_s: float, person: str = "") -> tuple[Point, ...]:
         """The way that an announcing agent has ahead of it, from where it is; empty if nothing is known.
 
         One that is not heard any more is supposed to have gone on as it said.
         """
-        known = self._known.get(self._agent)
+        person = person or self._agent
+        known, start = self._known.get(person), self._starts[person]
         if known is None or not isinstance(known.body, Intent):
-            return () if self._start is None else (self._start,)
+            return () if start is None else (start,)
         intent = known.body
         way = intent.path or (intent.position,)
-        if self._is_there(self._agent, known.incarnation):
+        if self._is_there(person, known.incarnation):
             return way
-        return _ahead(way, math.hypot(*intent.velocity) * (now_s - self._announced_s))
+        return _ahead(way, math.hypot(*intent.velocity) * (now_s - self._announced_s[person]))
 
     def neighbours(self, peer: str) -> frozenset[str] | None:
         """Whom a robot or the base station hears straight; None if it is absent, or has not said so."""

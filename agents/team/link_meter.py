@@ -54,6 +54,7 @@ class LinkMeter:
         self.links: Mapping[str, MeasuredLink] = {}
         """Other end → what is measured of the link. Replaced whole, so that other threads may read it."""
         self._peers = tuple(entry.name for entry in mission.processes if entry.name != name)
+        self._persons = frozenset(mission.crew)
         self._needs_sight, self._speaks = needs_sight, speaks
         self._period_s = 1.0 / mission.ranging.rate_hz
         self._silent_s = 2.5 * self._period_s
@@ -68,7 +69,7 @@ class LinkMeter:
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note a range to a team member; look at the links when woken."""
-        if isinstance(event, Ranged) and event.to:
+        if isinstance(event, Ranged) and event.to and event.to not in self._persons:
             self.ranged(event.to, now_s)
         if not isinstance(event, Woken):
             return ()

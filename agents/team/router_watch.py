@@ -33,6 +33,17 @@ class _Run(NamedTuple):
     far: str
 
 
+class _Chain(NamedTuple):
+    """What was found of one chain."""
+
+    runs: tuple[_Run, ...] = ()
+    """Those in sight."""
+    there: frozenset[str] = frozenset()
+    """Who was heard."""
+    since_s: Mapping[_Run, float] = {}
+    """Run → since when its ends do not hear each other."""
+
+
 class RouterWatch:
     """See the module.
 
@@ -43,12 +54,8 @@ class RouterWatch:
 
     def __init__(self, peers: Collection[str], hears: Callable[[str], frozenset[str] | None]) -> None:
         self._peers, self._hears = frozenset(peers), hears
-        self._runs: tuple[_Run, ...] = ()
-        """Those in sight at the last look."""
-        self._there: frozenset[str] = frozenset()
-        """Who was heard then."""
-        self._since_s: dict[_Run, float] = {}
-        """Run → since when its ends do not hear each other."""
+        self._chains: dict[str, _Chain] = {}
+        """Person → the chain to them at the last look."""
         self._found_s: dict[str, float] = {}
         """Silent router → when it was found so last."""
 
@@ -58,6 +65,7 @@ class RouterWatch:
         sees: Mapping[frozenset[str], bool | None],
         places: Mapping[str, Point],
         now_s: float,
+        person: str = "",
     ) -> None:
         """Take note of how the chain is. O(k) for k links.
 
@@ -66,19 +74,21 @@ class RouterWatch:
             sees: link → whether its ends see each other; None: nobody knows.
             places: of each router, and of each member that is heard.
             now_s: the present time.
+            person: to whom the chain leads.
         """
-        for run in self._runs:
-            if run.far in self._there and run.far not in places and run.near in places:
+        before = self._chains.get(person, _Chain())
+        for run in before.runs:
+            if run.far in before.there and run.far not in places and run.near in places:
                 self._found_s |= dict.fromkeys(run.routers, now_s)
-        self._there = self._peers & places.keys()
-        self._runs = tuple(
+        runs = tuple(
             run
             for run in self._over_routers(edges)
             if (run.near in places or run.far in places)
             and all(sees[frozenset(ends)] is not False for ends in _links(run))
         )
-        self._since_s = {run: self._since_s.get(run, now_s) for run in self._runs if not self._is_heard(run)}
-        for run, since_s in self._since_s.items():
+        unheard = {run: before.since_s.get(run, now_s) for run in runs if not self._is_heard(run)}
+        self._chains[person] = _Chain(runs, self._peers & places.keys(), unheard)
+        for run, since_s in unheard.items():
             if now_s >= since_s + PATIENCE_S:
                 self._found_s |= dict.fromkeys(run.routers, now_s)
 

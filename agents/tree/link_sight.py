@@ -13,7 +13,7 @@ linked with it.
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Final
 
 import numpy as np
@@ -50,6 +50,13 @@ class Scene:
     """Places where the agent may be, now or on its way; None: anywhere. Empty while an announcing agent is unheard."""
     routers: Collection[str] = ()
     """Names of the routers among ``places``."""
+    crew: Mapping[str, Sequence[Point] | None] = field(default_factory=dict)
+    """Each person of a crew → the same as ``may_be``."""
+
+    @property
+    def persons(self) -> Mapping[str, Sequence[Point] | None]:
+        """Each person → the same as ``may_be``, with or without a crew."""
+        return self.crew or {self.agent: self.may_be}
 
 
 def places_on(way: Sequence[Point]) -> tuple[Point, ...]:
@@ -94,6 +101,8 @@ def _judge(scene: Scene, name: str, link: NewLink) -> LinkView:
 
 
 def _first_stage(scene: Scene, link: NamedEdge) -> int | None:
+    for person in scene.crew.keys() & link:
+        scene = replace(scene, agent=person, may_be=scene.crew[person])
     motion, links = scene.motion, LinkModel.of(scene.environment)
     moving = {}
     if motion is not None:

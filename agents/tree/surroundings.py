@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Protocol
 
 from agents.mission import Mission
@@ -53,7 +53,7 @@ class Surroundings:
         orders: the orders that it has taken.
         others: latest reports of the others.
         body: its own body, if it is a robot. The base station stands, and accepts any motion.
-        estimate: the shared estimate of an agent that announces nothing.
+        estimate: the shared estimate of an agent that announces nothing; for a crew, that of each such person.
     """
 
     def __init__(
@@ -64,7 +64,7 @@ class Surroundings:
         orders: StandingOrders,
         others: LatestReports,
         body: OwnBody | None,
-        estimate: AgentEstimate | None,
+        estimate: AgentEstimate | Mapping[str, AgentEstimate] | None,
     ) -> None:
         self.environment = LinkModel.of(environment)
         self.agent = mission.tracked_agent.name
@@ -72,7 +72,10 @@ class Surroundings:
         self._name, self._base = name, mission.base_station
         self._robots = tuple(robot.name for robot in mission.robots)
         self._mission = mission
-        self._orders, self._others, self._body, self._estimate = orders, others, body, estimate
+        self._orders, self._others, self._body = orders, others, body
+        self._estimates = (
+            estimate if isinstance(estimate, Mapping) else {} if estimate is None else {self.agent: estimate}
+        )
 
     @property
     def routers(self) -> dict[str, Point]:
@@ -86,14 +89,21 @@ class Surroundings:
             states[self._name] = self._body.state
         places = {self._base.name: self._base.start, **self.routers}
         places |= {name: state.position for name, state in states.items() if state is not None}
-        return Scene(self.environment, motion, places, self.agent, self.may_be(now_s), self.routers)
+        return self.among(places, motion, now_s)
 
-    def may_be(self, now_s: float) -> Sequence[Point] | None:
-        """Places where the agent may be, now or on its way. None: anywhere; empty: it has yet to announce itself."""
-        if self._estimate is not None:
-            target = self._estimate.target(now_s)
+    def among(self, places: Mapping[str, Point], motion: OrderedMotion | None, now_s: float) -> Scene:
+        """The same with base station, routers and robots at these positions, metres."""
+        crew = {name: self.may_be(now_s, name) for name in self._mission.crew}
+        return Scene(
+            self.environment, motion, places, self.agent, () if crew else self.may_be(now_s), self.routers, crew
+        )
+
+    def may_be(self, now_s: float, person: str = "") -> Sequence[Point] | None:
+        """Places where the agent or a person may be, now or on the way. None: anywhere; empty: not announced yet."""
+        if (estimate := self._estimates.get(person or self.agent)) is not None:
+            target = estimate.target(now_s)
             return None if target is None else self._in_sight(target.samples)
-        way = self._others.agent_way(now_s)
+        way = self._others.agent_way(now_s, person)
         return self._in_sight(places_on(way)) if way else ()
 
     def _in_sight(self, places: Sequence[Point]) -> Sequence[Point]:
@@ -109,7 +119,8 @@ class Surroundings:
             return self.scene(None, now_s), ()
         scene = self.scene(orders.motion, now_s)
         ready = (link for link in links if self._is_accepted(link, orders.authority.epoch, orders.motion))
-        return scene, tuple(link for link in ready if scene.may_be != () or self.agent not in link.ends)
+        unheard = {person for person, may_be in scene.persons.items() if may_be == ()}
+        return scene, tuple(link for link in ready if unheard.isdisjoint(link.ends))
 
     def _is_accepted(self, link: NewLink, epoch: int, motion: OrderedMotion | None) -> bool:
         """Whether this peer has accepted the motion to which a link refers."""

@@ -21,7 +21,7 @@ from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record,
 from agents.team.allegiance import AT_ONCE_S, Allegiance
 from agents.team.latest_reports import LatestReports as Others
 from agents.team.standing_orders import StandingOrders
-from agents.tree.link_sight import Scene, judge_links, stages_in_sight
+from agents.tree.link_sight import judge_links, stages_in_sight
 from agents.tree.surroundings import AgentEstimate, OwnBody, Surroundings
 from agents.wording import describe_given_up
 from planning.environment import Environment
@@ -81,7 +81,7 @@ class TeamTree:
         orders: the orders that it has taken.
         others: latest reports of the others.
         body: its own body, if it is a robot. The base station stands, and accepts any motion.
-        estimate: the shared estimate of an agent that announces nothing.
+        estimate: the shared estimate of an agent that announces nothing; for a crew, that of each such person.
     """
 
     hears = frozenset({"topology", "confirmation", "deployment"})
@@ -95,12 +95,12 @@ class TeamTree:
         orders: StandingOrders,
         others: Others,
         body: OwnBody | None = None,
-        estimate: AgentEstimate | None = None,
+        estimate: AgentEstimate | Mapping[str, AgentEstimate] | None = None,
     ) -> None:
         self.held = HeldTree(allegiance.name)
         self._name = allegiance.name
         self._voters = (mission.base_station.name, *(robot.name for robot in mission.robots))
-        self._allegiance = allegiance
+        self._allegiance, self._persons = allegiance, {person.name for person in mission.persons}
         self._orders, self._others = orders, others
         self._surroundings = Surroundings(mission, environment, allegiance.name, orders, others, body, estimate)
         self._negotiation = Negotiation(self._voters)
@@ -160,18 +160,17 @@ class TeamTree:
         return not self.busy and self._negotiation.may_propose(now_s, urgent)
 
     def serves(self, places: Mapping[str, Point], now_s: float) -> bool:
-        """Whether the tree in force still serves: its members are there, and its relay sees where the agent may be.
+        """Whether the tree in force still serves: its members are there, and its relays see where the persons may be.
 
         Args:
             places: position or goal of each robot that takes part, and of base station and routers.
             now_s: the present time.
         """
-        tree, around = self._negotiation.committed, self._surroundings
-        if tree is None or around.agent not in tree.members or set(tree.members) - {around.agent} - places.keys():
+        tree = self._negotiation.committed
+        if tree is None or set(tree.members) - places.keys() != self._persons:
             return False
-        links = [edge for edge in tree.edges if around.agent in edge]
-        scene = Scene(around.environment, None, places, around.agent, around.may_be(now_s), around.routers)
-        return None not in stages_in_sight(scene, links)
+        links = [edge for edge in tree.edges if not self._persons.isdisjoint(edge)]
+        return None not in stages_in_sight(self._surroundings.among(places, None, now_s), links)
 
     def propose(
         self, edges: Collection[NamedEdge], motion: OrderedMotion | None, method: TreeMethod, reason: str, now_s: float

@@ -20,7 +20,10 @@ PauseSeconds = Annotated[float, Meta(ge=0, le=86400)]
 MOST_PERSONS: Final = 8
 """The exact Steiner tree takes three times as long with each further person."""
 
-_TAKEN: Final = re.compile(r"(base|launcher|referee|agent_in_the_way|(robot|router|bystander)[0-9].*|.*_driver)\Z")
+_TAKEN: Final = re.compile(
+    r"(base|referee|leader|authority|console|streaming|radio|live_viewer|agent_in_the_way|(launcher|device)(_.*)?"
+    r"|(robot|router|bystander)[0-9].*|.*_driver)\Z"
+)
 """Names that others have in a team or its recording."""
 
 _SIMULATED_KEYS: Final = (

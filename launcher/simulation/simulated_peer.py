@@ -7,10 +7,11 @@ delivers results of computations after a set delay.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable
-from functools import lru_cache
+from collections.abc import Callable, Mapping
+from functools import lru_cache, partial
 from typing import TYPE_CHECKING, Final, TypeVar
 
+from agents.drivers.simulated_battery import SimulatedBattery
 from agents.ground_truth.person_ranges import PersonRanges
 from agents.passing_on import heard_kinds, pass_on
 from agents.records import AnyRecord
@@ -78,8 +79,9 @@ class SimulatedPeer:
         """Of the latest process."""
         self.nodes: dict[str, Point] = {}
         """Those that its body has left behind, and where."""
-        self.person: SimulatedPeer | None = None
-        """Whom its built-in radio ranges directly; None: it asks over the bus."""
+        self.persons: Mapping[str, SimulatedPeer] = {}
+        """Whom its built-in radio ranges directly, by name. It asks any other person over the bus."""
+        self._battery = SimulatedBattery.of(mission, name)
         self.watch = watch
         """Is called after each event that the peer has handled."""
         self.said: Callable[[SimulatedPeer, str, bytes], None] | None = None
@@ -157,10 +159,11 @@ class SimulatedPeer:
         self.role = role
         self._parts.clear()
         self.allegiance = self.part(Allegiance)
-        if (estimate := self.part(SharedEstimate)) is not None:
-            estimate.record_from(0.0)
-        if (radio := self.part(PersonRanges)) is not None:
-            radio.locate = self._locate_person
+        for part in getattr(role, "parts", ()):
+            if isinstance(part, SharedEstimate):
+                part.record_from(0.0)
+            elif isinstance(part, PersonRanges):
+                part.locate = partial(self._locate_person, part.person)
         self._mover = true_body(body, self._time, self.clock)
         kinds = {*heard_kinds(self._mission, role.hears), *([CARRY] if self._mission.says else [])}
         self._bus = self._network.attach(self.name, self._take, kinds=kinds)
@@ -168,7 +171,7 @@ class SimulatedPeer:
             kept, incarnation = b"" if self._data is None else self._data.kept, self.incarnation
             self._data = SimulatedData(
                 self._time, routes.carrier(incarnation, kept), self._mission.team, self._bus,
-                lambda: self.runs and self.incarnation == incarnation, self._note, kept,
+                lambda: self.runs and self.incarnation == incarnation, self._note, kept, self._called,
             )  # fmt: skip
         self._relaying = pass_on(
             self._mission, self.name, self.incarnation, self._bus, kinds=role.hears, deliver=self._hand_over,
@@ -194,6 +197,7 @@ class SimulatedPeer:
             repeat=self._repeat,
             delivery=lambda: None if self._relaying is None else self._relaying.delivery,
             send_data=lambda channel, payload: None if self._data is None else self._data.put(channel, payload),
+            battery=self._battery,
         )
         shell.start()
         self._sleep()
@@ -276,12 +280,17 @@ class SimulatedPeer:
     def close(self) -> None:
         """Do nothing: :meth:`kill` closes the bus."""
 
-    def _locate_person(self) -> tuple[Point, Point] | None:
-        """Where this peer and the person are; None during a fault between them, which then acts on real messages."""
-        person = self.person
+    def _locate_person(self, name: str) -> tuple[Point, Point] | None:
+        """Where this peer and a person are; None during a fault between them, which then acts on real messages."""
+        person = self.persons.get(name)
         if person is None or not (person.runs and self._network.is_sound(self.name, person.name)):
             return None
         return self.place, person.place
+
+    def _called(self, person: str) -> None:
+        if self.shell is not None:
+            self.shell.called(person)
+            self._end_event()
 
     def _note(self, _: float, record: AnyRecord) -> None:
         """Record with the true time, not with that of the peer's clock."""

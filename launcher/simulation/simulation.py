@@ -76,8 +76,9 @@ class SimulatedTeam:
             entry.name: SimulatedPeer(time, self.network, casting, mission, entry.name, note, watch)
             for entry in mission.processes
         }
+        persons = {person.name: self.peers[person.name] for person in mission.persons if person.name in self.peers}
         for peer in self.peers.values():
-            peer.person = self.peers.get(mission.tracked_agent.name)
+            peer.persons = persons
         self.faults = FaultInjection(
             time,
             self.network,
@@ -87,12 +88,14 @@ class SimulatedTeam:
             lambda mishap: record(time.now_s, WORLD, mishap),
         )
         if physics is not None:
-            person = self.peers[mission.tracked_agent.name]
             keep_step(
                 time,
                 physics,
                 mission.control_hz,
-                lambda: {person.name: person.place} | casting.truth.bystanders_at(mission.seed, time.now_s),
+                lambda: (
+                    {name: person.place for name, person in persons.items()}
+                    | casting.truth.bystanders_at(mission.seed, time.now_s)
+                ),
                 lambda: [peer.place for peer in self.peers.values()],
             )
         if mission.radio.model != "ideal":

@@ -1,0 +1,79 @@
+"""Who of a crew is in the building, as one voter believes it.
+
+A person with ``enters_s`` counts from that time on, or as soon as somebody hears them. A person has left when an
+instruction says so. The leader gives that itself for a person with ``leaves_s`` who falls silent at their start after
+that time. A person who falls silent anywhere else is lost, and the team searches.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Final
+
+from agents.driving.agent_source import AgentSource
+from agents.mission import Mission
+from agents.role import Effect, Event, Woken
+from protocol.messages import Instruction
+
+AT_THE_DOOR_M: Final = 4.0
+"""A person whose whole set lies within this distance of their start is there."""
+
+HEARD_S: Final = 0.6
+SILENT_S: Final = 1.5
+"""A person counts as heard for the first time after a range or an announcement, and as silent after the second."""
+
+NEAR_S: Final = 3.0
+"""Robots give way for so long after they have heard a person, even one who counts as outside."""
+
+
+class Attendance:
+    """See the module.
+
+    Args:
+        mission: the persons and their times.
+        sources: person → what this voter knows of their position.
+        heard_s: person → returns when they were last ranged or heard; -inf: never.
+        instructions: returns the operators' instructions that stand.
+    """
+
+    hears = frozenset[str]()
+    next_s = math.inf
+
+    def __init__(
+        self,
+        mission: Mission,
+        sources: Mapping[str, AgentSource],
+        heard_s: Mapping[str, Callable[[], float]],
+        instructions: Callable[[], Sequence[Instruction]],
+    ) -> None:
+        self._mission, self._sources, self._heard_s, self._instructions = mission, sources, heard_s, instructions
+        self._traits = mission.person_traits
+        self._leaves_s = {name: one.leaves_s for name, one in self._traits.items() if one.leaves_s is not None}
+        self._at_door: set[str] = set()
+        """The persons who were at their start when they were last heard."""
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Note where the persons are who are about to leave."""
+        for name, leaves_s in self._leaves_s.items() if isinstance(event, Woken) else ():
+            if now_s >= leaves_s and now_s < self._heard_s[name]() + HEARD_S:
+                known = self._sources[name].where(now_s)
+                circle, door = None if known is None else known[0].circle, self._mission.entry(name).start
+                is_there = circle is not None and math.dist(circle[0], door) + circle[1] <= AT_THE_DOOR_M
+                self._at_door = self._at_door | {name} if is_there else self._at_door - {name}
+        return ()
+
+    def is_inside(self, person: str, now_s: float) -> bool:
+        """Whether the team has to keep contact with a person."""
+        if Instruction(what="leave", agent=person) in self._instructions():
+            return False
+        enters_s = self._traits[person].enters_s
+        return not enters_s or now_s >= enters_s or self._heard_s[person]() > -math.inf
+
+    def may_be_near(self, person: str, now_s: float) -> bool:
+        """Whether robots have to give way to a person."""
+        return self.is_inside(person, now_s) or now_s < self._heard_s[person]() + NEAR_S
+
+    def departed(self, now_s: float) -> list[str]:
+        """The persons who have fallen silent at their start since it was time for them to leave."""
+        return [name for name in sorted(self._at_door) if now_s > self._heard_s[name]() + SILENT_S]

@@ -1,0 +1,149 @@
+"""Watches the contact with one person, and says how it stands."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+from agents.mission import Mission
+from agents.situation.agent_in_view import AgentInView, AgentRegion
+from agents.situation.alarm_book import Concern
+from agents.situation.chain_watch import ChainWatch
+from agents.situation.concerns import chain_concerns, priority_concerns, way_concerns
+from agents.situation.situation_words import describe_chain
+from agents.team.link_watch import LinkWatch
+from agents.team.team_links import LinkFinding, TeamLinks
+from agents.wording import PERSON
+from planning.links.link_model import LinkModel
+from protocol.messages import DeploymentOrder, EstimateReport, PersonContact, Point
+
+MILLIMETRES: Final = 3
+"""Decimals of coordinates; more would only make messages longer."""
+
+OF_THE_PERSON: Final = frozenset({"chain_broken", "agent_unheard", "out_of_reach"})
+"""Causes of which each person of a crew can have an alarm."""
+
+
+class PersonWatch:
+    """See the module.
+
+    Args:
+        mission: the roster.
+        name: of the person.
+        links: the link model on the map as drawn.
+        in_view: what this peer can tell of the person.
+        link_watch: takes what is measured of links.
+        team_links: what the peers measure of their links; None: nothing.
+    """
+
+    def __init__(
+        self,
+        mission: Mission,
+        name: str,
+        links: LinkModel,
+        in_view: AgentInView,
+        link_watch: LinkWatch,
+        team_links: TeamLinks | None,
+    ) -> None:
+        self.name, self._in_view, self._team_links = name, in_view, team_links
+        self._base, self._voters = mission.base_station.name, mission.voters.voters
+        self._called = name if mission.crew else PERSON
+        self.chain = ChainWatch(links, self._base, name, link_watch, self._measured)
+        self._order: DeploymentOrder | None = None
+        self._own: DeploymentOrder | None = None
+        """The last order, and this person's part of it."""
+        self._last: Point | None = None
+        """Middle of the person's region when they were last ranged or heard; the region only grows afterwards."""
+        self._heard_s = -math.inf
+        """When that was."""
+
+    def use_map(self, links: LinkModel) -> None:
+        """Go by another revision of the map."""
+        self.chain.use_map(links)
+        self._in_view.use_map(links)
+
+    def look(self, order: DeploymentOrder | None, places: Mapping[str, Point], at: Point | None, now_s: float) -> bool:
+        """Look at the chain to the person, as :meth:`ChainWatch.look` does; whether anything has changed."""
+        if order is not self._order:
+            self._order, self._own = order, None if order is None else order.for_person(self.name)
+        edges = () if self._own is None else self._own.edges
+        return self.chain.look(
+            edges, places, lambda name, place: self._in_view.seen_from(name, place, now_s), now_s, at
+        )
+
+    def locate(self, now_s: float) -> AgentRegion | None:
+        """Where the person may be now. That is dear; it also notes where they were last."""
+        region, heard_s = self._in_view.region(now_s), self._in_view.heard_s
+        if region is not None and heard_s > self._heard_s:
+            self._last, self._heard_s = region.center, heard_s
+        return region
+
+    def report_contact(self, now_s: float) -> PersonContact:
+        """The contact at the last look."""
+        chain, since_s, last = self.chain, self.chain.since_s(now_s), self._last_place(now_s)
+        branch = None if self._own is None or self._order is None else self._order.branch(self.name)
+        return PersonContact(
+            agent=self.name,
+            state="kept" if branch is None else branch.state,
+            holds=chain.holds,
+            rests_on="map" if chain.by_map else "measurements",
+            since_s=since_s,
+            links=chain.links,
+            last_place=None if last is None else _short(last.center),
+            last_place_s=None if last is None else last.age_s,
+            text=describe_chain(
+                chain.holds, since_s, chain.links, self.name, last, silent=None if chain.joined else self._base,
+                dead=chain.dead, by_map=chain.by_map, called=self._called,
+            ),
+        )  # fmt: skip
+
+    def report_estimate(self, epoch: int, region: AgentRegion | None) -> EstimateReport:
+        """The message of a region that :meth:`locate` has returned."""
+        if region is None:
+            return EstimateReport(epoch=epoch, agent=self.name)
+        return EstimateReport(
+            epoch=epoch, agent=self.name, center=_short(region.center), area_m2=region.area_m2, age_s=region.age_s,
+            outline=tuple(tuple(map(_short, ring)) for ring in region.outline if len(ring) > 2),
+        )  # fmt: skip
+
+    def concerns(
+        self, text: str, places: Mapping[str, Point], standing: Mapping[str, Point], now_s: float
+    ) -> Sequence[Concern]:
+        """What is wrong with the contact, given it in words, all positions, and those of the robots that stand."""
+        last, order = self._last_place(now_s), self._order
+        if self._called == PERSON or order is None:
+            found = chain_concerns(self.chain, order, self._called, last, places, text)
+        else:
+            scarce = priority_concerns(order, self.name)
+            is_planned = order.branch(self.name) is not None and not scarce
+            found = chain_concerns(self.chain, self._own if is_planned else None, self.name, last, places, text)
+            found += scarce
+        if self._called != PERSON:
+            found = [self._about_person(one) if one.cause in OF_THE_PERSON else one for one in found]
+        return [*found, *way_concerns(standing, order, self._called, last)]
+
+    def _about_person(self, concern: Concern) -> Concern:
+        return replace(
+            concern, who=self.name, text=concern.text.replace("the chain is", f"the chain to {self.name} is", 1)
+        )
+
+    def _last_place(self, now_s: float) -> AgentRegion | None:
+        """Where the person was when they were last ranged or heard."""
+        return None if self._last is None else AgentRegion(self._last, max(0.0, now_s - self._in_view.heard_s))
+
+    def _measured(self, one: str, other: str, now_s: float) -> LinkFinding | None:
+        """What the peers have measured of a link; for one to the person, else, what ranges tell."""
+        found = None if self._team_links is None else self._team_links.between(one, other, now_s)
+        peer = one if other == self.name else other if one == self.name else ""
+        if found is not None or peer not in self._voters:
+            return found
+        holds = self._in_view.measured_by(peer, now_s)
+        if holds is None:
+            return None
+        return LinkFinding(holds, "ranged", round(self._in_view.answered(peer, now_s), 2) if holds else 0.0)
+
+
+def _short(place: Point) -> Point:
+    return round(place[0], MILLIMETRES), round(place[1], MILLIMETRES)
