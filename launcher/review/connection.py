@@ -67,7 +67,7 @@ class ContactSeries:
             inside=inside,
             visible=visible,
             chain=chain,
-            team=reached[:, :peers].all(axis=1),
+            team=np.asarray(reached[:, :peers].all(axis=1)),
             found=np.logical_or.accumulate(visible | chain) & inside,
             two_ways=chain & _outlives(sights, base, agent) if trace.redundancy > 1 else None,
         )

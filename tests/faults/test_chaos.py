@@ -5,11 +5,14 @@ The campaign (``make chaos``) runs ten thousand of them.
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
 import pytest
 
 from agents.composition import Casting
 from agents.records import TermChange
 from agents.scenery import Scenery, Thing
+from launcher.rules.person_rules import PersonRules
 from launcher.rules.thing_rules import ThingRules
 from launcher.rules.violation import BrokenRule
 from launcher.scenario_file.fault_timetable import Clock, Kill, Loss, Partition
@@ -26,6 +29,7 @@ from tests.faults.chaos_mission import (
     read_case,
     write_case,
 )
+from tests.faults.crew_team import draw_crew_case
 from tests.faults.mutant_cases import CASES, FURTHER
 from tests.faults.mutants import MUTANTS
 from tests.faults.real_team import draw_changing_case, draw_inexact_case
@@ -81,6 +85,29 @@ def test_no_rule_is_broken_while_things_come_and_go(seed: int) -> None:
     assert read_case(write_case(case)) == case
     verdict = run_chaos(case)
     assert verdict.broken is None, f"mission {seed}: {verdict.broken}\n{write_case(case)}\n{verdict.trace()}"
+
+
+def test_no_rule_is_broken_by_robots_that_differ_and_have_batteries() -> None:
+    case = draw_crew_case(4, persons=1)
+    assert (case.mixed, case.batteries) == (True, True)
+    assert read_case(write_case(case)) == case
+    verdict = run_chaos(case)
+    assert verdict.broken is None, f"{verdict.broken}\n{write_case(case)}\n{verdict.trace()}"
+
+
+def test_the_rule_on_persons_blames_a_robot_only_if_it_drives() -> None:
+    def meet(mover: str) -> None:
+        looks, mission = [], make_mission((5.0, 5.0), (0.0, 0.0), [(0.45, 0.0)])
+        peers = {entry.name: SimpleNamespace(place=entry.start) for entry in mission.roster}
+        time = SimpleNamespace(now_s=0.0, call_at=lambda _, look: looks.append(look))
+        PersonRules(mission, SimpleNamespace(peers=peers, time=time))
+        looks.pop()()
+        peers[mover].place = (0.2, 0.0)
+        looks.pop()()
+
+    meet("agent")
+    with pytest.raises(BrokenRule, match="robot1 hit agent"):
+        meet("robot1")
 
 
 def test_the_rule_on_things_finds_a_robot_without_a_scanner_out() -> None:
