@@ -28,6 +28,7 @@ PARTS: tuple[str, ...] = (
     "planning.mission",
     "estimation.mission",
     "planning.itineraries",
+    "planning.crews",
     "planning.scans",
     "planning.references",
     "estimation.references",
@@ -45,7 +46,9 @@ class CompilationFailed(RuntimeError):
     """A kernel did not compile or failed at its first run; the text is what the process said."""
 
 
-def parts_for(placements: str, *, announces: bool, own_policy: bool = False, scans: bool = False) -> list[str]:
+def parts_for(
+    placements: str, *, announces: bool, own_policy: bool = False, scans: bool = False, crew: bool = False
+) -> list[str]:
     """The parts that a mission needs.
 
     Args:
@@ -53,10 +56,12 @@ def parts_for(placements: str, *, announces: bool, own_policy: bool = False, sca
         announces: whether the agent tells where it is, so that nobody ranges it.
         own_policy: whether Sightline's own policy plans, and neither a reference policy nor the user's.
         scans: whether robots may have scanners.
+        crew: whether there are several persons, of whom any may announce.
     """
     needed = {
         "planning.mission": True,
-        "planning.itineraries": announces and placements == "points",
+        "planning.itineraries": (announces or crew) and placements == "points",
+        "planning.crews": crew,
         "planning.cells": placements == "cells",
         "planning.scans": scans,
         "planning.references": not own_policy,

@@ -186,6 +186,13 @@ def decompose_rooms() -> None:
         reachable_positions(cells, rooms.inflated(0.2))
 
 
+def join_terminals() -> None:
+    """Find an exact Steiner tree."""
+    from planning.trees.steiner import steiner_tree
+
+    steiner_tree(_weights(), [0, 1, 2, 3])
+
+
 def find_trees() -> None:
     """Find trees of all kinds, and redeployments."""
     from planning.trees.ordered_chain import search_in_order
@@ -267,6 +274,8 @@ PARTS: Final = {
     "mission": (look, schedule_motions, find_ways, weigh_moves, plan_detours, time_sight, certify_motions, join_chains),
     # for such a team, if the agent announces its way
     "itineraries": (value_ways,),
+    # for a team that follows a crew
+    "crews": (join_terminals,),
     # for a team with scanners
     "scans": (map_scans,),
     # for the reference policies, and for what a policy of your own may ask of its site

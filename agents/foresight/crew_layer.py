@@ -5,17 +5,15 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Final, NamedTuple
+from typing import Final
 
 import numpy as np
 
 from agents.foresight.branches import Allotment, Brancher, Demand
 from agents.foresight.moves import RobotMoves
-from agents.foresight.network import StopNetwork
+from agents.foresight.scene_maker import Expected
 from agents.policies.roadmap import Roadmap
-from agents.targets.forecast import PathForecast
 from agents.targets.search_map import SearchMap
-from agents.targets.target import Target
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.certain_sight import pulled_inside
 from planning.paths.geodesic import GeodesicMap
@@ -55,18 +53,6 @@ class CrewMemory:
     hideouts: Mapping[str, Point] = field(default_factory=dict)
     """Person who is sought → where the robots go to look."""
     itineraries: Mapping[str, object] = field(default_factory=dict)
-
-
-class Expected(NamedTuple):
-    """What the planner expects of one person."""
-
-    target: Target
-    forecast: PathForecast
-    """For a person who is sought: at the hideout."""
-    network: StopNetwork
-    relays_needed: int | None
-    """For this person alone; None if no chain reaches the person."""
-    is_sought: bool = False
 
 
 def choose_hideout(

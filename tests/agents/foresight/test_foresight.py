@@ -161,7 +161,7 @@ def test_a_robot_that_would_stay_in_the_only_way_of_another_goes_instead(monkeyp
     behind, before, goal = (1.5, 0.54), (3.0, 0.21), (4.4, 0.54)
     team = Casting(make_mission((0.3, 0.4), (8.0, 0.4), [behind, before]), alley)
     monkeypatch.setattr(
-        "agents.foresight.foresight.choose_moves", lambda _: [ChosenMove(np.array(one), {}) for one in (goal, before)]
+        "agents.foresight.scene_maker.choose_moves", lambda _: [ChosenMove(np.array(one), {}) for one in (goal, before)]
     )
     onset = Onset(0, 0, 0, {"base": (0.3, 0.4), "robot1": behind, "robot2": before})
     answer = team.team_planner().plan(make_request(team, onset, [(8.0, 0.4)]))
