@@ -32,7 +32,7 @@ def may_be_at(estimate: SharedEstimate, point: Point, now_s: float) -> bool:
 
 
 def estimates_of(peer: SimulatedPeer) -> list[SharedEstimate]:
-    """A peer's estimates: one for each person who announces nothing, in roster order, if it is a voter that runs."""
+    """A peer's estimates: one for each person who announces nothing, if it is a voter that runs."""
     return [part for part in getattr(peer.role, "parts", ()) if isinstance(part, SharedEstimate)]
 
 
@@ -46,7 +46,6 @@ class SetRules:
 
     def __init__(self, mission: Mission, team: SimulatedTeam) -> None:
         self._mission, self._team = mission, team
-        self._persons = [name for name, traits in mission.person_traits.items() if not traits.announces]
         self._estimates: dict[str, tuple[object, dict[str, SharedEstimate]]] = {}
         """By peer: its present role, and the estimates in that."""
         self._newest_s: dict[tuple[str, str], float] = {}
@@ -75,8 +74,7 @@ class SetRules:
     def _of(self, peer: SimulatedPeer) -> dict[str, SharedEstimate]:
         role, estimates = self._estimates.get(peer.name, (None, {}))
         if role is not peer.role:
-            parts = estimates_of(peer)
-            estimates = dict(zip(self._persons, parts, strict=True)) if parts else {}
+            estimates = {estimate.agent: estimate for estimate in estimates_of(peer)}
             self._estimates[peer.name] = peer.role, estimates
         return estimates
 

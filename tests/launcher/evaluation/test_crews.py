@@ -8,8 +8,10 @@ import msgspec
 import pytest
 from msgspec import structs
 
+from agents.mission import Accompanying, Touring
 from launcher.evaluation.axes import read_size, read_walk
 from launcher.evaluation.floors import read_floor
+from launcher.evaluation.hidden_agent import hide_agent
 from launcher.evaluation.losses import split_loss
 from launcher.evaluation.missions import prepare_cell
 from launcher.evaluation.outcomes import Outcome
@@ -23,13 +25,16 @@ FIRST_VERSION = """{"state": "", "map": "office", "policy": "foresight", "behavi
 "breaks": [], "moment": null, "failures": []}"""
 
 
-def test_a_crew_refuses_a_policy_for_one_person(tmp_path: Path) -> None:
+def test_a_crew_keeps_its_pairs_and_refuses_a_policy_for_one_person(tmp_path: Path) -> None:
     file = tmp_path / "crew.toml"
     file.write_text(CREW, encoding="utf-8")
     floor, walk, size = read_floor(str(file)), read_walk("tour+hidden"), read_size("2k-1")
     with pytest.raises(ScenarioFault, match="'convoy' plans for one person"):
         prepare_cell(floor, walk, "convoy", size, 10.0)
-    assert size.robots(4, "office") == 7
+    mission, _ = hide_agent(prepare_cell(floor, walk, "foresight", size, 10.0).preparation, 0)
+    assert [type(one.behaviour) for one in mission.crew.values()] == [Touring, Accompanying]
+    assert len(mission.robots) == 2 * floor.needed - 1
+    assert mission.entry("anna").start == mission.entry("ben").start != (4.5, 10.5)
 
 
 def test_a_second_that_two_persons_lose_counts_once() -> None:
