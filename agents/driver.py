@@ -44,7 +44,7 @@ class Ranged:
     walked since the measurement."""
     to: str = ""
     """A team member that stands, if the range is to that one and not to the agent. Such ranges show how wrong the radio
-    is; the bound does not matter then."""
+    is; the bound does not matter then. In a crew, a range to a person has that person's name here."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,9 +6,11 @@ from typing import Final
 
 from agents.foresight.cost_term import CostTerm
 from agents.foresight.driving_terms import Crowding, Driving, GoalChange, NearObstacle, NearPerson, TakenGoal, Turning
+from agents.foresight.homeward_term import WayHome
 from agents.foresight.link_terms import BrokenLinks, LinkQuality, RangingGeometry, Rejoining
 from agents.foresight.look_ahead import LookAhead
 from agents.foresight.readiness_terms import ChainLateness, CornerLag, OffItinerary, SecondChain, SpareLateness
+from agents.foresight.trunk import TrunkPost
 
 COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
     Driving,
@@ -22,6 +24,8 @@ COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
     OffItinerary,
     SecondChain,
     LookAhead,
+    TrunkPost,
+    WayHome,
     Crowding,
     TakenGoal,
     RangingGeometry,

@@ -28,7 +28,7 @@ class WayHome(CostTerm):
     def cost(self, robot: RobotMoves) -> Floats | None:
         """None while it is a relay: it would stretch its links until the chain nearly breaks."""
         home = self.scene.homeward.get(robot.row)
-        if home is None or robot.row in self.scene.team.relays:
+        if home is None or any(robot.row in one.team.relays for one in self.scene.crew):
             return None
         geodesics = self.scene.model.graph.geodesics
         left_m = np.maximum(geodesics.lengths(geodesics.nearest(home), robot.goals), THERE_M)

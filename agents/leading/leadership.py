@@ -31,7 +31,7 @@ from agents.team.standing_orders import StandingOrders
 from agents.tree.auction import Auctioneer
 from agents.tree.surroundings import OwnBody
 from agents.tree.topology import TeamTree
-from protocol.messages import Point
+from protocol.messages import Mayday, Point
 
 PREPARING: Final = "preparing to plan"
 PLANNING: Final = "planning"
@@ -68,7 +68,7 @@ class Leadership:
         relief: says which robots are to charge; None: none ever is.
     """
 
-    hears = frozenset({"state", "intent", "order"})
+    hears = frozenset({"state", "intent", "order", "mayday"})
 
     def __init__(
         self,
@@ -111,6 +111,10 @@ class Leadership:
     def battery_concerns(self) -> Sequence[Concern]:
         """What is wrong with batteries; empty unless it leads."""
         return () if self._relief is None else self._relief.concerns
+
+    def note_mayday(self, call: Mayday) -> None:
+        """Take a call for help that this peer has received itself."""
+        self._desk.note("mayday", call.agents)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Begin or end a term, and lead in it."""

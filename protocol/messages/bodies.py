@@ -35,7 +35,8 @@ class BodyRange(msgspec.Struct, frozen=True, kw_only=True):
     bound_m: Extent
     """The true distance lies in [range_m - bound_m, range_m + bound_m]."""
     to: Name = "agent"
-    """The other end of the range: the person (``agent``), or a team member that stands still."""
+    """The other end of the range: the person (``agent``), or a team member that stands still. In a crew, give the
+    person's name."""
 
 
 class BodyLink(msgspec.Struct, frozen=True, kw_only=True):

@@ -45,7 +45,8 @@ def measure(size: Size, folder: Path) -> Table:
     file.write_text(text := field_conditions("office", *STARTS["office"]))
     relays = prepare(file, lambda _: None).casting.roadmap.most_relays_needed()
     robots, rows, failures, contacts = 2 * relays + 1, [], [], []
-    for keys in ("", f"battery_s = {BATTERY_S}\ncharge_s = {CHARGE_S}\n"):
+    charge = 0.5 + 0.5 * duration_s / DURATION_S  # so that a shortened mission has reliefs, too
+    for keys in ("", f"battery_s = {BATTERY_S}\ncharge_s = {CHARGE_S}\ncharge = {charge}\n"):
         file.write_text(text.replace("count = 6\n", f"count = {robots}\n{keys}"))
         prepared, listener = prepare(file, lambda _: None), BatteryListener()
         trace = simulate(
@@ -64,6 +65,6 @@ def measure(size: Size, folder: Path) -> Table:
         failures += metrics.failures
     notes = [
         f"One pair of missions of {duration_s:g} s on `office`, with seed {FIRST_SEED}.",
-        f"The map can need {relays} relays.",
+        f"The map can need {relays} relays. The batteries start at {percent(charge)} %.",
     ]
     return Table(TITLES, rows, notes, failures=failures)

@@ -1,0 +1,95 @@
+"""Whole teams with batteries, on a floor where the person stands behind one corner."""
+
+from __future__ import annotations
+
+import json
+import math
+
+import pytest
+
+from agents.records import Charge, Told, Track
+from launcher.review.report import measure
+from launcher.review.verdict import counted_shares
+from launcher.scenario_file.fault_timetable import Timetable
+from launcher.scenario_file.preparation import prepare
+from launcher.simulation import simulate
+from protocol.messages import AlarmReport, ReliefReport
+
+FLOOR = {"type": "Polygon", "coordinates": [[[0, 0], [12, 0], [12, 9], [9, 9], [9, 3], [0, 3], [0, 0]]]}
+
+SCENARIO = """\
+map = "floor.geojson"
+[base]
+position = [1.5, 1.5]
+[agent]
+start = [10.5, 8.0]
+behaviour = "script"
+goals = [[10.5, 8.0]]
+announces = true
+[robots]
+speed_m_s = 2.0
+battery_s = 100
+charge_s = 8
+{robots}
+[robots.robot1]
+charge = {charge}
+{more}
+"""
+
+
+class Listener:
+    def __init__(self):
+        self.charges, self.duties, self.alarms, self.track = [], [], [], []
+
+    def record(self, time_s, peer, record):
+        if isinstance(record, Charge) and peer == "robot1":
+            self.charges.append(record.charge)
+        elif isinstance(record, Track) and peer == "robot1":
+            self.track.append((time_s, record.position))
+        elif isinstance(record, Told) and isinstance(record.body, AlarmReport):
+            self.alarms += [(time_s, alarm.cause) for alarm in record.body.alarms if alarm.who == "robot1"]
+        elif isinstance(record, Told) and isinstance(record.body, ReliefReport):
+            duties = [one.duty for one in record.body.robots if one.robot == "robot1"]
+            self.duties += [duty for duty in duties if [duty] != self.duties[-1:]]
+
+
+def run(folder, duration_s, robots, charge, more=""):
+    (folder / "floor.geojson").write_text(json.dumps(FLOOR))
+    (folder / "scenario.toml").write_text(SCENARIO.format(robots=robots, charge=charge, more=more))
+    prepared, heard = prepare(folder / "scenario.toml", lambda _: None), Listener()
+    trace = simulate(
+        prepared.mission, prepared.environment, recorder=heard, duration_s=duration_s, casting=prepared.casting,
+        faults=Timetable(faults=prepared.scenario.faults),
+    )  # fmt: skip
+    metrics = measure(trace, prepared.environment)
+    assert not metrics.failures
+    return heard, counted_shares(metrics)[0].chain_connected
+
+
+THREE = "starts = [[10.5, 1.5], [2.5, 0.6], [2.5, 2.4]]"
+KILL_LEADER = '[[faults]]\nkind = "kill"\nat_s = 2.5\nfor_s = 1.0\nwho = "leader"'
+
+
+@pytest.mark.parametrize("more", ["", '[planning]\npolicy = "convoy"', KILL_LEADER], ids=["default", "convoy", "kill"])
+def test_a_relay_is_relieved_at_its_post_and_charges(tmp_path, more):
+    heard, contact = run(tmp_path, 18.0, THREE, 0.4, more)
+    assert [duty for duty in heard.duties if duty != "in_use"][:3] == ["being_relieved", "going_home", "charging"]
+    assert 0.1 < min(heard.charges) < 0.4
+    assert heard.charges[-1] > 0.9
+    assert contact == 1.0 or more == KILL_LEADER
+
+
+def test_without_relief_the_alarm_comes_first_and_the_robot_returns(tmp_path):
+    heard, _ = run(tmp_path, 40.0, "starts = [[10.5, 1.5]]", 0.24)
+    left_s = next(time_s for time_s, (x, _) in heard.track if x < 7.0)
+    assert heard.alarms[0][1] == "no_relief"
+    assert heard.alarms[0][0] < left_s - 5.0
+    assert min(heard.charges) > 0.0
+    assert min(x for _, (x, _) in heard.track) < 5.5 < heard.track[-1][1][0]
+
+
+def test_an_empty_robot_stands_and_is_reported(tmp_path):
+    heard, _ = run(tmp_path, 12.0, THREE, 0.01)
+    assert heard.duties[-1] == "empty"
+    assert "battery_empty" in {cause for _, cause in heard.alarms}
+    assert math.dist(heard.track[-1][1], (10.5, 1.5)) < 2.5
