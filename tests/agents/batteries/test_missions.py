@@ -14,6 +14,7 @@ from launcher.scenario_file.fault_timetable import Timetable
 from launcher.scenario_file.preparation import prepare
 from launcher.simulation import simulate
 from protocol.messages import AlarmReport, ReliefReport
+from tests.launcher.simulation.test_operator_orders import Trial
 
 FLOOR = {"type": "Polygon", "coordinates": [[[0, 0], [12, 0], [12, 9], [9, 9], [9, 3], [0, 3], [0, 0]]]}
 
@@ -93,3 +94,13 @@ def test_an_empty_robot_stands_and_is_reported(tmp_path):
     assert heard.duties[-1] == "empty"
     assert "battery_empty" in {cause for _, cause in heard.alarms}
     assert math.dist(heard.track[-1][1], (10.5, 1.5)) < 2.5
+
+
+def test_a_robot_that_an_operator_has_sent_away_comes_home_in_time():
+    trial = Trial(start_after_s=99.0, robot_speed_m_s=2.0, battery_s=100.0, charge_s=1e5, charge=0.24)
+    assert trial.ask("a", what="go", robot="robot1", place=(1.5, 2.0)).accepted
+    farthest_m = 0.0
+    for _ in range(16):
+        trial.run(1.0)
+        farthest_m = max(farthest_m, math.dist(trial.places()["robot1"], (1.5, 11.0)))
+    assert math.dist(trial.places()["robot1"], (1.5, 11.0)) < 4.0 < farthest_m
