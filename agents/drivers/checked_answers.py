@@ -10,6 +10,9 @@ from agents.driver import Pose, Ranged
 from agents.mission import Mission
 from protocol.messages import Point
 
+AGENT: Final = "agent"
+"""Stands for the person in a mission that has only one."""
+
 FARTHEST_M: Final = 1e7
 """No map is larger; messages hold no greater coordinates."""
 
@@ -98,15 +101,17 @@ class RangeCheckpoint:
     """
 
     def __init__(self, mission: Mission, name: str) -> None:
-        self._name, self._agent = name, mission.tracked_agent.name
+        self._name, self._is_crew = name, bool(mission.crew)
+        self._speeds_m_s = {person: traits.speed_m_s for person, traits in mission.person_traits.items()}
         self._known = frozenset(mission.voters.voters) - {name}
-        self._rate_hz, self._speed_m_s = mission.ranging.rate_hz, mission.agent_speed_m_s
-        self._credit, self._checked_s = 1.0, math.nan
+        self._rate_hz = mission.ranging.rate_hz
+        self._credits, self._checked_s = dict.fromkeys(self._speeds_m_s, 1.0), math.nan
 
     def check(self, answer: Any, place: Point, now_s: float) -> tuple[list[Ranged], str]:
         """The ranges of an answer, and what is wrong with the first that is none.
 
-        The bound of a range to the agent grows by what it can have walked since the last call.
+        The bound of a range to a person grows by what that person can have walked since the last call. Such a range
+        names the person in ``to`` only in a crew.
 
         Args:
             answer: of :meth:`agents.driver.Driver.ranges`.
@@ -114,7 +119,8 @@ class RangeCheckpoint:
             now_s: the present time.
         """
         passed_s = 0.0 if math.isnan(self._checked_s) else now_s - self._checked_s
-        self._checked_s, self._credit = now_s, min(2.0, self._credit + self._rate_hz * passed_s)
+        self._checked_s = now_s
+        self._credits = {person: min(2.0, left + self._rate_hz * passed_s) for person, left in self._credits.items()}
         if isinstance(answer, Wrong):
             return [], answer
         if not isinstance(answer, list | tuple):
@@ -124,12 +130,12 @@ class RangeCheckpoint:
             checked = self._check_one(said_range, place)
             if isinstance(checked, Wrong):
                 wrong = checked
-            elif checked.to:
+            elif checked.to not in self._credits:
                 taken.append(checked)
-            elif self._credit >= 1.0 - 1e-9:
-                self._credit -= 1.0
-                bound_m = checked.bound_m + self._speed_m_s * passed_s
-                taken.append(Ranged(checked.anchor, checked.range_m, bound_m))
+            elif self._credits[checked.to] >= 1.0 - 1e-9:
+                self._credits[checked.to] -= 1.0
+                bound_m = checked.bound_m + self._speeds_m_s[checked.to] * passed_s
+                taken.append(Ranged(checked.anchor, checked.range_m, bound_m, checked.to if self._is_crew else ""))
         return taken[::-1], wrong
 
     def _check_one(self, answer: Any, place: Point) -> Ranged | Wrong:
@@ -142,13 +148,18 @@ class RangeCheckpoint:
             return Wrong(f"ranges() returned values that are not numbers: {str(answer)[:200]}")
         if answer.to == self._name:
             return Wrong("ranges() returned a range to itself")
-        if answer.to and answer.to not in self._known | {self._agent}:
+        to, persons = str(answer.to or AGENT), [*self._speeds_m_s]
+        if to == AGENT and to not in persons:
+            if len(persons) > 1:
+                return Wrong(f"ranges() returned a range to no one; name the person in `to`: {', '.join(persons)}")
+            to = persons[0]
+        if to not in self._known and to not in persons:
             return Wrong(f"ranges() returned a range to {str(answer.to)[:32]!r}, which is not in the team")
         if not (0.0 <= range_m <= LONGEST_M and 0.0 <= bound_m <= LONGEST_M):
             return Wrong(f"ranges() returned a range of {range_m:g} m with an error bound of {bound_m:g} m")
         if not math.dist((x, y), place) <= BESIDE_M:
             return Wrong(f"ranges() returned a range measured at ({x:.1f}, {y:.1f}) m, far from the robot")
-        return Ranged((x, y), range_m, bound_m, "" if answer.to == self._agent else answer.to)
+        return Ranged((x, y), range_m, bound_m, to)
 
 
 def _kind(answer: Any) -> str:

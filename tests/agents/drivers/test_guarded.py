@@ -10,6 +10,7 @@ from msgspec import structs
 
 from agents.driver import FallibleDriver, Ranged
 from agents.drivers import guarded
+from agents.drivers.checked_answers import RangeCheckpoint
 from agents.drivers.guarded import GuardedDriver
 from agents.mission import Mission
 from agents.records import Mishap
@@ -199,3 +200,13 @@ def test_in_virtual_time_a_driver_that_hangs_is_given_up(mission: Mission, monke
     assert [at_s for at_s, _ in mishaps] == pytest.approx([1.0, 1.45], abs=0.06)
     assert body.lost
     assert math.dist(body.pose(), (1.0, 2.0)) == 0.0
+
+
+def test_in_a_crew_each_range_names_its_person_and_grows_by_that_persons_speed(mission: Mission) -> None:
+    (traits,) = mission.person_traits.values()
+    crew = {"anna": structs.replace(traits, speed_m_s=1.0), "ben": structs.replace(traits, speed_m_s=2.0)}
+    checkpoint = RangeCheckpoint(structs.replace(mission, crew=crew), "robot1")
+    checkpoint.check([], (1.0, 2.0), 0.0)
+    taken, wrong = checkpoint.check([Ranged((1.0, 2.0), 3.0, 0.25, to) for to in ("anna", "ben", "")], (1.0, 2.0), 0.5)
+    assert [(one.to, one.bound_m) for one in taken] == [("anna", 0.75), ("ben", 1.25)]
+    assert "name the person in `to`: anna, ben" in wrong
