@@ -155,6 +155,8 @@ class RerunRecorder:
         self._colours: dict[str, int] = {}
         self._robots: list[str] = []
         self._crew: tuple[str, ...] = ()
+        self._gone: set[str] = set()
+        """The persons who have left, as far as this process has recorded it."""
         self._crew_drawing = CrewDrawing(self._file)
         self._announces = True
         self._has_referee = False
@@ -248,7 +250,7 @@ class RerunRecorder:
                 draw_revision(self._file, self._plan, found)
             case Mishap():
                 self._log(f"log/{peer}", rr.TextLog(record.text, level=rr.TextLogLevel.WARN))
-            case Estimate():
+            case Estimate() if record.agent not in self._gone:
                 first = self._roles.get(peer) == "base_station"
                 draw_estimate(self._file, now_ns, peer, record, base_station=first, in_crew=bool(self._crew))
             case Attended() | Charge() | Told(body=ChainReport() | ReliefReport()):
@@ -259,7 +261,8 @@ class RerunRecorder:
                 level = rr.TextLogLevel.INFO if record.committed else rr.TextLogLevel.WARN
                 self._log(f"log/{peer}", rr.TextLog(said, level=level))
             case Advised():
-                self._log(f"log/{peer}", rr.TextLog(f"advice: {record.text}", level=rr.TextLogLevel.INFO))
+                said = f"advice{f' for {peer}' * (peer in self._crew)}: {record.text}"
+                self._log(f"log/{peer}", rr.TextLog(said, level=rr.TextLogLevel.INFO))
             case Carried():
                 said = record.text or f"{record.length_bytes} bytes"
                 level = rr.TextLogLevel.WARN if record.channel == MAYDAY else rr.TextLogLevel.INFO
@@ -302,9 +305,11 @@ class RerunRecorder:
             self._static(
                 f"{home}/body",
                 rr.Points2D.from_fields(colors=colour, radii=-4.0, labels=peer, show_labels=True, draw_order=30.0),
-                rr.Ellipses2D.from_fields(colors=colour, half_sizes=[(track.radius_m,) * 2], line_radii=-0.75),
+                rr.Ellipses2D.from_fields(colors=colour, line_radii=-0.75),
                 rr.Arrows2D.from_fields(colors=colour, radii=-1.0),
             )
+            size = rr.Ellipses2D.from_fields(half_sizes=[(track.radius_m,) * 2])
+            self._file.log(f"{home}/body", size, static=peer not in self._crew)  # a static disc could not leave
         if before is None or _body(before) != _body(track):
             self._gather(now_ns, f"{home}/body", body_columns, track)
         if before is None or before.mode != track.mode:
@@ -324,7 +329,9 @@ class RerunRecorder:
                 said = f"{peer} has {'come in' if record.inside else 'left'}"
                 self._log(f"log/{peer}", rr.TextLog(said, level=rr.TextLogLevel.INFO))
                 if not record.inside:
+                    self._gone.add(peer)
                     self._log(f"world/peers/{peer}", rr.Clear(recursive=True))
+                    clear_estimates(self._file, peer)
             case Charge():
                 self._crew_drawing.charge(now_ns, peer, record)
             case Told(body=ReliefReport() as report):

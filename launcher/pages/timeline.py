@@ -9,6 +9,7 @@ import math
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from html import escape
+from itertools import compress
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
@@ -186,12 +187,13 @@ def ticks_of(duration_s: float) -> range:
 
 
 def estimates_of_one(trace: MissionTrace) -> list[tuple[float, Estimate]]:
-    """The estimates of the peer that recorded the most of them; all peers have equal sets."""
+    """The estimates of one person who is inside, by the peer that recorded the most; all peers have equal sets."""
     number = Counter(peer for _, peer, _ in trace.estimates)
     if not number:
         return []
     (who, _), = number.most_common(1)  # fmt: skip
-    return [(at_s, one) for at_s, peer, one in trace.estimates if peer == who]
+    inside = trace.is_inside(trace.agent, np.array([at_s for at_s, _, _ in trace.estimates]))
+    return [(at_s, one) for at_s, peer, one in compress(trace.estimates, inside) if peer == who]
 
 
 def listed_breaks(metrics: Metrics) -> tuple[ChainBreak, ...]:

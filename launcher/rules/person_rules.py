@@ -6,6 +6,7 @@ import math
 from itertools import product
 from typing import Final
 
+from agents.ground_truth.visit import is_there
 from agents.mission import Mission
 from launcher.rules.body_rules import LOOK_S, ROUNDING_M
 from launcher.rules.violation import BrokenRule
@@ -15,16 +16,10 @@ from protocol.messages import Point
 NEARING_M_S: Final = 0.05
 """A robot that nears a person more slowly stands."""
 
-AT_START_M: Final = 0.1
-"""A person who is this near to their start, when it is time to leave, has left."""
-
 
 def is_inside(mission: Mission, team: SimulatedTeam, person: str) -> bool:
     """Whether a simulated person truly is in the building now."""
-    traits, now_s = mission.person_traits[person], team.time.now_s
-    if traits.leaves_s is not None and now_s >= traits.leaves_s:
-        return math.dist(team.peers[person].place, mission.entry(person).start) > AT_START_M
-    return now_s >= traits.enters_s
+    return is_there(mission, person, team.peers[person].place, team.time.now_s)
 
 
 class PersonRules:

@@ -87,9 +87,9 @@ def test_no_rule_is_broken_while_things_come_and_go(seed: int) -> None:
     assert verdict.broken is None, f"mission {seed}: {verdict.broken}\n{write_case(case)}\n{verdict.trace()}"
 
 
-def test_no_rule_is_broken_by_robots_that_differ_and_have_batteries() -> None:
-    case = draw_crew_case(4, persons=1)
-    assert (case.mixed, case.batteries) == (True, True)
+def test_no_rule_is_broken_with_a_crew_and_robots_that_differ_and_have_batteries() -> None:
+    case = draw_crew_case(5)
+    assert (case.persons, case.mixed, case.batteries) == (2, True, True)
     assert read_case(write_case(case)) == case
     verdict = run_chaos(case)
     assert verdict.broken is None, f"{verdict.broken}\n{write_case(case)}\n{verdict.trace()}"
