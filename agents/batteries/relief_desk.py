@@ -6,6 +6,7 @@ Every voter hears the duties, so a new leader goes on with them.
 from __future__ import annotations
 
 import math
+from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Final, Literal
@@ -32,6 +33,9 @@ SURVEYING: Final = "surveying the way home"
 
 ROLL_S: Final = 1.0
 """Time between two rolls."""
+
+RECENT_ROLLS: Final = 30
+"""Posts that were needed within so many rolls will probably be needed again."""
 
 ASSUMED_S: Final = 600.0
 """A battery of unknown endurance is planned as if it lasted only so long. The outlook then stays unknown."""
@@ -82,6 +86,8 @@ class ReliefDesk:
         self._epoch = 0
         self._duties: dict[str, RobotDuty] = {}
         """As last published, by whichever leader."""
+        self._posts: deque[int] = deque(maxlen=RECENT_ROLLS)
+        """The relays that were needed at the last rolls."""
         self._were: dict[str, Point] = {}
         """Where the robots were at the last roll."""
         self._risen: dict[str, tuple[float, float]] = {}
@@ -133,7 +139,7 @@ class ReliefDesk:
 
     def _call_roll(self, found: HomeSurvey, term: Term, now_s: float) -> Iterator[Effect]:
         positions, order = self._positions(), self._orders.latest
-        instructions = () if order is None else order.instructions
+        instructions = [] if order is None else [one for one in order.instructions if one.agent is None]
         held = {one.robot for one in instructions if one.what in ("hold", "leave")}
         heard = {name: self._heard[name] for name in positions if name in self._heard}
         empty = {name for name, (report, _) in heard.items() if report.charge == 0.0 and not report.charging}
@@ -141,6 +147,8 @@ class ReliefDesk:
         reserves = {name: self._reserve(name, heard[name], homes_s.get(name, 0.0), now_s) for name in heard}
         sent = {one.robot for one in instructions if one.robot and one.place}
         posts = order.relays_needed if order is not None and order.decision else len(positions)
+        if order is not None and order.decision:
+            self._posts.append(posts)
         roll = Roll(
             reserves={name: one for name, one in reserves.items() if name not in held | empty},
             others=len(positions.keys() - heard.keys() - held - sent),
@@ -149,6 +157,7 @@ class ReliefDesk:
             driving={name for name, at in positions.items() if math.dist(at, self._were.get(name, at)) > MOVED_M},
             sent=sent,
             posts=posts,
+            recent_posts=max(self._posts, default=0),
             most_posts=found.most_relays,
         )
         self._rota.update(roll)

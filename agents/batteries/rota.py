@@ -17,7 +17,7 @@ The rules, the strongest first:
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
 from agents.batteries.reserve import HANDOVER_S, Reserve
@@ -51,6 +51,8 @@ class Roll:
     """The robots that operators have sent somewhere. They relieve nobody, and stay until they are overdue."""
     posts: int = 0
     """The fewest relays that the persons need now."""
+    recent_posts: int = 0
+    """The most that they have needed lately. A robot that went early at a lull would be called back at once."""
     most_posts: int = 0
     """The relays that they may come to need."""
 
@@ -83,7 +85,7 @@ class Rota:
         for name in self._working(roll):
             if roll.reserves[name].due_in_s <= 0.0 and (name in roll.at_home or self._spare(roll, roll.posts) > 0):
                 self._send(name, roll)
-        self._stagger(roll)
+        self._stagger(replace(roll, posts=max(roll.posts, roll.recent_posts)))
 
     def lasts_s(self, roll: Roll) -> float:
         """How long the present posts can be held; infinite: for good."""
