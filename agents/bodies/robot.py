@@ -23,12 +23,12 @@ from typing import Final, Literal, Protocol
 from msgspec import structs
 
 from agents.driver import patience_s
+from agents.driving.agent_source import GivesWay
 from agents.driving.certificate_judge import Judge
 from agents.driving.forgotten_robots import object_to_forgotten
 from agents.driving.inertia import Inertia
 from agents.driving.path_follower import STANDING, Leg
 from agents.driving.retreat import Terms
-from agents.driving.right_of_way import RightOfWay
 from agents.driving.scan_guard import ScanGuard
 from agents.driving.stage_follower import StageFollower
 from agents.driving.stop_rule import StopRule
@@ -99,7 +99,7 @@ class Robot:
         allegiance: Allegiance,
         orders: StandingOrders,
         others: Others,
-        right_of_way: RightOfWay,
+        right_of_way: GivesWay,
         now_s: float,
         scan_guard: ScanGuard | None = None,
     ) -> None:

@@ -16,6 +16,7 @@ from agents.foresight.moves import RobotMoves
 from agents.foresight.network import StopNetwork
 from agents.foresight.outlook import NEVER_S, price_lags
 from agents.foresight.scene import MoveScene
+from agents.foresight.trunk import is_slow
 from planning.arrays import Float32s, Floats
 from planning.readiness.effort import ChainEfforts
 
@@ -56,11 +57,12 @@ class SpareLateness(CostTerm):
     def __init__(self, scene: MoveScene) -> None:
         super().__init__(scene)
         spares = [scene.moves[row] for row in scene.orders[0] if row not in scene.team.relays]
+        spares = [spare for spare in spares if not is_slow(scene, spare)]
         costs = scene.outlook.price_reserves(scene.standing_chain, [(one.efforts_s2, one.chosen) for one in spares])
         self._costs = {spare.row: cost for spare, cost in zip(spares, costs, strict=True)}
 
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """None for relays."""
+        """None for relays, and for slow robots."""
         return self._costs.get(robot.row)
 
 
@@ -72,16 +74,16 @@ class CornerLag(CostTerm):
 
     def __init__(self, scene: MoveScene) -> None:
         super().__init__(scene)
-        rows = scene.rows if scene.later.purpose else ()
+        rows = [row for row in scene.rows if scene.later.purpose and not is_slow(scene, scene.moves[row])]
         lags_s, self._counts = scene.outlook.find_lags(
             scene.standing_chain, [scene.moves[row].efforts_s2 for row in rows]
         )
         self._lags_s = dict(zip(rows, lags_s, strict=True))
 
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """None for a person who only looks around, or announces the path."""
+        """None for a person who only looks around, or announces the path; and for slow robots."""
         purpose = self.scene.later.purpose
-        if not purpose:
+        if robot.row not in self._lags_s:
             return None
         others_s = [lags_s[self.scene.moves[row].chosen] for row, lags_s in self._lags_s.items() if row != robot.row]
         return np.asarray(purpose * price_lags(self._lags_s[robot.row], others_s) @ self._counts)

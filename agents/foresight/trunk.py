@@ -52,7 +52,7 @@ class TrunkPost(CostTerm):
 
     def __init__(self, scene: MoveScene) -> None:
         super().__init__(scene)
-        self._slow = [robot for robot in scene.moves if is_slow(scene, robot)]
+        self._slow = [robot for robot in scene.moves if is_slow(scene, robot) and robot.row not in scene.homeward]
         self._posts = self._choose_posts() if self._slow else {}
 
     def cost(self, robot: RobotMoves) -> Floats | None:
@@ -119,11 +119,12 @@ class TrunkPost(CostTerm):
         return posts
 
     def _destinations(self) -> tuple[Floats, Floats]:
-        """Where the person may be in the long run, (M, 2) metres, and the chances of that, (M,), which add up to 1."""
+        """Where the persons may be in the long run, (M, 2) metres, and the chances of that, (M,), which add up to 1."""
         scene, placements = self.scene, self.scene.model.graph.positions
         anywhere = placements[:: max(1, len(placements) // SAMPLES)]
-        chances = np.concatenate([np.full(len(anywhere), 1.0 / len(anywhere)), scene.aim.chances])
-        return np.concatenate([anywhere, scene.aim.places[:, -1]]), 0.5 * chances
+        aims = [one.aim for one in scene.crew]
+        chances = [np.full(len(anywhere), 1.0 / len(anywhere)), *(aim.chances / len(aims) for aim in aims)]
+        return np.concatenate([anywhere, *(aim.places[:, -1] for aim in aims)]), 0.5 * np.concatenate(chances)
 
 
 def _count_beyond(linked: Bools, reaches: Bools) -> Floats:

@@ -27,6 +27,8 @@ def uncross(scene: MoveScene) -> Ints:
     meet = np.linalg.norm(paths[:, None, :, None] - paths[:, None], axis=4).min(axis=(2, 3)) < apart_m
     pairs, owners = np.argwhere(np.triu(through | (meet & going & going[:, None]), 1)), np.arange(len(moves))
     for pair in (*pairs, *pairs):  # one exchange can make another worthwhile
+        if going[pair].all() and scene.homeward.keys() & pair.tolist():
+            continue  # a robot on its way to charge would be turned back
         times_s = [[_time_s(moves[row], goal) for goal in goals[owners[pair]]] for row in pair]
         if math.hypot(times_s[0][1], times_s[1][0]) < math.hypot(times_s[0][0], times_s[1][1]) - SAME_M:
             owners[pair] = owners[pair[::-1]]

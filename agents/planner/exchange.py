@@ -7,16 +7,20 @@ from collections.abc import Mapping
 from msgspec import structs
 
 from agents.policies.deployments.assignment import assign
-from planning.paths.geodesic import GeodesicMap
+from agents.policies.fleet import Fleet
 from protocol.messages import ChainReason, Plan, Point
 
 
-def exchange_goals(plan: Plan, geodesics: GeodesicMap, robots: Mapping[str, Point], previous: Plan | None) -> Plan:
-    """The plan with the goals of some robots, given with their positions, assigned anew among them."""
+def exchange_goals(plan: Plan, fleet: Fleet, robots: Mapping[str, Point], previous: Plan | None) -> Plan:
+    """The plan with the goals of some robots, given with their positions, assigned anew within each kind."""
     before = {} if previous is None else {one.robot: one.position for one in previous.placements}
-    theirs = [one for one in plan.placements if one.robot in robots]
-    names = assign(geodesics, robots, [one.position for one in theirs], before)
-    return rename_robots(plan, {one.robot: name for one, name in zip(theirs, names, strict=True)})
+    renamed: dict[str, str] = {}
+    for kind in dict.fromkeys(fleet[name] for name in robots):
+        alike = {name: position for name, position in robots.items() if fleet[name] == kind}
+        theirs = [one for one in plan.placements if one.robot in alike]
+        names = assign(kind.graph.geodesics, alike, [one.position for one in theirs], before)
+        renamed |= {one.robot: name for one, name in zip(theirs, names, strict=True)}
+    return rename_robots(plan, {one.robot: renamed[one.robot] for one in plan.placements if one.robot in renamed})
 
 
 def rename_robots(plan: Plan, renamed: Mapping[str, str]) -> Plan:

@@ -119,8 +119,12 @@ class TeamPlanner:
 
     def _situate(self, request: PlanRequest) -> tuple[Situation, dict[str, Point]]:
         """What the policy is told, and the goals of the robots that operators have sent somewhere."""
-        graph, positions = self._roadmap.graph, request.onset.places
-        asked = {name: nearest_free(graph, goal) for name, goal in request.sent.items() if name in positions}
+        fleet, positions = self._roadmap.fleet, request.onset.places
+        asked = {
+            name: nearest_free(fleet[name].graph, goal)
+            for name, goal in request.sent.items()
+            if name in positions and name in fleet
+        }
         sent = {name: goal for name, goal in asked.items() if goal is not None}
         robots = {name: position for name, position in positions.items() if name not in {self._motions.base, *sent}}
         obstacles = [*sent.values(), *((x, y) for path in _obstacles(request).values() for x, y in path.tolist())]
@@ -146,7 +150,7 @@ class TeamPlanner:
         searches, plans = plan.why is not None and plan.why.searches, [plan]
         if not short_moves and (plan.edges or not searches):
             going = {name: robots[name] for name, goal in _goals(plan).items() if goal != robots[name]}
-            plans += [exchange_goals(plan, self._motions.geodesics, some, request.previous) for some in (going, robots)]
+            plans += [exchange_goals(plan, self._roadmap.fleet, some, request.previous) for some in (going, robots)]
         # Short moves need the target's whereabouts only to keep the link to an announced path.
         is_linked = not self._mission.crew and (not short_moves or request.target.announced_path)
         agent = situation.whereabouts if is_linked else None

@@ -25,8 +25,8 @@ def check(scenario: ScenarioName) -> None:
 
         with busy("Checking ..."):
             read = read_with_map(file)
-        from launcher.commands.fleet_reach import describe_reach
         from launcher.live.admission import check_network_table, on_network
+        from launcher.scenario_file.fleet_reach import describe_reach
         from launcher.scenario_file.preparation import prepare
 
         check_network_table(file, read[0])

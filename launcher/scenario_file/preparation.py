@@ -169,6 +169,7 @@ def kernel_parts(mission: Mission) -> list[str]:
         announces=mission.announces,
         own_policy=policy_of(mission).policy == OWN_POLICY,
         scans=mission.scanner or bool(mission.drivers),
+        crew=bool(mission.crew),
     )
 
 

@@ -19,7 +19,7 @@ OVERLAP_M: Final = 0.005
 """The disc sweeps so much farther, so that the swept floor meets the walls despite rounding and polygonal arcs."""
 
 
-class Door(NamedTuple):
+class NarrowDoor(NamedTuple):
     """An opening that is too narrow."""
 
     middle: tuple[float, float]
@@ -34,7 +34,7 @@ class FloorReach(NamedTuple):
 
     share: float
     """Of the area, from 0 to 1."""
-    doors: list[Door]
+    doors: list[NarrowDoor]
     """Those with the most floor behind them come first."""
 
 
@@ -60,7 +60,7 @@ def find_reach(floor: Environment, space: Environment, radius_m: float, least_ra
             chord = shapely.LineString([arc.coords[0], arc.coords[-1]])
             if chord.length > 2.0 * OVERLAP_M:
                 gap = _narrowest(floor, chord, radius_m)
-                doors.append(Door((gap.centroid.x, gap.centroid.y), gap.length, part.area))
+                doors.append(NarrowDoor((gap.centroid.x, gap.centroid.y), gap.length, part.area))
     doors.sort(key=lambda door: (-door.behind_m2, -door.width_m, door.middle))
     return FloorReach(1.0 - missed_m2 / floor.polygon.area, doors)
 

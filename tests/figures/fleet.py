@@ -25,7 +25,7 @@ def measure(size: Size, folder: Path) -> Table:
         file.write_text(field_conditions("office", *STARTS["office"]) + tables, encoding="utf-8")
         floor = read_floor(str(file))
         walk = Walk("tour", "tour", announces=False, ratio=floor.scenario.agent.speed_m_s / 1.5)
-        cells[team] = prepare_cell(floor, walk, "foresight", read_size(str(robots)), duration_s), size.count(4)
+        cells[team] = prepare_cell(floor, walk, "foresight", read_size(str(robots)), duration_s), size.count(3)
     found = run_cells(cells)
     alone, mixed = ([one.chain for one in found[team]] for team in TEAMS)
     gains = [after - before for before, after in zip(alone, mixed, strict=True)]

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Final
 
 from agents.policies.loading import OWN_POLICY, policy_of
 from launcher.wording import counted
-from planning.environment.narrow_doors import Door, find_reach
+from planning.environment.narrow_doors import NarrowDoor, find_reach
 
 if TYPE_CHECKING:
     from launcher.scenario_file.preparation import Preparation
@@ -42,7 +42,7 @@ def describe_reach(preparation: Preparation) -> list[str]:
     return lines
 
 
-def _describe_door(door: Door, radius_m: float, margin_m: float) -> str:
+def _describe_door(door: NarrowDoor, radius_m: float, margin_m: float) -> str:
     x, y = door.middle
     what = f"The door at [{x:.1f}, {y:.1f}] to {door.behind_m2:.0f} m² is {door.width_m:.2f} m wide"
     if door.width_m <= 2.0 * radius_m:
