@@ -103,6 +103,9 @@ class VoterFactory:
         def instructions() -> Sequence[Instruction]:
             return () if orders.latest is None else orders.latest.instructions
 
+        def is_led(time_s: float) -> bool:
+            return allegiance.obeyed(time_s) is not None
+
         def needs_sight() -> bool:
             if not estimates:
                 return mission.ranging.needs_sight
@@ -118,6 +121,8 @@ class VoterFactory:
             {person: one.heard_s for person, one in senses.items()},
             instructions,
         )
+        for person, estimate in estimates.items() if mission.crew else ():
+            estimate.is_wanted = partial(attendance.may_be_near, person)
         meter = LinkMeter(mission, name, needs_sight)
         team_links = TeamLinks(name, meter)
         routes = DataRoutes(mission, name, team_links, lambda: () if orders.latest is None else orders.latest.edges)
@@ -133,7 +138,7 @@ class VoterFactory:
         map_maker = MapMaker(mission, self.atlas, team_map, allegiance, position_of, link_watch, [*estimates.values()])
         body: Robot | BaseStation
         if mission.entry(name).role == "robot":
-            own, ways = mission.for_robot(name), {person: one.right_of_way() for person, one in senses.items()}
+            own, ways = mission.for_robot(name), {person: one.right_of_way(is_led) for person, one in senses.items()}
             guard = ScanGuard(
                 own, needs_scans=own.scanner and (own.pose_error_m > MATCHED_M or not has_plan(plan.world.free))
             )
@@ -187,11 +192,7 @@ class VoterFactory:
                 body.use_map(tables.nominal_links, tables.corrections.revision)
 
         team_map.users.append(show_leading)
-        calls = (
-            [MaydayRelay(mission, instructions, lambda call: leadership.note_mayday(call))]
-            if mission.crew and robot is None
-            else []
-        )
+        calls = [MaydayRelay(mission, instructions, leadership.note_mayday)] if mission.crew and robot is None else []
         leading: list[Part] = [map_maker, batteries, relief, *calls, leadership, situation, *advisors.values()]
         rangers = {person: one.ranger for person, one in senses.items() if one.ranger is not None}
         return VoterParts([*knowing, body, *negotiating, *leading], rangers, meter, reports)

@@ -82,12 +82,12 @@ class PersonSenses:
         """When the person was last ranged or heard; -inf: never."""
         return self.in_view.heard_s
 
-    def right_of_way(self) -> RightOfWay:
-        """Build what keeps this voter, a robot, out of the person's way."""
+    def right_of_way(self, is_led: Callable[[float], bool]) -> RightOfWay:
+        """Build what keeps this voter, a robot, out of the person's way, given whether it is led at a time."""
         own, person, radio = self.mission.for_robot(self._name), self._person, None
         if self.estimate is not None:
             silent = radio = SilentRadio(
-                own, self._name, self._plan.sight_of(person), self.estimate, self._reports.heard_at
+                own, self._name, self._plan.sight_of(person), self.estimate, self._reports.heard_at, is_led
             )
             self._users.append(
                 lambda tables: silent.use_map(tables.sight_of(person), tables.world.sight(own.sight_margin_m))

@@ -36,7 +36,7 @@ LEAF: Final = 1000.0
 """The weight of a link to a person, in relays. No tree then has two, so no chain runs over a person."""
 
 
-class Demand(NamedTuple):
+class BranchDemand(NamedTuple):
     """What one person asks of the tree. Rows refer to the n stops."""
 
     name: str
@@ -81,7 +81,7 @@ class Brancher:
         self._nearest_s = self._drives_s.min(axis=0, initial=NEVER_S)
         self._nearest_s[0] = 0.0
 
-    def allot(self, demands: Sequence[Demand]) -> Allotment:
+    def allot(self, demands: Sequence[BranchDemand]) -> Allotment:
         """The branches of some persons, given by falling priority. Some chain has to reach each of them.
 
         Complexity: O(3^p n + 2^p n²) for p persons, and p + 1 times that if the robots are few.
@@ -95,7 +95,7 @@ class Brancher:
         robots = {one.name: tuple(name for name in self._names if one.name in served[name]) for one in demands}
         return Allotment(robots, states, len(relays))
 
-    def _choose_persons(self, demands: Sequence[Demand]) -> tuple[list[Demand], dict[str, BranchState]]:
+    def _choose_persons(self, demands: Sequence[BranchDemand]) -> tuple[list[BranchDemand], dict[str, BranchState]]:
         """The persons that the robots suffice for, and the state of each."""
         states: dict[str, BranchState] = {one.name: "sought" if one.is_sought else "kept" for one in demands}
         if self._fits(demands, later=False) and self._fits(demands, later=True):
@@ -115,7 +115,7 @@ class Brancher:
                 states[one.name] = "at_risk"
         return kept, states
 
-    def _fits(self, demands: Sequence[Demand], *, later: bool) -> bool:
+    def _fits(self, demands: Sequence[BranchDemand], *, later: bool) -> bool:
         ends = {one.name: one.reached_later_from if later else one.reached_from for one in demands}
         return len(self._search(ends, 0.0)) <= len(self._names)
 
@@ -148,7 +148,7 @@ class Brancher:
                 relays.setdefault(node, set()).add(person)
         return relays
 
-    def _assign(self, relays: Mapping[int, set[str]], kept: Sequence[Demand]) -> dict[str, set[str]]:
+    def _assign(self, relays: Mapping[int, set[str]], kept: Sequence[BranchDemand]) -> dict[str, set[str]]:
         """Robot → the persons whom it serves, as a relay or as a spare."""
         names = {one.name for one in kept}
         parties = {one.party & names: one for one in reversed(kept)}

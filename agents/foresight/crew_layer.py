@@ -9,7 +9,7 @@ from typing import Final
 
 import numpy as np
 
-from agents.foresight.branches import Allotment, Brancher, Demand
+from agents.foresight.branches import Allotment, BranchDemand, Brancher
 from agents.foresight.moves import RobotMoves
 from agents.foresight.scene_maker import Expected
 from agents.policies.roadmap import Roadmap
@@ -115,7 +115,7 @@ def allot_robots(
         soon, later = (
             _reached_from(one, rows, joined, int(np.searchsorted(times_s, at_s))) for at_s in (SOON_S, LATER_S)
         )
-        demands.append(Demand(one.target.name, parties[one.target.name], soon, later, one.is_sought))
+        demands.append(BranchDemand(one.target.name, parties[one.target.name], soon, later, one.is_sought))
     drives_s = {name: np.sqrt(robot.efforts_s2[0, rows], dtype=np.float64) for name, robot in moves.items()}
     return Brancher(linked, drives_s, before).allot(demands)
 

@@ -133,6 +133,8 @@ class SharedEstimate:
         self._recording = Rhythm(RECORD_S, begun_s)
         self.recorded: TargetSet | None = None
         """The set as it was last recorded; readers that need no newer one save the work."""
+        self.is_wanted: Callable[[float], bool] = lambda _: True
+        """Says whether the set is recorded at a time. That of a person who has left would only grow."""
         self._own: deque[TimedRange] = deque(maxlen=REPEATED)
         self._ages_s: deque[float] = deque(maxlen=2)
         self.newest_s = -math.inf
@@ -179,7 +181,12 @@ class SharedEstimate:
             yield from self._sum_up(now_s)
         yield from self._answer(now_s)
         is_spared = self._batches.is_short and self.recorded and now_s < self.recorded.time_s + SELDOM_S
-        if self._recording.due(now_s) and not is_spared and (target := self.target(now_s)) is not None:
+        if (
+            self._recording.due(now_s)
+            and not is_spared
+            and self.is_wanted(now_s)
+            and (target := self.target(now_s)) is not None
+        ):
             self.recorded = target
             yield Record(self._describe(target, now_s))
             yield from self._report_radios()

@@ -5,6 +5,9 @@ it until then. If hardly any of that ground is hidden from all of them, they sho
 failed, and the agent may still stand in front of a robot that hears nothing. A radio that is heard through walls has
 failed wherever it falls silent, unless its reach ends somewhere.
 
+A robot without a leader may be cut off because its own radio sends nothing. So its silence proves nothing either while
+others range the agent: it goes by their ranges.
+
 A wall that no map has, such as a closed door, looks the same. So this is believed for some time only.
 """
 
@@ -43,6 +46,7 @@ class SilentRadio:
         sight: of the map.
         estimate: knows who ranged the agent, and when.
         place_of: where another peer was last; None: unknown.
+        is_led: says whether this robot obeys a leader at a time.
     """
 
     def __init__(
@@ -52,7 +56,9 @@ class SilentRadio:
         sight: AgentSight,
         estimate: SharedEstimate,
         place_of: Callable[[str], Point | None],
+        is_led: Callable[[float], bool] = lambda _: True,
     ) -> None:
+        self._is_led = is_led
         self._name, self._estimate, self._place_of = name, estimate, place_of
         self._reach_m = planned_reach_m(mission)
         self._unseen_s = 2.0 / mission.ranging.rate_hz
@@ -74,7 +80,9 @@ class SilentRadio:
         Complexity: once for each silence, a polygon of what is seen for each peer that ranged the agent.
         """
         newest_s = self._estimate.newest_s
-        if not self._unseen_s < now_s - newest_s <= FAILED_S:
+        if now_s - newest_s <= self._unseen_s:
+            return not self._is_led(now_s) and not self._estimate.sees(now_s)
+        if now_s - newest_s > FAILED_S:
             return False
         if self._judged_s != newest_s:
             self._judged_s = newest_s
