@@ -194,6 +194,7 @@ def _scenario_keys() -> dict[str, frozenset[str]]:
     keys["robots"] |= {f"robot{number}" for number in range(1, MOST_ROBOTS + 1)}
     faults = frozenset[str]({"kind"}).union(*(kind.__struct_fields__ for kind in get_args(Fault)))
     channels = frozenset({"pictures"})  # users choose these names, and the manual has chosen this one
+    keys["agents"] = frozenset({"anna", "ben"})  # likewise
     return keys | {"": frozenset(Scenario.__struct_fields__), "faults": faults, "channels": channels}
 
 
@@ -306,6 +307,7 @@ def test_the_reference_of_scenarios_has_every_key_with_its_default() -> None:
         rows = dict(re.findall(r"^\| `(\w+)` \| ([^|]+) \|", sections[name], re.MULTILINE))
         expected = {key: default for key, default in _keys_with_defaults(table).items() if name or key not in sections}
         expected.pop("own", None)  # the file has [robots.robot1], [robots.robot2] and so on
+        expected.pop("agents", None)  # and [agents.anna], with the keys of [agent]
         assert set(rows) == set(expected), f"[{name}]"
         for key, default in expected.items():
             assert not default or rows[key].strip("`") == default, f"[{name}] {key}"

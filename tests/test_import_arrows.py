@@ -101,7 +101,7 @@ MAY_USE = {
     " agents/mapping agents/recording agents/situation"
     " planning/environment protocol protocol/*",
     "launcher/device": "launcher launcher/console launcher/hosts launcher/scenario_file agents protocol/buses"
-    " protocol/credentials protocol/messages",
+    " protocol protocol/credentials protocol/messages",
     "launcher/tak": "launcher launcher/live launcher/scenario_file agents planning/map_files protocol/*",
     "launcher/trace": "agents planning/environment planning/radio protocol/messages protocol/tree",
     "launcher/simulation": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment"
