@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from itertools import pairwise
+from itertools import groupby, pairwise
 from typing import TYPE_CHECKING, Final
 
 import msgspec
@@ -25,7 +25,7 @@ class BatteryFigures(msgspec.Struct, frozen=True, kw_only=True):
     charging_s: float
     """How long it charged, in total."""
     reliefs_s: tuple[float, ...]
-    """Mission times at which a leader sent the robot home to charge."""
+    """Mission times at which a leader sent the robot home to charge, and did not call it back on its way."""
 
 
 def measure_batteries(trace: MissionTrace) -> dict[str, BatteryFigures]:
@@ -36,6 +36,7 @@ def measure_batteries(trace: MissionTrace) -> dict[str, BatteryFigures]:
         if not charges:
             continue
         duties = [(at_s, one.duty) for at_s, report in trace.reliefs for one in report.robots if one.robot == name]
+        changes = [next(same) for _, same in groupby(duties, key=lambda told: told[1])]
         figures[name] = BatteryFigures(
             least_charge=min(record.charge for _, record in charges),
             last_charge=charges[-1][1].charge,
@@ -44,7 +45,9 @@ def measure_batteries(trace: MissionTrace) -> dict[str, BatteryFigures]:
                 min(until_s - from_s, RECORDED_S) for (from_s, one), (until_s, _) in pairwise(charges) if one.charging
             ),
             reliefs_s=tuple(
-                at_s for (_, before), (at_s, duty) in pairwise([(0.0, ""), *duties]) if before != duty == "going_home"
+                at_s
+                for (at_s, duty), (_, then) in pairwise([*changes, (trace.duration_s, "")])
+                if duty == "going_home" and then not in ("in_use", "being_relieved")
             ),
         )
     return figures

@@ -135,7 +135,7 @@ def test_a_relief_counts_once_and_an_empty_battery_is_named() -> None:
         robots = (RobotDuty(robot="robot1", charge=0.2, duty=duty),)
         return Told(body=ReliefReport(epoch=1, robots=robots, outlook="unknown", text=""))
 
-    duties = ("in_use", "being_relieved", "going_home", "going_home", "charging")
+    duties = ("going_home", "in_use", "going_home", "going_home", "charging")
     records = [(float(at_s), "base", told(duty)) for at_s, duty in enumerate(duties)]
     for at_s, charge in enumerate((0.3, 0.2, 0.1, 0.4, 0.7)):
         records += [(at_s, "robot1", Charge(charge=charge, charging=at_s > 1))]
