@@ -56,7 +56,9 @@ class Attendance:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note where the persons are who are about to leave."""
         for name, leaves_s in self._leaves_s.items() if isinstance(event, Woken) else ():
-            if now_s >= leaves_s and now_s < self._heard_s[name]() + HEARD_S:
+            if self._has_left(name):
+                self._at_door.discard(name)  # so that an operator can take the instruction back
+            elif now_s >= leaves_s and now_s < self._heard_s[name]() + HEARD_S:
                 known = self._sources[name].where(now_s)
                 circle, door = None if known is None else known[0].circle, self._mission.entry(name).start
                 is_there = circle is not None and math.dist(circle[0], door) + circle[1] <= AT_THE_DOOR_M
@@ -65,10 +67,13 @@ class Attendance:
 
     def is_inside(self, person: str, now_s: float) -> bool:
         """Whether the team has to keep contact with a person."""
-        if Instruction(what="leave", agent=person) in self._instructions():
+        if self._has_left(person):
             return False
         enters_s = self._traits[person].enters_s
         return not enters_s or now_s >= enters_s or self._heard_s[person]() > -math.inf
+
+    def _has_left(self, person: str) -> bool:
+        return any(one.what == "leave" and one.agent == person for one in self._instructions())
 
     def may_be_near(self, person: str, now_s: float) -> bool:
         """Whether robots have to give way to a person."""

@@ -89,7 +89,7 @@ class Brancher:
         kept, states = self._choose_persons(demands)
         relays = self._find_tree({one.name: one.reached_from for one in kept})
         if len(relays) > len(self._names):  # the first person alone needs more, and gets all
-            robots = {one.name: tuple(self._names) if one in kept else () for one in demands}
+            robots = {one.name: tuple(self._names) if states[one.name] != "given_up" else () for one in demands}
             return Allotment(robots, states, len(relays))
         served = self._assign(relays, kept)
         robots = {one.name: tuple(name for name in self._names if one.name in served[name]) for one in demands}
@@ -98,14 +98,14 @@ class Brancher:
     def _choose_persons(self, demands: Sequence[BranchDemand]) -> tuple[list[BranchDemand], dict[str, BranchState]]:
         """The persons that the robots suffice for, and the state of each."""
         states: dict[str, BranchState] = {one.name: "sought" if one.is_sought else "kept" for one in demands}
-        if self._fits(demands, later=False) and self._fits(demands, later=True):
+        if max(self._count(demands, later=False), self._count(demands, later=True)) <= len(self._names):
             return list(demands), states
         kept, safe = list(demands[:1]), list(demands[:1])
         for one in demands[1:]:
-            fits_later = self._fits([*safe, one], later=True)
+            fits_later = self._fits(one, safe, later=True)
             # Who was given up stays so until the robots also suffice for the next seconds.
             was_given_up = self._before is not None and self._before.states.get(one.name) == "given_up"
-            if (was_given_up and not fits_later) or not self._fits([*kept, one], later=False):
+            if (was_given_up and not fits_later) or not self._fits(one, kept, later=False):
                 states[one.name] = "given_up"
                 continue
             kept.append(one)
@@ -115,9 +115,15 @@ class Brancher:
                 states[one.name] = "at_risk"
         return kept, states
 
-    def _fits(self, demands: Sequence[BranchDemand], *, later: bool) -> bool:
+    def _fits(self, person: BranchDemand, others: Sequence[BranchDemand], *, later: bool) -> bool:
+        """Whether the robots suffice for one more person, or that person needs none beyond those of the others."""
+        relays = self._count([*others, person], later=later)
+        return relays <= len(self._names) or relays <= self._count(others, later=later)
+
+    def _count(self, demands: Sequence[BranchDemand], *, later: bool) -> int:
+        """The fewest relays for some persons."""
         ends = {one.name: one.reached_later_from if later else one.reached_from for one in demands}
-        return len(self._search(ends, 0.0)) <= len(self._names)
+        return len(self._search(ends, 0.0))
 
     def _find_tree(self, ends: Mapping[str, Bools]) -> dict[int, set[str]]:
         """The tree of least movement, or that of the fewest relays if the robots are too few for the former."""

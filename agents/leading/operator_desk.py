@@ -219,7 +219,8 @@ def instruct(standing: tuple[Instruction, ...], new: Instruction) -> tuple[Instr
     """The instructions that stand after a new one.
 
     A robot has one at most. The team may have a meeting, and hold all the same until it may go on. A
-    person may have one of each kind, and loses all at once.
+    person may have one of each kind, and loses all at once. A person who leaves loses their precedence, and one who
+    calls for help has not left.
     """
     if new.what == "go_on" and new.agent is not None:
         return tuple(known for known in standing if known.agent != new.agent)
@@ -228,6 +229,7 @@ def instruct(standing: tuple[Instruction, ...], new: Instruction) -> tuple[Instr
         last = next((known for known in own if known.agent is None or known.what == "meet"), None)
         return tuple(known for known in standing if known != last)
     if new.agent is not None and new.what != "meet":
-        return (*(known for known in standing if known != new), new)
+        ended = {"leave": ("mayday", "prefer"), "mayday": ("leave",)}.get(new.what, ())
+        return (*(one for one in standing if one != new and not (one.agent == new.agent and one.what in ended)), new)
     kept = (known for known in standing if known.robot != new.robot or (new.robot is None and known.what != new.what))
     return (*kept, new)

@@ -81,7 +81,12 @@ def _tell_branches(demand: RelayDemand, facts: TreeFacts) -> None:
                 reached.append(other)
     tell("Branches")
     for name, place in agents:
-        tell(f"  {' – '.join([*(title for title in paths[place] if title not in dict(agents)), name])}")
+        tell(f"  {' – '.join([*paths[place][:-1], name] if place != demand.base else ['base', name])}")
+    if passed := [name for name, _ in agents if any(name in path[:-1] for path in paths.values())]:
+        tell(
+            f"As in the thesis, this tree runs over {' and '.join(passed)}. In a mission persons pass nothing on, so "
+            "it may take one more relay for each."
+        )
 
 
 def _tell_redeployment(request: Request, demand: RelayDemand, facts: RedeploymentFacts) -> None:

@@ -40,7 +40,7 @@ def test_a_person_is_given_up_only_if_no_tree_has_room_beside_those_of_higher_pr
     allotment = Brancher(linked, drives_s, None).allot(demands)
     kept = demands[:1]
     for demand in demands[1:]:
-        fits = fewest_relays(graph, [*kept, demand]) <= robots
+        fits = fewest_relays(graph, [*kept, demand]) <= max(robots, fewest_relays(graph, kept))
         assert allotment.states[demand.name] == ("kept" if fits else "given_up")
         assert fits or not allotment.robots[demand.name]
         kept += [demand] * fits
