@@ -70,6 +70,8 @@ def _describe_tree(plan: Plan) -> str:
             does = "robots search"
         elif branch.state == "given_up":
             does = "the robots are too few"
+        elif plan.why is not None and plan.why.meets and not chain.serves:
+            does = "the robots go ahead, and wait"
         else:
             does = count_relays(len(chain.relays)) if chain.serves else "the robots are on their way"
         parts.append(f"{branch.agent}: {does}")

@@ -10,8 +10,9 @@ from agents.bodies.tracked_agent import TrackedAgent
 from agents.mind import Part
 from agents.mission import Mission
 from agents.records import Attended
+from agents.rhythm import Rhythm
 from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
-from protocol.messages import Goal, GoalReply, Point
+from protocol.messages import Goal, GoalReply, Heartbeat, Point
 
 DOOR_M: Final = 0.6
 """A person who leaves is out of the building this near to their start."""
@@ -54,6 +55,7 @@ class Visit:
     ) -> None:
         self._mission, self._name, self._walking, self._radio, self._others = mission, name, walking, radio, others
         self._traits, self._door = mission.crew[name], mission.entry(name).start
+        self._beats = Rhythm(1.0 / mission.heartbeat_hz, 0.0)
         self.hears = frozenset({"goal"}).union(*(part.hears for part in (*walking, *radio)))
         self._is_inside, self._is_there, self._looks_s = not self._traits.enters_s, False, -math.inf
 
@@ -74,6 +76,8 @@ class Visit:
         """Come in or leave when that is due, and pass the event on."""
         if isinstance(event, Woken):
             yield from self._pass_door(event.position, now_s)
+            if not self._is_inside and self._beats.due(now_s):  # else the others would warn of a silent peer
+                yield Publish(Heartbeat(role="tracked_agent", mode="waiting"))
         elif isinstance(event, Heard) and isinstance(goal := event.envelope.body, Goal):
             if (goal.agent or self._mission.tracked_agent.name) != self._name:
                 return

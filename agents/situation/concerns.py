@@ -62,7 +62,8 @@ def chain_concerns(
     if chain.silent:
         remedy = "check that it has power; the team avoids it where possible"
         concerns.append(Concern("router_silent", f"no messages arrive via {', '.join(chain.silent)}", remedy))
-    instructions = () if plan is None else plan.instructions
+    standing = () if plan is None else plan.instructions
+    instructions = [one for one in standing if one.agent in (None, agent)]  # a meeting may be another person's
     # A measured link counts as broken only after some silence.
     patience_s = UNPROVEN_S if chain.by_map else UNPROVEN_S - HOLDS_S
     if not chain.joined:

@@ -40,6 +40,9 @@ def _contact(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
     if not held:
         yield "Contact", _UNKNOWN
         return
+    if _crew(missions) and not any(share.seconds for share, _ in shares.values()):
+        yield "Contact", "nobody was in the building"
+        return
     # If the person had to be found in any mission, the words are those of that mission.
     share, period = shares[max(missions, key=lambda seed: missions[seed].since_found is not None)]
     text = f"{100.0 * fmean(held.values()):.1f} % of {period}"

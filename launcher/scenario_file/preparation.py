@@ -5,7 +5,7 @@ A scenario that cannot work raises one sentence. A risk, such as too few robots 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -146,7 +146,12 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         raise ScenarioFault(f"{file}: robots.starts: the robots cannot start from there: {failure}")
     if len(mission.voters.voters) % 2 == 0:
         announce(f"{mission.voters.describe_majority()}.")
-    warnings += (*check_openings(ground, truth), *_check_pace(scenario), *_check_yaw(environment, drivers))
+    warnings += (
+        *check_openings(ground, truth),
+        *_check_pace(scenario),
+        *_check_times(mission),
+        *_check_yaw(environment, drivers),
+    )
     return Preparation(scenario, ground, mission, casting, warnings)
 
 
@@ -383,6 +388,16 @@ def _check_yaw(environment: Environment, drivers: dict[str, DriverChoice]) -> tu
         "the grid's 'origin' has a yaw, which Sightline applies and Nav2 ignores, so the robots' poses will not fit "
         "the map: write 0 as the yaw",
     )
+
+
+def _check_times(mission: Mission) -> Iterator[str]:
+    """Warn of keys that have no effect."""
+    for name, person in mission.crew.items():
+        if mission.duration_s is not None and person.enters_s >= mission.duration_s:
+            yield f"agents.{name}.enters_s is {person.enters_s:g}, and the mission ends before: {name} never comes in"
+    own = (mission.for_robot(robot.name) for robot in mission.robots)
+    if any(robot.charge < 1.0 and robot.battery_s is None for robot in own):
+        yield "charge is given for a robot without battery_s, which drives for ever: add battery_s"
 
 
 def _check_pace(scenario: Scenario) -> tuple[str, ...]:

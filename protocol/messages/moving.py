@@ -270,7 +270,8 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
     second: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
     """Spares that form a backup chain to the person, from the base station outward. The two chains share no relay."""
     branches: Annotated[tuple[Branch, ...], msgspec.Meta(max_length=8)] = ()
-    """One for each person of a crew who is in the building, by falling priority; empty without a crew."""
+    """One for each person of a crew who is in the building, by falling priority; empty without a crew. While nobody
+    is inside, it has the person whom the team waits for."""
 
     @property
     def relays(self) -> tuple[Placement, ...]:
