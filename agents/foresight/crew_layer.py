@@ -69,10 +69,16 @@ def choose_hideout(
 
 
 def find_parties(
-    crew: Sequence[Expected], geodesics: GeodesicMap, before: Mapping[str, frozenset[str]]
+    crew: Sequence[Expected], geodesics: GeodesicMap, before: Mapping[str, frozenset[str]], robots: int
 ) -> dict[str, frozenset[str]]:
-    """Person → all who walk together with that person, the person included."""
+    """Person → all who share their robots with that person, the person included.
+
+    Persons who walk together do, unless so many robots suffice for a chain each. They may part at any corner, and
+    robots that have stayed behind then come too late.
+    """
     parties = {one.target.name: frozenset({one.target.name}) for one in crew}
+    if robots >= len(crew) * (int(crew[0].network.relays.max()) - 1):
+        return parties
     places = {
         one.target.name: geodesics.nearest(one.forecast.during(slice(1)).middle) for one in crew if not one.is_sought
     }
@@ -115,7 +121,9 @@ def allot_robots(
         soon, later = (
             _reached_from(one, rows, joined, int(np.searchsorted(times_s, at_s))) for at_s in (SOON_S, LATER_S)
         )
-        demands.append(BranchDemand(one.target.name, parties[one.target.name], soon, later, one.is_sought))
+        away_m = np.hypot(*(network.stops.positions[rows] - one.forecast.during(slice(2)).middle).T)
+        beside = int(np.where(soon, away_m, np.inf).argmin())
+        demands.append(BranchDemand(one.target.name, parties[one.target.name], soon, later, beside, one.is_sought))
     drives_s = {name: np.sqrt(robot.efforts_s2[0, rows], dtype=np.float64) for name, robot in moves.items()}
     return Brancher(linked, drives_s, before).allot(demands)
 
