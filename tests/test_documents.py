@@ -208,7 +208,7 @@ def _misread_toml(text: str) -> str:
                 return f"scenarios have no key {wrong.pop()}"
         timetable_of({"faults": raw.get("faults", [])})
         if "map" in raw:
-            msgspec.convert(raw, Scenario)
+            msgspec.convert({"agent": next(iter(raw["agents"].values()))} | raw if "agents" in raw else raw, Scenario)
     except ValueError as problem:
         return str(problem)
     return ""
@@ -303,6 +303,7 @@ def test_the_reference_of_scenarios_has_every_key_with_its_default() -> None:
     sections = dict(
         re.findall(r"^## (?:`\[+(\w+)\]+`|Top of the file)\n(.*?)(?=^## |\Z)", page, re.MULTILINE | re.DOTALL)
     )
+    sections["agent"] += page.partition("## `[agents.NAME]`")[2].partition("\n## ")[0]  # the keys of a crew's persons
     for name, table in {"": Scenario, **_tables()}.items():
         rows = dict(re.findall(r"^\| `(\w+)` \| ([^|]+) \|", sections[name], re.MULTILINE))
         expected = {key: default for key, default in _keys_with_defaults(table).items() if name or key not in sections}

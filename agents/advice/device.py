@@ -11,7 +11,7 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.advice.advice_words import INTERRUPTED, NO_BASE, OUT_OF_CONTACT, UNLED
+from agents.advice.advice_words import GIVEN_UP, INTERRUPTED, NEEDED_ELSEWHERE, NO_BASE, OUT_OF_CONTACT, UNLED
 from agents.mission import Mission
 from agents.records import Advised
 from agents.role import Effect, Event, Heard, Publish, Record
@@ -79,7 +79,12 @@ class Device:
         else:
             self.advice, ends_s = self._given, min(silent_s, self._void_s)
         effects: list[Effect] = []
-        if self.advice.what != before.what or (self.advice is not before and 0 in (self.advice.epoch, before.epoch)):
+        is_scarce = self.advice.text != before.text and self.advice.text in (NEEDED_ELSEWHERE, GIVEN_UP)
+        if (
+            is_scarce
+            or self.advice.what != before.what
+            or (self.advice is not before and 0 in (self.advice.epoch, before.epoch))
+        ):
             effects.append(Record(Advised(what=self.advice.what, text=self.advice.text, is_own=not self.advice.epoch)))
         if effects or now_s >= self._tells_s:
             self._tells_s = now_s + TELLS_S

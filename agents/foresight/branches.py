@@ -52,6 +52,8 @@ class BranchDemand(NamedTuple):
     beside: int
     """The stop that is nearest to the person."""
     is_sought: bool = False
+    is_located: bool = True
+    """Whether the person is ranged or heard at present."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -97,6 +99,10 @@ class Brancher:
             robots = {one.name: tuple(self._names) if states[one.name] != "given_up" else () for one in demands}
             return Allotment(robots, states, len(relays))
         served = self._assign(relays, kept)
+        at_risk = {name for name, state in states.items() if state == "at_risk"}
+        for persons in served.values():
+            if persons <= at_risk:  # the robot prepares for those whom it will have to keep instead
+                persons |= {name for name, state in states.items() if state == "kept"}
         robots = {one.name: tuple(name for name in self._names if one.name in served[name]) for one in demands}
         return Allotment(robots, states, len(relays))
 
@@ -128,7 +134,10 @@ class Brancher:
     def _count(self, demands: Sequence[BranchDemand], *, later: bool) -> int:
         """The fewest relays for some persons."""
         ends = {one.name: one.reached_later_from if later else one.reached_from for one in demands}
-        return len(self._search(ends, 0.0))
+        # A guess at somebody who was given up must not draw robots from those who are held. So it counts one more.
+        before = {} if self._before is None else self._before.states
+        guessed = sum(not one.is_located and before.get(one.name) == "given_up" for one in demands)
+        return len(self._search(ends, 0.0)) + guessed
 
     def _find_tree(self, ends: Mapping[str, Bools]) -> dict[int, set[str]]:
         """The tree of least movement, or that of the fewest relays if the robots are too few for the former."""

@@ -134,6 +134,8 @@ class ForesightConstants:
     """What a robot costs more there that serves another person. Chosen: it will not stay."""
     homeward: float = 5.0
     """What a robot costs there that has to charge. Chosen: more than any likely detour over others."""
+    at_risk: float = 0.3
+    """The weight of a person whom the robots will soon not suffice for. Chosen: in a conflict the others win."""
     given_up: float = 0.1
     """The weight of a person who has been given up. Chosen: robots keep that link while it costs little."""
     unseen: float = 4.0

@@ -118,12 +118,15 @@ def allot_robots(
     ranked = sorted(crew, key=lambda one: one.is_sought and not one.target.is_urgent)
     demands = []
     for one in ranked:
-        soon, later = (
-            _reached_from(one, rows, joined, int(np.searchsorted(times_s, at_s))) for at_s in (SOON_S, LATER_S)
-        )
+        first, second = np.searchsorted(times_s, (SOON_S, LATER_S)).tolist()
+        soon = _reached_from(one, rows, joined, one.forecast.during(slice(first + 1)).middle)
+        later = _reached_from(one, rows, joined, one.forecast.during(slice(second + 1)).middle)
+        is_located = bool(one.target.ranged_by or (one.target.announced_path and one.target.is_heard))
         away_m = np.hypot(*(network.stops.positions[rows] - one.forecast.during(slice(2)).middle).T)
         beside = int(np.where(soon, away_m, np.inf).argmin())
-        demands.append(BranchDemand(one.target.name, parties[one.target.name], soon, later, beside, one.is_sought))
+        demands.append(
+            BranchDemand(one.target.name, parties[one.target.name], soon, later, beside, one.is_sought, is_located)
+        )
     drives_s = {name: np.sqrt(robot.efforts_s2[0, rows], dtype=np.float64) for name, robot in moves.items()}
     return Brancher(linked, drives_s, before).allot(demands)
 
@@ -133,10 +136,10 @@ def _joined(linked: Bools) -> Bools:
     return np.asarray(count_links(linked, np.arange(len(linked)) == 0) >= 0)
 
 
-def _reached_from(person: Expected, rows: Ints, joined: Bools, moment: int) -> Bools:
-    """Which of some stops are linked with the person at a moment; the nearest one if no chain reaches any such."""
+def _reached_from(person: Expected, rows: Ints, joined: Bools, position: Floats) -> Bools:
+    """Which of some stops are linked with a position (2,) of the person; the nearest one if no chain reaches it."""
     network = person.network
-    position = pulled_inside(network.links.sight, person.forecast.during(slice(moment + 1)).middle)
+    position = pulled_inside(network.links.sight, position)
     reaching = network.reaching(position)[rows, 0] & joined
     if not reaching.any():
         reaching[np.where(joined, np.hypot(*(network.stops.positions[rows] - position).T), np.inf).argmin()] = True

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from typing import Final
 
 import numpy as np
 
@@ -20,6 +21,12 @@ from agents.policies.request import PlanRequest
 from agents.policies.site import Site
 from agents.targets.forecast import PathForecast
 from protocol.messages import Branch, Plan, Point
+
+WEIGHTS: Final = {"at_risk": FORESIGHT_COSTS.at_risk, "given_up": FORESIGHT_COSTS.given_up}
+"""The state of a person for whom the robots are too few → how much that person's costs count."""
+
+FIRST_RANGE_S: Final = 1.0
+"""A person who has just come in is not reported as sought before the first range has had so long to arrive."""
 
 
 class TreePlanner:
@@ -57,8 +64,7 @@ class TreePlanner:
         allotment, scenes = memory.allotment, []
         assert allotment is not None
         for name, person, team in zip(forecasts, crew, lineups, strict=True):
-            is_left = allotment.states[name] == "given_up"
-            weight = FORESIGHT_COSTS.given_up if is_left else 1.0 / len(memory.parties[name])
+            weight = WEIGHTS.get(allotment.states[name], 1.0) / len(memory.parties[name])
             scenes.append(maker.stage(situation, team, moves, person, allotment.robots[name], weight))
         chosen = maker.choose(scenes, situation, memory.itineraries)
         successors = {names[move.chosen_by]: name for name, move in chosen.items() if move.chosen_by is not None}
@@ -90,7 +96,10 @@ class TreePlanner:
             chains.append(
                 reader.plan(needed, [edge for one in chains for edge in one.edges], is_sought=person.is_sought)
             )
-            branches.append(Branch(agent=name, state=allotment.states[name], robots=robots, relays_needed=needed or 0))
+            state = allotment.states[name]
+            if state == "sought" and request.for_target(person.target).lost_for_s < FIRST_RANGE_S:
+                state = "kept"
+            branches.append(Branch(agent=name, state=state, robots=robots, relays_needed=needed or 0))
         return join_chains(chains, branches, allotment.relays_needed)
 
     def _choose_hideouts(

@@ -217,7 +217,7 @@ def test_plan_takes_negative_places_and_geojson(tmp_path: Path) -> None:
             ["--method: 'best' is not one of 'exact', 'mst'", "give one of them"],
         ),
         (["plan"], ["plan needs MAP; see", "plan --help"]),
-        (["plan", "room1"], ["plan needs --base X,Y; see"]),
+        (["plan", "l457"], ["--base is missing; give --base X,Y, or name a scenario"]),
         (["plan", "room1", "--base"], ["--base", "requires an argument; see sightline plan --help"]),
         (["plan", "room1", "room2", "--base", "5,10", "--agent", "8,10"], ["unexpected extra argument", "room2"]),
         (["map", "--rdius", "1"], ["--rdius", "did you mean --radius?"]),

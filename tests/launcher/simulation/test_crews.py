@@ -9,6 +9,7 @@ import pytest
 import shapely
 from msgspec import structs
 
+from agents.advice.advice_words import GIVEN_UP, NEEDED_ELSEWHERE
 from agents.mission import Accompanying, OnDemand, PersonTraits, Remark, RosterEntry, Scripted
 from launcher.review.report import measure
 from launcher.simulation import simulate
@@ -85,15 +86,14 @@ def test_only_the_silent_person_is_estimated_and_the_set_holds_that_person():
     ],
     ids=["by priority", "a mayday comes first"],
 )
-def test_too_few_robots_keep_the_first_person_and_warn_the_other_in_time(anna, ben, kept, left):
+def test_too_few_robots_keep_the_first_person_and_warn_the_other_before_they_leave(anna, ben, kept, left):
     trace = run({"anna": walker(WEST, **anna), "ben": walker(EAST, **ben)}, 2, 20.0)
     assert states(trace, kept) == ["kept"]
-    assert states(trace, left)[1] in ("at_risk", "given_up")
-    assert states(trace, left)[-1] == "given_up"
+    assert states(trace, left) == ["kept", "at_risk", "given_up"]
     figures = measure(trace, FORK).persons
     assert figures[kept].counted.chain_connected > 0.9
-    warned_s = next(time_s for time_s, advice in trace.crew[left].advised if "too few" in advice.text)
-    assert warned_s < figures[left].chain_breaks[-1].at_s
+    told = [advice.text for _, advice in trace.crew[left].advised if "too few" in advice.text]
+    assert (told[0], told[-1]) == (NEEDED_ELSEWHERE, GIVEN_UP)
     assert any(f"too few for {left}" in line.text for _, _, line in trace.logs)
 
 

@@ -179,7 +179,7 @@ def test_an_order_that_cannot_be_followed_is_answered_with_why_and_the_same_agai
     assert "needs a robot" in trial.ask("b", what="leave").reason
     back = trial.ask("c", what="come_back", robot="robot1")
     assert (back.accepted, back.reason[:32]) == (False, "Invalid enum value 'come_back' -")
-    assert back.reason.endswith("go_on, close or open, with 'robot', 'place' and 'area' where needed")
+    assert back.reason.endswith("go_on, close or open, with 'robot', 'agent', 'place' and 'area' where needed")
     assert "$.body.place" in trial.ask("d", what="meet", place="the door").reason
     trial.replies.clear()
     assert trial.ask("a", what="hold", robot="robot9") == unknown
