@@ -62,7 +62,7 @@ def measure(size: Size, folder: Path) -> Table:
             f"{BATTERY_S:g} s, charged in {CHARGE_S:g} s" if keys else "endless", str(robots), percent(contacts[-1]),
             f"{longest_s:.1f}", *(own if keys else ("–", "–", "")),
         ))  # fmt: skip
-        failures += metrics.failures
+        failures += (f"{rows[-1][0]}: {failure}" for failure in metrics.failures)
     notes = [
         f"One pair of missions of {duration_s:g} s on `office`, with seed {FIRST_SEED}.",
         f"The map can need {relays} relays. The batteries start at {percent(charge)} %.",
