@@ -6,7 +6,7 @@ the tree is found for the nearest robots, by Dreyfus and Wagner, and the robots 
 standing relays need no time, and a robot pays for changing its branch. So the tree changes only for a clear gain.
 
 The spares even out the branches: each goes to the person who has the fewest robots so far. Persons who walk together
-may share all of theirs. If the robots are too few for the tree, persons are left out, the lowest priority first.
+share all of theirs. If the robots are too few for the tree, persons are left out, the lowest priority first.
 """
 
 from __future__ import annotations
@@ -26,11 +26,8 @@ BranchState: TypeAlias = Literal["kept", "at_risk", "given_up", "sought"]
 RELAY_S: Final = 8.0
 """One relay more costs as much as this time of driving."""
 
-SWITCH_S: Final = 2.0
+SWITCH_S: Final = 4.0
 """A robot changes to another branch only if that saves more than this time."""
-
-RELAY_COUNTS: Final = 2.0
-"""The time to a relay's stop counts so many times as much as that of the first spare to the person."""
 
 NEVER_S: Final = 600.0
 """The time that a robot needs to a stop that it cannot reach."""
@@ -49,8 +46,6 @@ class BranchDemand(NamedTuple):
     """(n,): the stops that are linked with the person."""
     reached_later_from: Bools
     """(n,): the same for where the person will probably be in some seconds."""
-    beside: int
-    """The stop that is nearest to the person."""
     is_sought: bool = False
     is_located: bool = True
     """Whether the person is ranged or heard at present."""
@@ -173,17 +168,15 @@ class Brancher:
         names = {one.name for one in kept}
         parties = {one.party & names: one for one in reversed(kept)}
         posts = [
-            (RELAY_COUNTS * self._drives_s[:, stop], {name for party in parties if party & beyond for name in party})
+            (self._drives_s[:, stop], {name for party in parties if party & beyond for name in party})
             for stop, beyond in relays.items()
         ]
         sizes = {party: sum(not party.isdisjoint(served) for _, served in posts) for party in reversed(parties)}
-        spares = dict.fromkeys(parties, 0)
         while len(posts) < len(self._names):
             party = min(sizes, key=sizes.__getitem__)
             sizes[party] += 1
-            spares[party] += 1
-            # Each further spare is needed later. So every party gets a near robot before any gets a second.
-            posts.append((self._drives_s[:, parties[party].beside] / spares[party], set(party)))
+            # A spare is of use where it can see the person.
+            posts.append((self._drives_s[:, parties[party].reached_from].min(axis=1), set(party)))
         costs_s = [drives_s + SWITCH_S * self._would_switch(served) for drives_s, served in posts]
         rows, columns = linear_sum_assignment(np.reshape(costs_s, (len(posts), len(self._names))))
         return {self._names[column]: posts[row][1] for row, column in zip(rows, columns, strict=True)}

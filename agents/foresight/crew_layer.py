@@ -69,16 +69,10 @@ def choose_hideout(
 
 
 def find_parties(
-    crew: Sequence[Expected], geodesics: GeodesicMap, before: Mapping[str, frozenset[str]], robots: int
+    crew: Sequence[Expected], geodesics: GeodesicMap, before: Mapping[str, frozenset[str]]
 ) -> dict[str, frozenset[str]]:
-    """Person → all who share their robots with that person, the person included.
-
-    Persons who walk together do, unless so many robots suffice for a chain each. They may part at any corner, and
-    robots that have stayed behind then come too late.
-    """
+    """Person → all who walk together with that person, the person included."""
     parties = {one.target.name: frozenset({one.target.name}) for one in crew}
-    if robots >= len(crew) * (int(crew[0].network.relays.max()) - 1):
-        return parties
     places = {
         one.target.name: geodesics.nearest(one.forecast.during(slice(1)).middle) for one in crew if not one.is_sought
     }
@@ -122,11 +116,7 @@ def allot_robots(
         soon = _reached_from(one, rows, joined, one.forecast.during(slice(first + 1)).middle)
         later = _reached_from(one, rows, joined, one.forecast.during(slice(second + 1)).middle)
         is_located = bool(one.target.ranged_by or (one.target.announced_path and one.target.is_heard))
-        away_m = np.hypot(*(network.stops.positions[rows] - one.forecast.during(slice(2)).middle).T)
-        beside = int(np.where(soon, away_m, np.inf).argmin())
-        demands.append(
-            BranchDemand(one.target.name, parties[one.target.name], soon, later, beside, one.is_sought, is_located)
-        )
+        demands.append(BranchDemand(one.target.name, parties[one.target.name], soon, later, one.is_sought, is_located))
     drives_s = {name: np.sqrt(robot.efforts_s2[0, rows], dtype=np.float64) for name, robot in moves.items()}
     return Brancher(linked, drives_s, before).allot(demands)
 

@@ -126,7 +126,7 @@ class TreePlanner:
         self, request: PlanRequest, crew: Sequence[Expected], moves: Mapping[str, RobotMoves], memory: CrewMemory
     ) -> CrewMemory:
         """The memory with the present parties, and with new branches if these are due."""
-        parties = find_parties(crew, self._roadmap.destinations.geodesics, memory.parties, len(moves))
+        parties = find_parties(crew, self._roadmap.destinations.geodesics, memory.parties)
         serving = {name: robot for name, robot in moves.items() if name not in request.homeward}
         facts = [*parties.items()], [*serving], [*memory.hideouts]
         if facts == memory.allotted_for and request.time_s < memory.allotted_s + ALLOTS_S:

@@ -27,10 +27,7 @@ def problem(seed, robots):
     graph = nx.random_labeled_tree(STOPS, seed=seed)
     graph.add_edge(*chance.choice(STOPS, 2, replace=False).tolist())
     ends = [np.isin(np.arange(STOPS), chance.choice(STOPS, 2)) for _ in range(3)]
-    demands = [
-        BranchDemand(name, frozenset({name}), end, end, int(end.argmax()))
-        for name, end in zip("abc", ends, strict=True)
-    ]
+    demands = [BranchDemand(name, frozenset({name}), end, end) for name, end in zip("abc", ends, strict=True)]
     drives_s = {f"robot{number}": chance.uniform(0.0, 30.0, STOPS) for number in range(robots)}
     return graph, demands, drives_s
 
@@ -52,11 +49,11 @@ def test_a_person_is_given_up_only_if_no_tree_has_room_beside_those_of_higher_pr
         assert len(allotment.robots[demand.name]) >= min(fewest_relays(graph, [demand]), robots)
 
 
-@pytest.mark.parametrize(("gain_s", "changes"), [(0.5, False), (20.0, True)])
+@pytest.mark.parametrize(("gain_s", "changes"), [(1.0, False), (20.0, True)])
 def test_robots_change_their_branches_only_for_a_clear_gain(gain_s, changes):
     linked = nx.to_numpy_array(nx.star_graph(2)) > 0
     demands = [
-        BranchDemand(name, frozenset({name}), *[np.arange(3) == stop] * 2, stop) for name, stop in (("a", 1), ("b", 2))
+        BranchDemand(name, frozenset({name}), *[np.arange(3) == stop] * 2) for name, stop in (("a", 1), ("b", 2))
     ]
     before = Brancher(linked, {"one": np.array([9, 0, 9.0]), "two": np.array([9, 9, 0.0])}, None).allot(demands)
     assert before.robots == {"a": ("one",), "b": ("two",)}
