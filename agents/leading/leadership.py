@@ -44,8 +44,8 @@ class Planner(Protocol):
     def prepare(self) -> None:
         """Build or load all that planning needs."""
 
-    def object_to(self, place: Point) -> str:
-        """Why no robot can be sent to a place; empty if one can."""
+    def object_to(self, place: Point, robot: str | None) -> str:
+        """Why a robot cannot be sent to a position, or no robot if none is named; empty if it can."""
 
     def plan(self, request: PlanRequest) -> PlanResult:
         """Where everybody should stand, and how everybody gets there."""

@@ -42,14 +42,18 @@ class OperatorDesk:
     """See the module.
 
     Args:
-        object_to: says why no robot can go to a place; empty if one can. It may take long.
+        object_to: says why a robot, or any if none is named, cannot go to a place; empty if it can. It may take long.
         mission: the roster.
         allegiance: says whether this peer leads, and which instructions it knows.
         reports: latest reports of the others.
     """
 
     def __init__(
-        self, mission: Mission, allegiance: Allegiance, reports: LatestReports, object_to: Callable[[Point], str]
+        self,
+        mission: Mission,
+        allegiance: Allegiance,
+        reports: LatestReports,
+        object_to: Callable[[Point, str | None], str],
     ) -> None:
         self._object_to, self._apart_m = object_to, 2.0 * mission.clear_radius_m
         self.looking: tuple[Term, OperatorOrder] | None = None
@@ -136,7 +140,7 @@ class OperatorDesk:
                     yield self._answer(OrderReply(correlation=order.correlation, accepted=False, reason=objection))
                 elif order.place is not None:
                     self.looking = term, order
-                    yield Compute(LOOKING, self._object_to, (order.place,))
+                    yield Compute(LOOKING, self._object_to, (order.place, order.robot))
                 else:
                     self._take(order, term)
         elif isinstance(event, JobDone) and looked is not None and looked[0] == term:

@@ -60,9 +60,9 @@ class Planners:
         """The offers of one bidder."""
         return self.first().bid(auction_lot, bidder)
 
-    def object_to(self, place: Point) -> str:
-        """Why no robot can be sent to a position; empty if one can."""
-        return self.first().object_to(place)
+    def object_to(self, place: Point, robot: str | None) -> str:
+        """Why a robot cannot be sent to a position, or no robot if none is named; empty if it can."""
+        return self.first().object_to(place, robot)
 
     def _planner_of(self, request: PlanRequest) -> TeamPlanner:
         planners, traits = self.of(request.world), request.least_able
@@ -96,9 +96,9 @@ class PresentPlanners:
         """The offers of one bidder."""
         return self.planners.bid(auction_lot, bidder)
 
-    def object_to(self, place: Point) -> str:
-        """Why no robot can be sent to a position; empty if one can."""
-        return self.planners.object_to(place)
+    def object_to(self, place: Point, robot: str | None) -> str:
+        """Why a robot cannot be sent to a position, or no robot if none is named; empty if it can."""
+        return self.planners.object_to(place, robot)
 
 
 def _build(roadmap: Roadmap) -> TeamPlanner:

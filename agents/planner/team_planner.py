@@ -95,11 +95,13 @@ class TeamPlanner:
         """The offers of one bidder in an auction."""
         return self._roadmap.deployments.bid(auction_lot, bidder)
 
-    def object_to(self, place: Point) -> str:
-        """Why no robot can be sent to a position; empty if one can."""
-        if nearest_free(self._roadmap.graph, place) is not None:
-            return ""
-        return f"no robot can reach {describe_place(place)}: it is inside a wall, or no path leads there"
+    def object_to(self, place: Point, robot: str | None) -> str:
+        """Why a robot cannot be sent to a position, or no robot if none is named; empty if it can."""
+        if nearest_free(self._roadmap.graph, place) is None:
+            return f"no robot can reach {describe_place(place)}: it is inside a wall, or no path leads there"
+        if robot is not None and nearest_free(self._roadmap.fleet[robot].graph, place) is None:
+            return f"{robot} is too wide to reach {describe_place(place)}: send a smaller robot"
+        return ""
 
     def _look(self, request: PlanRequest) -> PlanRequest:
         """The request with what the team knows from the silence of its peers, which are where they will be."""

@@ -108,7 +108,7 @@ class Oracle:
     def prepare(self) -> None:
         pass
 
-    def object_to(self, _place: Point) -> str:
+    def object_to(self, _place: Point, _robot: str | None) -> str:
         return ""
 
     def plan(self, request: PlanRequest) -> PlanResult:

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from agents.composition import Casting
-from agents.mission import Scripted
+from agents.mission import RobotBuild, Scripted
 from launcher.simulation.simulation import SimulatedTeam
 from planning.environment import Environment
 from protocol.buses.bus import BusEvent, Received
@@ -22,13 +22,16 @@ CORNER = Environment([(0, 0), (12, 0), (12, 3), (3, 3), (3, 12), (0, 12)], name=
 class Trial:
     """A team whose agent walks around the corner and back, and an operator."""
 
-    def __init__(self, agent: Point = (1.5, 8.0), start_after_s: float = 1.0, **settings: Any) -> None:
+    def __init__(
+        self, agent: Point = (1.5, 8.0), start_after_s: float = 1.0, floor: Environment = CORNER, **settings: Any
+    ) -> None:
         mission = make_mission(
             (1.5, 11.0), agent, [(0.7, 11.0), (2.3, 11.0), (1.5, 9.5)], seed=1,
             behaviour=Scripted(goals=((11.0, 1.5), (1.5, 8.0)) * 3, pause_s=1.0, start_after_s=start_after_s),
             **settings,
         )  # fmt: skip
-        self.team = SimulatedTeam(mission, Casting(mission, CORNER), lambda *_: None)
+        mission = mission.with_fleet(mission.fleet) if mission.fleet else mission
+        self.team = SimulatedTeam(mission, Casting(mission, floor), lambda *_: None)
         self.replies: list[tuple[str, OrderReply]] = []
         self.order: DeploymentOrder | None = None
         self.modes: dict[str, str] = {}
@@ -151,6 +154,20 @@ def test_a_robot_goes_where_it_is_sent_and_stays_while_the_others_hold_the_chain
         == "robot3 has already been sent to that position"
     )
     assert "no robot can reach (6.0, 6.0) m" in trial.ask("c", what="go", robot="robot2", place=(6.0, 6.0)).reason
+
+
+def test_a_robot_is_not_sent_through_a_door_that_is_too_narrow_for_it() -> None:
+    """A door of 0.7 m leads from the corridor into a room."""
+    floor = Environment(
+        [(0, 0), (3, 0), (3, 4), (3.2, 4), (3.2, 0), (8, 0), (8, 8), (3.2, 8), (3.2, 4.7), (3, 4.7), (3, 12), (0, 12)]
+    )
+    small, wide = (RobotBuild(robot_radius_m=radius_m, robot_speed_m_s=1.0) for radius_m in (0.2, 0.45))
+    trial = Trial(start_after_s=99.0, floor=floor, fleet={"robot1": small, "robot2": small, "robot3": wide})
+    refused = trial.ask("a", what="go", robot="robot3", place=(6.0, 2.0))
+    assert not refused.accepted
+    assert refused.reason == "robot3 is too wide to reach (6.0, 2.0) m: send a smaller robot"
+    assert trial.ask("b", what="go", robot="robot1", place=(6.0, 2.0)).accepted
+    assert trial.ask("c", what="go", robot="robot3", place=(1.5, 2.0)).accepted
 
 
 def test_the_team_waits_where_it_is_to_meet_the_agent_and_follows_it_from_there() -> None:
