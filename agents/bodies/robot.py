@@ -48,6 +48,9 @@ from protocol.messages import DeploymentOrder, MapRevision, Mode, OrderedMotion,
 CERTIFICATE: Final = "certificate"
 """Name of the job that judges a motion."""
 
+ABANDONED: Final = "path abandoned: the robot and the person block each other"
+"""Why a robot has left a plan of its own accord."""
+
 LONG_S: Final = 2.0
 """A robot that yields for longer logs whom it waits for."""
 
@@ -147,6 +150,8 @@ class Robot:
         self._refusing = ""
         self._refused: tuple[int, int, int] | None = None
         """Epoch, plan and revision of the last refusal in the log."""
+        self._abandoned: tuple[int, int] | None = None
+        """Epoch and number of the last plan that it has abandoned."""
         self._yields_since_s, self._stopping = now_s, StopRule(self._follower, now_s)
         self._said: object = None
         """The part of the last report whose change is reported at once."""
@@ -234,7 +239,7 @@ class Robot:
             safe = self._grant(settles, position, drives_s, now_s)
         stands = self._leg == STANDING
         if obeys and self._right_of_way.is_stuck(position, now_s, stands=stands, patient=takes_back):
-            self._halt("path abandoned: the robot and the person block each other", now_s)
+            self._abandon(now_s)
         waits = self._right_of_way.waits or self._scan_guard.is_patient(now_s)
         held_up = obeys and stands and bool(waits or self._follower.waits_for())
         self._stopping.hand_back(
@@ -359,8 +364,18 @@ class Robot:
             self._follower.halt()
         return False
 
+    def _abandon(self, now_s: float) -> None:
+        """Leave the plan, so that the leader begins another."""
+        progress = self._follower.progress
+        self._halt(ABANDONED, now_s)
+        if progress is not None and self._follower.progress is None:
+            self._abandoned = progress.epoch, progress.plan
+
     def _consider(self, epoch: int, motion: OrderedMotion, place: Point) -> None:
         """Accept the ordered motion, refuse it, or have it judged."""
+        if (epoch, motion.plan) == self._abandoned:  # the leader orders that plan until it has heard
+            self._refusing = ABANDONED
+            return
         self._accept_judged(epoch, motion, place)
         if self._follower.has(epoch, motion):
             self._follower.release(motion)

@@ -42,7 +42,8 @@ def test_gives_up_its_way_to_an_agent_that_stays() -> None:
         meet(life, AGENT, 0.5 * (sequence - 2))
         life.hear(order(sequence, motion))
     assert state(life).progress is None
-    assert any("path abandoned" in line.text for line in life.logs)
+    assert "path abandoned" in life.logs[-1].text, "the plan that the leader repeats meanwhile is worth no warning"
+    assert state(life).refusing == life.logs[-1].text
     stood_s = min(time_s for time_s, said in life.all_said(type(state(life))) if said.mode == "yielding")
     gave_up_s = min(time_s for time_s, said in life.all_said(type(state(life))) if time_s > 1.0 and not said.progress)
     assert gave_up_s - stood_s == pytest.approx(PATIENCE_S, abs=0.31)
