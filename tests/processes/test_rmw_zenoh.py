@@ -21,7 +21,7 @@ import zenoh
 import zenoh.ext
 from rosbags.typesys import Stores, get_typestore
 
-from agents.driver import Pose
+from agents.driver import Battery, Pose
 from agents.ros2.messages import message
 from agents.ros2.ros2_driver import Ros2Driver
 from agents.ros2.transport import NoRosDomain, open_node
@@ -146,6 +146,23 @@ def test_a_robot_is_driven_as_the_design_says(router: Any, endpoint: str, hashed
         }
         assert len({token.split("/")[4] for token in tokens}) == len(tokens)
     wait_for(lambda: not list(router.liveliness().get("@ros2_lv/7/**")))
+
+
+def test_a_battery_state_reaches_the_driver(router: Any, endpoint: str) -> None:
+    kind = "sensor_msgs/msg/BatteryState"
+    said = ROS.types[kind](
+        header=ROS.types["std_msgs/msg/Header"](ROS.types["builtin_interfaces/msg/Time"](1234, 0), "base_link"),
+        voltage=12.0, temperature=20.0, current=1.0, charge=3.0, capacity=4.0, design_capacity=5.0, percentage=0.25,
+        power_supply_status=ROS.types[kind].POWER_SUPPLY_STATUS_CHARGING, power_supply_health=2,
+        power_supply_technology=3, present=True, cell_voltage=np.full(3, 4.0, np.float32),
+        cell_temperature=np.empty(0, np.float32), location="slot", serial_number="7",
+    )  # fmt: skip
+    with (
+        contextlib.closing(Ros2Driver("robot2", domain=7, zenoh_router=endpoint, battery="battery_state")) as robot,
+        announce(router, "MP", "%robot2%battery_state", kind),
+    ):
+        key, payload = f"7/robot2/battery_state/{typed(kind)}", bytes(ROS.serialize_cdr(said, kind))
+        assert wait_for(lambda: router.put(key, payload) or robot.battery()) == Battery(0.25, charging=True)
 
 
 def test_the_driver_outlives_bad_bytes_and_a_restart_of_the_router(endpoint: str) -> None:
