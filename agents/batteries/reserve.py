@@ -64,3 +64,9 @@ class Reserve:
         arrives_s = leaves_s + self.way_s
         left_s = max(self.endurance_s - arrives_s, 0.0)
         return arrives_s + self.charge_s * max(1.0 - left_s / self.battery_s, 0.0)
+
+
+def least_battery_s(post_s: float) -> float:
+    """The ``battery_s`` with which a full robot is due just as it reaches a post so far from the base station."""
+    without_battery = Reserve(endurance_s=-post_s, battery_s=0.0, charge_s=0.0, home_s=post_s)
+    return -without_battery.due_in_s / (1.0 - RESERVE_SHARE)

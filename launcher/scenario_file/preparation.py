@@ -37,6 +37,7 @@ from agents.policies.request import PlanRequest
 from agents.sensing.rehearsal import rehearse
 from agents.targets.target import Target
 from launcher.kernels import parts_for, warm_up
+from launcher.scenario_file.battery_checks import check_batteries
 from launcher.scenario_file.channels_table import channels_of
 from launcher.scenario_file.drivers import blaming_policy, checked_drivers, checked_policy
 from launcher.scenario_file.enough_robots import check_reach, check_robots_suffice
@@ -150,6 +151,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         *check_openings(ground, truth),
         *_check_pace(scenario),
         *_check_times(mission),
+        *check_batteries(mission),
         *_check_yaw(environment, drivers),
     )
     return Preparation(scenario, ground, mission, casting, warnings)
@@ -395,9 +397,6 @@ def _check_times(mission: Mission) -> Iterator[str]:
     for name, person in mission.crew.items():
         if mission.duration_s is not None and person.enters_s >= mission.duration_s:
             yield f"agents.{name}.enters_s is {person.enters_s:g}, and the mission ends before: {name} never comes in"
-    own = (mission.for_robot(robot.name) for robot in mission.robots)
-    if any(robot.charge < 1.0 and robot.battery_s is None for robot in own):
-        yield "charge is given for a robot without battery_s, which drives for ever: add battery_s"
 
 
 def _check_pace(scenario: Scenario) -> tuple[str, ...]:

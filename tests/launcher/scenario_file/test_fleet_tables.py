@@ -73,6 +73,14 @@ def test_the_judge_holds_each_robot_to_its_own_size_and_speed(mixed, robot, radi
     assert fault in verdict and bool(verdict) == bool(fault)
 
 
+def test_check_warns_of_a_battery_that_is_all_reserve(tmp_path):
+    # By the manual: 4 m out, 1.5 times that for the relief and for the way home, and twice 10 s are 95 % of the least.
+    # That is 32.3 s at 1.5 m/s, and 63.2 s at 0.4 m/s.
+    tables = "battery_s = 33\n[robots.robot1]\nbattery_s = 32\n[robots.robot2]\nspeed_m_s = 0.4\n"
+    (warning,) = (one for one in prepare(write(tmp_path, tables), lambda _: None).warnings if "battery_s" in one)
+    assert warning.startswith("battery_s of robot1, robot2 is all reserve") and warning.endswith("more than 64 s")
+
+
 @pytest.mark.parametrize(
     ("keys", "sentence"),
     [
