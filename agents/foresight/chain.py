@@ -107,7 +107,9 @@ class ChainReader:
         ends = positions if scene.network.target_links.routers else positions[:first_router]
         for row, position in enumerate(ends):
             if np.any(links.direct(position, self._possible)):
-                costs[row, -1] = FORESIGHT_COSTS.unseen * float(chances @ ~links.direct(position, likely))
+                # Without a ranging radio, a member ends the chain only if no other has a good view of the person.
+                is_deaf = self._names[row] in scene.target.without_radio
+                costs[row, -1] = FORESIGHT_COSTS.unseen * (is_deaf + float(chances @ ~links.direct(position, likely)))
         if scene.radio is not None:
             nodes = np.vstack([positions, chances @ likely])
             costs += transmissions(scene.radio, np.linalg.norm(nodes[:, None] - nodes, axis=2)) - 1.0

@@ -6,6 +6,7 @@ from agents.mission import RobotBuild, Scripted
 from launcher.review.report import measure
 from launcher.simulation import simulate
 from planning.environment import Environment
+from planning.radio.radio_model import RadioModel
 from tests.missions import make_mission
 
 FLOOR = Environment(
@@ -28,3 +29,15 @@ def test_a_slow_and_wide_robot_holds_the_first_corner_while_small_ones_follow_th
     slow = trails["robot3"]
     assert FLOOR.line_of_sight(slow.positions[-1], [(1.0, 1.5), (10.0, 9.0)]).all(), "it sees along both corridors"
     assert np.hypot(*np.diff(slow.positions, axis=0).T).sum() <= 0.5 * 20.0
+
+
+def test_the_chain_to_a_person_who_announces_nothing_ends_at_a_robot_that_ranges():
+    floor = Environment([(0, 0), (12, 0), (12, 12), (20, 12), (20, 15), (9, 15), (9, 3), (0, 3)])
+    walk = Scripted(goals=((10.5, 13.5), (18.0, 13.5)), start_after_s=3.0, pause_s=0.0)
+    starts = [(7.5, 0.7), (5.0, 2.3), (2.5, 0.6)]
+    mission = make_mission(
+        (1.5, 1.5), (8.5, 2.0), starts, behaviour=walk, announces=False, radio=RadioModel(model="sight")
+    )
+    ranging, deaf = (RobotBuild(robot_radius_m=0.2, robot_speed_m_s=1.5, ranges=ranges) for ranges in (True, False))
+    trace = simulate(mission.with_fleet({"robot1": ranging, "robot2": deaf, "robot3": deaf}), floor, duration_s=10.0)
+    assert {one.deployment.edges[-1] for _, one in trace.decisions} == {("base", "agent"), ("robot1", "agent")}
