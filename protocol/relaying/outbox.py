@@ -6,7 +6,7 @@ import math
 from collections import deque
 from typing import Final
 
-from protocol.relaying.parcels import PICTURES, URGENT, Handling, Parcel
+from protocol.relaying.parcels import DEPLOYMENTS, PICTURES, URGENT, Handling, Parcel
 
 GATHER_S: Final = 0.0025
 """Least time between two frames, times the square of the number of neighbours, as each hears as many others. What comes
@@ -26,7 +26,7 @@ BUDGET_BYTES_S: Final = 500_000
 """What a peer sends in a second, on average: 4 Mbit/s."""
 
 URGENT_SHARE: Final = 0.25
-"""Share of the budget that is kept for votes and orders."""
+"""Share of the budget that is kept for votes and short orders. The other messages get what these leave."""
 
 BURST_S: Final = 0.25
 """A budget that was not used is saved up for so long."""
@@ -53,13 +53,17 @@ class _Purse:
         self._counted_s = -math.inf
 
     def holds_some(self, now_s: float) -> bool:
+        self._count(now_s)
+        return self._rest > 0.0
+
+    def pay(self, size: int, now_s: float) -> None:
+        self._count(now_s)
+        self._rest -= size
+
+    def _count(self, now_s: float) -> None:
         if now_s > self._counted_s:
             rest = self._rest + self._bytes_s * (now_s - self._counted_s)
             self._rest, self._counted_s = min(rest, BURST_S * self._bytes_s), now_s
-        return self._rest > 0.0
-
-    def pay(self, size: int) -> None:
-        self._rest -= size
 
     @property
     def next_s(self) -> float:
@@ -79,8 +83,9 @@ class Outbox:
         """Parcels that waited for too long, or of which too many waited."""
         self._waiting: tuple[dict[str, deque[tuple[float, Parcel]]], ...] = tuple({} for _ in range(PICTURES + 1))
         """By urgency: key → when each parcel came, and the parcel. The key whose turn is next is first."""
-        urgent, others = _Purse(URGENT_SHARE * budget_bytes_s), _Purse((1.0 - URGENT_SHARE) * budget_bytes_s)
-        self._purses = tuple(urgent if urgency == URGENT else others for urgency in range(PICTURES + 1))
+        urgent, self._whole = _Purse(URGENT_SHARE * budget_bytes_s), _Purse(budget_bytes_s)
+        self._purses = tuple(urgent if urgency == URGENT else self._whole for urgency in range(PICTURES + 1))
+        """By urgency: the budget that must hold something. Every parcel is also paid from the whole."""
         self._since_s = math.inf
         """When the first of those that wait came."""
         self._ready_s = -math.inf
@@ -117,7 +122,8 @@ class Outbox:
     @property
     def next_s(self) -> float:
         """When to :meth:`take`; infinite if nothing waits."""
-        since_s = self._since_s if self._waiting[URGENT] else max(self._since_s, self._ready_s)
+        is_pressing = self._waiting[URGENT] or self._waiting[DEPLOYMENTS]
+        since_s = self._since_s if is_pressing else max(self._since_s, self._ready_s)
         return since_s if since_s > self._affords_s else self._affords_s
 
     def take(self, now_s: float, hearers: int = 1) -> tuple[Parcel, ...]:
@@ -139,7 +145,9 @@ class Outbox:
                 if age_s > LIFE_S:
                     self.dropped += 1
                     continue
-                purse.pay(length)
+                purse.pay(length, now_s)
+                if purse is not self._whole:
+                    self._whole.pay(length, now_s)
                 size += length
                 taken.append(Parcel(key, parcel.payload, parcel.incarnation, parcel.sequence, age_s, parcel.seal))
         waiting = [purse.next_s for keys, purse in zip(self._waiting, self._purses, strict=True) if keys]

@@ -17,15 +17,13 @@ from protocol import keys
 from protocol.messages import LASTING_KINDS, PERIODIC_KINDS, STANDING_KINDS, Count
 from protocol.messages.wire_types import Seconds
 
-URGENT_KINDS: Final = frozenset(
-    {"vote_request", "vote", "deployment", "topology", "confirmation", "goal", "order", "advice"}
-)
-"""Votes, orders and advice: without them nobody leads, all stand, and the person walks out of contact."""
+URGENT_KINDS: Final = frozenset({"vote_request", "vote", "topology", "confirmation", "goal", "order", "advice"})
+"""Votes, short orders and advice: without them nobody leads, all stand, and the person walks out of contact."""
 
 RANGING_KINDS: Final = frozenset({"range_request", "range_reply", "ranges", "range_digest", "range_base"})
 
-URGENT, USUAL, RANGING, PICTURES = range(4)
-"""Classes of messages; lower ones go first."""
+URGENT, DEPLOYMENTS, USUAL, RANGING, PICTURES = range(5)
+"""Classes of messages; lower ones go first. A deployment takes 1 kB a robot, so votes must not wait behind it."""
 
 _CHECKSUM_BYTES: Final = 4
 
@@ -131,6 +129,8 @@ def handling_of(key: str) -> Handling | None:
     kind, origin = address.kind, f"{keys.OPERATOR}/{address.speaker}" if address.operator else address.speaker
     if kind in URGENT_KINDS:
         urgency = URGENT
+    elif kind == "deployment":
+        urgency = DEPLOYMENTS
     elif kind in RANGING_KINDS:
         urgency = RANGING
     else:
@@ -142,7 +142,7 @@ def handling_of(key: str) -> Handling | None:
         kind,
         address.to,
         urgency,
-        latest_only=kind in PERIODIC_KINDS or kind == keys.ALIVE,
+        latest_only=kind in PERIODIC_KINDS or kind in (keys.ALIVE, "deployment"),
         stands=kind in STANDING_KINDS or kind in LASTING_KINDS,
         lasts=kind in LASTING_KINDS or kind == "deployment",  # a new leader has to know where the last one sent robots
     )

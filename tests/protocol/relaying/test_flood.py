@@ -293,16 +293,38 @@ def test_a_budget_is_kept_and_votes_do_not_wait_for_others() -> None:
             if kind == "vote_request":
                 waited.append(parcel.age_s)
     assert sum(sent.values()) <= budget * (10.0 + BURST_S) + FRAME_BYTES
-    assert sum(sent.values()) > 0.7 * budget * 10.0
+    assert sum(sent.values()) > 0.85 * budget * 10.0, "others get what votes leave; the rest are heads"
     assert len(waited) == 100
     assert max(waited) < 0.02
     assert sent["state"] > 10 * sent["ranges"], "states go first"
 
 
-def test_a_later_state_takes_the_place_of_one_that_waits() -> None:
+@pytest.mark.parametrize("robots", [15, 40])
+def test_neither_votes_nor_deployments_are_late_when_a_large_team_spends_the_whole_budget(robots: int) -> None:
+    """A lease lasts 1 s, and a vote may wait at each of several hops."""
+    outbox, waited = Outbox(), defaultdict(list)
+    for number in range(500):
+        said = [key(robot, "state") for robot in range(robots)] if number % 3 == 0 else []
+        said += [key(0, "deployment")] if number % 12 == 0 else []
+        said += [key(robot, "vote", to="robot0") for robot in range(robots)] if number % 25 == 1 else []
+        for name in said:
+            handling = handling_of(name)
+            size = {"state": 1500, "deployment": 1000 * robots, "vote": 260}[handling.kind]
+            outbox.put(Parcel(name, bytes(size), 0, number), handling, 0.01 * number)
+        while outbox.next_s <= 0.01 * number and (parcels := outbox.take(0.01 * number)):
+            for parcel in parcels:
+                waited[handling_of(parcel.key).kind].append(parcel.age_s)
+    assert len(waited["state"]) < 167 * robots, "the budget is spent"
+    assert (len(waited["vote"]), len(waited["deployment"])) == (20 * robots, 42)
+    assert max(waited["vote"]) < 0.01
+    assert max(waited["deployment"]) < 0.05
+
+
+@pytest.mark.parametrize("kind", ["state", "deployment"])
+def test_a_later_message_takes_the_place_of_one_that_waits(kind: str) -> None:
     outbox = Outbox()
     for number, text in ((3, b"third"), (1, b"first"), (4, b"fourth")):
-        parcel = Parcel(key(1, "state"), text, 0, number)
+        parcel = Parcel(key(1, kind), text, 0, number)
         outbox.put(parcel, handling_of(parcel.key), 0.0)
     assert [parcel.payload for parcel in outbox.take(0.01)] == [b"fourth"]
 
