@@ -1,4 +1,4 @@
-"""Gives out the page, and forwards between pages and a source. It has a thread of its own for the source.
+"""Forwards between the console's pages and a source. The server has a thread of its own for the source.
 
 A page that does not keep up misses messages and voice, and nobody waits for it. Voice is passed on as it comes.
 """
@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import logging
 import math
 import socket
 import ssl
@@ -15,15 +14,12 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
-from http import HTTPStatus
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, TypeAlias, TypeVar
 
 import msgspec
-from websockets.asyncio.server import ServerConnection, serve
-from websockets.datastructures import Headers
+from websockets.asyncio.server import ServerConnection
 from websockets.exceptions import ConnectionClosed
-from websockets.http11 import Request, Response
 
 from launcher.console.door import Door
 from launcher.console.frames import (
@@ -39,6 +35,7 @@ from launcher.console.frames import (
     TextsFrame,
     Write,
 )
+from launcher.console.site import open_site
 from launcher.console.source import Source
 
 if TYPE_CHECKING:
@@ -56,24 +53,8 @@ _MOST_ALIKE: Final[dict[type, int]] = {MessagesFrame: MOST_WAITING, TextsFrame: 
 MOST_BYTES: Final = 1 << 16
 """Longest text from a page."""
 
-FEED: Final = "feed"
-
 PAGE: Final = Path(__file__).resolve().parent / "page"
 """The page's own files. They are read anew for each request."""
-
-TYPES: Final = {
-    ".html": "text/html", ".css": "text/css", ".js": "text/javascript", ".svg": "image/svg+xml", ".png": "image/png",
-}  # fmt: skip
-
-SAFE: Final = {
-    "Content-Security-Policy": "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; "
-    "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
-    "require-trusted-types-for 'script'; trusted-types 'none'",
-    "Referrer-Policy": "no-referrer",
-    "X-Content-Type-Options": "nosniff",
-    "Cache-Control": "no-store",
-}
-"""Tells browsers to load and run nothing but the page's own files, and never to take text for markup."""
 
 Texts: TypeAlias = Sequence[tuple[ConsoleFrame, bytes]]
 """Frames, each with its text."""
@@ -148,16 +129,12 @@ class ConsoleServer:
 
     async def run(self, listener: socket.socket, ended: asyncio.Event, farewell: str) -> None:
         """Serve on a bound socket until it is enough, and then tell the pages why, unless the text is empty."""
-        quiet = logging.getLogger("sightline.console")
-        quiet.addHandler(logging.NullHandler())
-        quiet.propagate = False
         if self._talk is not None:
             self._talk.play = partial(self._hear_voice, asyncio.get_running_loop())
         try:
-            async with serve(
-                self._accompany, sock=listener, process_request=self._answer, compression=None, max_size=MOST_BYTES,
-                logger=quiet, close_timeout=1.0, ssl=self._protection,
-            ):  # fmt: skip
+            async with open_site(
+                self._door, listener, self._folders, self._accompany, most_bytes=MOST_BYTES, protection=self._protection
+            ):
                 while not ended.is_set():
                     await self._look()
                     with contextlib.suppress(TimeoutError):
@@ -197,21 +174,6 @@ class ConsoleServer:
 
         with contextlib.suppress(RuntimeError):  # the loop has ended
             loop.call_soon_threadsafe(play)
-
-    def _answer(self, connection: ServerConnection, request: Request) -> Response | None:
-        """Answer a request for a file; None lets a page connect."""
-        name = self._door.admit(request.path, request.headers)
-        if name is None:
-            return connection.respond(HTTPStatus.FORBIDDEN, "Open the address that sightline has printed.\n")
-        if name == FEED:
-            return None
-        places = (((folder / (name or "index.html")).resolve(), folder) for folder in self._folders)
-        file = next((place for place, folder in places if place.is_relative_to(folder) and place.is_file()), None)
-        if file is None or (kind := TYPES.get(file.suffix)) is None:
-            return connection.respond(HTTPStatus.NOT_FOUND, "There is no such file.\n")
-        content = file.read_bytes()
-        headers = Headers(SAFE | {"Content-Type": f"{kind}; charset=utf-8", "Content-Length": str(len(content))})
-        return Response(HTTPStatus.OK, "OK", headers, content)
 
     async def _accompany(self, connection: ServerConnection) -> None:
         """Speak with a page until it is gone."""

@@ -43,9 +43,7 @@ def serve_until_told(
     """
 
     async def run() -> None:
-        ended, loop = asyncio.Event(), asyncio.get_running_loop()
-        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-            loop.add_signal_handler(number, ended.set)
+        ended = set_by_signals()
 
         async def watch() -> None:
             while not enough():
@@ -57,3 +55,11 @@ def serve_until_told(
         watching.cancel()
 
     asyncio.run(run())
+
+
+def set_by_signals() -> asyncio.Event:
+    """An event of the running loop that is set when this process is told to end."""
+    ended = asyncio.Event()
+    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        asyncio.get_running_loop().add_signal_handler(number, ended.set)
+    return ended
