@@ -8,13 +8,11 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-import numpy as np
-import shapely
 from msgspec import structs
 
 import maps
 from agents.policies.roadmap import Roadmap
-from launcher.scenario_file.ground import Ground, load_map, read_with_map
+from launcher.scenario_file.ground import Ground, read_with_map
 from launcher.scenario_file.preparation import make_mission
 from launcher.scenario_file.robot_tables import Robots
 from launcher.scenario_file.scenario import (
@@ -28,26 +26,14 @@ from launcher.scenario_file.scenario import (
 )
 from launcher.scenario_file.starts import explores
 from launcher.scenario_file.true_floor import read_true_floor
-from planning.environment.visible_region import visible_region
+from launcher.starter.first_scenario import MAP_SUFFIXES, place_team, read_bare_map
 from planning.map_files.zipped_file import find_units
-from planning.placements.compiled_map import CompiledMap
 from planning.world.world import World
 
 if TYPE_CHECKING:
     from planning.environment import Environment
-    from planning.placements.placement_graph import PlacementGraph
-    from protocol.messages import Point
 
-AROUND_M: Final = 4.0
-"""So near to the base station the robots start."""
-
-ROOM_M2: Final = 16.0
-"""Floor that they need there, in sight of it."""
-
-AWAY_M: Final = 3.0
-"""About how far from the base station the agent starts."""
-
-SUFFIXES: Final = (".toml", ".json", ".geojson", ".wkt", ".yaml", ".yml", ".dxf", ".zip")
+SUFFIXES: Final = (".toml", *MAP_SUFFIXES)
 """Of the files in a folder that are scenarios or maps. Pictures belong to a ``.yaml``."""
 
 OTHERS: Final = "others"
@@ -156,38 +142,14 @@ def read_floor(named: str) -> Floor:
                     f"{file}: {table}.simulated is false, but an evaluation needs a simulated person; remove it"
                 )
     else:
-        map_file, kind = find_map(named, Path()), "bare map"
-        environment = load_map(map_file, map_file, None, None)
-        base, start = _choose_places(environment)
-        file = Path(f"{map_file.stem}.toml")
+        environment, kind = read_bare_map(named), "bare map"
+        (base, start), _ = place_team(named, environment, Robots().radius_m, None)
+        file = Path(f"{find_map(named, Path()).stem}.toml")
         scenario = Scenario(map=named, base=Base(position=base), agent=Agent(start=start), robots=Robots(count=1))
         ground = Ground(file, environment)
     truth = read_true_floor(file, scenario) if explores(scenario, ground) else None
     needed = max(1, _count_relays(scenario, (truth or ground).environment))
     return Floor(Path(named).stem, named, kind, file, scenario, ground, needed)
-
-
-def _choose_places(environment: Environment) -> tuple[Point, Point]:
-    """Places for base station and agent on a bare map."""
-    graph = CompiledMap(environment, radius_m=Robots().radius_m).point_placements()
-    order = np.argsort(-graph.distances.mean(axis=1), kind="stable")
-    base = next((int(row) for row in order if _has_room(environment, graph, int(row))), int(order[0]))
-    away_m = np.hypot(*(graph.positions - graph.positions[base]).T)
-    fits = graph.free.contains(graph.positions.round(3))  # some lie at the very edge, and are rounded over it
-    agent = int(np.where(graph.visible[base] & fits, np.abs(away_m - AWAY_M), np.inf).argmin())
-    return _point(graph, base), _point(graph, agent)
-
-
-def _has_room(environment: Environment, graph: PlacementGraph, row: int) -> bool:
-    """Whether a team can start around a placement."""
-    place = _point(graph, row)
-    around = shapely.intersection(visible_region(environment, place), shapely.Point(place).buffer(AROUND_M))
-    return bool(shapely.area(around) >= ROOM_M2)
-
-
-def _point(graph: PlacementGraph, row: int) -> Point:
-    x, y = graph.positions[row].round(3).tolist()
-    return x, y
 
 
 def _count_relays(scenario: Scenario, environment: Environment) -> int:

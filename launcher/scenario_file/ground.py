@@ -157,13 +157,18 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
         return scenario, start_ground(file, scenario, scenario.robots.starts)
     map_file = find_map(scenario.map, file.parent, f"{file}: map: ")
     ground = Ground.around(file, map_file, "base.position", scenario.base.position, scenario.map_tolerance_m)
-    corners = len(ground.environment.reflex_vertices)
+    check_corners(f"{file}: map: ", ground.environment)
+    return scenario, ground
+
+
+def check_corners(place: str, environment: Environment) -> None:
+    """Raise a ScenarioFault that begins with ``place`` if a map is too large for missions."""
+    corners = len(environment.reflex_vertices)
     if corners > MOST_CORNERS:
         raise ScenarioFault(
-            f"{file}: map: paths can bend at {corners:,} of its corners, and missions are planned on at most "
+            f"{place}paths can bend at {corners:,} of its corners, and missions are planned on at most "
             f"{MOST_CORNERS:,}: simplify it, a grid by a larger map_tolerance_m, or cut out what you need"
         )
-    return scenario, ground
 
 
 def start_ground(file: Path, scenario: Scenario, starts: Sequence[Point]) -> Ground:

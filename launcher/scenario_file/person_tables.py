@@ -20,6 +20,9 @@ PauseSeconds = Annotated[float, Meta(ge=0, le=86400)]
 MOST_PERSONS: Final = 8
 """The exact Steiner tree takes three times as long with each further person."""
 
+PERSON_RADIUS_M: Final = 0.2
+"""Unless a scenario gives another."""
+
 _TAKEN: Final = re.compile(
     r"(base|referee|leader|authority|console|streaming|radio|live_viewer|agent_in_the_way|(launcher|device)(_.*)?"
     r"|(robot|router|bystander)[0-9].*|.*_driver)\Z"
@@ -58,7 +61,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     says: tuple[Remark, ...] = ()
     """Texts that the simulated person sends to the base station."""
     speed_m_s: Speed = 0.5
-    radius_m: Metres = 0.2
+    radius_m: Metres = PERSON_RADIUS_M
     stays_with: str = ""
     """In a crew: the name of the person whom this one follows, instead of a behaviour."""
     priority: Annotated[int, Meta(ge=-100, le=100)] = 0

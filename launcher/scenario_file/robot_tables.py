@@ -9,6 +9,7 @@ import msgspec
 from msgspec import Meta
 
 from agents.drivers.limits import GAIN_M_S2, LATE_S, OFF_M
+from agents.drivers.profiles import PROFILES, ProfileName
 from agents.mission import CHARGE_S
 from launcher.wording import counted
 from protocol.messages import Point
@@ -25,6 +26,9 @@ ChargeShare = Annotated[float, Meta(gt=0, le=1)]
 MOST_ROBOTS = 40
 """Every peer is connected to every other. That works for about this many."""
 
+LEAST_PACE = 0.5
+"""Robots with less than this share of a person's speed cannot follow a person who does not wait."""
+
 
 class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """``[robots.robot2]`` and the like: what is different about one robot. None: as in ``[robots]``."""
@@ -33,6 +37,7 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     """Instead of ``robots.driver``."""
     options: dict[str, Any] = {}
     """Of its driver. They go before ``robots.options``, which also count if the driver is the same."""
+    profile: ProfileName | None = None
     speed_m_s: Speed | None = None
     radius_m: Metres | None = None
     pose_error_m: Error | None = None
@@ -63,6 +68,8 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
 
     count: Annotated[int, Meta(ge=1, le=MOST_ROBOTS)] | None = None
     starts: tuple[Point, ...] = ()
+    profile: ProfileName | None = None
+    """A model of robot. Reading a file fills in its keys (:func:`with_profile`)."""
     speed_m_s: Speed = 1.0
     radius_m: Metres = 0.2
     pose_error_m: Error | None = None
@@ -109,6 +116,35 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     def pose_bound_m(self) -> float:
         """``pose_error_m``, or else a jump and three standard deviations of the noise: 99 % of it lie within."""
         return self.pose_jump_m + 3.0 * self.pose_noise_m if self.pose_error_m is None else self.pose_error_m
+
+
+def with_profile(table: Any) -> Any:
+    """A table of robots as TOML gives it, with the keys of its profile where it has none of its own."""
+    return _keys_of(table.get("profile")) | table if isinstance(table, dict) else table
+
+
+def _keys_of(name: object) -> dict[str, Any]:
+    """The keys that a profile stands for; none if there is no such profile."""
+    profile = next((one for known, one in PROFILES.items() if known == name), None)
+    if profile is None:
+        return {}
+    return {
+        "radius_m": profile.radius_m,
+        "speed_m_s": profile.speed_m_s,
+        "body": "differential",
+        "deceleration_m_s2": profile.deceleration_m_s2,
+        "pose_error_m": profile.pose_error_m,
+    }
+
+
+def _is_given(table: Robots | OwnTable, key: str) -> bool:
+    """Whether a key has a value other than that of the table's profile, which fits robots with and without drivers."""
+    return getattr(table, key) not in (None, _keys_of(table.profile).get(key))
+
+
+def is_outpaced(robot_m_s: float, person_m_s: float) -> bool:
+    """Whether a robot is so much slower than a person that the person has to wait for it."""
+    return robot_m_s < LEAST_PACE * person_m_s
 
 
 def drivers_of(robots: Robots, own: Mapping[str, OwnTable]) -> dict[str, tuple[str, dict[str, Any]]]:
@@ -162,7 +198,7 @@ def misfitting_robot(name: str, own: OwnTable, robots: Robots, tracking_error_m:
     """
     table, has_driver = f"robots.{name}", bool(own.driver or robots.driver)
     for key in ("body", "slip") if has_driver else ("latency_s", "deceleration_m_s2"):
-        if getattr(own, key) is not None:
+        if _is_given(own, key):
             why = (
                 "has a driver; it is for built-in bodies" if has_driver else "has no driver; built-in bodies need none"
             )
@@ -210,7 +246,7 @@ def _misdriven(robots: Robots, own: Mapping[str, OwnTable], drivers: Mapping[str
         )
     if not drivers:
         for key in ("latency_s", "deceleration_m_s2"):
-            if getattr(robots, key) is not None:
+            if _is_given(robots, key):
                 return f"robots.{key} is given and no robot has a driver; built-in bodies need no such key, remove it"
     elif robots.body == "disc":
         return (

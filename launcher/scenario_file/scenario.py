@@ -10,6 +10,7 @@ import difflib
 import errno
 import re
 import stat
+import tomllib
 from pathlib import Path
 from typing import Annotated, Any, Literal, get_args, get_type_hints
 
@@ -27,7 +28,15 @@ from launcher.scenario_file.person_tables import miscast, misnamed, tables_of
 from launcher.scenario_file.planning_table import Planning, misplanned
 from launcher.scenario_file.radio_table import Radio, misheard
 from launcher.scenario_file.ranging_tables import Ranging, misread
-from launcher.scenario_file.robot_tables import Metres, OwnTable, Robots, drivers_of, misfitting, misfitting_robot
+from launcher.scenario_file.robot_tables import (
+    Metres,
+    OwnTable,
+    Robots,
+    drivers_of,
+    misfitting,
+    misfitting_robot,
+    with_profile,
+)
 from launcher.scenario_file.toml_file import read_toml
 from launcher.scenario_file.world_table import ThingTable, TrueWorld, misbuilt
 from launcher.wording import counted, misfit
@@ -249,7 +258,15 @@ def read_scenario(path: Path) -> Scenario:
         ScenarioFault: the file cannot be read, is not TOML, has a key or value that does not fit, or contradicts
             itself.
     """
-    raw = read_toml(path, ScenarioFault)
+    return _convert(read_toml(path, ScenarioFault), path)
+
+
+def parse_scenario(text: str, path: Path) -> Scenario:
+    """As :func:`read_scenario`, for valid TOML that is in no file. Faults and the team's name are from ``path``."""
+    return _convert(tomllib.loads(text), path)
+
+
+def _convert(raw: dict[str, Any], path: Path) -> Scenario:
     place = ""
     try:
         faults = timetable_of({"faults": raw.pop("faults", [])}).faults  # has its own sentences
@@ -259,7 +276,9 @@ def read_scenario(path: Path) -> Scenario:
         for name in sorted(robots) if isinstance(robots, dict) else ():
             if _ROBOT.match(name):
                 place = f"robots.{name}"
-                own[name] = msgspec.convert(robots.pop(name), OwnTable)
+                own[name] = msgspec.convert(with_profile(robots.pop(name)), OwnTable)
+        if "robots" in raw:
+            raw["robots"] = with_profile(robots)
         agents = {}
         if "agents" in raw:
             if fault := misnamed(raw):

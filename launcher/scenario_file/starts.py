@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from itertools import islice
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 import numpy as np
 import shapely
@@ -15,6 +15,9 @@ from launcher.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.wording import counted
 from planning.arrays import Floats
 from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
 
 RADIUS: Final = "robots.radius_m"
 """Names the radius that robots keep clear, which includes their errors."""
@@ -133,27 +136,37 @@ def _in_the_open(ground: Ground, scenario: Scenario, places: Iterator[Point]) ->
 
 def _candidates(ground: Ground, scenario: Scenario) -> Floats:
     """Places (g, 2) in sight of the base station, nearest first, apart from each other, the person and things."""
-    environment, count, radius = ground.environment, scenario.robots.count or 0, scenario.clear_radius_m
-    base = np.array(scenario.base.position)
-    free = ground.room(
-        max(_sizes(scenario), key=lambda size: size[1])[0], radius, scenario.base.position, "base.position"
-    )
-    pitch = (2 + GAP) * radius
-    x0, y0, x1, y1 = environment.bounds
-    reach = min(float(np.hypot(x1 - x0, y1 - y0)), pitch * (6 + 2 * count**0.5))
-    steps = np.arange(-np.floor(reach / pitch), np.floor(reach / pitch) + 1) * pitch
-    offsets = np.stack(np.meshgrid(steps, steps, indexing="ij"), axis=-1).reshape(-1, 2)
-    distances = np.hypot(offsets[:, 0], offsets[:, 1])
-    order = np.lexsort((offsets[:, 1], offsets[:, 0], distances.round(6)))
-    candidates: Floats = base + offsets[order][distances[order] > pitch / 2]
+    base, radius = scenario.base.position, scenario.clear_radius_m
+    free = ground.room(max(_sizes(scenario), key=lambda size: size[1])[0], radius, base, "base.position")
+    candidates = places_around(ground.environment, free, base, radius, scenario.robots.count or 0)
     for person in scenario.persons.values():
         candidates = candidates[
             np.linalg.norm(candidates - person.start, axis=1) > radius + person.radius_m + GAP * radius
         ]
-    candidates = candidates[free.contains(candidates)]
-    candidates = candidates[environment.line_of_sight(base, candidates)]
     for table in scenario.world.things:
         if table.from_s == 0.0:
             shape = shapely.Polygon(table.thing.outline)
             candidates = candidates[~shapely.dwithin(shape, shapely.points(candidates), radius)]
     return candidates
+
+
+def places_around(floor: Environment, free: Environment, base: Point, radius_m: float, count: int) -> Floats:
+    """Starts for robots on a grid around the base station and in its sight: (g, 2), metres, nearest first.
+
+    Args:
+        floor: the map as drawn.
+        free: where the centre of a robot can be.
+        base: metres, map frame.
+        radius_m: that a robot keeps clear.
+        count: of the robots; the grid reaches farther for more.
+    """
+    pitch = (2 + GAP) * radius_m
+    x0, y0, x1, y1 = floor.bounds
+    reach = min(float(np.hypot(x1 - x0, y1 - y0)), pitch * (6 + 2 * count**0.5))
+    steps = np.arange(-np.floor(reach / pitch), np.floor(reach / pitch) + 1) * pitch
+    offsets = np.stack(np.meshgrid(steps, steps, indexing="ij"), axis=-1).reshape(-1, 2)
+    distances = np.hypot(offsets[:, 0], offsets[:, 1])
+    order = np.lexsort((offsets[:, 1], offsets[:, 0], distances.round(6)))
+    places: Floats = np.array(base) + offsets[order][distances[order] > pitch / 2]
+    places = places[free.contains(places)]
+    return places[floor.line_of_sight(np.array(base), places)]

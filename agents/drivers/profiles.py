@@ -1,0 +1,45 @@
+"""Robots as they are sold: what their makers publish about size, speed and braking.
+
+============  ======================================================================================================
+turtlebot3    The Burger. Speed: ROBOTIS' e-manual, "Specifications". Radius: ROBOTIS-GIT/turtlebot3,
+              ``turtlebot3_navigation/param/costmap_common_params_burger.yaml``. Braking: ``decel_lim_x`` in
+              ``turtlebot3_navigation2/param/jazzy/burger.yaml``.
+turtlebot4    Radius: turtlebot/turtlebot4, ``turtlebot4_navigation/config/nav2.yaml``. Speed with the cliff sensors
+              on, and braking: those of its base, the Create 3, in iRobotEducation/create3_sim,
+              ``irobot_create_common/irobot_create_control/config/control.yaml``.
+jackal        clearpathrobotics/clearpath_nav2_demos, ``config/j100/nav2.yaml``: the circle around its ``footprint``
+              of 0.508 m by 0.432 m, the speed of its velocity smoother, and the braking of its controller.
+============  ======================================================================================================
+
+No maker bounds the error of the pose. All three localise by AMCL, so they share :data:`AMCL_ERROR_M`.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final, Literal
+
+ProfileName = Literal["turtlebot3", "turtlebot4", "jackal"]
+
+AMCL_ERROR_M: Final = 0.2
+"""About three standard deviations of the pose that AMCL reports when it has converged."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RobotProfile:
+    """One model of robot. Each has driven wheels and turns on the spot."""
+
+    model: str
+    """As its maker calls it."""
+    radius_m: float
+    """Of the circle that it sweeps when it turns on the spot."""
+    speed_m_s: float
+    deceleration_m_s2: float
+    pose_error_m: float = AMCL_ERROR_M
+
+
+PROFILES: Final[dict[ProfileName, RobotProfile]] = {
+    "turtlebot3": RobotProfile(model="TurtleBot 3 Burger", radius_m=0.105, speed_m_s=0.22, deceleration_m_s2=2.5),
+    "turtlebot4": RobotProfile(model="TurtleBot 4", radius_m=0.175, speed_m_s=0.306, deceleration_m_s2=0.9),
+    "jackal": RobotProfile(model="Clearpath Jackal", radius_m=0.334, speed_m_s=2.0, deceleration_m_s2=3.0),
+}

@@ -1,0 +1,125 @@
+"""Turns whatever a user names into a scenario: a scenario stays as it is, and a bare map gets a first one."""
+
+from __future__ import annotations
+
+import contextlib
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+import maps
+from launcher.scenario_file.ground import Ground, check_corners, load_map, read_with_map
+from launcher.scenario_file.scenario import Scenario, ScenarioFault, find_map, find_scenario, packaged, parse_scenario
+from launcher.starter.kinds import FIELD_COUNT, GENERIC, WALKING_M_S, RobotKind
+from launcher.starter.scenario_text import write_scenario
+from launcher.wording import counted, text_of
+from planning.map_files.text_file import is_plan, split_level
+
+if TYPE_CHECKING:
+    from launcher.starter.places import StartPlaces
+    from planning.environment import Environment
+
+MAP_SUFFIXES: Final = (".json", ".geojson", ".wkt", ".yaml", ".yml", ".dxf", ".zip")
+"""Of map files, besides pictures."""
+
+SPARE_ROOM: Final = 12
+"""Where it can, a first scenario has room for so many robots, so that the user can raise their number."""
+
+
+@dataclass(frozen=True, eq=False)
+class OpenedScenario:
+    """A scenario with its map. ``prepare(file, announce, read)`` checks it."""
+
+    file: Path
+    """The scenario file, or the bare map as the user named it."""
+    scenario: Scenario
+    ground: Ground
+    text: str | None = None
+    """For a bare map: the scenario as a file would say it."""
+    chosen: tuple[str, ...] = ()
+    """For a bare map: what was chosen, in sentences for the user."""
+
+    @property
+    def read(self) -> tuple[Scenario, Ground]:
+        """The scenario and its map."""
+        return self.scenario, self.ground
+
+
+def open_scenario(named: str, kind: RobotKind = GENERIC, count: int | None = None) -> OpenedScenario:
+    """Read a scenario, or make one under field conditions for a bare map. A name of both means the scenario.
+
+    Args:
+        named: a file, with ``#`` and options if it is a map, or the name of a packaged scenario or map.
+        kind: of the robots on a bare map.
+        count: of these robots; None: as under field conditions, or as many as have room.
+
+    Raises:
+        ScenarioFault: there is no such file, the scenario is faulty, or the map has no room.
+        ValueError: the map cannot be read.
+    """
+    if is_bare_map(named):
+        return start_scenario(named, read_bare_map(named), kind, count)
+    file = find_scenario(named)
+    return OpenedScenario(file, *read_with_map(file))
+
+
+def is_bare_map(named: str) -> bool:
+    """Whether a name on the command line stands for a map. Any file that is not named like a map is a scenario."""
+    if named in packaged():
+        return False
+    with contextlib.suppress(OSError, ValueError):  # what cannot be a file's name is refused as a scenario
+        file = split_level(Path(named))[0]
+        if file.is_dir():
+            return bool(find_map(named, Path()))
+        return is_plan(file) or file.suffix.lower() in MAP_SUFFIXES or (named in maps.names() and not file.exists())
+    return False
+
+
+def read_bare_map(named: str) -> Environment:
+    """Read the largest part of a map that a command line names.
+
+    Raises:
+        ScenarioFault: there is no such map, or it is too large for missions.
+        ValueError: the map cannot be read.
+    """
+    map_file = find_map(named, Path())
+    floor = load_map(map_file, map_file, None, None)
+    check_corners(f"{named}: ", floor)
+    return floor
+
+
+def start_scenario(named: str, floor: Environment, kind: RobotKind, count: int | None) -> OpenedScenario:
+    """The first scenario on a floor whose map is ``named``. See :func:`open_scenario`."""
+    (base, start), count = place_team(named, floor, kind.clear_radius_m, count)
+    file, text = Path(named), write_scenario(named, base, start, kind, count)
+    scenario = parse_scenario(text, split_level(file)[0])
+    chosen = (
+        f"Chosen: the base station at {text_of(base)}, far from most of the floor; a person who starts at "
+        f"{text_of(start)} and tours the floor at {WALKING_M_S:g} m/s; a radio that walls block.",
+        f"Chosen: {counted(count, 'robot')} ({kind.label}).",
+    )
+    return OpenedScenario(file, scenario, Ground(file, floor), text, chosen)
+
+
+def place_team(named: str, floor: Environment, clear_radius_m: float, count: int | None) -> tuple[StartPlaces, int]:
+    """Where a team starts on a floor, and how many robots it has.
+
+    Args:
+        named: the map, for faults.
+        floor: the map as drawn.
+        clear_radius_m: a robot's radius and margin.
+        count: of the robots; None: as under field conditions, or as many as have room.
+
+    Raises:
+        ScenarioFault: the floor has no room for them.
+    """
+    from launcher.starter.places import NoRoom, choose_places  # loads compiled code, which a scenario file does not
+
+    wanted = count or FIELD_COUNT
+    lack = ""
+    for room_for in dict.fromkeys((max(SPARE_ROOM, wanted), wanted, *range(0 if count else wanted, 0, -1))):
+        try:
+            return choose_places(floor, clear_radius_m, room_for), min(wanted, room_for)
+        except NoRoom as problem:
+            lack = str(problem)
+    raise ScenarioFault(f"{named}: {lack}")

@@ -1,0 +1,83 @@
+"""The kinds of robots that a first scenario offers: the robot of field conditions, and each profile."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any, Final
+
+import msgspec
+
+from agents.drivers.profiles import PROFILES
+from launcher.scenario_file.robot_tables import Robots, is_outpaced, with_profile
+from launcher.scenario_file.scenario import Agent, Base, Scenario
+
+WALKING_M_S: Final = 1.3
+"""The person's speed under field conditions."""
+
+POSE_NOISE_M: Final = 0.02
+"""The standard deviation of simulated poses under field conditions."""
+
+FIELD_COUNT: Final = 6
+"""The number of robots under field conditions."""
+
+
+@dataclass(frozen=True, eq=False)
+class RobotKind:
+    """A kind of robot, as a scenario describes it."""
+
+    name: str
+    """As the command line names it."""
+    model: str
+    """Its name in a sentence."""
+    table: dict[str, Any]
+    """Its keys in ``[robots]``."""
+
+    @cached_property
+    def _scenario(self) -> Scenario:
+        robots = msgspec.convert(with_profile(self.table | {"count": 1}), Robots)
+        return Scenario(base=Base(position=(0.0, 0.0)), agent=Agent(start=(0.0, 0.0)), robots=robots)
+
+    @property
+    def radius_m(self) -> float:
+        """The radius of its body."""
+        return self._scenario.robots.radius_m
+
+    @property
+    def speed_m_s(self) -> float:
+        """Its top speed."""
+        return self._scenario.robots.speed_m_s
+
+    @property
+    def margin_m(self) -> float:
+        """What it keeps clear around its body, for the errors of pose and tracking."""
+        return self._scenario.margin_m
+
+    @property
+    def clear_radius_m(self) -> float:
+        """Radius and margin. It passes doors that are more than twice as wide."""
+        return self._scenario.clear_radius_m
+
+    @property
+    def is_slow(self) -> bool:
+        """Whether a walking person has to wait for it."""
+        return is_outpaced(self.speed_m_s, WALKING_M_S)
+
+    @property
+    def label(self) -> str:
+        """A line for a list of choices."""
+        return f"{self.model}: {self.speed_m_s:.2g} m/s, needs doors wider than {2.0 * self.clear_radius_m:.2f} m"
+
+
+GENERIC: Final = RobotKind(
+    "generic",
+    "Small wheeled robot",
+    {"speed_m_s": 1.5, "radius_m": 0.17, "body": "differential", "pose_noise_m": POSE_NOISE_M},
+)
+"""The robot of field conditions."""
+
+KINDS: Final = {GENERIC.name: GENERIC} | {
+    name: RobotKind(name, profile.model, {"profile": name, "scanner": True, "pose_noise_m": POSE_NOISE_M})
+    for name, profile in PROFILES.items()
+}
+"""By name, the default first. Real robots have the scanner that their localisation needs."""
