@@ -147,7 +147,7 @@ def digest_mission(mission: Mission, environment: Environment) -> str:
     )
     common = msgspec.json.decode(msgspec.json.encode(common), type=Mission)  # as a file would say it
     with TemporaryDirectory(prefix="sightline-") as place:
-        environment.save(Path(place) / "map.json")
+        environment.with_plan(None).save(Path(place) / "map.json")  # only the console uses the picture
         return digest(msgspec.json.encode(common), (Path(place) / "map.json").read_bytes())
 
 

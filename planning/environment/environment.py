@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -15,6 +16,8 @@ from numpy.typing import ArrayLike, NDArray
 
 from planning.arrays import Bools, Floats, Ints
 from planning.environment import line_of_sight
+from planning.environment.named_rooms import Room
+from planning.environment.original_plan import OriginalPlan
 from planning.environment.places_in_view import visible_pairs
 from planning.environment.polygon_validation import (
     InvalidEnvironment,
@@ -66,6 +69,10 @@ class Environment:
     """Everything but known walls. Nobody can stand in unexplored space, but sight and ranges may pass it."""
     tolerance_m: float
     """1e-9 of the map's diagonal, or more if coordinates far from the origin are coarser."""
+    rooms: tuple[Room, ...]
+    """The rooms that have names; see :meth:`with_rooms`. Maps that are derived from this one have none."""
+    plan: OriginalPlan | None
+    """The picture that the map was made from; see :meth:`with_plan`."""
 
     def __init__(
         self,
@@ -93,11 +100,26 @@ class Environment:
         object.__setattr__(self, "assumptions", tuple(assumptions))
         object.__setattr__(self, "unwalled", unwalled)
         object.__setattr__(self, "tolerance_m", tolerance)
+        object.__setattr__(self, "rooms", ())
+        object.__setattr__(self, "plan", None)
         if validate:
             check_rings(self.walls, self.ring_starts, tolerance)
 
     def __repr__(self) -> str:
         return f"Environment({self.name!r}, {len(self.vertices)} vertices, {len(self.holes)} holes, {self.area:.6g} m²)"
+
+    def with_rooms(self, rooms: Sequence[Room], assumptions: Sequence[str] = ()) -> Environment:
+        """The same map with these named rooms instead of its own, and with further assumptions."""
+        named = copy.copy(self)
+        object.__setattr__(named, "rooms", tuple(rooms))
+        object.__setattr__(named, "assumptions", (*self.assumptions, *assumptions))
+        return named
+
+    def with_plan(self, plan: OriginalPlan | None) -> Environment:
+        """The same map with this original plan, or without one."""
+        shown = copy.copy(self)
+        object.__setattr__(shown, "plan", plan)
+        return shown
 
     @property
     def rings(self) -> tuple[Floats, ...]:
@@ -292,6 +314,8 @@ class Environment:
 
     def save(self, path: str | Path) -> None:
         """Write the map as the project's JSON. The write is atomic: readers see the old file or the new one.
+
+        The original plan of ``floor.json`` is written beside it, as ``floor.plan.webp``.
 
         Raises:
             OSError: the folder is absent or cannot be written to.

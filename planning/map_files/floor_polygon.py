@@ -6,6 +6,20 @@ from dataclasses import dataclass
 
 from numpy.typing import ArrayLike
 
+from planning.environment.named_rooms import Room
+from planning.environment.original_plan import OriginalPlan
+
+
+@dataclass(frozen=True, slots=True)
+class Label:
+    """Text that may name the room around it."""
+
+    text: str
+    position: tuple[float, float]
+    """Metres, map frame."""
+    size: float = 0.0
+    """Height of its letters, in any unit that all labels of a file share."""
+
 
 @dataclass(frozen=True, slots=True)
 class FloorPolygon:
@@ -19,3 +33,5 @@ class FloorPolygon:
     """What the reader took for granted, each in one line."""
     unwalled: FloorPolygon | None = None
     """The same with unexplored space."""
+    rooms: tuple[Room | Label, ...] = ()
+    plan: OriginalPlan | None = None

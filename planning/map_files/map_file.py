@@ -64,8 +64,10 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
     corners = sum(len(ring) for ring in (polygon.outer, *polygon.holes) if isinstance(ring, list | np.ndarray))
     check_corners(file, corners, "simplify its outlines")
     from planning.map_files.joined_obstacles import bound_free_space
+    from planning.map_files.names.naming import with_own_rooms
 
     try:
-        return bound_free_space(polygon, containing)
+        environment = bound_free_space(polygon, containing)
     except InvalidEnvironment as error:
         raise InvalidEnvironment(f"{file}: {error}") from None
+    return with_own_rooms(environment, polygon.rooms).with_plan(polygon.plan)

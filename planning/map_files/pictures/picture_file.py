@@ -14,6 +14,7 @@ import shapely
 from PIL import Image
 
 from planning.arrays import Bools, Floats, Ints
+from planning.environment.original_plan import OriginalPlan
 from planning.map_files.choices import Choices
 from planning.map_files.outer_walls import describe_openings, enclose
 from planning.map_files.pictures.sheet import in_cells, open_page, open_picture
@@ -84,7 +85,10 @@ def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Envi
         )
     assumptions = [f"{said}; the building is {' × '.join(f'{side:.1f}' for side in _sides(footprint))} m"]
     assumptions += _describe(walls, cell_m, area_m2, part.share) + describe_openings(openings)
-    return Environment(part.outer, part.holes, path.stem, source=f"plan {path.name}", assumptions=assumptions)
+    environment = Environment(part.outer, part.holes, path.stem, source=f"plan {path.name}", assumptions=assumptions)
+    page = choices.number("page", "its number")
+    bounds = (0.0, 0.0, picture.width * pixel_m, picture.height * pixel_m)
+    return environment.with_plan(OriginalPlan(path.absolute(), bounds, None if page is None else int(page)))
 
 
 @np.errstate(invalid="ignore", divide="ignore")

@@ -1,0 +1,21 @@
+"""The picture that a map was made from."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+
+
+@dataclass(frozen=True, slots=True)
+class OriginalPlan:
+    """A picture of a plan, and where it lies. :mod:`planning.map_files.pictures.underlay` opens it.
+
+    The map frame has the axes of the picture, also if the building is drawn askew in it.
+    """
+
+    file: Path
+    """An image or a PDF."""
+    bounds: tuple[float, float, float, float]
+    """(x_min, y_min, x_max, y_max) of the whole picture: metres, map frame."""
+    page: int | None = None
+    """Of a PDF, from 1; None: its only one."""
