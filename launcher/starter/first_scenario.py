@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Final
 import maps
 from launcher.scenario_file.ground import Ground, check_corners, load_map, read_with_map
 from launcher.scenario_file.scenario import Scenario, ScenarioFault, find_map, find_scenario, packaged, parse_scenario
-from launcher.starter.kinds import FIELD_COUNT, GENERIC, WALKING_M_S, RobotKind
+from launcher.starter.kinds import FIELD_COUNT, GENERIC, WALKING_M_S, OfferedKind
 from launcher.starter.scenario_text import write_scenario
 from launcher.wording import counted, text_of
 from planning.map_files.text_file import is_plan, split_level
@@ -45,7 +45,7 @@ class OpenedScenario:
         return self.scenario, self.ground
 
 
-def open_scenario(named: str, kind: RobotKind = GENERIC, count: int | None = None) -> OpenedScenario:
+def open_scenario(named: str, kind: OfferedKind = GENERIC, count: int | None = None) -> OpenedScenario:
     """Read a scenario, or make one under field conditions for a bare map. A name of both means the scenario.
 
     Args:
@@ -88,7 +88,7 @@ def read_bare_map(named: str) -> Environment:
     return floor
 
 
-def start_scenario(named: str, floor: Environment, kind: RobotKind, count: int | None) -> OpenedScenario:
+def start_scenario(named: str, floor: Environment, kind: OfferedKind, count: int | None) -> OpenedScenario:
     """The first scenario on a floor whose map is ``named``. See :func:`open_scenario`."""
     (base, start), count = place_team(named, floor, kind.clear_radius_m, count)
     file, text = Path(named), write_scenario(named, base, start, kind, count)

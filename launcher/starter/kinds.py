@@ -23,7 +23,7 @@ FIELD_COUNT: Final = 6
 
 
 @dataclass(frozen=True, eq=False)
-class RobotKind:
+class OfferedKind:
     """A kind of robot, as a scenario describes it."""
 
     name: str
@@ -69,7 +69,7 @@ class RobotKind:
         return f"{self.model}: {self.speed_m_s:.2g} m/s, needs doors wider than {2.0 * self.clear_radius_m:.2f} m"
 
 
-GENERIC: Final = RobotKind(
+GENERIC: Final = OfferedKind(
     "generic",
     "Small wheeled robot",
     {"speed_m_s": 1.5, "radius_m": 0.17, "body": "differential", "pose_noise_m": POSE_NOISE_M},
@@ -77,7 +77,7 @@ GENERIC: Final = RobotKind(
 """The robot of field conditions."""
 
 KINDS: Final = {GENERIC.name: GENERIC} | {
-    name: RobotKind(name, profile.model, {"profile": name, "scanner": True, "pose_noise_m": POSE_NOISE_M})
+    name: OfferedKind(name, profile.model, {"profile": name, "scanner": True, "pose_noise_m": POSE_NOISE_M})
     for name, profile in PROFILES.items()
 }
 """By name, the default first. Real robots have the scanner that their localisation needs."""

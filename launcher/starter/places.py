@@ -24,7 +24,7 @@ from planning.placements.compiled_map import CompiledMap
 from protocol.messages import Point
 
 if TYPE_CHECKING:
-    from launcher.starter.kinds import RobotKind
+    from launcher.starter.kinds import OfferedKind
     from planning.environment import Environment
 
 AROUND_M: Final = 4.0
@@ -129,7 +129,7 @@ def _describe_lack(floor: Environment, radius_m: float, count: int, base: Point 
     )
 
 
-def judge_base(floor: Environment, base: Point, kind: RobotKind, count: int) -> str:
+def judge_base(floor: Environment, base: Point, kind: OfferedKind, count: int) -> str:
     """Say in a sentence why the base station cannot stand at a position with this team; empty if it can."""
     if fault := _judge_clearance(floor, base, kind.margin_m, "The base station"):
         return fault
@@ -157,7 +157,7 @@ def _judge_clearance(floor: Environment, position: Point, least_m: float, who: s
     return ""
 
 
-def describe_doors(floor: Environment, base: Point, kind: RobotKind) -> str:
+def describe_doors(floor: Environment, base: Point, kind: OfferedKind) -> str:
     """Say how much of the floor lies behind doors that are too narrow for a kind of robot; empty if none does.
 
     Raises:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from launcher.starter.kinds import WALKING_M_S, RobotKind
+from launcher.starter.kinds import WALKING_M_S, OfferedKind
 from protocol.messages import Point
 
 DURATION_S: Final = 90
@@ -21,7 +21,7 @@ _COMMENTS: Final = {
 }
 
 
-def write_scenario(map_name: str, base: Point, start: Point, kind: RobotKind, count: int) -> str:
+def write_scenario(map_name: str, base: Point, start: Point, kind: OfferedKind, count: int) -> str:
     """The text of a scenario file in which a person tours a floor.
 
     Args:
