@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import base64
 from collections.abc import Sequence
+from html import escape
 from typing import Final
 
 import numpy as np
@@ -10,6 +12,9 @@ import shapely
 
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.environment.room_labels import find_spaces, fit_labels
+from planning.map_files.pictures.underlay import underlay_as_webp
+from planning.map_files.text_file import UnreadableMap
 
 AROUND_M: Final = 3.0
 """So much of the map is shown around everybody, if nothing else is said."""
@@ -80,6 +85,40 @@ class MapSheet:
         ground = "".join(f"{self.line(list(ring.coords))}Z" for ring in rings)
         lines = "".join(self.line(list(wall.coords)) for wall in walls)
         return f'<path class="floor" fill-rule="evenodd" d="{ground}"/><path class="wall" d="{lines}"/>'
+
+    def plan(self, environment: Environment) -> str:
+        """The original plan, to be drawn before the floor; empty if the map has none, or its picture is gone.
+
+        The floor after it is translucent. The SVG holds the whole picture, so a page should have it only once.
+        """
+        if environment.plan is None:
+            return ""
+        try:
+            picture = base64.b64encode(underlay_as_webp(environment.plan)).decode()
+        except UnreadableMap:
+            return ""
+        west, south, east, north = environment.plan.bounds
+        (x0, y0), (x1, y1) = self.point((west, north)), self.point((east, south))
+        return (
+            f'<image class="plan" x="{x0:.1f}" y="{y0:.1f}" width="{x1 - x0:.1f}" height="{y1 - y0:.1f}" '
+            f'preserveAspectRatio="none" href="data:image/webp;base64,{picture}"/>'
+        )
+
+    def names(self, environment: Environment, letter: float = 12.0) -> str:
+        """The names that fit into their rooms; ``letter`` is the height of the text, in units of the picture."""
+        shown = shapely.box(self._west, self._south, self._east, self._north)
+        rooms = [room for room in environment.rooms if room.polygon.intersects(shown)]
+        spaces = find_spaces(rooms, shapely.intersection(environment.polygon, shown)) if rooms else []
+        texts = []
+        for label in fit_labels(spaces, letter / self._scale):
+            x, y = self.point(label.position)
+            turn = f' transform="rotate(-90 {x:.1f} {y:.1f})"' if label.is_upright else ""
+            for row, line in enumerate(label.lines):
+                down = 1.2 * letter * (row - (len(label.lines) - 1) / 2)
+                texts.append(
+                    f'<text x="{x:.1f}" y="{y + down:.1f}" style="font-size:{letter:g}px"{turn}>{escape(line)}</text>'
+                )
+        return f'<g class="rooms">{"".join(texts)}</g>' if texts else ""
 
     def outline(self, shape: shapely.Geometry) -> str:
         """What is shown of a shape, metres, as the path of an SVG: the rings of its polygons, and its lines."""

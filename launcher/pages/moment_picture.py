@@ -54,6 +54,7 @@ def draw_moment(
     parts = [
         f'<svg viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" aria-label="When the chain broke">',
         found.draw(sheet) if found else sheet.floor(environment),
+        sheet.names(environment, 9.0),
         *(f'<path class="sight" d="{sheet.line(ends)}"/>' for ends in _sights(environment, moment, link)),
     ]
     if set(link) <= places.keys():

@@ -71,6 +71,10 @@ article svg text { font-size: 10px; font-weight: 700; fill: var(--on) }
 .peer text { dominant-baseline: central }
 article h3 small { display: block }
 .floor { fill: var(--sheet) }
+.plan { opacity: .8 }
+.plan ~ .floor { fill: #00a0ff; fill-opacity: .14 }
+main svg g.rooms text { fill: var(--soft); font-weight: 400; text-anchor: middle; dominant-baseline: central;
+  unicode-bidi: plaintext; stroke: var(--sheet); stroke-width: 3; stroke-linejoin: round; paint-order: stroke }
 .wall { stroke: var(--wall); fill: none; stroke-linejoin: round }
 .sight { stroke: var(--sight); fill: none; opacity: .6 }
 .broken { stroke: var(--red); fill: none; stroke-dasharray: 7 5; stroke-width: 2 }

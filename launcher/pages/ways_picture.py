@@ -76,6 +76,7 @@ class WaysPicture:
             f'<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" '
             'aria-label="The map, with the paths of the robots and the person">',
             self._found.draw(sheet) if self._found else sheet.floor(self._environment),
+            sheet.names(self._environment),
             *(f'<g class="of{place}">{self._way(trail)}</g>' for place, trail in enumerate(self._trails)),
         ]
         for name, way in self._believed.items():

@@ -51,6 +51,7 @@ class Environment:
         source: origin and licence of the map, kept in saved files.
         assumptions: what the reader of a map file took for granted, each in one line for people.
         unwalled: the same free space together with unexplored space; None if no unexplored space borders on it.
+        cut_off: floor that the map's file draws, and that is not connected to this one. It is not saved.
         validate: False only for rings known to be simple and disjoint; they are still cleaned and oriented.
 
     Raises:
@@ -67,6 +68,7 @@ class Environment:
     assumptions: tuple[str, ...]
     unwalled: Environment | None
     """Everything but known walls. Nobody can stand in unexplored space, but sight and ranges may pass it."""
+    cut_off: tuple[shapely.Polygon, ...]
     tolerance_m: float
     """1e-9 of the map's diagonal, or more if coordinates far from the origin are coarser."""
     rooms: tuple[Room, ...]
@@ -83,6 +85,7 @@ class Environment:
         source: str = "",
         assumptions: Sequence[str] = (),
         unwalled: Environment | None = None,
+        cut_off: Sequence[shapely.Polygon] = (),
         validate: bool = True,
     ) -> None:
         given = [read_ring(points, index) for index, points in enumerate([outer, *holes])]
@@ -99,6 +102,7 @@ class Environment:
         object.__setattr__(self, "source", source)
         object.__setattr__(self, "assumptions", tuple(assumptions))
         object.__setattr__(self, "unwalled", unwalled)
+        object.__setattr__(self, "cut_off", tuple(cut_off))
         object.__setattr__(self, "tolerance_m", tolerance)
         object.__setattr__(self, "rooms", ())
         object.__setattr__(self, "plan", None)

@@ -69,19 +69,23 @@ class Room:
         """The room as a valid shape. All threads share it, so nobody may prepare it."""
         return shapely.make_valid(shapely.Polygon(self.outline))
 
+    def floor_in(self, floor: shapely.Geometry) -> shapely.Polygon:
+        """The largest connected part of a floor that lies in the room; empty if there is none."""
+        parts = [part for part in shapely.get_parts(shapely.intersection(self.polygon, floor)) if part.area > 1e-4]
+        return max(parts, key=lambda part: part.area, default=shapely.Polygon())
+
     def middle(self, floor: shapely.Geometry) -> tuple[float, float, float] | None:
         """The room's most open position on a floor, and its clearance: (x, y, radius), metres, map frame.
 
         Of positions that are nearly as open, as along a corridor, the one nearest to the centroid is taken. None if no
         floor lies in the room.
         """
-        parts = [part for part in shapely.get_parts(shapely.intersection(self.polygon, floor)) if part.area > 1e-4]
-        if not parts:
+        free = self.floor_in(floor)
+        if free.is_empty:
             return None
-        free = max(parts, key=lambda part: part.area)
         widest_m = float(shapely.maximum_inscribed_circle(free, 0.02).length)
         open_part = shapely.buffer(free, -0.8 * widest_m)
-        if open_part.is_empty:
+        if open_part.is_empty:  # a sliver
             return None
         x, y = shapely.get_coordinates(shapely.shortest_line(open_part, free.centroid))[0].tolist()
         return x, y, float(shapely.distance(free.boundary, shapely.Point(x, y)))

@@ -20,7 +20,7 @@ from planning.arrays import Floats
 from planning.environment.environment import Environment
 from planning.map_files.choices import Choices
 from planning.map_files.space_parts import NoSpace, find_part
-from planning.map_files.text_file import UnreadableMap
+from planning.map_files.text_file import LevelNeeded, UnreadableMap
 from planning.map_files.wall_lines import floor_between
 
 WALL_THICKNESS_M: Final = 0.1
@@ -126,6 +126,7 @@ def read_building(path: Path, keys: dict[Any, Any], level: str | None, containin
         building if len(levels) == 1 else f"{building} {name}",
         source=f"Open-RMF building {path.name}, level {name}",
         assumptions=(said, f"not counted as floor: {' and '.join(no_floor)}") if no_floor else (said,),
+        cut_off=part.rest,
     )
 
 
@@ -158,7 +159,7 @@ def _choose_level(path: Path, names: list[str], wanted: str | None) -> str:
     if wanted is None and len(names) == 1:
         return names[0]
     fault = "it has several levels" if wanted is None else f"it has no level '{wanted}'"
-    raise UnreadableMap(f"{path}: {fault}: name one of {', '.join(names)}, as in {path.name}#{names[0]}")
+    raise LevelNeeded(f"{path}: {fault}: name one of {', '.join(names)}, as in {path.name}#{names[0]}", names)
 
 
 def _places(points: list[Any]) -> np.ndarray[tuple[int], np.dtype[np.complex128]]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+import shapely
 from numpy.typing import ArrayLike
 
 from planning.environment.named_rooms import Room
@@ -35,3 +36,5 @@ class FloorPolygon:
     """The same with unexplored space."""
     rooms: tuple[Room | Label, ...] = ()
     plan: OriginalPlan | None = None
+    cut_off: tuple[shapely.Polygon, ...] = ()
+    """Floor that is drawn, and is not connected to this piece."""

@@ -36,6 +36,7 @@ def bound_free_space(polygon: FloorPolygon, containing: Floats | None) -> Enviro
             source=polygon.source,
             assumptions=polygon.assumptions,
             unwalled=None if polygon.unwalled is None else bound_free_space(polygon.unwalled, None),
+            cut_off=polygon.cut_off,
         )
     except RingsMeet as fault:
         return _join(polygon, containing, str(fault).partition(": ")[0])
@@ -59,5 +60,10 @@ def _join(polygon: FloorPolygon, containing: Floats | None, fault: str) -> Envir
     if part.share < 1:
         said += f", and split the floor; this part is {part.share:.0%} of it"
     return Environment(
-        part.outer, part.holes, polygon.name, source=polygon.source, assumptions=(*polygon.assumptions, said)
+        part.outer,
+        part.holes,
+        polygon.name,
+        source=polygon.source,
+        assumptions=(*polygon.assumptions, said),
+        cut_off=part.rest,
     )

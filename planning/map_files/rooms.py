@@ -25,7 +25,7 @@ from planning.map_files.feature_roles import FeatureRole
 from planning.map_files.floor_polygon import FloorPolygon
 from planning.map_files.geojson import FloorFeature
 from planning.map_files.space_parts import NoSpace, find_part
-from planning.map_files.text_file import UnreadableMap
+from planning.map_files.text_file import LevelNeeded
 from planning.map_files.wall_lines import close_gaps, thicken, widen
 
 Shapes: TypeAlias = NDArray[np.object_]
@@ -96,7 +96,8 @@ def choose_level(
     else:
         fault = "it has several levels" if level is None else f"it has no level '{level}'"
         known = ", ".join(sorted(present)) or "none, so leave out what is behind #"
-        raise UnreadableMap(f"{path}: {fault}: name one of {known}, as in {path.name}#{min(present, default='')}")
+        example = f"{path.name}#{min(present, default='')}"
+        raise LevelNeeded(f"{path}: {fault}: name one of {known}, as in {example}", sorted(present))
     return [it for it in features if wanted is None or not it.levels or wanted in it.levels]
 
 
@@ -162,7 +163,8 @@ def make_floor(
     choices.question_part(area_m2, area_m2 / part.share, containing, ADD_DOORS)
     if part.share < 0.995:
         how = [*how, f"{part.share:.0%} of the floor, the rest is not connected to it"]
-    return FloorPolygon("", part.outer, part.holes, assumptions=("; ".join(how),) if how else ()), floors, said
+    floor = FloorPolygon("", part.outer, part.holes, assumptions=("; ".join(how),) if how else (), cut_off=part.rest)
+    return floor, floors, said
 
 
 def _shape_of(polygon: FloorPolygon) -> shapely.Geometry:

@@ -31,6 +31,8 @@ class SpacePart:
     holes: tuple[Floats, ...]
     share: float
     """Of the area of the whole space, from 0 to 1."""
+    rest: tuple[shapely.Polygon, ...] = ()
+    """The other parts of the space."""
 
 
 @np.errstate(invalid="ignore")  # raised within buffers whose result is right
@@ -64,5 +66,6 @@ def find_part(
             continue
         if shapely.is_empty(shapely.buffer(part, -least_width_m / 2)):
             break
-        return SpacePart(environment.outer, environment.holes, part.area / sum(part.area for part in parts))
+        rest = tuple(other for other in parts if other is not part)
+        return SpacePart(environment.outer, environment.holes, part.area / sum(part.area for part in parts), rest)
     raise NoSpace

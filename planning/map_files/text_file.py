@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import codecs
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
@@ -54,6 +55,14 @@ _DXF: Final = re.compile(
 
 class UnreadableMap(ValueError):
     """A map file that cannot be read; the text is one sentence with file, place and remedy."""
+
+
+class LevelNeeded(UnreadableMap):
+    """A file in which one of its ``levels`` has to be named."""
+
+    def __init__(self, text: str, levels: Sequence[str] = ()) -> None:
+        super().__init__(text)
+        self.levels = tuple(levels)
 
 
 class NotText(ValueError):

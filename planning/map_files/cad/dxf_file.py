@@ -136,7 +136,9 @@ def read_dxf(path: Path, wanted: str | None, containing: Floats | None) -> Envir
     if not layers:
         _question_empty(path, drawn, chosen, floor, unit_m)
     assumptions = (said, *describe_openings(openings), *_describe_left_out(path, drawn, chosen))
-    return Environment(part.outer, part.holes, path.stem, source=f"DXF plan {path.name}", assumptions=assumptions)
+    return Environment(
+        part.outer, part.holes, path.stem, source=f"DXF plan {path.name}", assumptions=assumptions, cut_off=part.rest
+    )
 
 
 def _choose(path: Path, drawn: DrawnLines, named: list[str]) -> list[str]:

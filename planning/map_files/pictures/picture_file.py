@@ -85,7 +85,9 @@ def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Envi
         )
     assumptions = [f"{said}; the building is {' × '.join(f'{side:.1f}' for side in _sides(footprint))} m"]
     assumptions += _describe(walls, cell_m, area_m2, part.share) + describe_openings(openings)
-    environment = Environment(part.outer, part.holes, path.stem, source=f"plan {path.name}", assumptions=assumptions)
+    environment = Environment(
+        part.outer, part.holes, path.stem, source=f"plan {path.name}", assumptions=assumptions, cut_off=part.rest
+    )
     page = choices.number("page", "its number")
     bounds = (0.0, 0.0, picture.width * pixel_m, picture.height * pixel_m)
     return environment.with_plan(OriginalPlan(path.absolute(), bounds, None if page is None else int(page)))
