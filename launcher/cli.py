@@ -20,6 +20,7 @@ from launcher.commands import (
     hosts,
     keys,
     live,
+    new,
     plan,
     review,
     rviz,
@@ -42,6 +43,7 @@ app = typer.Typer(
 _PLACES = {"ignore_unknown_options": True}
 
 app.command()(live.demo)
+app.command()(new.new)
 app.command()(live.run)
 app.command()(check.check)
 app.command()(doctor.doctor)

@@ -5,8 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from launcher.commands.options import ScenarioName
-from launcher.scenario_file.scenario import ScenarioFault, find_scenario
+from launcher.commands.options import ScenarioOrMap, open_and_tell
+from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, err, plainly, tell
 from launcher.wording import counted
 
@@ -14,17 +14,14 @@ if TYPE_CHECKING:
     from launcher.scenario_file.preparation import Preparation
 
 
-def check(scenario: ScenarioName) -> None:
+def check(scenario: ScenarioOrMap) -> None:
     """Check a scenario as `run` and `simulate` do: its keys, positions, drivers, network and team size.
 
     Also say which doors are too narrow for which robots.
     """
     with plainly():
-        file = find_scenario(scenario)
-        from launcher.scenario_file.ground import read_with_map
-
-        with busy("Checking ..."):
-            read = read_with_map(file)
+        opened = open_and_tell(scenario)
+        file, read = opened.file, opened.read
         from launcher.live.admission import check_network_table, on_network
         from launcher.scenario_file.fleet_reach import describe_reach
         from launcher.scenario_file.preparation import prepare

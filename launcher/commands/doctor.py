@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from launcher.commands.options import SCENARIOS
+from launcher.commands.options import SCENARIOS, open_and_tell
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario, read_scenario
 from launcher.terminal import busy, check_option, err, plainly, tell
 
@@ -50,13 +50,15 @@ def doctor(
 
 def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
     """The scenario, and what it needs of machine and network. What cannot be run at all ends the command."""
-    file = find_scenario(scenario)
     from launcher.hosts.finding import Finding
     from launcher.scenario_file.keys import key_folder
+    from launcher.starter.first_scenario import is_bare_map
 
+    opened = open_and_tell(scenario) if is_bare_map(scenario) else None
+    file = opened.file if opened else find_scenario(scenario)
     keys_fit = True
     try:
-        key_folder(file, read_scenario(file))
+        key_folder(file, opened.scenario if opened else read_scenario(file))
     except ScenarioFault as problem:
         fault, _, remedy = str(problem).removeprefix(f"{file}: ").rpartition("; ")
         yield Finding("keys", fault, remedy)
@@ -66,7 +68,7 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
     from launcher.scenario_file.preparation import prepare
 
     with busy("Checking ..."):
-        preparation = prepare(file, lambda text: tell(text, err))
+        preparation = prepare(file, lambda text: tell(text, err), opened.read if opened else None)
     if not keys_fit:
         return
     check_network_table(file, preparation.scenario)

@@ -18,9 +18,14 @@ def prepare(
 ) -> None:
     """Write a small folder for each other host of a scenario. Copy it to that host, and run `sightline join` there."""
     with plainly():
-        file = find_scenario(scenario)
         from launcher.scenario_file.ground import read_with_map
+        from launcher.starter.first_scenario import is_bare_map
 
+        if is_bare_map(scenario):
+            raise ScenarioFault(
+                f"{scenario} is a map, which names no hosts; make a scenario of it with `sightline new`"
+            )
+        file = find_scenario(scenario)
         with busy("Checking ..."):
             read = read_with_map(file)
         network = read[0].network

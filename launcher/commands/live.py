@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Annotated, Literal
 import typer
 
 from launcher.commands.ending import REPORT, conclude_with_report, print_failures, print_verdict
-from launcher.commands.options import DurationOption, FaultFile, ScenarioName, Verbose, WithConsole
+from launcher.commands.options import DurationOption, FaultFile, ScenarioOrMap, Verbose, WithConsole, open_and_tell
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, read_point, tell
 from launcher.wording import in_prose
@@ -40,11 +40,11 @@ def demo(
 ) -> None:
     """Run the demo: six simulated robots find a person in an office, follow, and survive the loss of their leader."""
     with plainly():
-        _run(find_scenario(DEMO), name, duration_s, console=console, live=live, verbose=verbose)
+        _run(DEMO, name, duration_s, console=console, live=live, verbose=verbose)
 
 
 def run(
-    scenario: ScenarioName,
+    scenario: ScenarioOrMap,
     name: RunName = None,
     duration_s: DurationOption = None,
     chaos: FaultFile = None,
@@ -54,7 +54,7 @@ def run(
 ) -> None:
     """Run a scenario in real time, with a process for each peer. Leaves a recording and a report in runs/."""
     with plainly():
-        _run(find_scenario(scenario), name, duration_s, chaos, console=console, live=live, verbose=verbose)
+        _run(scenario, name, duration_s, chaos, console=console, live=live, verbose=verbose)
 
 
 def order(
@@ -150,7 +150,7 @@ def fault(
 
 
 def _run(
-    file: Path,
+    named: str,
     name: str | None,
     duration_s: float | None,
     chaos: Path | None = None,
@@ -161,11 +161,10 @@ def _run(
 ) -> None:
     """Run a team, then merge and measure its recordings."""
     check_option("--duration", duration_s, 1, LONGEST_S, "seconds")
-    from launcher.scenario_file.ground import read_with_map
+    from launcher.starter.first_scenario import is_bare_map
 
-    tell(f"Checking {file} ...")
-    with busy("Checking ..."):
-        read = read_with_map(file)
+    tell(f"Checking {named if is_bare_map(named) else find_scenario(named)} ...")
+    opened = open_and_tell(named)
     from launcher.live.run import run as run_team
 
     @contextlib.contextmanager
@@ -175,13 +174,13 @@ def _run(
                 from launcher.console.beside import show_beside
 
                 stack.enter_context(show_beside(folder, console=console, live=live))
-            if any(person.device for person in read[0].persons.values()):
+            if any(person.device for person in opened.scenario.persons.values()):
                 from launcher.device.beside import serve_device
 
                 stack.enter_context(serve_device(folder))
             yield
 
-    outcome = run_team(file, read, name, duration_s, out, chaos, beside)
+    outcome = run_team(opened.file, opened.read, name, duration_s, out, chaos, beside, opened.text)
     failures = _conclude(outcome, verbose=verbose).failures
     print_failures(failures, verbose=verbose)
     if failures:

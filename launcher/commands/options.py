@@ -4,15 +4,29 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import Annotated, Literal
+from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
+from agents.drivers.profiles import ProfileName
 from launcher.scenario_file.scenario import ScenarioFault, packaged
-from launcher.terminal import err, tell
+from launcher.terminal import busy, check_option, err, tell
+from planning.map_files.text_file import is_plan, split_level
+
+if TYPE_CHECKING:
+    from launcher.starter.first_scenario import OpenedScenario
 
 SCENARIOS = f"A TOML file, or one of {', '.join(packaged())}."
 ScenarioName = Annotated[str, typer.Argument(help=SCENARIOS)]
+ScenarioOrMap = Annotated[
+    str, typer.Argument(help=f"{SCENARIOS} Or a bare map, such as floor.yaml or plan.png#resolution=0.025.")
+]
+ProfileOption = Annotated[
+    ProfileName | None, typer.Option(help="The model of the robots. If not given, a small one that drives 1.5 m/s.")
+]
+Resolution = Annotated[
+    float | None, typer.Option("--resolution", help="For a picture of a floor plan: metres per pixel.")
+]
 DurationOption = Annotated[
     float | None, typer.Option("--duration", help="Seconds, 1 to 86400, instead of the scenario's duration.")
 ]
@@ -45,6 +59,38 @@ Picture = Annotated[Path | None, typer.Option(help="Write a picture (.png, .svg 
 
 LARGEST_M = 100.0
 """Largest radius of a robot, as in scenario files."""
+
+
+def open_and_tell(named: str, say: Callable[[str], None] = tell) -> OpenedScenario:
+    """Read a scenario and its map. For a bare map, make the scenario and ``say`` what was chosen.
+
+    Raises:
+        ValueError: one sentence, as of :func:`launcher.starter.first_scenario.open_scenario`.
+    """
+    from launcher.starter.first_scenario import open_scenario
+
+    with busy("Checking ..."):
+        opened = open_scenario(named, announce=lambda text: tell(text, err))
+    for line in opened.chosen:
+        say(line)
+    if opened.chosen:
+        say("To choose yourself, make a scenario of this map with `sightline new`.")
+    return opened
+
+
+def at_resolution(named: str, resolution_m: float | None) -> str:
+    """The name of a picture with the scale of ``--resolution`` behind it, as a scenario has it.
+
+    Raises:
+        ScenarioFault: the scale is out of range, or the file is no picture.
+    """
+    if resolution_m is None:
+        return named
+    check_option("--resolution", resolution_m, 1e-5, LARGEST_M, "metres")
+    file, choices = split_level(Path(named))
+    if not is_plan(file):
+        raise ScenarioFault(f"--resolution is for pictures, and {file.name} is not a picture: leave it out")
+    return f"{named}{'#' if choices is None else ','}resolution={resolution_m:g}"
 
 
 def check_picture(picture: Path | None, option: str = "--picture") -> None:

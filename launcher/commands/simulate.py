@@ -14,24 +14,27 @@ from launcher.commands.options import (
     AsJson,
     DurationOption,
     FaultFile,
-    ScenarioName,
+    ScenarioOrMap,
     Verbose,
     WithConsole,
     check_page,
     check_recording,
+    choose_teller,
+    open_and_tell,
 )
-from launcher.scenario_file.scenario import ScenarioFault, find_scenario
+from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import LONGEST_S, busy, check_option, err, out, plainly, print_json, tell
 
 if TYPE_CHECKING:
     from launcher.review.report import Metrics
+    from launcher.starter.first_scenario import OpenedScenario
 
 MOST_SEEDS = 10000
 """Nobody waits for more missions."""
 
 
 def simulate(
-    scenario: ScenarioName,
+    scenario: ScenarioOrMap,
     seeds: Annotated[
         int, typer.Option(help="Number of missions, 1 to 10000. Their seeds count up from the scenario's.")
     ] = 1,
@@ -48,7 +51,6 @@ def simulate(
 ) -> None:
     """Simulate a scenario in virtual time, with the same code as a live run, and print a verdict."""
     with plainly():
-        file = find_scenario(scenario)
         check_option("--seeds", seeds, 1, MOST_SEEDS)
         check_option("--duration", duration_s, 1, LONGEST_S, "seconds")
         check_option("--loss", loss, 0, 1)
@@ -56,13 +58,14 @@ def simulate(
         check_page(report)
         if console and (seeds != 1 or as_json):
             raise ScenarioFault("--console shows a single mission; leave out --seeds and --json")
+        opened = open_and_tell(scenario, choose_teller(as_json))
         _simulate(
-            file, seeds, duration_s, record, report, faults, loss or 0.0, as_json, console=console, verbose=verbose
+            opened, seeds, duration_s, record, report, faults, loss or 0.0, as_json, console=console, verbose=verbose
         )
 
 
 def _simulate(
-    file: Path,
+    opened: OpenedScenario,
     seeds: int,
     duration_s: float | None,
     record: Path | None,
@@ -74,10 +77,6 @@ def _simulate(
     console: bool,
     verbose: bool,
 ) -> None:
-    from launcher.scenario_file.ground import read_with_map
-
-    with busy("Checking ..."):
-        read = read_with_map(file)
     from msgspec import to_builtins
     from rich.progress import MofNCompleteColumn, Progress
 
@@ -88,8 +87,9 @@ def _simulate(
     from launcher.simulation.mission_pool import run_seeds
     from launcher.simulation.simulation import UNTIL_TOLD_S
 
+    file = opened.file
     with busy("Checking ..."):
-        preparation = prepare(file, lambda text: tell(text, err), read)
+        preparation = prepare(file, lambda text: tell(text, err), opened.read)
     check_virtual(file, preparation.mission)
     for warning in preparation.warnings:
         tell(f"Warning: {warning}", err, "yellow")

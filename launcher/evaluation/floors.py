@@ -8,12 +8,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from msgspec import structs
-
 import maps
-from agents.policies.roadmap import Roadmap
 from launcher.scenario_file.ground import Ground, read_with_map
-from launcher.scenario_file.preparation import make_mission
+from launcher.scenario_file.preparation import count_relays
 from launcher.scenario_file.robot_tables import Robots
 from launcher.scenario_file.scenario import (
     Agent,
@@ -28,7 +25,6 @@ from launcher.scenario_file.starts import explores
 from launcher.scenario_file.true_floor import read_true_floor
 from launcher.starter.first_scenario import MAP_SUFFIXES, place_team, read_bare_map
 from planning.map_files.zipped_file import find_units
-from planning.world.world import World
 
 if TYPE_CHECKING:
     from planning.environment import Environment
@@ -148,13 +144,5 @@ def read_floor(named: str) -> Floor:
         scenario = Scenario(map=named, base=Base(position=base), agent=Agent(start=start), robots=Robots(count=1))
         ground = Ground(file, environment)
     truth = read_true_floor(file, scenario) if explores(scenario, ground) else None
-    needed = max(1, _count_relays(scenario, (truth or ground).environment))
+    needed = max(1, count_relays(scenario, (truth or ground).environment))
     return Floor(Path(named).stem, named, kind, file, scenario, ground, needed)
-
-
-def _count_relays(scenario: Scenario, environment: Environment) -> int:
-    """As many relays as the map can need at the reach of the radios, without routers."""
-    mission = make_mission(
-        structs.replace(scenario, radio=structs.replace(scenario.radio, routers=())), (), None, {}, None
-    )
-    return Roadmap(mission, World(environment, scenario.base.position)).most_relays_needed()

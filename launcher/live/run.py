@@ -81,6 +81,7 @@ def run(
     console: Console,
     timetable: Path | None,
     beside: Callable[[RunFolder], contextlib.AbstractContextManager[None]] = lambda _: contextlib.nullcontext(),
+    scenario_text: str | None = None,
 ) -> RunOutcome:
     """Run a scenario with real processes until its time is over, or Ctrl-C, or all persons are lost for good.
 
@@ -92,6 +93,7 @@ def run(
         console: to print on.
         timetable: file of further faults, or None.
         beside: what accompanies the team from when its processes have been started until they have ended.
+        scenario_text: what the run's folder keeps as its scenario, if ``file`` is a bare map.
 
     Raises:
         ScenarioFault: the scenario or the timetable cannot be run. Nothing has been started then.
@@ -121,7 +123,8 @@ def run(
     is_modelled = mission.radio.model != "ideal" and not network.hosts
     radio = RadioProcess(mission) if is_modelled else None  # it listens, so nothing is refused now
     mission = structs.replace(mission if radio is None else radio.mission, epoch_unix_s=time.time())
-    folder.write(file, mission, preparation.environment, preparation.casting.true_floor, preparation.casting.scenery)
+    casting = preparation.casting
+    folder.write(file, mission, preparation.environment, casting.true_floor, casting.scenery, scenario_text)
     persons = [entry.name for entry in mission.processes if entry.name in mission.crew]
     if mission.agent_simulated and not mission.crew:
         persons = ["person"]

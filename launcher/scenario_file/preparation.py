@@ -34,6 +34,7 @@ from agents.mission import (
 from agents.policies.deployments.deployment_planner import MOST_TO_PLAN_ON, remedy_for
 from agents.policies.loading import OWN_POLICY, policy_of
 from agents.policies.request import PlanRequest
+from agents.policies.roadmap import Roadmap
 from agents.sensing.rehearsal import rehearse
 from agents.targets.target import Target
 from launcher.kernels import parts_for, warm_up
@@ -47,7 +48,7 @@ from launcher.scenario_file.person_tables import Agent
 from launcher.scenario_file.radio_table import radio_model
 from launcher.scenario_file.ranging_tables import Ranging, Readings
 from launcher.scenario_file.recorded_track import checked_replay
-from launcher.scenario_file.robot_tables import braking
+from launcher.scenario_file.robot_tables import braking, is_outpaced
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
 from launcher.scenario_file.scenery_checks import check_scenery, scenery_of
 from launcher.scenario_file.starts import checked_starts, explores
@@ -57,6 +58,7 @@ from planning.cells.mutual_visibility import TooManyCells
 from planning.environment import Environment
 from planning.map_files.grid_file import TURNED
 from planning.placements.placement_points import UnfitSpacing
+from planning.world.world import World
 from protocol.keys import AGENT
 from protocol.messages import Point
 
@@ -150,6 +152,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     warnings += (
         *check_openings(ground, truth),
         *_check_pace(scenario),
+        *_check_speeds(scenario),
         *_check_times(mission),
         *check_batteries(mission),
         *_check_yaw(environment, drivers),
@@ -281,6 +284,14 @@ def make_mission(
     return mission.with_crew(crew) if scenario.agents else mission
 
 
+def count_relays(scenario: Scenario, environment: Environment) -> int:
+    """As many relays as the map can need at the reach of the radios, without routers."""
+    mission = make_mission(
+        structs.replace(scenario, radio=structs.replace(scenario.radio, routers=())), (), None, {}, None
+    )
+    return Roadmap(mission, World(environment, scenario.base.position)).most_relays_needed()
+
+
 def _fleet_of(scenario: Scenario) -> dict[str, RobotBuild]:
     """The build of each robot."""
     fleet = {}
@@ -397,6 +408,18 @@ def _check_times(mission: Mission) -> Iterator[str]:
     for name, person in mission.crew.items():
         if mission.duration_s is not None and person.enters_s >= mission.duration_s:
             yield f"agents.{name}.enters_s is {person.enters_s:g}, and the mission ends before: {name} never comes in"
+
+
+def _check_speeds(scenario: Scenario) -> Iterator[str]:
+    """Warn of each person who is much faster than every robot, and is not known to wait for them."""
+    fastest_m_s = max(one.robots.speed_m_s for one in scenario.by_robot.values())
+    for table, person in scenario.person_tables.items():
+        if is_outpaced(fastest_m_s, person.speed_m_s) and not (person.heeds or person.stays_with or person.track):
+            remedy = f"set {table}.heeds = true" if person.simulated else "tell the person to heed the advice"
+            yield (
+                f"{table}.speed_m_s is {person.speed_m_s:g}, and no robot drives faster than {fastest_m_s:g} m/s: the "
+                f"chain will break unless the person waits for the robots; {remedy}"
+            )
 
 
 def _check_pace(scenario: Scenario) -> tuple[str, ...]:

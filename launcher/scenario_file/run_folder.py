@@ -1,7 +1,7 @@
 """What a run leaves behind, and where: ``runs/<name>/``.
 
 =================  =====================================================================
-``scenario.toml``  the scenario as it was given
+``scenario.toml``  the scenario as it was given, or as it was chosen for a bare map
 ``mission.json``   the mission that every peer read (:class:`agents.mission.Mission`)
 ``map.json``       the map, whatever its format was, as polygons in metres
 ``world.json``     the true floor in the same form, if the scenario names one
@@ -139,8 +139,11 @@ class RunFolder:
         environment: Environment,
         true_floor: Environment | None = None,
         scenery: Scenery = NO_SCENERY,
+        scenario_text: str | None = None,
     ) -> None:
         """Write what the peers read and what documents the run; point ``latest`` to it.
+
+        ``scenario_text`` is kept instead of the file's content, if it is given.
 
         Raises:
             ScenarioFault: writing failed; the folder is removed again.
@@ -148,7 +151,8 @@ class RunFolder:
         versions = {"sightline": version("sightline"), "python": platform.python_version()}
         versions |= {"platform": platform.platform()} | {library: version(library) for library in _LIBRARIES}
         try:
-            (self.path / "scenario.toml").write_bytes(scenario_file.read_bytes())
+            scenario = scenario_file.read_bytes() if scenario_text is None else scenario_text.encode()
+            (self.path / "scenario.toml").write_bytes(scenario)
             save_floors(self.path, mission, environment, true_floor, scenery)
             write_mission(self.mission_file, mission)
             (self.path / "versions.json").write_text(json.dumps(versions, indent=1) + "\n", encoding="utf-8")

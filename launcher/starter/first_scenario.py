@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import contextlib
+from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 import maps
 from launcher.scenario_file.ground import Ground, check_corners, load_map, read_with_map
+from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.scenario_file.scenario import Scenario, ScenarioFault, find_map, find_scenario, packaged, parse_scenario
 from launcher.starter.kinds import FIELD_COUNT, GENERIC, WALKING_M_S, OfferedKind
 from launcher.starter.scenario_text import write_scenario
@@ -45,20 +47,24 @@ class OpenedScenario:
         return self.scenario, self.ground
 
 
-def open_scenario(named: str, kind: OfferedKind = GENERIC, count: int | None = None) -> OpenedScenario:
+def open_scenario(
+    named: str, kind: OfferedKind = GENERIC, count: int | None = None, announce: Callable[[str], None] = lambda _: None
+) -> OpenedScenario:
     """Read a scenario, or make one under field conditions for a bare map. A name of both means the scenario.
 
     Args:
         named: a file, with ``#`` and options if it is a map, or the name of a packaged scenario or map.
         kind: of the robots on a bare map.
-        count: of these robots; None: as under field conditions, or as many as have room.
+        count: of these robots. None: six as under field conditions, fewer if the floor has no room for six, and more
+            if its longest chain needs more.
+        announce: is told if kernels have to be compiled first.
 
     Raises:
         ScenarioFault: there is no such file, the scenario is faulty, or the map has no room.
         ValueError: the map cannot be read.
     """
     if is_bare_map(named):
-        return start_scenario(named, read_bare_map(named), kind, count)
+        return start_scenario(named, read_bare_map(named), kind, count, announce)
     file = find_scenario(named)
     return OpenedScenario(file, *read_with_map(file))
 
@@ -88,17 +94,31 @@ def read_bare_map(named: str) -> Environment:
     return floor
 
 
-def start_scenario(named: str, floor: Environment, kind: OfferedKind, count: int | None) -> OpenedScenario:
-    """The first scenario on a floor whose map is ``named``. See :func:`open_scenario`."""
-    (base, start), count = place_team(named, floor, kind.clear_radius_m, count)
-    file, text = Path(named), write_scenario(named, base, start, kind, count)
-    scenario = parse_scenario(text, split_level(file)[0])
+def start_scenario(
+    named: str, floor: Environment, kind: OfferedKind, count: int | None, announce: Callable[[str], None]
+) -> OpenedScenario:
+    """The first scenario on a floor whose map is ``named``. The other arguments are those of :func:`open_scenario`."""
+    from launcher.kernels import parts_for, warm_up
+    from launcher.scenario_file.preparation import count_relays
+
+    def make(number: int | None) -> tuple[str, Scenario]:
+        (base, start), number = place_team(named, floor, kind.clear_radius_m, number)
+        text = write_scenario(named, base, start, kind, number)
+        return text, parse_scenario(text, split_level(Path(named))[0])
+
+    warm_up(announce, parts_for("points", announces=False, own_policy=True))
+    (text, scenario), why = make(count), ""
+    if count is None and FIELD_COUNT == scenario.robot_count < (needed := count_relays(scenario, floor)):
+        with contextlib.suppress(ScenarioFault):  # without room for more, the check warns that these are too few
+            (text, scenario), why = make(min(needed, MOST_ROBOTS)), ", for the longest chain on this floor"
+    base, start = text_of(scenario.base.position), text_of(scenario.agent.start)
+    waits = f", and waits for the robots when told to: at {kind.speed_m_s:.2g} m/s they cannot keep up" * kind.is_slow
     chosen = (
-        f"Chosen: the base station at {text_of(base)}, far from most of the floor; a person who starts at "
-        f"{text_of(start)} and tours the floor at {WALKING_M_S:g} m/s; a radio that walls block.",
-        f"Chosen: {counted(count, 'robot')} ({kind.label}).",
+        f"Chosen: {counted(scenario.robot_count, 'robot')}{why} ({kind.label}), and a radio that walls block.",
+        f"The base station stands at the remote position {base}. The person starts at {start}, tours the floor at "
+        f"{WALKING_M_S:g} m/s{waits or ' and tells no route'}.",
     )
-    return OpenedScenario(file, scenario, Ground(file, floor), text, chosen)
+    return OpenedScenario(Path(named), scenario, Ground(Path(named), floor), text, chosen)
 
 
 def place_team(named: str, floor: Environment, clear_radius_m: float, count: int | None) -> tuple[StartPlaces, int]:

@@ -79,4 +79,6 @@ def _spell(value: Any) -> str:
 def _escape(sign: str) -> str:
     if sign in '"\\':
         return f"\\{sign}"
+    if "\ud800" <= sign <= "\udfff":  # a byte of a file's name that is not UTF-8, which TOML cannot hold
+        return "?"
     return sign if sign.isprintable() else f"\\U{ord(sign):08X}"

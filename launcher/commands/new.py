@@ -1,0 +1,87 @@
+"""``new`` makes a map and a first scenario of a floor plan, in the browser or without one."""
+
+from __future__ import annotations
+
+import os
+import shlex
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from launcher.commands.options import ProfileOption, Resolution, at_resolution
+from launcher.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.scenario_file.scenario import ScenarioFault
+from launcher.starter.kinds import GENERIC, KINDS, OfferedKind
+from launcher.terminal import busy, check_option, err, out, plainly, tell
+
+
+def new(
+    plan: Annotated[
+        str | None,
+        typer.Argument(metavar="[PLAN]", help="A picture of a floor plan, a map file, or a packaged map."),
+    ] = None,
+    resolution_m: Resolution = None,
+    profile: ProfileOption = None,
+    robots: Annotated[
+        int | None, typer.Option(help="Number of robots, 1 to 40. If not given, six, or more if the floor needs more.")
+    ] = None,
+    folder: Annotated[Path, typer.Option(help="Where to write the map and the scenario.")] = Path(),
+    browser: Annotated[
+        bool | None,
+        typer.Option(
+            "--browser/--no-browser",
+            help="Edit the floor and click the positions in a browser, or let Sightline choose them. If not given, "
+            "the browser, unless there is neither a display nor a terminal.",
+        ),
+    ] = None,
+) -> None:
+    """Make a map and a short scenario of a floor plan. No file is overwritten unasked."""
+    with plainly():
+        check_option("--robots", robots, 1, MOST_ROBOTS)
+        if plan is None and (browser is False or resolution_m is not None):
+            option = "--no-browser" if browser is False else "--resolution"
+            raise ScenarioFault(f"{option} needs a floor plan; name it, as in: sightline new plan.png")
+        named, kind = plan and at_resolution(plan, resolution_m), KINDS[profile] if profile else GENERIC
+        if named is not None and (browser is False or (browser is None and not _is_watched())):
+            _write(named, folder, kind, robots)
+            return
+        from launcher.editor.serving import serve_editor
+
+        serve_editor(named, folder)
+
+
+def _is_watched() -> bool:
+    """Whether anybody could see a browser, or read the address of its page."""
+    return out.is_terminal or bool(os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"))
+
+
+def _write(named: str, folder: Path, kind: OfferedKind, count: int | None) -> None:
+    """Check the first scenario of a map as ``check`` does, write both, and say how to go on."""
+    from launcher.starter.first_scenario import read_bare_map, start_scenario
+    from launcher.starter.new_files import NewFiles
+
+    files = NewFiles.choose(named, folder)
+    with busy("Reading the map ..."):
+        floor = read_bare_map(named)
+    from launcher.scenario_file.fleet_reach import describe_reach
+    from launcher.scenario_file.preparation import prepare
+
+    with busy("Choosing positions ..."):
+        opened = start_scenario(named, floor, kind, count, lambda text: tell(text, err))
+        preparation = prepare(opened.file, lambda text: tell(text, err), opened.read)
+    files.write(opened, kind)
+    for line in (*opened.chosen, *describe_reach(preparation)):
+        tell(line)
+    for warning in preparation.warnings:
+        tell(f"Warning: {warning}", err, "yellow")
+    tell(f"Wrote {' and '.join(map(str, files.written))}. The scenario is short and commented: edit it. Then:")
+    map_word, scenario_word = _as_word(files.map_file), _as_word(files.scenario_file)
+    tell(f"  sightline map {map_word} --picture {_as_word(files.scenario_file.with_suffix('.floor.png'))}")
+    tell(f"  sightline simulate {scenario_word} --console")
+    tell(f"  sightline size {scenario_word}")
+
+
+def _as_word(path: Path) -> str:
+    """A path as one word of a shell's command line, which no command takes for an option."""
+    return shlex.quote(f"./{path}" if str(path).startswith("-") else str(path))
