@@ -1,4 +1,4 @@
-"""Charts of an evaluation as SVG, to stand in a page: missions as dots, and how many keep the chain how long."""
+"""Charts of an evaluation as SVG, to stand in a page: missions as dots, and curves of their contact."""
 
 from __future__ import annotations
 
@@ -32,6 +32,17 @@ class MissionRow:
     mean: Mean
     known_way: float
     """What teams that knew the way could have kept at least."""
+
+
+@dataclass(frozen=True)
+class SizePoint:
+    """The missions of teams of one size. Shares run from 0 to 1."""
+
+    robots: int
+    share: float
+    low: float
+    high: float
+    missions: Sequence[float]
 
 
 def draw_missions(rows: Sequence[MissionRow]) -> str:
@@ -83,6 +94,58 @@ def draw_curves(rows: Sequence[MissionRow]) -> str:
             f"<title>{escape(row.label)}</title></path>"
         )
     return "".join(parts) + "</svg>"
+
+
+def draw_team_sizes(points: Sequence[SizePoint], reached: Sequence[float], aim: float) -> str:
+    """Contact over team size with its intervals, a line at the aim, and steps for the floor that chains reach.
+
+    Args:
+        points: the smallest team first; there may be none.
+        reached: by the number of robots from 0, the share of the floor that a chain reaches. The last holds for more.
+        aim: a share.
+    """
+    sizes = [point.robots for point in points]
+    first, last = max(0, min(len(reached) - 2, sizes[0] - 1)) if sizes else 0, max([len(reached), *sizes])
+    shares = [aim - 0.05, *(min(one.low, *one.missions) for one in points)] if points else [0.0]
+    least = max(0.0, np.floor(10.0 * min(shares)) / 10.0)
+    left, right, top, bottom = 56, WIDTH - _RIGHT, 12, 250
+    pitch = (right - left) / (last - first + 1)
+
+    def x(robots: float) -> float:
+        return left + (robots - first + 0.5) * pitch
+
+    def y(share: float) -> float:
+        return float(bottom - (max(share, least) - least) / (1.0 - least) * (bottom - top))
+
+    parts = [_open(bottom + 46, "Share of the time in contact, by the number of robots")]
+    for share in np.arange(1.0, least - 1e-9, -0.05 if least > 0.75 else -0.1 if least > 0.35 else -0.2):
+        parts.append(f'<path d="M{left} {y(share):.1f}H{right}" class="grid"/>')
+        parts.append(f'<text x="{left - 8}" y="{y(share) + 4:.1f}" text-anchor="end">{abs(100 * share):.0f} %</text>')
+    for robots in range(first, last + 1):
+        height = bottom - y(reached[min(robots, len(reached) - 1)])
+        parts.append(
+            f'<rect x="{x(robots - 0.5):.1f}" y="{bottom - height:.1f}" width="{pitch:.1f}" height="{height:.1f}" '
+            f'fill="var(--wall)" fill-opacity=".16"/>'
+        )
+        if pitch > 22 or robots % 2 == 0:
+            parts.append(f'<text x="{x(robots):.1f}" y="{bottom + 18}" text-anchor="middle">{robots}</text>')
+    parts.append(f'<text x="{(left + right) / 2}" y="{bottom + 38}" text-anchor="middle">robots</text>')
+    parts.append(f'<path d="M{left} {y(aim):.1f}H{right}" class="next"/>')
+    parts.append(f'<text x="{left + 6}" y="{y(aim) + 15:.1f}">aim</text>')
+    curve = " ".join(f"{x(one.robots):.1f},{y(one.share):.1f}" for one in points)
+    parts.append(f'<g stroke="var(--hue0)" fill="var(--hue0)"><polyline points="{curve}" fill="none"/>')
+    for one in points:
+        middle = x(one.robots)
+        parts.append(
+            f'<path d="M{middle - 5:.1f} {y(one.low):.1f}h10m-5 0V{y(one.high):.1f}m-5 0h10" fill="none" '
+            f'stroke-width="2"/><circle cx="{middle:.1f}" cy="{y(one.share):.1f}" r="4.5"/>'
+        )
+        parts += [
+            f'<circle cx="{middle + 10 + 8 * (place * 0.618034 % 1.0):.1f}" cy="{y(share):.1f}" r="2.6" stroke="none" '
+            'fill-opacity=".45"/>'
+            for place, share in enumerate(one.missions)
+        ]
+    return "".join(parts) + "</g></svg>"
 
 
 def _open(height: float, title: str) -> str:

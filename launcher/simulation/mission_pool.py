@@ -1,14 +1,25 @@
-"""Runs missions that differ in their seeds, as many at once as there are processors."""
+"""Runs missions in forked processes, as many at once as there are processors.
+
+:func:`run_seeds` runs a list that is known beforehand. :class:`ForkedMissions` is for a caller who chooses each mission
+by the results so far, and shows their progress.
+"""
 
 from __future__ import annotations
 
 import os
 import signal
+import time
+import traceback
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ProcessPoolExecutor
+from contextlib import suppress
+from dataclasses import dataclass
 from multiprocessing import active_children, get_context
-from typing import Any, TypeVar
+from multiprocessing.connection import Connection, wait
+from multiprocessing.process import BaseProcess
+from typing import Any, Generic, Self, TypeVar
 
+KeyT = TypeVar("KeyT")
 ResultT = TypeVar("ResultT")
 
 _run: Callable[[int], Any]
@@ -50,3 +61,91 @@ def _begin(run: Callable[[int], Any]) -> None:
 
 def _run_seed(seed: int) -> Any:
     return _run(seed)
+
+
+@dataclass
+class _Running(Generic[KeyT]):
+    key: KeyT
+    process: BaseProcess
+    begun_s: float
+    share: float = 0.0
+
+
+class ForkedMissions(Generic[KeyT, ResultT]):
+    """Missions that each have a process of their own. Leaving the ``with`` block ends those that still run.
+
+    Each is forked when it begins, and shares all that has been built by then. So the caller must run no thread.
+    """
+
+    def __init__(self) -> None:
+        self._running: dict[Connection, _Running[KeyT]] = {}
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        for pipe in list(self._running):
+            self._end(pipe)
+
+    @property
+    def has_room(self) -> bool:
+        """Whether a processor is free."""
+        return len(self._running) < len(os.sched_getaffinity(0))
+
+    @property
+    def progress(self) -> list[tuple[float, float]]:
+        """For each mission that runs: the share of it that is done, and the seconds since it began."""
+        return [(one.share, time.monotonic() - one.begun_s) for one in self._running.values()]
+
+    def begin(self, key: KeyT, run: Callable[[Callable[[float], None]], ResultT]) -> None:
+        """Begin a mission. ``run`` gets a function, which it tells now and then what share of it is done."""
+        context = get_context("fork")
+        reading, writing = context.Pipe(duplex=False)
+        process = context.Process(target=_serve, args=(run, writing, [reading, *self._running]), daemon=True)
+        process.start()
+        writing.close()
+        self._running[reading] = _Running(key, process, time.monotonic())
+
+    def wait(self, seconds: float) -> list[tuple[KeyT, ResultT, float]]:
+        """Wait so long, or until a mission ends. Return key, result and seconds taken of those that have ended.
+
+        Raises:
+            Exception: what a mission raised.
+            ChildProcessError: the process of a mission was killed.
+        """
+        ends_s, ended = time.monotonic() + seconds, list[tuple[KeyT, ResultT, float]]()
+        while self._running and not ended and (left_s := ends_s - time.monotonic()) > 0.0:
+            ready = wait(list(self._running), left_s)
+            for pipe, one in [(pipe, one) for pipe, one in self._running.items() if pipe in ready]:
+                try:
+                    kind, told = pipe.recv()
+                except EOFError:
+                    raise ChildProcessError("the process of a mission was killed, perhaps for lack of memory") from None
+                if kind == "raised":
+                    raise told
+                if kind == "share":
+                    one.share = told
+                else:
+                    ended.append((one.key, told, time.monotonic() - one.begun_s))
+                    self._end(pipe)
+        return ended
+
+    def _end(self, pipe: Connection) -> None:
+        process = self._running.pop(pipe).process
+        process.kill()
+        process.join()
+        pipe.close()
+
+
+def _serve(run: Callable[[Callable[[float], None]], Any], pipe: Connection, inherited: Sequence[Connection]) -> None:
+    """Run a mission in its process. If the caller is gone, the next report of progress ends it."""
+    for number in (signal.SIGINT, signal.SIGTERM):  # these may reach all processes, and the first one ends the others
+        signal.signal(number, signal.SIG_IGN)
+    for other in inherited:
+        other.close()
+    with suppress(BrokenPipeError):
+        try:
+            pipe.send(("result", run(lambda share: pipe.send(("share", share)))))
+        except Exception as problem:  # noqa: BLE001 - the caller raises it
+            problem.add_note(traceback.format_exc())
+            pipe.send(("raised", problem))

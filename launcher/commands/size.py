@@ -1,0 +1,199 @@
+"""``size`` says how many robots a floor needs, how well they keep contact, and where the weak places are."""
+
+from __future__ import annotations
+
+import contextlib
+import math
+import re
+import shlex
+import signal
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import msgspec
+import typer
+
+from launcher.commands.options import (
+    AsJson,
+    ProfileOption,
+    Resolution,
+    ScenarioOrMap,
+    at_resolution,
+    check_page,
+)
+from launcher.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.scenario_file.scenario import ScenarioFault
+from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, tell
+from launcher.wording import counted
+
+if TYPE_CHECKING:
+    from launcher.sizing.answer import SizeAnswer
+    from launcher.sizing.search import SizeSearch
+
+USUAL_S = 120.0
+USUAL_AIM = 95.0
+USUAL_REPORT = Path("runs/size.html")
+
+
+def size(
+    scenario: ScenarioOrMap,
+    seconds: Annotated[
+        float | None,
+        typer.Option(
+            "--time",
+            help="Seconds to spend on simulated tours; 0 gives the rough answer alone. Ctrl-C keeps the answer so far.",
+            show_default=f"{USUAL_S:g}; with --teams, no limit",
+        ),
+    ] = None,
+    aim: Annotated[float, typer.Option(help="Percentage of the time in contact that you ask for.")] = USUAL_AIM,
+    teams: Annotated[
+        str | None,
+        typer.Option(help="Simulate exactly these teams: 6x3,8x2 is 3 tours with 6 robots, and 2 tours with 8."),
+    ] = None,
+    profile: ProfileOption = None,
+    resolution_m: Resolution = None,
+    report: Annotated[Path, typer.Option(help="Write the report to this file (.html).")] = USUAL_REPORT,
+    as_json: AsJson = False,
+    as_lines: Annotated[
+        bool, typer.Option("--json-lines", help="Print the answer so far as a line of JSON, twice a second.")
+    ] = False,
+) -> None:
+    """Say how many robots a floor needs and where contact breaks, from simulated tours, and write a report."""
+    with plainly():
+        check_option("--time", seconds, 0, LONGEST_S, "seconds")
+        check_option("--aim", aim, 50, 100, "percent")
+        fixed = None if teams is None else _read_teams(teams)
+        if report == USUAL_REPORT:
+            report.parent.mkdir(exist_ok=True)
+        check_page(report)
+        named = at_resolution(scenario, resolution_m)
+        search = _open(named, profile, aim, fixed)
+        from launcher.sizing.assumptions import list_assumptions
+        from launcher.sizing.report import write_report
+
+        assumed = list_assumptions(search.opened, search.reach.floor)
+        if as_lines:
+            _print_line(search.answer)
+        elif not as_json:
+            _tell_start(assumed, search.answer)
+        if seconds is None:
+            seconds = USUAL_S if fixed is None else math.inf
+        with _interruptible() as is_cancelled:
+            with contextlib.nullcontext(_print_line) if as_lines else _progress_bar() as show:
+                answer = search.run(seconds, show, is_cancelled)
+            command = _repeat_command(named, profile, answer)
+            report.write_text(write_report(search, command), encoding="utf-8")
+        besides = {"assumed": assumed, "command": command, "report": str(report)}
+        if as_lines:
+            _print_line(answer, besides)
+        elif as_json:
+            print_json(answer, besides)
+        else:
+            _tell_end(answer, report)
+
+
+def _read_teams(text: str) -> dict[int, int]:
+    found = [re.fullmatch(r"([1-9][0-9]?)x([1-9][0-9]{0,3})", part.strip()) for part in text.split(",")]
+    teams = {int(one[1]): int(one[2]) for one in found if one is not None}
+    if len(teams) < len(found) or max(teams) > MOST_ROBOTS:
+        raise ScenarioFault(
+            f"--teams '{text}' is not a list of teams; write 6x3,8x2 for 3 tours with 6 robots and 2 tours with 8, "
+            f"each size once and up to {MOST_ROBOTS}"
+        )
+    return teams
+
+
+def _open(named: str, profile: str | None, aim: float, teams: dict[int, int] | None) -> SizeSearch:
+    from launcher.kernels import parts_for, warm_up
+    from launcher.starter.first_scenario import is_bare_map, open_scenario
+    from launcher.starter.kinds import GENERIC, KINDS
+
+    def announce(text: str) -> None:
+        tell(text, err)
+
+    if profile is not None and not is_bare_map(named):
+        raise ScenarioFault(f'--profile is for a bare map; in the scenario, write profile = "{profile}" under [robots]')
+    with busy("Reading the floor ..."):
+        opened = open_scenario(named, KINDS[profile] if profile else GENERIC, None, announce)
+        warm_up(announce, parts_for(opened.scenario.planning.placements, announces=True, own_policy=True))
+        from launcher.sizing.search import SizeSearch
+
+        return SizeSearch(opened, aim / 100.0, teams)
+
+
+@contextlib.contextmanager
+def _interruptible() -> Iterator[Callable[[], bool]]:
+    """Turn Ctrl-C and SIGTERM into a wish to stop, and give the question whether there is one."""
+    caught: list[int] = []
+    numbers = signal.SIGINT, signal.SIGTERM
+    before = [signal.signal(number, lambda which, _: caught.append(which)) for number in numbers]
+    try:
+        yield lambda: bool(caught)
+    finally:
+        for number, handler in zip(numbers, before, strict=True):
+            signal.signal(number, handler)
+
+
+@contextlib.contextmanager
+def _progress_bar() -> Iterator[Callable[[SizeAnswer], None]]:
+    """A bar with the answer so far. It has no thread of its own, because tours are forked while it shows."""
+    from rich.progress import BarColumn, Progress, TaskProgressColumn, TextColumn
+
+    from launcher.sizing.sentences import percent, span_of
+
+    columns = BarColumn(bar_width=16), TaskProgressColumn(), TextColumn("{task.description}")
+    with Progress(*columns, console=err, transient=True, auto_refresh=False, disable=not err.is_terminal) as progress:
+        task = progress.add_task("Simulating tours ...", total=1.0)
+
+        def show(answer: SizeAnswer) -> None:
+            text = "Simulating the first tours ..."
+            for team in (one for one in answer.teams if one.robots == answer.robots):
+                text = (
+                    f"{counted(len(answer.tours), 'tour')} so far: {counted(team.robots, 'robot')}, "
+                    f"{percent(team.contact)} ({span_of(team)})"
+                )
+            progress.update(task, completed=answer.progress, description=text, refresh=True)
+
+        yield show
+
+
+def _print_line(answer: SizeAnswer, besides: dict[str, object] | None = None) -> None:
+    """The single tours are long, and only the last line has them."""
+    told = msgspec.to_builtins(answer if answer.finished else msgspec.structs.replace(answer, tours=()))
+    typer.echo(msgspec.json.encode(told | (besides or {})))
+
+
+def _repeat_command(named: str, profile: str | None, answer: SizeAnswer) -> str:
+    words = ["sightline", "size", named, *(["--profile", profile] if profile else [])]
+    if answer.aim != USUAL_AIM / 100.0:
+        words += ["--aim", f"{100.0 * answer.aim:g}"]
+    teams = ",".join(f"{team.robots}x{team.tours}" for team in answer.teams)
+    return shlex.join([*words, *(["--teams", teams] if teams else ["--time", "0"])])
+
+
+def _tell_start(assumed: dict[str, list[str]], answer: SizeAnswer) -> None:
+    tell("Assumed")
+    for subject, sentences in assumed.items():
+        for line, sentence in enumerate(sentences):
+            tell(f"  {'' if line else subject:<7} {sentence}")
+    tell("")
+    tell(answer.headline, style="bold")
+    for remark in answer.remarks:
+        tell(f"  {remark}")
+
+
+def _tell_end(answer: SizeAnswer, report: Path) -> None:
+    from launcher.sizing.sentences import describe_weak_place, explain_rough
+
+    tell("")
+    if answer.teams:
+        tell(answer.headline, style="bold")
+    told = [] if answer.teams else list(explain_rough(answer.rough))
+    for remark in answer.remarks[len(told) :]:
+        tell(f"  {remark}" if answer.teams else remark)
+    if answer.weak_places:
+        tell(f"Weak places, with {answer.robots} or more robots")
+    for place in answer.weak_places:
+        tell(f"  {place.number}  {describe_weak_place(place)}")
+    tell(f"Report  {report}")

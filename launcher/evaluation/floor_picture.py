@@ -1,0 +1,72 @@
+"""A whole floor as it was read, as SVG: over its original plan, with the names of its rooms and a scale bar."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from html import escape
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+
+from launcher.pages.map_sheet import MapSheet
+from launcher.pages.moment_picture import draw_peer
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
+    from protocol.messages import Point
+
+FLOOR_STYLE: Final = """
+.whole { background: var(--solid); border: 1px solid var(--line); border-radius: 6px; max-height: 85vh }
+figure svg.whole { min-width: 0 }
+.whole .peer text { font-size: 10px; font-weight: 700; fill: var(--on) }
+.whole .bar { stroke: var(--ink); stroke-width: 2; fill: none }
+"""
+
+_BELOW: Final = 26
+"""Room for the scale bar, in units of the picture."""
+
+
+class FloorPicture:
+    """Draws a floor.
+
+    Args:
+        environment: the floor.
+        long_side: of the picture, in its units.
+    """
+
+    def __init__(self, environment: Environment, long_side: float = 960.0) -> None:
+        self._environment = environment
+        corners = np.reshape(environment.bounds, (2, 2))
+        # What lies around the floor on its plan shows whether a part of the building was left out.
+        plan = None if environment.plan is None else environment.plan.bounds
+        self.sheet = MapSheet(environment, corners, long_side, math.inf, plan)
+
+    def draw(self, title: str, peers: Mapping[str, Point], marks: str = "") -> str:
+        """The picture, with ``base`` and the persons at their positions, and then some SVG in the sheet's units."""
+        sheet, floor = self.sheet, self._environment
+        discs = (draw_peer(name, sheet.point(at), "base" if name == "base" else "agent") for name, at in peers.items())
+        return (
+            f'<svg class="whole" viewBox="0 0 {sheet.width:.0f} {sheet.height + _BELOW:.0f}" role="img" '
+            f'aria-label="{escape(title)}">{sheet.plan(floor)}{sheet.floor(floor)}{sheet.names(floor)}{marks}'
+            f"{''.join(discs)}{self._bar()}</svg>"
+        )
+
+    def _bar(self) -> str:
+        """A round length, by which a wrong scale is seen at once."""
+        sheet = self.sheet
+        unit_m = sheet.place((1.0, 0.0))[0] - sheet.place((0.0, 0.0))[0]
+        most_m = 0.25 * sheet.width * unit_m
+        decade_m = 10.0 ** math.floor(math.log10(most_m))
+        length_m = max(step * decade_m for step in (1, 2, 5) if step == 1 or step * decade_m <= most_m)
+        y, length = sheet.height + 0.5 * _BELOW, length_m / unit_m
+        return (
+            f'<path class="bar" d="M10 {y - 4:.1f}v4h{length:.1f}v-4"/>'
+            f'<text x="{length + 16:.1f}" y="{y + 3:.1f}">{length_m:g} m</text>'
+        )
+
+
+def describe_extent(environment: Environment) -> str:
+    """The size of a floor in a few words."""
+    x0, y0, x1, y1 = environment.bounds
+    return f"{x1 - x0:.1f} × {y1 - y0:.1f} m, with {environment.area:,.0f} m² of floor"

@@ -1,0 +1,125 @@
+"""The answer to "how many robots does this floor need?", as ``sightline size --json`` prints it.
+
+Shares run from 0 to 1. Positions are (x, y) in metres, in the map frame.
+"""
+
+from __future__ import annotations
+
+from typing import Literal
+
+from msgspec import Struct
+
+from protocol.messages import Point
+
+
+class RoughAnswer(Struct, frozen=True, kw_only=True):
+    """What the floor's geometry says, without any mission."""
+
+    robots: int
+    """A first guess: the chains, and some robots that go ahead of the person."""
+    chain: int
+    """The robots in the shortest chain that reaches practically all the floor that any chain reaches."""
+    reached: tuple[float, ...]
+    """By the number of robots from 0: the share of the person's floor that a standing chain of so many reaches."""
+    walkable: float
+    """The share of the drawn floor that the person can get to."""
+    persons: int
+    """How many persons go their own ways."""
+
+
+class LostContact(Struct, frozen=True, kw_only=True):
+    """A time in which a person had no chain."""
+
+    at_s: float
+    lasted_s: float
+    position: Point
+    """Of the person, when it began."""
+
+
+class TourResult(Struct, frozen=True, kw_only=True):
+    """One simulated mission. Tours with the same number have the same goals and the same seed for all teams."""
+
+    robots: int
+    tour: int
+    counted_s: float
+    """The time since the first deployment."""
+    contact: float
+    """The share of that time in contact."""
+    breaks: tuple[LostContact, ...] = ()
+    paths: tuple[tuple[Point, ...], ...] = ()
+    """Where each person walked."""
+    pace: float | None = None
+    """The share of their speed at which a person got on who heeds the advice; None for others."""
+    stalled: bool = False
+    """Whether such a person was held back for so long that the tour was ended."""
+    failures: tuple[str, ...] = ()
+
+
+class TeamGain(Struct, frozen=True, kw_only=True):
+    """How much more contact a team had than a smaller one, on the tours that both made."""
+
+    over: int
+    """The robots of the smaller team."""
+    tours: int
+    gain: float
+    low: float
+    high: float
+    """The ends of the 95 % interval, by Student's t; -1 and 1 after a single tour."""
+
+
+class TeamContact(Struct, frozen=True, kw_only=True):
+    """All tours of teams of one size."""
+
+    robots: int
+    tours: int
+    counted_s: float
+    contact: float
+    low: float
+    high: float
+    """The ends of the 95 % interval (:func:`launcher.sizing.contact.bound_loss`)."""
+    breaks: int
+    longest_break_s: float
+    pace: float | None
+    stalled: int
+    """The number of tours that stalled."""
+    gain: TeamGain | None
+    """Over the next smaller team that was simulated."""
+
+
+class WeakPlace(Struct, frozen=True, kw_only=True):
+    """A place around which the person was when contact broke."""
+
+    number: int
+    """From 1, the costliest first."""
+    position: Point
+    room: str
+    """Empty if no room with a name is there."""
+    breaks: int
+    lost_s: float
+
+
+class SizeAnswer(Struct, frozen=True, kw_only=True):
+    """The answer so far."""
+
+    kind: Literal["rough", "simulated"]
+    robots: int
+    headline: str = ""
+    remarks: tuple[str, ...] = ()
+    """What the headline does not say, and how far it can be trusted."""
+    aim: float
+    """The share of the time in contact that is asked for."""
+    rough: RoughAnswer
+    teams: tuple[TeamContact, ...] = ()
+    """The smallest first."""
+    weak_places: tuple[WeakPlace, ...] = ()
+    """Of the tours with ``robots`` or more robots."""
+    covered: float = 0.0
+    """The share of the person's floor that the tours with ``robots`` robots passed."""
+    progress: float = 0.0
+    finished: bool = False
+    ended_by: Literal["", "time", "answer", "user"] = ""
+    """``answer``: more tours would not change it, or all that were asked for are done."""
+    spent_s: float = 0.0
+    tour_cost_s: float | None = None
+    """About how long one tour takes to simulate on this machine."""
+    tours: tuple[TourResult, ...] = ()

@@ -1,0 +1,95 @@
+"""All that an answer takes for granted, in sentences."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from launcher.evaluation.floor_picture import describe_extent
+from launcher.scenario_file.world_table import TrueWorld
+from launcher.sizing.routes import PAUSE_S
+from launcher.wording import counted, text_of
+
+if TYPE_CHECKING:
+    from launcher.scenario_file.scenario import Scenario
+    from launcher.starter.first_scenario import OpenedScenario
+    from planning.environment import Environment
+
+
+def list_assumptions(opened: OpenedScenario, floor: Environment) -> dict[str, list[str]]:
+    """Sentences by their subject; ``floor`` is the one on which the missions take place."""
+    scenario = opened.scenario
+    base = f"The base station stands at {text_of(scenario.base.position)}"
+    chosen = ". Sightline chose that position, far from most of the floor, to err on the safe side"
+    return {
+        "floor": [f"{describe_extent(floor)}.", *map(_as_sentence, floor.assumptions), *_world(scenario)],
+        "base": [f"{base}{chosen * (opened.text is not None)}. The robots start around it."],
+        "robots": list(_robots(scenario)),
+        "person": list(_persons(scenario)),
+        "radio": list(_radio(scenario)),
+    }
+
+
+def _as_sentence(text: str) -> str:
+    return f"{text[:1].upper()}{text[1:].rstrip('.')}."
+
+
+def _world(scenario: Scenario) -> Iterator[str]:
+    if scenario.map is None:
+        yield "The team has no plan of it."
+    elif scenario.world == TrueWorld():
+        yield "All is as the map shows it: no door shuts, and nothing else and nobody else is in the way."
+    else:
+        yield "It differs from the team's map as the scenario's [world] says."
+
+
+def _robots(scenario: Scenario) -> Iterator[str]:
+    robots = scenario.robots
+    body = "two driven wheels" if scenario.body == "differential" else "no inertia"
+    pose = f"{100.0 * robots.pose_noise_m:g} cm of noise in their poses" if robots.pose_noise_m else "exact poses"
+    yield (
+        f"They drive at up to {robots.speed_m_s:g} m/s, with a radius of {robots.radius_m:g} m, {body}"
+        f"{', laser scanners' * robots.scanner} and {pose}. They need doors wider than "
+        f"{2.0 * scenario.clear_radius_m:.2f} m."
+    )
+    for name, table in scenario.own.items():
+        if table.differences:
+            yield f"{name} has {', '.join(f'{key} = {value}'.lower() for key, value in table.differences.items())}."
+    if robots.nodes:
+        yield f"Each carries {counted(robots.nodes, 'node')} to leave behind."
+    if robots.battery_s is None:
+        yield "No robot fails, and no battery runs out."
+    else:
+        yield f"No robot fails. Batteries last {robots.battery_s:g} s, and each tour begins with the scenario's charge."
+    yield f"The policy is {scenario.planning.policy}."
+
+
+def _persons(scenario: Scenario) -> Iterator[str]:
+    for name, person in scenario.persons.items():
+        way = f"stays with {person.stays_with}" if person.stays_with else f"walks at {person.speed_m_s:g} m/s"
+        yield (
+            f"{name if scenario.agents else 'The person'} starts at {text_of(person.start)}, {way}, announces "
+            f"{'the' if person.is_announcing else 'no'} route, and {'heeds' if person.heeds else 'ignores'} the team's "
+            "advice to wait."
+        )
+    yield (
+        f"The first tour begins with a walk to the far end. All other goals are drawn from floor that no tour has "
+        f"passed yet, with a rest of {PAUSE_S:g} s at each."
+    )
+
+
+def _radio(scenario: Scenario) -> Iterator[str]:
+    radio, ranging = scenario.radio, scenario.ranging
+    walls = {
+        "ideal": "The team's own messages pass walls.",
+        "sight": "Walls block all messages.",
+        "path-loss": f"Radios send {radio.power_dbm:g} dBm, and each wall takes {radio.wall_db:g} dB.",
+    }[radio.model]
+    length = "of any length" if radio.model != "path-loss" else "within the radios' reach"
+    if radio.max_link_m is not None:
+        length = f"of up to {radio.max_link_m:g} m"
+    yield f"Contact is a chain of lines of sight {length}. {walls}"
+    if radio.routers:
+        yield f"Routers stand at {', '.join(map(text_of, radio.routers))}."
+    if not scenario.announces:
+        yield f"Ranges to the person come {ranging.rate_hz:g} times a second, and err by up to {ranging.bound_m:g} m."

@@ -1,0 +1,118 @@
+"""The floor on which the person walks, how much of it chains reach, and the rough answer that follows."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Sequence
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+import shapely
+from msgspec import structs
+
+from agents.policies.roadmap import Roadmap
+from launcher.scenario_file.enough_robots import check_reach
+from launcher.scenario_file.preparation import make_mission
+from launcher.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.scenario_file.starts import checked_starts, explores
+from launcher.scenario_file.true_floor import read_true_floor
+from launcher.sizing.answer import RoughAnswer
+from planning.arrays import Bools, Floats, Ints
+from planning.trees.deployment import NO_CHAIN
+from planning.world.world import World
+
+if TYPE_CHECKING:
+    from launcher.starter.first_scenario import OpenedScenario
+    from planning.environment import Environment
+    from protocol.messages import Point
+
+SPOTS: Final = 2000
+"""About so many positions stand for the floor."""
+
+MOST_DRAWN: Final = 400_000
+"""Positions in the floor's bounding box, of which those on the floor become spots."""
+
+PRACTICALLY_ALL: Final = 0.995
+"""A chain is not made longer for the last nooks."""
+
+AHEAD: Final = 2
+"""A rule of thumb: the robots besides the chain. One waits at the next corner while the other catches up."""
+
+PASSED_M: Final = 3.0
+"""A tour covers what is in sight of its path and at most so far from it."""
+
+_STRIDES: Final = (0.7548776662466927, 0.5698402909980532)
+"""Of Roberts' R2 sequence, which spreads points evenly and, unlike a grid, never lines up with walls."""
+
+
+class FloorReach:
+    """Spots that are spread evenly over the person's floor, and the robots that a chain to each needs.
+
+    Args:
+        opened: the scenario and its map. The number of its robots does not count.
+
+    Raises:
+        ScenarioFault: the base station or a person has no room.
+        ValueError: the map cannot be planned on.
+    """
+
+    def __init__(self, opened: OpenedScenario) -> None:
+        file, ground = opened.file, opened.ground
+        scenario = structs.replace(opened.scenario, robots=structs.replace(opened.scenario.robots, count=1, starts=()))
+        truth = read_true_floor(file, scenario)
+        checked_starts(scenario, ground, truth)
+        mission = make_mission(opened.scenario, (), None, {}, None)
+        check_reach(file, mission)
+        self.floor: Environment = (truth or ground).environment
+        """The floor on which the missions take place."""
+        world = World(self.floor, scenario.base.position)
+        self._radius_m = max(person.radius_m for person in scenario.persons.values())
+        self.walks = world.space(self._radius_m, scenario.agent.start).geodesics
+        """The person's shortest paths."""
+        spots = _spread(self.walks.environment)
+        for table in scenario.world.things:
+            spots = spots[~shapely.dwithin(shapely.Polygon(table.thing.outline), shapely.points(spots), self._radius_m)]
+        self.spots: Floats = spots if len(spots) else np.array([scenario.agent.start])
+        """(n, 2) float, metres, map frame."""
+        if truth is not None and scenario.map is not None and not explores(scenario, ground):
+            world = World(ground.environment, scenario.base.position)
+        relays = Roadmap(mission, world).relays_needed(self.spots)
+        self.robots: Ints = np.where(relays == NO_CHAIN, NO_CHAIN, -(-relays // (1 + scenario.robots.nodes)))
+        """(n,) int: the robots that a chain to each spot needs; ``NO_CHAIN`` if none reaches it."""
+        self._persons = sum(not person.stays_with for person in scenario.persons.values())
+
+    def answer_roughly(self) -> RoughAnswer:
+        """The shares of the floor that chains reach, and a first guess of the team's size."""
+        reached = np.cumsum(np.bincount(self.robots[self.robots != NO_CHAIN], minlength=1)) / len(self.spots)
+        chain = shortest_chain(reached.tolist(), PRACTICALLY_ALL)
+        near_walls = self.walks.environment.polygon.buffer(self._radius_m, join_style="mitre")
+        return RoughAnswer(
+            robots=min(max(1, self._persons * chain + min(AHEAD, chain)), MOST_ROBOTS),
+            chain=chain,
+            reached=tuple(reached.tolist()),
+            walkable=min(1.0, near_walls.area / self.floor.area),
+            persons=self._persons,
+        )
+
+    def passed_by(self, paths: Iterable[Sequence[Point] | Floats]) -> Bools:
+        """Which spots some paths cover, each (m, 2) metres with m > 1: (n,) bool."""
+        passed = np.zeros(len(self.spots), dtype=np.bool_)
+        for path in paths:
+            for step in shapely.get_coordinates(shapely.segmentize(shapely.linestrings(path), PASSED_M / 6.0)):
+                near = np.flatnonzero(~passed & (np.hypot(*(self.spots - step).T) <= PASSED_M))
+                if len(near):
+                    passed[near] = self.floor.line_of_sight(step, self.spots[near])
+        return passed
+
+
+def shortest_chain(reached: Sequence[float], share: float) -> int:
+    """The fewest robots that reach a share of what any chain reaches; ``reached`` as in the rough answer."""
+    return next(robots for robots, part in enumerate(reached) if part >= share * reached[-1])
+
+
+def _spread(free: Environment) -> Floats:
+    """About :data:`SPOTS` positions (n, 2), metres, each of which stands for the same area."""
+    low, high = np.reshape(free.bounds, (2, 2))
+    number = min(math.ceil(SPOTS * np.prod(high - low) / free.area), MOST_DRAWN)
+    drawn: Floats = low + (high - low) * ((0.5 + np.arange(number)[:, None] * _STRIDES) % 1.0)
+    return drawn[free.contains(drawn)]

@@ -1,0 +1,160 @@
+"""The answer as a report for a colleague: one HTML file that loads nothing and has no script."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator
+from html import escape
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from launcher.evaluation.charts import SizePoint, draw_team_sizes
+from launcher.evaluation.floor_picture import FLOOR_STYLE, FloorPicture
+from launcher.pages.page_style import STYLE
+from launcher.sizing.assumptions import list_assumptions
+from launcher.sizing.contact import UNSEEN_S
+from launcher.sizing.reach import PASSED_M
+from launcher.sizing.sentences import describe_weak_place, percent, span_of
+from launcher.wording import counted, printable
+from planning.map_files.text_file import split_level
+from planning.trees.deployment import NO_CHAIN
+
+if TYPE_CHECKING:
+    from launcher.pages.map_sheet import MapSheet
+    from launcher.sizing.answer import TeamContact
+    from launcher.sizing.search import SizeSearch
+
+_STYLE: Final = """
+h1, li, td { overflow-wrap: anywhere }
+.answer { font-size: 22px; line-height: 1.35; font-weight: 600; max-width: none }
+ul, ol { margin: 0 0 12px; padding-left: 24px; max-width: 86ch }
+figcaption { margin-top: 6px }
+.walked { fill: none; stroke: var(--hue0); stroke-width: 2; stroke-linejoin: round; opacity: .55 }
+.beyond { stroke: var(--sight); stroke-width: 6; stroke-linecap: round; opacity: .6 }
+.lost { stroke: var(--red); stroke-width: 2 }
+.weak circle { fill: var(--red); fill-opacity: .16; stroke: var(--red); stroke-width: 1.5 }
+.whole .weak text { font-size: 18px; font-weight: 700; fill: var(--red); stroke: var(--sheet); stroke-width: 4;
+  paint-order: stroke }
+.chosen th, .chosen td { font-weight: 700 }
+.assumed th, .assumed td { white-space: normal; text-align: left; vertical-align: top }
+"""
+
+
+def write_report(search: SizeSearch, command: str) -> str:
+    """The page on a search's present answer; ``command`` repeats that answer."""
+    answer = search.answer
+    title = f"How many robots does {_text(split_level(Path(search.opened.file))[0].name)} need?"
+    parts = [
+        f'<!doctype html><html lang="en"><head><meta charset="utf-8"><title>{title}</title>',
+        '<meta name="viewport" content="width=device-width, initial-scale=1">',
+        f"<style>{STYLE}{FLOOR_STYLE}{_STYLE}</style></head><body><main><h1>{title}</h1>",
+        "<p>Robots keep a chain of lines of sight between a base station and a walking person. The person is "
+        "<i>in contact</i> while that chain is whole.</p>",
+        f'<section><p class="answer">{_text(answer.headline)}</p><ul>',
+        *(f"<li>{_text(remark)}</li>" for remark in answer.remarks),
+        "</ul></section>",
+        *_floor(search),
+        *_curve(search),
+        *_assumed(search),
+        "<section><h2>How to repeat this</h2><p>In the folder in which this report was made, this command simulates "
+        f"the same tours:</p><pre>{_text(command)}</pre></section></main></body></html>",
+    ]
+    return "\n".join(parts)
+
+
+def _text(text: str) -> str:
+    return escape(printable(text))
+
+
+def _floor(search: SizeSearch) -> Iterator[str]:
+    answer, scenario, reach = search.answer, search.opened.scenario, search.reach
+    picture = FloorPicture(reach.floor)
+    beyond = reach.spots[(reach.robots == NO_CHAIN) | (reach.robots > answer.robots)]
+    dots = "".join("M{:.1f} {:.1f}h0".format(*picture.sheet.point(spot)) for spot in beyond)
+    marks = f'<path class="beyond" d="{dots}"/>{"".join(_marks(search, picture.sheet))}'
+    peers = {"base": scenario.base.position} | {name: one.start for name, one in scenario.persons.items()}
+    yield f"<section><h2>The floor{' and its weak places' * bool(answer.weak_places)}</h2><figure>"
+    yield picture.draw("The floor as it was read", peers, marks)
+    yield "<figcaption>"
+    yield "Blue is what was taken for floor, over the original plan." if reach.floor.plan else "The floor as it was read."
+    yield "B: the base station. Red beside it: where the person starts." * (not scenario.agents)
+    yield "B: the base station. Squares: where the persons start." * bool(scenario.agents)
+    if answer.teams:
+        yield f"Lines: the tours with {counted(answer.robots, 'robot')}."
+    if answer.weak_places:
+        yield f"Crosses: where the person was when contact broke, with {answer.robots} or more robots."
+    if len(beyond):
+        yield f"Orange dots: floor that no chain of {counted(answer.robots, 'robot')} reaches."
+    yield "</figcaption></figure>"
+    if answer.weak_places:
+        yield f"<ol>{''.join(f'<li>{_text(describe_weak_place(one))}</li>' for one in answer.weak_places)}</ol>"
+        yield "<p class='note'>A place with a single break may be chance, and floor that no tour passed may have more.</p>"
+    elif answer.teams:
+        yield "<p>These tours had no break, so they show no weak place.</p>"
+    yield "</section>"
+
+
+def _marks(search: SizeSearch, sheet: MapSheet) -> Iterator[str]:
+    """The person's paths, each break, and the weak places with their numbers."""
+    answer = search.answer
+    for tour in answer.tours:
+        if tour.robots == answer.robots:
+            yield from (f'<path class="walked" d="{sheet.line(path)}"/>' for path in tour.paths)
+        if tour.robots >= answer.robots:
+            for x, y in (sheet.point(one.position) for one in tour.breaks):
+                yield f'<path class="lost" d="M{x - 4:.1f} {y - 4:.1f}l8 8m0-8l-8 8"/>'
+    for place in answer.weak_places:
+        x, y = sheet.point(place.position)
+        radius = 12.0 + 16.0 * math.sqrt(place.lost_s / answer.weak_places[0].lost_s)
+        yield (
+            f'<g class="weak"><title>{_text(describe_weak_place(place))}</title><circle cx="{x:.1f}" cy="{y:.1f}" '
+            f'r="{radius:.1f}"/><text x="{min(x + 8, sheet.width - 14):.1f}" y="{max(y - 7, 16):.1f}">{place.number}'
+            "</text></g>"
+        )
+
+
+def _curve(search: SizeSearch) -> Iterator[str]:
+    answer = search.answer
+    points = [
+        SizePoint(
+            team.robots, team.contact, team.low, team.high,
+            [one.contact for one in answer.tours if one.robots == team.robots],
+        )
+        for team in answer.teams
+        if not team.stalled
+    ]  # fmt: skip
+    yield "<section><h2>Contact and team size</h2><figure><div class='wide'>"
+    yield draw_team_sizes(points, answer.rough.reached, answer.aim)
+    yield "</div><figcaption>Grey steps: the share of the floor that a standing chain of so many robots reaches."
+    if not answer.teams:
+        yield "No tour was simulated.</figcaption></figure></section>"
+        return
+    yield "Blue: the share of the time in contact, with its 95&nbsp;% interval, and a small dot for each tour."
+    yield "</figcaption></figure><div class='wide'><table><thead><tr><th>robots</th><th>in contact</th>"
+    yield "<th>95 % interval</th><th>tours</th><th>simulated</th><th>breaks</th><th>longest break</th>"
+    yield "<th>gain on the same tours, points (95 % interval)</th></tr></thead><tbody>"
+    for team in answer.teams:
+        yield f"<tr{' class=chosen' * (team.robots == answer.robots)}><th>{team.robots}</th>"
+        yield f"{''.join(f'<td>{text}</td>' for text in _cells(team))}</tr>"
+    yield "</tbody></table></div><p class='note'>All teams make the same tours, in the same order. Time counts from the "
+    yield "first deployment on. The interval takes outages to come independently, and allows for one more than was "
+    yield f"seen, of at least {UNSEEN_S:g} s. It covers the luck of the tours, and not the difference between a "
+    yield f"simulation and real robots. A tour has passed what is in its sight within {PASSED_M:g} m.</p></section>"
+
+
+def _cells(team: TeamContact) -> tuple[str, ...]:
+    gain = "–"
+    if (it := team.gain) is not None:
+        span = f"{100.0 * it.low:+.0f} to {100.0 * it.high:+.0f}" if it.tours > 1 else "a single tour"
+        gain = f"{100.0 * it.gain:+.1f} over {it.over} ({span})"
+    return (
+        percent(team.contact), span_of(team), f"{team.tours}{f', {team.stalled} not finished' * bool(team.stalled)}",
+        f"{team.counted_s:.0f} s", str(team.breaks), f"{team.longest_break_s:.1f} s" if team.breaks else "–", gain,
+    )  # fmt: skip
+
+
+def _assumed(search: SizeSearch) -> Iterator[str]:
+    yield "<section><h2>What was assumed</h2><table class='assumed'><tbody>"
+    for subject, sentences in list_assumptions(search.opened, search.reach.floor).items():
+        yield f"<tr><th>{subject}</th><td>{'<br>'.join(map(_text, sentences))}</td></tr>"
+    yield "</tbody></table></section>"

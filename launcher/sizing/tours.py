@@ -1,0 +1,159 @@
+"""Simulates one tour with one team, and judges it as :mod:`launcher.evaluation` judges its missions."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterator, Mapping
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+import shapely
+from msgspec import structs
+
+from agents.mission import Mission, Scripted
+from launcher.review.report import Metrics, measure
+from launcher.scenario_file.drivers import check_virtual
+from launcher.scenario_file.preparation import Preparation, prepare
+from launcher.simulation.simulation import SimulatedTeam, simulate
+from launcher.sizing.answer import LostContact, TourResult
+from launcher.sizing.routes import PAUSE_S, TourRoute
+
+if TYPE_CHECKING:
+    from launcher.starter.first_scenario import OpenedScenario
+    from launcher.trace.mission_trace import MissionTrace, Trail
+    from protocol.messages import Point
+
+STEP_S: Final = 0.5
+"""Mission time between two looks at how far the persons are."""
+
+ARRIVED_M: Final = 0.5
+"""A person who is so near to a goal has reached it."""
+
+PATIENCE: Final = 1.5
+"""A tour is ended after so many times the time that it should take."""
+
+HEEDING_PACE: Final = 0.5
+"""A person who heeds the advice should get on at this share of the speed of the slowest robot, or of their own."""
+
+
+def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:
+    """Check the scenario with so many robots, without its faults and the persons' own routes.
+
+    Raises:
+        ScenarioFault: the team does not fit, or cannot be simulated.
+    """
+    scenario = opened.scenario
+    persons = {
+        name: one if one.stays_with else structs.replace(one, behaviour="tour", goals=(), track="", leaves_s=None)
+        for name, one in scenario.persons.items()
+    }
+    scenario = structs.replace(
+        scenario, agent=next(iter(persons.values())), agents=persons if scenario.agents else {}, faults=(),
+        robots=structs.replace(scenario.robots, count=robots, starts=()), duration_s=None,
+    )  # fmt: skip
+    ready = prepare(opened.file, lambda _: None, (scenario, opened.ground))
+    check_virtual(opened.file, ready.mission)
+    return ready
+
+
+def run_tour(
+    ready: Preparation, tour: int, routes: Mapping[str, TourRoute], tell: Callable[[float], None]
+) -> TourResult:
+    """Simulate until each person has reached their last goal.
+
+    Args:
+        ready: from :func:`prepare_team`.
+        tour: its number, which is added to the scenario's seed.
+        routes: by the names of the persons who choose their own way.
+        tell: is told again and again which share of the tour is done.
+    """
+    mission = _with_routes(ready.mission, routes)
+    walks = {name: _Walk(route) for name, route in routes.items()}
+
+    def conduct(team: SimulatedTeam, ends_s: float) -> float:
+        while team.time.now_s < ends_s and not all(walk.has_ended for walk in walks.values()):
+            team.time.run_until(min(team.time.now_s + STEP_S, ends_s))
+            for name, walk in walks.items():
+                walk.note(team.peers[name].place)
+            tell(max(team.time.now_s / ends_s, min(walk.share for walk in walks.values())))
+        return team.time.now_s
+
+    trace = simulate(
+        mission, ready.environment, duration_s=_longest_s(mission, routes), seed=mission.seed + tour,
+        casting=ready.casting, conduct=conduct,
+    )  # fmt: skip
+    metrics = measure(trace, ready.environment)
+    shares = metrics.since_first_deployment or metrics.whole_run
+    waiting = [one.waiting for one in metrics.persons.values()] or [metrics.waiting]
+    return TourResult(
+        robots=metrics.robots, tour=tour, counted_s=shares.seconds, contact=shares.chain_connected or 0.0,
+        breaks=tuple(_find_losses(trace, metrics)),
+        paths=tuple(_simplify(trail) for trail in _persons(trace).values()),
+        pace=min((one.pace for one in waiting if one is not None), default=None),
+        stalled=any(mission.person_traits[name].heeds and not walk.has_ended for name, walk in walks.items()),
+        failures=metrics.failures,
+    )  # fmt: skip
+
+
+class _Walk:
+    """How far a person has come along a route."""
+
+    def __init__(self, route: TourRoute) -> None:
+        self._route, self._walked_m, self._reached = route, 0.0, 0
+        self._last: Point | None = None
+
+    def note(self, position: Point | None) -> None:
+        if position is None or self.has_ended:
+            return
+        self._walked_m += math.dist(position, self._last or position)
+        self._last = position
+        self._reached += math.dist(position, self._route.goals[self._reached]) <= ARRIVED_M
+
+    @property
+    def has_ended(self) -> bool:
+        return self._reached == len(self._route.goals)
+
+    @property
+    def share(self) -> float:
+        return min(1.0, self._walked_m / max(self._route.length_m, ARRIVED_M))
+
+
+def _with_routes(mission: Mission, routes: Mapping[str, TourRoute]) -> Mission:
+    """The scenario's own goals would be refused for a team that is too small for them, so routes are set here."""
+    crew = dict(mission.person_traits)
+    for name, route in routes.items():
+        start_s = getattr(crew[name].behaviour, "start_after_s", 0.0)
+        script = Scripted(goals=route.goals, pause_s=PAUSE_S, start_after_s=start_s)
+        crew[name] = structs.replace(crew[name], behaviour=script)
+    if mission.crew:
+        return mission.with_crew(crew)
+    return structs.replace(mission, behaviour=crew[mission.tracked_agent.name].behaviour)
+
+
+def _longest_s(mission: Mission, routes: Mapping[str, TourRoute]) -> float:
+    """The mission time after which a tour is ended, wherever the persons are."""
+    longest_s = 0.0
+    for name, route in routes.items():
+        person = mission.person_traits[name]
+        pace = HEEDING_PACE * min(1.0, mission.least_speed_m_s / person.speed_m_s) if person.heeds else 1.0
+        longest_s = max(longest_s, PATIENCE * route.seconds / pace)
+    return longest_s
+
+
+def _persons(trace: MissionTrace) -> dict[str, Trail]:
+    return {trail.peer: trail for trail in trace.trails if trail.role == "tracked_agent" and len(trail.times_s) > 1}
+
+
+def _find_losses(trace: MissionTrace, metrics: Metrics) -> Iterator[LostContact]:
+    """Each break since the first deployment, with the position of the person who lost contact."""
+    persons, from_s = _persons(trace), metrics.first_deployment_s or 0.0
+    for one in metrics.chain_breaks or ():
+        at_s, until_s, trail = max(one.at_s, from_s), one.at_s + one.lasted_s, persons[one.agent]
+        if until_s > at_s:
+            x, y = (round(float(np.interp(at_s, trail.times_s, axis)), 2) for axis in trail.positions.T)
+            yield LostContact(at_s=round(at_s, 2), lasted_s=round(until_s - at_s, 2), position=(x, y))
+
+
+def _simplify(trail: Trail) -> tuple[Point, ...]:
+    line = shapely.simplify(shapely.linestrings(trail.positions), 0.05, preserve_topology=False)
+    return tuple((x, y) for x, y in shapely.get_coordinates(line).round(2).tolist())
