@@ -25,6 +25,7 @@ from launcher.commands import (
     review,
     rviz,
     simulate,
+    size,
     study,
     tak,
 )
@@ -44,6 +45,7 @@ _PLACES = {"ignore_unknown_options": True}
 
 app.command()(live.demo)
 app.command()(new.new)
+app.command()(size.size)
 app.command()(live.run)
 app.command()(check.check)
 app.command()(doctor.doctor)

@@ -1,8 +1,9 @@
-"""``map`` describes a map, counts the robots that it asks for, and says what planning on it costs."""
+"""``map`` describes a map, and says roughly how many robots it needs; on request, with proofs, cells and costs."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+import shlex
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
@@ -17,6 +18,7 @@ from launcher.commands.map_facts import (
     RelaysNeeded,
     RobotDemand,
     tell_map,
+    tell_plainly,
 )
 from launcher.commands.options import (
     LARGEST_M,
@@ -25,17 +27,20 @@ from launcher.commands.options import (
     MaxBitangent,
     Picture,
     Radius,
+    Resolution,
     Tolerance,
+    at_resolution,
     check_picture,
     choose_teller,
 )
 from launcher.offline.placements import PlacementOptions, place, price
-from launcher.scenario_file.scenario import ScenarioFault, find_map
-from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_json, read_point
-from planning.map_files.text_file import is_plan, split_level
+from launcher.scenario_file.scenario import ScenarioFault, find_map, packaged
+from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_json, read_point, tell
+from launcher.wording import text_of
 
 if TYPE_CHECKING:
     from launcher.offline.team_demand import TeamAnswer
+    from planning.arrays import Floats
     from planning.cells.forecast import Forecast
     from planning.environment import Environment
     from protocol.messages import Point
@@ -47,6 +52,9 @@ MOST_DRAWN = 200_000
 
 ALWAYS_S = 10.0
 """Points and team sizes that are quicker to look at are never left out."""
+
+ABOUT_DETAILS = ("decomposition", "max_bitangent_m", "radius_m", "patience_s", "base")
+"""Options that matter only for the details, and so ask for them."""
 
 
 @dataclass(frozen=True)
@@ -85,17 +93,22 @@ def show(
     ] = None,
     picture: Picture = None,
     as_json: AsJson = False,
-    resolution_m: Annotated[
-        float | None, typer.Option("--resolution", help="For a picture of a floor plan: metres per pixel.")
-    ] = None,
+    resolution_m: Resolution = None,
+    details: Annotated[
+        bool,
+        typer.Option(
+            "--details", help="Print cells, the thesis' counts and the bounds on relays, instead of the rough answer."
+        ),
+    ] = False,
+    *,
+    context: typer.Context,
 ) -> None:
-    """Describe a map, count the robots that it needs, and draw it. Without MAP: list the maps."""
+    """Describe a map, say roughly how many robots it needs, and draw it. Without MAP: list the maps."""
     with plainly():
         if name is None:
             _list_maps(as_json)
             return
         check_option("--tolerance", tolerance_m, 0, LARGEST_M, "metres")
-        check_option("--resolution", resolution_m, 1e-5, LARGEST_M, "metres")
         check_option("--radius", radius_m, 0, LARGEST_M, "metres")
         check_option("--patience", patience_s, 0, LONGEST_S, "seconds")
         check_option("--speed", speed_m_s, 1e-3, LARGEST_M, "m/s")
@@ -107,25 +120,14 @@ def show(
             raise ScenarioFault("speeds matter only with --base X,Y, the position of the base station: give it, too")
         options = PlacementOptions("cells", radius_m, decomposition, max_bitangent_m)
         options.check()
-        _describe(
-            _at_resolution(find_map(name, Path()), resolution_m),
-            options,
-            patience_s,
-            tolerance_m,
-            question,
-            picture,
-            as_json,
-        )
-
-
-def _at_resolution(named: Path, resolution_m: float | None) -> Path:
-    """The name of a picture with its scale behind it, as a scenario has it."""
-    if resolution_m is None:
-        return named
-    file, choices = split_level(named)
-    if not is_plan(file):
-        raise ScenarioFault(f"--resolution is for pictures, and {file.name} is not a picture: leave it out")
-    return Path(f"{named}{'#' if choices is None else ','}resolution={resolution_m:g}")
+        file = Path(at_resolution(str(find_map(name, Path())), resolution_m))
+        sources = [context.get_parameter_source(option) for option in ABOUT_DETAILS]
+        if details or as_json or any(source is not None and source.name != "DEFAULT" for source in sources):
+            _describe(file, options, patience_s, tolerance_m, question, picture, as_json)
+        else:
+            # For other commands, the name of a packaged scenario means that scenario, and not its bare map.
+            named = str(file) if name in packaged() else at_resolution(name, resolution_m)
+            _describe_plainly(named, file, patience_s, tolerance_m, picture)
 
 
 def _list_maps(as_json: bool) -> None:
@@ -155,6 +157,61 @@ def _state_facts(name: str, environment: Environment) -> MapFacts:
         reflex_vertices=len(environment.reflex_vertices),
         holes=len(environment.holes),
     )
+
+
+def _describe_plainly(
+    named: str, file: Path, patience_s: float, tolerance_m: float | None, picture: Path | None
+) -> None:
+    from launcher.scenario_file.ground import load_map
+
+    check_picture(picture)
+    environment = load_map(file, file, None, tolerance_m)
+    facts = _state_facts(environment.name or file.stem, environment)
+    if picture is not None:
+        _draw(environment, file, None, picture, f"{facts.name}: {facts.area_m2:.0f} m² of floor")
+    tell_plainly(facts, file, environment, picture)
+    for heading, text in _answer_roughly(named, environment, patience_s):
+        tell(f"  {heading:<10} {text}")
+
+
+def _answer_roughly(named: str, environment: Environment, patience_s: float) -> list[tuple[str, str]]:
+    """The rough answer of ``size`` for the bare map, as lines with their headings."""
+    from launcher.scenario_file.ground import check_corners
+    from launcher.sizing.reach import FloorReach
+    from launcher.sizing.sentences import explain_rough, state_rough
+    from launcher.starter.first_scenario import start_scenario
+    from launcher.starter.kinds import GENERIC, WALKING_M_S
+
+    command = f"sightline size {shlex.quote(named)}"
+    try:
+        check_corners(f"{named}: ", environment)
+        if _leave_out_points(environment, patience_s) is not None:
+            return [("robots", f"not computed, as that takes long on this floor; for an answer, run: {command}")]
+        with busy("Counting the robots ..."):
+            opened = start_scenario(named, environment, GENERIC, None, tell)
+            rough = FloorReach(opened).answer_roughly()
+    except ScenarioFault as problem:
+        return [("robots", f"not computed: {problem}")]
+    team = (
+        f"That is for small robots at {GENERIC.speed_m_s:g} m/s, a person at {WALKING_M_S:g} m/s, and a base station "
+        f"at {text_of(opened.scenario.base.position)}, far from most of the floor."
+    )
+    return [
+        ("robots", state_rough(rough)),
+        *(("", sentence) for sentence in (*explain_rough(rough), team)),
+        ("next", f"Simulated tours give the time in contact and the weak places: {command}"),
+    ]
+
+
+def _draw(environment: Environment, file: Path, cells: Sequence[Floats] | None, picture: Path, title: str) -> None:
+    """Draw a floor over its original plan, or else with the polygons of its cells."""
+    from launcher.offline.picture import draw_map
+    from launcher.offline.plan_picture import draw_over_plan
+
+    if environment.plan is None:
+        draw_map(environment, cells, picture, title)
+    else:
+        draw_over_plan(environment, file, picture)
 
 
 def _describe(
@@ -212,16 +269,10 @@ def _describe(
     )
     if picture is not None and not (team is None or isinstance(team, LeftOut)):
         team.draw(environment, picture, facts.name)
-    elif picture is not None and is_plan(split_level(file)[0]):
-        from launcher.offline.plan_picture import draw_over_plan
-
-        draw_over_plan(environment, file, picture)
     elif picture is not None:
-        from launcher.offline.picture import draw_map
-
         number = f"about {forecast.cells}" if cells is None else f"{len(cells)}"
         polygons = None if cells is None else cells.polygons
-        draw_map(environment, polygons, picture, f"{facts.name}: {number} cells ({kind})")
+        _draw(environment, file, polygons, picture, f"{facts.name}: {number} cells ({kind})")
     if as_json:
         print_json(facts, demand)
     else:

@@ -138,6 +138,7 @@ def _check_names(names: list[str]) -> None:
 
 def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Path, record: Path | None) -> None:
     """Print the means, and write report and tables."""
+    from launcher.evaluation.floor_picture import starts_of
     from launcher.evaluation.hidden_agent import describe_searches
     from launcher.evaluation.page import ReportPage
     from launcher.evaluation.summary import describe_crews, name_mission
@@ -150,7 +151,8 @@ def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Pat
     environments = {floor.name: floor.true_floor for floor in floors}
     command, teams = shlex.join(["sightline", *sys.argv[1:]]), [floor.describe_team() for floor in floors]
     named = {floor.name: floor.named for floor in floors}
-    page.write_text(ReportPage(outcomes, environments, command, teams, names, named).write(), encoding="utf-8")
+    starts = {floor.name: starts_of(floor.scenario) for floor in floors}
+    page.write_text(ReportPage(outcomes, environments, command, teams, names, named, starts).write(), encoding="utf-8")
     for text in teams:
         tell(text)
     out.print(_summarise(outcomes, names))

@@ -12,6 +12,10 @@ from launcher.wording import counted
 
 if TYPE_CHECKING:
     from launcher.offline.team_demand import TeamDemand
+    from planning.environment import Environment
+
+MOST_NAMED = 6
+"""Rooms that the plain description lists."""
 
 
 class MapFacts(Struct, frozen=True, kw_only=True):
@@ -75,14 +79,18 @@ class MapDemand(Struct, frozen=True, kw_only=True):
     """None without a base station."""
 
 
+def tell_plainly(facts: MapFacts, file: Path, environment: Environment, picture: Path | None) -> None:
+    """Say in lines what was read, and what was assumed in reading it."""
+    _tell_floor(facts, str(file), environment.assumptions)
+    if names := [room.name for room in environment.rooms]:
+        more = f", and {len(names) - MOST_NAMED} more" if len(names) > MOST_NAMED else ""
+        tell(f"  rooms      {', '.join(names[:MOST_NAMED])}{more}")
+    _tell_files(environment.source, picture)
+
+
 def tell_map(facts: MapFacts, demand: MapDemand, cost: str, picture: Path | None) -> None:
     """Describe a map in lines; ``cost`` says what planning on it costs."""
-    x0, y0, x1, y1 = facts.bounds
-    tell(f"{facts.name}  ({demand.file})")
-    for assumption in demand.assumptions:
-        tell(f"  assumed    {assumption}")
-    tell(f"  size       {x1 - x0:.1f} × {y1 - y0:.1f} m, x {x0:g} to {x1:g}, y {y0:g} to {y1:g}")
-    tell(f"  free       {facts.area_m2:.1f} m²")
+    _tell_floor(facts, demand.file, demand.assumptions)
     tell(
         f"  walls      {facts.vertices} vertices, {facts.reflex_vertices} of them reflex, "
         f"{counted(facts.holes, 'hole')}"
@@ -96,8 +104,21 @@ def tell_map(facts: MapFacts, demand: MapDemand, cost: str, picture: Path | None
     tell(f"  robots     {_describe_robots(demand.robots.points, 'points', '; other positions need at most 2 more')}")
     if demand.team is not None:
         _tell_team(demand.team)
-    if demand.source:
-        tell(f"  source     {demand.source}")
+    _tell_files(demand.source, picture)
+
+
+def _tell_floor(facts: MapFacts, file: str, assumptions: tuple[str, ...]) -> None:
+    x0, y0, x1, y1 = facts.bounds
+    tell(f"{facts.name}  ({file})")
+    for assumption in assumptions:
+        tell(f"  assumed    {assumption}")
+    tell(f"  size       {x1 - x0:.1f} × {y1 - y0:.1f} m, x {x0:g} to {x1:g}, y {y0:g} to {y1:g}")
+    tell(f"  free       {facts.area_m2:.1f} m²")
+
+
+def _tell_files(source: str, picture: Path | None) -> None:
+    if source:
+        tell(f"  source     {source}")
     if picture is not None:
         tell(f"  picture    {picture}")
 

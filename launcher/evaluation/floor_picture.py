@@ -13,6 +13,7 @@ from launcher.pages.map_sheet import MapSheet
 from launcher.pages.moment_picture import draw_peer
 
 if TYPE_CHECKING:
+    from launcher.scenario_file.scenario import Scenario
     from planning.environment import Environment
     from protocol.messages import Point
 
@@ -70,3 +71,8 @@ def describe_extent(environment: Environment) -> str:
     """The size of a floor in a few words."""
     x0, y0, x1, y1 = environment.bounds
     return f"{x1 - x0:.1f} × {y1 - y0:.1f} m, with {environment.area:,.0f} m² of floor"
+
+
+def starts_of(scenario: Scenario) -> dict[str, Point]:
+    """Where the base station stands and each person starts, as :meth:`FloorPicture.draw` takes that."""
+    return {"base": scenario.base.position} | {name: person.start for name, person in scenario.persons.items()}

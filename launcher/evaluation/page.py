@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Final
 
 from launcher.evaluation.axes import read_walk
 from launcher.evaluation.charts import MissionRow, draw_curves, draw_missions
+from launcher.evaluation.floor_picture import FLOOR_STYLE, FloorPicture, describe_extent
 from launcher.evaluation.hidden_agent import describe_searches
 from launcher.evaluation.losses import show_worst, tabulate_losses
 from launcher.evaluation.summary import (
@@ -30,6 +31,7 @@ from launcher.wording import counted
 if TYPE_CHECKING:
     from launcher.evaluation.outcomes import Outcome
     from planning.environment import Environment
+    from protocol.messages import Point
 
 MOST_SHOWN: Final = 6
 """Failed missions that are named."""
@@ -54,6 +56,7 @@ class ReportPage:
         teams: a sentence about bodies and radio on each map.
         groups: the names of the maps in each group that has rows of its own.
         named: how a command line names each map, if not by its name.
+        starts: for each map, where ``base`` and each person start.
     """
 
     def __init__(
@@ -64,7 +67,9 @@ class ReportPage:
         teams: Sequence[str] = (),
         groups: Mapping[str, Sequence[str]] | None = None,
         named: Mapping[str, str] | None = None,
+        starts: Mapping[str, Mapping[str, Point]] | None = None,
     ) -> None:
+        self._starts = starts or {}
         self._described, self._groups, self._named = teams, groups or {}, named or {}
         self._all, self._environments, self._command = outcomes, environments, command
         self._maps, self._walks = distinct(outcomes, "map"), distinct(outcomes, "behaviour")
@@ -79,11 +84,12 @@ class ReportPage:
         parts = [
             '<!doctype html><html lang="en"><head><meta charset="utf-8"><title>How long teams keep the chain</title>',
             '<meta name="viewport" content="width=device-width, initial-scale=1">',
-            f"<style>{STYLE}</style></head><body><main><h1>How long teams keep the chain</h1><p>{what}. "
+            f"<style>{STYLE}{FLOOR_STYLE}</style></head><body><main><h1>How long teams keep the chain</h1><p>{what}. "
             "Figures are shares of the time since the first deployment in which the person is in contact "
             f"with the base station.</p><pre>{escape(self._command)}</pre>",
             *self._legend(),
             *self._failures(),
+            *self._floors(),
         ]
         for walk in self._walks:
             parts += self._section(walk)
@@ -122,6 +128,19 @@ class ReportPage:
             for one in failed[:MOST_SHOWN]:
                 yield f"<li>{escape(name_mission(one))}: {escape('; '.join(one.failures))}</li>"
             yield "</ul></div>"
+
+    def _floors(self) -> Iterator[str]:
+        """Each map as it was read: figures about a misread floor are worth nothing."""
+        floors = {name: self._environments[name] for name in self._maps if name in self._environments}
+        if not floors:
+            return
+        yield f"<section><h2>The {'floors as they were' if len(floors) > 1 else 'floor as it was'} read</h2>"
+        yield "<div class='cards large'>" if len(floors) > 1 else "<div>"
+        for name, floor in floors.items():
+            picture = FloorPicture(floor, 480.0 if len(floors) > 1 else 960.0).draw(name, self._starts.get(name, {}))
+            text = "; ".join([describe_extent(floor), *floor.assumptions])
+            yield f"<figure>{picture}<figcaption><b>{escape(name)}</b>: {escape(text)}.</figcaption></figure>"
+        yield "</div><p class='note'>B: the base station. A, or squares: where persons start, unless hidden.</p></section>"
 
     # --- How the agent walks
 

@@ -146,6 +146,6 @@ def _serve(run: Callable[[Callable[[float], None]], Any], pipe: Connection, inhe
     with suppress(BrokenPipeError):
         try:
             pipe.send(("result", run(lambda share: pipe.send(("share", share)))))
-        except Exception as problem:  # noqa: BLE001 - the caller raises it
+        except Exception as problem:
             problem.add_note(traceback.format_exc())
             pipe.send(("raised", problem))

@@ -41,7 +41,7 @@ class TourAllocation:
 
     @property
     def results(self) -> list[TourResult]:
-        """The tours that count, by team and number. A tour waits for the earlier ones: quick tours are the easy ones."""
+        """The tours that count, in order. A tour waits for the earlier ones, as quick tours may be the easy ones."""
         return [
             result
             for (robots, tour), result in sorted(self._done.items())

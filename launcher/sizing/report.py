@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from launcher.evaluation.charts import SizePoint, draw_team_sizes
-from launcher.evaluation.floor_picture import FLOOR_STYLE, FloorPicture
+from launcher.evaluation.floor_picture import FLOOR_STYLE, FloorPicture, starts_of
 from launcher.pages.page_style import STYLE
 from launcher.sizing.assumptions import list_assumptions
 from launcher.sizing.contact import UNSEEN_S
@@ -72,13 +72,14 @@ def _floor(search: SizeSearch) -> Iterator[str]:
     beyond = reach.spots[(reach.robots == NO_CHAIN) | (reach.robots > answer.robots)]
     dots = "".join("M{:.1f} {:.1f}h0".format(*picture.sheet.point(spot)) for spot in beyond)
     marks = f'<path class="beyond" d="{dots}"/>{"".join(_marks(search, picture.sheet))}'
-    peers = {"base": scenario.base.position} | {name: one.start for name, one in scenario.persons.items()}
     yield f"<section><h2>The floor{' and its weak places' * bool(answer.weak_places)}</h2><figure>"
-    yield picture.draw("The floor as it was read", peers, marks)
+    yield picture.draw("The floor as it was read", starts_of(scenario), marks)
     yield "<figcaption>"
-    yield "Blue is what was taken for floor, over the original plan." if reach.floor.plan else "The floor as it was read."
-    yield "B: the base station. Red beside it: where the person starts." * (not scenario.agents)
-    yield "B: the base station. Squares: where the persons start." * bool(scenario.agents)
+    yield (
+        "Blue is what was taken for floor, over the original plan." if reach.floor.plan else "The floor as it was read."
+    )
+    yield "B: the base station."
+    yield "Squares: where the persons start." if scenario.agents else "A: where the person starts."
     if answer.teams:
         yield f"Lines: the tours with {counted(answer.robots, 'robot')}."
     if answer.weak_places:
@@ -88,7 +89,7 @@ def _floor(search: SizeSearch) -> Iterator[str]:
     yield "</figcaption></figure>"
     if answer.weak_places:
         yield f"<ol>{''.join(f'<li>{_text(describe_weak_place(one))}</li>' for one in answer.weak_places)}</ol>"
-        yield "<p class='note'>A place with a single break may be chance, and floor that no tour passed may have more.</p>"
+        yield "<p class='note'>A single break may be chance, and floor that no tour passed may have weak places.</p>"
     elif answer.teams:
         yield "<p>These tours had no break, so they show no weak place.</p>"
     yield "</section>"
@@ -136,9 +137,9 @@ def _curve(search: SizeSearch) -> Iterator[str]:
     for team in answer.teams:
         yield f"<tr{' class=chosen' * (team.robots == answer.robots)}><th>{team.robots}</th>"
         yield f"{''.join(f'<td>{text}</td>' for text in _cells(team))}</tr>"
-    yield "</tbody></table></div><p class='note'>All teams make the same tours, in the same order. Time counts from the "
-    yield "first deployment on. The interval takes outages to come independently, and allows for one more than was "
-    yield f"seen, of at least {UNSEEN_S:g} s. It covers the luck of the tours, and not the difference between a "
+    yield "</tbody></table></div><p class='note'>All teams make the same tours, in the same order. Time counts from "
+    yield "the first deployment on. The interval takes outages to come independently, and allows for one more than "
+    yield f"was seen, of at least {UNSEEN_S:g} s. It covers the luck of the tours, and not the difference between a "
     yield f"simulation and real robots. A tour has passed what is in its sight within {PASSED_M:g} m.</p></section>"
 
 

@@ -51,7 +51,8 @@ def explain_rough(rough: RoughAnswer) -> Iterator[str]:
         yield (
             f"A standing chain of {counted(chain, 'robot')} reaches {percent(reached[chain])} of the floor{fewer} "
             f"{percent(reached[chain - 1])}. {each}"
-            + f"As a rule of thumb, a walking person needs {ahead} more to go ahead." * (ahead > 0)
+            + f"As a rule of thumb, a walking person needs {ahead} more to go ahead."
+            * (ahead > 0)
         ).rstrip()
     yield from _limits(rough)
 
@@ -79,7 +80,9 @@ def state_answer(answer: SizeAnswer) -> str:
     if answer.covered < WELL_COVERED:
         where = f"tours over {percent(answer.covered)} of this floor"
     if team.stalled:
-        return f"With {counted(team.robots, 'robot')}, a person who heeds the advice did not get to the end of the tour."
+        return (
+            f"With {counted(team.robots, 'robot')}, a person who heeds the advice did not get to the end of the tour."
+        )
     text = (
         f"{counted(team.robots, 'robot')} {'keeps' if team.robots == 1 else 'keep'} contact {percent(team.contact)} of "
         f"the time (95 % interval: {span_of(team)}) with {who} {where}"
@@ -135,7 +138,7 @@ def _judge(answer: SizeAnswer, team: TeamContact, scenario: Scenario) -> Iterato
     elif team.low >= answer.aim:
         yield f"This team reaches the aim of {aim}, with its whole interval."
     else:
-        yield f"This team reached the aim of {aim} on its tours, but its interval leaves open whether it does in general."
+        yield f"This team reached the aim of {aim} on its tours, but its interval reaches below that."
     if place and not (smaller := teams[place - 1]).stalled:
         yield f"{counted(smaller.robots, 'robot')} kept {percent(smaller.contact)} ({span_of(smaller)})."
     elif not place and team.robots > 1 and suffices(team, answer.aim):
