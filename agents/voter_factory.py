@@ -165,7 +165,9 @@ class VoterFactory:
         crew = CrewTracker(mission, trackers, attendance) if mission.crew else trackers[mission.tracked_agent.name]
         requests = RequestMaker(mission, plan.world, crew, link_watch)
         batteries = BatteryWatch(mission, name)
-        relief = ReliefDesk(mission, allegiance, orders, batteries, position_of, lambda: planners.planners.roadmap)
+        relief = ReliefDesk(
+            mission, allegiance, orders, batteries, position_of, lambda: planners.planners.roadmap, links.sight.rooms
+        )
         leadership = Leadership(
             mission, allegiance, tree, orders, reports, requests, planners, auctioneer, robot, now_s, relief
         )

@@ -6,9 +6,10 @@ Everywhere else, reasons are values (:class:`protocol.messages.ChainReason`,
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from planning.arrays import Floats
+from planning.environment.named_rooms import Room, room_at
 from protocol.messages import ChainReason, DeploymentOrder, Plan, Point
 from protocol.tree.negotiation import ROUNDS, GivenUp
 from protocol.tree.negotiation_states import NegotiationOccurrence
@@ -166,10 +167,18 @@ def count_relays(number: int) -> str:
     return f"{number} relay{'' if number == 1 else 's'}"
 
 
-def describe_place(point: Point | Floats) -> str:
-    """A position in metres, with one decimal."""
+def describe_place(point: Point | Floats, rooms: Sequence[Room] = ()) -> str:
+    """A position in metres, with one decimal, after its room if that has a name: ``Office 3 at (12.1, 4.0) m``."""
     x, y = (round(float(value), 1) + 0.0 for value in point)  # adding zero turns -0.0 into 0.0
-    return f"({x:.1f}, {y:.1f}) m" if max(abs(x), abs(y)) < 1e12 else f"({x:.3g}, {y:.3g}) m"
+    text = f"({x:.1f}, {y:.1f}) m" if max(abs(x), abs(y)) < 1e12 else f"({x:.3g}, {y:.3g}) m"
+    room = room_at(rooms, (point[0], point[1]))
+    return text if room is None else f"{room.name} at {text}"
+
+
+def describe_position(point: Point | Floats, rooms: Sequence[Room]) -> str:
+    """The same with its preposition: ``in Office 3 at (12.1, 4.0) m``, or ``at (12.1, 4.0) m``."""
+    text = describe_place(point, rooms)
+    return f"at {text}" if text == describe_place(point) else f"in {text}"
 
 
 def describe_area(area_m2: float) -> str:

@@ -100,7 +100,7 @@ MAY_USE = {
     " planning/environment planning/radio protocol protocol/*",
     "launcher/console": "launcher launcher/live launcher/review launcher/scenario_file launcher/simulation agents"
     " agents/mapping agents/recording agents/situation"
-    " planning/environment protocol protocol/*",
+    " planning/environment planning/map_files protocol protocol/*",
     "launcher/device": "launcher launcher/console launcher/hosts launcher/scenario_file agents protocol/buses"
     " protocol protocol/credentials protocol/messages",
     "launcher/tak": "launcher launcher/live launcher/scenario_file agents planning/map_files protocol/*",

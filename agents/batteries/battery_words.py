@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from agents.situation.alarm_book import Concern
 from agents.situation.situation_words import describe_time
-from agents.wording import describe_place
+from agents.wording import describe_position
+from planning.environment.named_rooms import Room
 from protocol.messages import Point, RobotDuty
 
 
@@ -43,13 +46,13 @@ def held_low(robot: str) -> Concern:
     return Concern("battery_low", text, "order it to go on, or fetch it later", robot, 0.0)
 
 
-def not_charging(robot: str, position: Point) -> Concern:
+def not_charging(robot: str, position: Point, rooms: Sequence[Room] = ()) -> Concern:
     """A robot stands at home, and its charge does not rise."""
-    text = f"{robot} waits at {describe_place(position)}, but does not charge"
+    text = f"{robot} waits {describe_position(position, rooms)}, but does not charge"
     return Concern("battery_low", text, "connect it to its charger, or change its battery", robot, 0.0)
 
 
-def empty(robot: str, position: Point) -> Concern:
+def empty(robot: str, position: Point, rooms: Sequence[Room] = ()) -> Concern:
     """A robot cannot drive any more."""
-    text = f"the battery of {robot} is empty at {describe_place(position)}"
+    text = f"the battery of {robot} is empty {describe_position(position, rooms)}"
     return Concern("battery_empty", text, "fetch it, or change its battery; the others continue without it", robot, 0.0)

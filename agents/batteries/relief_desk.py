@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import math
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final, Literal
 
@@ -26,6 +26,7 @@ from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record
 from agents.situation.alarm_book import Concern
 from agents.team.allegiance import Allegiance
 from agents.team.standing_orders import StandingOrders
+from planning.environment.named_rooms import Room
 from protocol.messages import Duty, Point, ReliefReport, RobotDuty, Term
 
 SURVEYING: Final = "surveying the way home"
@@ -60,6 +61,7 @@ class ReliefDesk:
         batteries: what each robot has last said.
         position_of: where a robot is; None if it is absent or lost.
         roadmap: gives that of the map in force.
+        rooms: the named rooms of the map.
     """
 
     hears = frozenset({"relief"})
@@ -73,11 +75,12 @@ class ReliefDesk:
         batteries: BatteryWatch,
         position_of: Callable[[str], Point | None],
         roadmap: Callable[[], Roadmap],
+        rooms: Sequence[Room] = (),
     ) -> None:
         self.concerns: list[Concern] = []
         """What is wrong with batteries; empty unless this peer leads."""
         self._mission, self._allegiance, self._orders, self._heard = mission, allegiance, orders, batteries.heard
-        self._position_of, self._roadmap = position_of, roadmap
+        self._position_of, self._roadmap, self._rooms = position_of, roadmap, rooms
         self._builds = {robot.name: mission.for_robot(robot.name) for robot in mission.robots}
         self._has_own_policy = policy_of(mission).policy == OWN_POLICY
         self._rhythm, self._is_surveying = Rhythm(ROLL_S, 0.0), False
@@ -175,7 +178,7 @@ class ReliefDesk:
                 yield Record(LogLine(level="warning" if duty == "empty" else "info", text=words.describe_duty(one)))
         halted = reserves.keys() if None in held else held - {one.robot for one in instructions if one.what == "leave"}
         self.concerns = [
-            *(words.empty(name, positions[name]) for name in sorted(empty)),
+            *(words.empty(name, positions[name], self._rooms) for name in sorted(empty)),
             *(
                 words.no_relief(name, reserves[name].leaves_in_s)
                 for name in self._rota.unrelieved(roll)
@@ -186,7 +189,7 @@ class ReliefDesk:
                 for name, one in reserves.items()
                 if name in halted and one.due_in_s <= 0.0 and name not in {*empty, *roll.at_home}
             ),
-            *(words.not_charging(name, positions[name]) for name in self._find_unplugged(now_s)),
+            *(words.not_charging(name, positions[name], self._rooms) for name in self._find_unplugged(now_s)),
         ]
         yield Publish(self._report(roll, positions.keys() - heard.keys()))
 

@@ -51,8 +51,10 @@ class MapDesk:
             shape = shapely.Polygon(order.area or ())
             if objection := self._object(order, shape, positions, possible):
                 yield self._answer(objection)
+            elif order.what == "open":
+                self.news = MapNews(opened=shape, keeps_walls=order.keeps_walls)
             else:
-                self.news = MapNews(opened=shape) if order.what == "open" else MapNews(added=[area_of("closed", shape)])
+                self.news = MapNews(added=[area_of("closed", shape)])
 
     def settle(self, revision: MapRevision, refusal: str) -> Iterator[Effect]:
         """Learn which revision holds the order at hand, or why none does."""

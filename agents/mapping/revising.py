@@ -52,6 +52,8 @@ class MapNews:
     added: Sequence[MapArea] = ()
     opened: shapely.Polygon | None = None
     """What an operator has ordered to be open; metres, map frame."""
+    keeps_walls: bool = False
+    """Whether the plan's walls stay within ``opened``."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -85,7 +87,8 @@ def revise(
     areas = [*(area for area in before.areas if area not in news.removed), *news.added]
     plan = atlas.plan.world.free
     if news.opened is not None:
-        areas = _open(areas, news.opened, known)
+        opened = _open(areas, news.opened, known)
+        areas = [area for area in opened if not news.keeps_walls or area.kind != "opened" or area in areas]
     if changed := {index for index, _ in news.seen}:
         areas = _with_things(plan, _with_floor(plan, areas, known, changed), known, changed)
     areas += _doubts(atlas, [area for area in areas if area not in before.areas], areas, now_s + AHEAD_S)

@@ -69,7 +69,7 @@ from agents.recording.recorder_crew import CrewDrawing
 from agents.recording.recorder_estimate import clear_estimates, draw_estimate, style_estimates
 from agents.recording.recorder_file import RecordingFile, Served
 from agents.recording.recorder_layout import MOVE_COSTS, lay_out_views
-from agents.recording.recorder_map import draw_borders, draw_picture, draw_revision
+from agents.recording.recorder_map import draw_borders, draw_picture, draw_revision, draw_rooms
 from agents.recording.recorder_radio import Hops, draw_hops, style_hops
 from agents.recording.recorder_style import CELL, ROLE_COLOURS, TRUE_WALL, UNKNOWN, colours_of, faded, style
 from agents.recording.tree_layout import lay_out
@@ -187,6 +187,7 @@ class RerunRecorder:
         if placements is not None:
             self._static("world/map/placements", rr.Points2D(placements, colors=CELL, radii=-1.5, draw_order=-8.0))
         draw_borders(self._file, environment)
+        draw_rooms(self._file, environment)
 
     def log_blueprint(self, mission: Mission, without: Collection[str] = ()) -> None:
         """Set the recording's layout. One process of the team calls this once, after :meth:`log_map`.

@@ -15,9 +15,13 @@ from agents.recording.recorder_file import RecordingFile
 from agents.recording.recorder_style import AREA_COLOURS, FRONTIER, WALL
 from agents.situation.shown_floor import ShownFloor
 from planning.environment import Environment
+from planning.environment.room_labels import find_spaces
 from protocol.messages import MapCorrections
 
 FOUND: Final = "world/map/found"
+
+MOST_LABELS: Final = 24
+ROOM: Final = 0x8A94A6FF
 
 
 def draw_picture(file: RecordingFile, entity: str, picture: MapPicture, order: float, *, static: bool = False) -> None:
@@ -40,6 +44,16 @@ def draw_borders(file: RecordingFile, plan: Environment) -> None:
         frontier = rr.LineStrips2D(list(shown.corrected.frontier), colors=FRONTIER, radii=0.03, draw_order=-5.5)
         file.log("world/map/frontier", frontier, static=True)
     file.log("world/map/walls", rr.LineStrips2D(walls, colors=WALL, radii=-1.0, draw_order=-5.0), static=True)
+
+
+def draw_rooms(file: RecordingFile, plan: Environment) -> None:
+    """Mark each named room. The viewer's labels keep their size at any zoom, so it shows them only if they are few."""
+    if spaces := find_spaces(plan.rooms, plan.polygon):
+        marks = rr.Points2D(
+            [space.position for space in spaces], labels=[space.name for space in spaces], colors=ROOM, radii=-1.5,
+            show_labels=len(spaces) <= MOST_LABELS, draw_order=-6.0,
+        )  # fmt: skip
+        file.log("world/map/rooms", marks, static=True)
 
 
 def draw_revision(file: RecordingFile, plan: Environment, corrections: MapCorrections) -> None:

@@ -10,6 +10,7 @@ import math
 from dataclasses import dataclass
 from typing import Final, TypeAlias
 
+from agents.wording import LONGEST
 from protocol.messages import Alarm
 
 CALM_S: Final = 2.0
@@ -90,6 +91,5 @@ class AlarmBook:
 
 
 def _alarm(concern: Concern, since_s: float) -> Alarm:
-    return Alarm(
-        cause=concern.cause, who=concern.who, text=concern.text, remedy=concern.remedy, since_s=max(0.0, since_s)
-    )
+    text, remedy = concern.text[:LONGEST], concern.remedy[:LONGEST]
+    return Alarm(cause=concern.cause, who=concern.who, text=text, remedy=remedy, since_s=max(0.0, since_s))

@@ -11,8 +11,9 @@ from agents.mission import Mission
 from agents.situation.agent_in_view import AgentRegion
 from agents.situation.alarm_book import Concern
 from agents.situation.chain_watch import ChainWatch
-from agents.situation.situation_words import describe_time
-from agents.wording import count_relays, describe_place
+from agents.situation.situation_words import describe_region, describe_time
+from agents.wording import count_relays, describe_place, describe_position
+from planning.environment.named_rooms import Room, room_at
 from protocol.election.roster import Roster
 from protocol.messages import DeploymentOrder, Instruction, MapArea, Plan, Point
 from protocol.relaying.neighbour_table import HOLDS_S
@@ -43,6 +44,7 @@ def chain_concerns(
     last: AgentRegion | None,
     places: Mapping[str, Point],
     text: str,
+    rooms: Sequence[Room] = (),
 ) -> list[Concern]:
     """What is wrong between base station and agent.
 
@@ -53,6 +55,7 @@ def chain_concerns(
         last: where it was last, and how long ago; None: nothing is known.
         places: position of the base station, of each router and of each robot that is heard, metres.
         text: the chain in words.
+        rooms: the named rooms of the map.
     """
     concerns = []
     if chain.dead:
@@ -71,13 +74,16 @@ def chain_concerns(
         concerns.append(Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s))
     elif chain.holds is False and last is not None:
         near = min(chain.joined, key=lambda name: math.dist(places[name], last.center))
-        remedy = f"ask {agent} to wait, or to go towards {near} at {describe_place(places[near])}, which is in contact"
+        where = describe_position(places[near], rooms)
+        remedy = f"ask {agent} to wait, or to go towards {near} {where}, which is in contact"
         broken = Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s)
         concerns.append(_under_orders(broken, instructions))
     searches = plan is not None and plan.why is not None and plan.why.searches
     if last is None or last.age_s > UNHEARD_S:
         known = "yet" if last is None else f"for {describe_time(last.age_s)}"
         where = "" if last is None else f"; last known position: {describe_place(last.center)}"
+        if last is not None and room_at(rooms, last.center):
+            where = f"; last heard {describe_region(last, rooms)}"
         remedy = f"reach {agent} by other means, ask for the position, and check that the ranging radio is on"
         if searches and Instruction(what="hold") not in instructions:
             remedy += "; robots are searching meanwhile"
@@ -128,7 +134,11 @@ def _under_orders(concern: Concern, instructions: Sequence[Instruction]) -> Conc
 
 
 def way_concerns(
-    standing: Mapping[str, Point], order: DeploymentOrder | None, agent: str, last: AgentRegion | None
+    standing: Mapping[str, Point],
+    order: DeploymentOrder | None,
+    agent: str,
+    last: AgentRegion | None,
+    rooms: Sequence[Room] = (),
 ) -> list[Concern]:
     """Which robots the agent keeps from doing what an operator has ordered.
 
@@ -137,6 +147,7 @@ def way_concerns(
         order: the last order of the leader; None: there has been none.
         agent: what the texts call the person.
         last: where it was last, and how long ago; None: nothing is known.
+        rooms: the named rooms of the map.
     """
     if order is None or last is None or last.age_s > UNHEARD_S:
         return []
@@ -148,23 +159,28 @@ def way_concerns(
         place = standing.get(robot)
         if place is None or math.dist(place, goal) < THERE_M or math.dist(place, last.center) > BESIDE_M:
             continue
-        where, there = describe_place(last.center), describe_place(goal)
+        where, there = describe_place(last.center, rooms), describe_place(goal, rooms)
         text = f"{robot} is on its way to {there}, but cannot get past {agent} near {where}"
         concerns.append(Concern("agent_in_way", text, f"ask {agent} to make room", robot))
     return concerns
 
 
-def wall_concerns(doubted: Sequence[MapArea], now_s: float) -> list[Concern]:
+def wall_concerns(doubted: Sequence[MapArea], now_s: float, rooms: Sequence[Room] = ()) -> list[Concern]:
     """Where measurements have lately contradicted a wall of the plan."""
     if not doubted or now_s > doubted[-1].since_s + DOUBT_S:
         return []
     x, y = (sum(values) / len(values) for values in zip(*doubted[-1].outline, strict=True))
-    text = f"measurements contradict a wall of the plan near {describe_place((x, y))}: the person may be beyond it"
+    where = describe_place((x, y), rooms)
+    text = f"measurements contradict a wall of the plan near {where}: the person may be beyond it"
     return [Concern("wall_doubted", text, "if there is a door, open that area in the map", patience_s=0.0)]
 
 
 def robot_concerns(
-    last_places: Mapping[str, Point | None], silent: Collection[str], lost: Collection[str], aside: Collection[str]
+    last_places: Mapping[str, Point | None],
+    silent: Collection[str],
+    lost: Collection[str],
+    aside: Collection[str],
+    rooms: Sequence[Room] = (),
 ) -> list[Concern]:
     """What is wrong with robots.
 
@@ -173,17 +189,20 @@ def robot_concerns(
         silent: robots that are not heard.
         lost: robots that do not know where they are.
         aside: robots that do not get on, so that the team goes on without them.
+        rooms: the named rooms of the map.
     """
     concerns = []
     for robot, place in last_places.items():
-        last = "" if place is None else f"; last known position: {describe_place(place)}"
+        if robot not in {*silent, *lost, *aside}:
+            continue
+        last = "" if place is None else f"; last known position: {describe_place(place, rooms)}"
         if robot in silent:
             remedy = "check that it is on and within network range; the other robots continue without it"
             concerns.append(Concern("robot_silent", f"lost contact with {robot}{last}", remedy, robot))
         elif robot in lost:
             remedy = "give its localisation an initial pose, or move it to a position that it recognises"
             concerns.append(Concern("robot_lost", f"{robot} is not localised{last}", remedy, robot))
-        elif robot in aside:
+        else:
             remedy = "check what blocks it, and free it; the other robots drive around it"
             concerns.append(Concern("robot_stuck", f"{robot} is stuck{last}", remedy, robot))
     return concerns

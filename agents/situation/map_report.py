@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Final
 
 import numpy as np
@@ -10,7 +10,8 @@ import shapely
 
 from planning.arrays import Floats
 from planning.environment import Environment
-from protocol.messages import MapReport, Outline
+from planning.environment.named_rooms import MOST_ROOMS, Room
+from protocol.messages import MapReport, MapRoom, Outline
 
 SIMPLER_M: Final = 0.02
 """Outlines may be off by this;"""
@@ -34,8 +35,23 @@ def describe_map(environment: Environment) -> MapReport:
         outer, islands = _simplify([environment.outer], off_m), _simplify(known, off_m)
         if sum(map(len, (*outer, *holes, *spaces, *islands))) <= MOST_CORNERS:
             return MapReport(
-                name=environment.name[:500], outer=outer[0], holes=holes, unexplored=spaces, unexplored_holes=islands
+                name=environment.name[:500],
+                outer=outer[0],
+                holes=holes,
+                unexplored=spaces,
+                unexplored_holes=islands,
+                rooms=_describe_rooms(environment.rooms),
             )
+        off_m *= 2.0
+
+
+def _describe_rooms(rooms: Sequence[Room]) -> tuple[MapRoom, ...]:
+    """The rooms, within a limit of their own: many rooms do not make the walls coarser."""
+    off_m = SIMPLER_M
+    while True:
+        simpler = [(room, ring) for room in rooms[:MOST_ROOMS] for ring in _simplify([room.outline], off_m)]
+        if sum(len(ring) for _, ring in simpler) <= MOST_CORNERS // 2:
+            return tuple(MapRoom(name=room.name, outline=ring) for room, ring in simpler)
         off_m *= 2.0
 
 

@@ -49,13 +49,15 @@ class PersonWatch:
     ) -> None:
         self.name, self._in_view, self._team_links = name, in_view, team_links
         self._base, self._voters = mission.base_station.name, mission.voters.voters
+        self._rooms = links.sight.rooms
+        """Those of the plan; revisions of the map have none."""
         self._called = name if mission.crew else PERSON
         self.chain = ChainWatch(links, self._base, name, link_watch, self._measured)
         self._order: DeploymentOrder | None = None
         self._own: DeploymentOrder | None = None
         """The last order, and this person's part of it."""
-        self._last: Point | None = None
-        """Middle of the person's region when they were last ranged or heard; the region only grows afterwards."""
+        self._last: AgentRegion | None = None
+        """The person's region when they were last ranged or heard; the region only grows afterwards."""
         self._heard_s = -math.inf
         """When that was."""
 
@@ -77,7 +79,7 @@ class PersonWatch:
         """Where the person may be now. That is dear; it also notes where they were last."""
         region, heard_s = self._in_view.region(now_s), self._in_view.heard_s
         if region is not None and heard_s > self._heard_s:
-            self._last, self._heard_s = region.center, heard_s
+            self._last, self._heard_s = region, heard_s
         return region
 
     def report_contact(self, now_s: float) -> PersonContact:
@@ -95,7 +97,7 @@ class PersonWatch:
             last_place_s=None if last is None else last.age_s,
             text=describe_chain(
                 chain.holds, since_s, chain.links, self.name, last, silent=None if chain.joined else self._base,
-                dead=chain.dead, by_map=chain.by_map, called=self._called,
+                dead=chain.dead, by_map=chain.by_map, called=self._called, rooms=self._rooms,
             ),
         )  # fmt: skip
 
@@ -112,17 +114,17 @@ class PersonWatch:
         self, text: str, places: Mapping[str, Point], standing: Mapping[str, Point], now_s: float
     ) -> Sequence[Concern]:
         """What is wrong with the contact, given it in words, all positions, and those of the robots that stand."""
-        last, order = self._last_place(now_s), self._order
+        last, order, rooms = self._last_place(now_s), self._order, self._rooms
         if self._called == PERSON or order is None:
-            found = chain_concerns(self.chain, order, self._called, last, places, text)
+            found = chain_concerns(self.chain, order, self._called, last, places, text, rooms)
         else:
             scarce = priority_concerns(order, self.name)
             is_planned = order.branch(self.name) is not None and not scarce
-            found = chain_concerns(self.chain, self._own if is_planned else None, self.name, last, places, text)
+            found = chain_concerns(self.chain, self._own if is_planned else None, self.name, last, places, text, rooms)
             found += scarce
         if self._called != PERSON:
             found = [self._about_person(one) if one.cause in OF_THE_PERSON else one for one in found]
-        return [*found, *way_concerns(standing, order, self._called, last)]
+        return [*found, *way_concerns(standing, order, self._called, last, rooms)]
 
     def _about_person(self, concern: Concern) -> Concern:
         return replace(
@@ -131,7 +133,7 @@ class PersonWatch:
 
     def _last_place(self, now_s: float) -> AgentRegion | None:
         """Where the person was when they were last ranged or heard."""
-        return None if self._last is None else AgentRegion(self._last, max(0.0, now_s - self._in_view.heard_s))
+        return None if self._last is None else replace(self._last, age_s=max(0.0, now_s - self._in_view.heard_s))
 
     def _measured(self, one: str, other: str, now_s: float) -> LinkFinding | None:
         """What the peers have measured of a link; for one to the person, else, what ranges tell."""

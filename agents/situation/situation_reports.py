@@ -246,8 +246,8 @@ class SituationReports:
                 for one in watch.concerns(contacts[watch.name].text, everywhere, standing, now_s)
             ),
             *self._leading.battery_concerns,
-            *wall_concerns(self._doubted, now_s),
-            *robot_concerns(stood, silent, lost, stuck),
+            *wall_concerns(self._doubted, now_s, self._environment.rooms),
+            *robot_concerns(stood, silent, lost, stuck, self._environment.rooms),
             *voter_concerns(self._mission, self._voters, 1 + len(self._robots) - len(silent), led=led or not speaks),
         ]
         raised, ended = self._alarms.note(concerns, now_s)

@@ -3,10 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from typing import Final
+
+import shapely
 
 from agents.situation.agent_in_view import AgentRegion
-from agents.wording import PERSON, describe_place
+from agents.wording import LONGEST, PERSON, describe_place, describe_position
+from planning.environment.named_rooms import Room, room_at
 from protocol.messages import ChainLink, NamedEdge
+
+_MOSTLY: Final = 0.9
+"""A person is said to be in a room that holds this share of the person's region."""
 
 
 def describe_chain(
@@ -20,6 +27,7 @@ def describe_chain(
     *,
     by_map: bool = False,
     called: str = PERSON,
+    rooms: Sequence[Room] = (),
 ) -> str:
     """Whether the chain holds, where it is broken, since when, and where the agent was last.
 
@@ -33,10 +41,11 @@ def describe_chain(
         dead: those of the links whose ends see each other, and do not hear each other.
         by_map: whether a link that matters is not measured.
         called: what the text calls the agent.
+        rooms: the named rooms of the map.
     """
     where = ""
-    if last is not None:
-        where = f"; {called} was at {describe_place(last.center)} {describe_time(last.age_s)} ago"
+    if last is not None and not holds:
+        where = f"; {called} was {describe_region(last, rooms)} {describe_time(last.age_s)} ago"
     since = f"for {describe_time(since_s)}"
     if by_map and holds is not None and silent is None:
         since += ", by the map"
@@ -54,7 +63,19 @@ def describe_chain(
     ]
     if not gaps and links and agent not in links[-1].ends:
         return f"broken beyond {links[-1].ends[-1]} {since}{where}"
-    return f"broken {'between ' if gaps else ''}{', '.join(gaps)}{' ' if gaps else ''}{since}{where}"
+    between = f"between {', '.join(gaps)}"[: LONGEST - len(f"broken  {since}{where}")]
+    return f"broken {between} {since}{where}" if gaps else f"broken {since}{where}"
+
+
+def describe_region(region: AgentRegion, rooms: Sequence[Room]) -> str:
+    """The centre of a person's region: ``in`` its room, or only ``near`` it if the region reaches well beyond."""
+    room = room_at(rooms, region.center)
+    rings = [shapely.LinearRing(ring) for ring in region.outline if len(ring) > 2] if room else []
+    if room is not None and rings:
+        shape = shapely.build_area(shapely.union_all(rings))
+        if shapely.intersection(shape, room.polygon).area < _MOSTLY * shape.area:
+            return f"near {describe_place(region.center, rooms)}"
+    return describe_position(region.center, rooms)
 
 
 def describe_time(time_s: float) -> str:

@@ -42,6 +42,14 @@ class MapFrame(_Frame, frozen=True, kw_only=True, tag="map"):
     map: MapReport
 
 
+class PlanFrame(_Frame, frozen=True, kw_only=True, tag="plan"):
+    """The picture that the map was made from, if there is one."""
+
+    webp: bytes
+    bounds: tuple[float, float, float, float]
+    """Left, bottom, right and top of the picture: metres, map frame."""
+
+
 class RevisionFrame(_Frame, frozen=True, kw_only=True, tag="revision"):
     """How the team's corrections of the map have changed since the last such frame. No page misses one."""
 
@@ -154,6 +162,7 @@ class CapacityFrame(_Frame, frozen=True, kw_only=True, tag="capacity"):
 ConsoleFrame: TypeAlias = (
     MissionFrame
     | MapFrame
+    | PlanFrame
     | RevisionFrame
     | MessagesFrame
     | PastFrame

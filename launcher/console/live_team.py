@@ -28,10 +28,12 @@ from launcher.console.frames import (
     MissionFrame,
     PastFrame,
     PeersFrame,
+    PlanFrame,
     Play,
     WantedFault,
     describe_mission,
 )
+from launcher.console.original_plan import saved_plan_frame
 from launcher.console.requests import Requests
 from launcher.console.revisions import RevisionLog
 from launcher.console.source import Reply
@@ -76,6 +78,7 @@ class LiveTeam:
         identity: as whom to speak in a team that has keys.
         cause: causes or ends a fault, and says what was done or raises ScenarioFault; it may take seconds. None: this
             is not the launcher's machine.
+        plan: the picture that the team's map was made from.
     """
 
     def __init__(
@@ -84,10 +87,11 @@ class LiveTeam:
         now_s: Callable[[], float],
         identity: Identity | None,
         cause: Callable[[FaultOrder], str] | None,
+        plan: PlanFrame | None = None,
     ) -> None:
         self.has_keys = identity is not None
         """Whether the team hears only those whom it knows."""
-        self._mission, self._now_s, self._cause = mission, now_s, cause
+        self._mission, self._now_s, self._cause, self._plan = mission, now_s, cause, plan
         self._feed, self._past = Feed([entry.name for entry in mission.roster]), Past()
         self._revisions = RevisionLog(PAST_S)
         self._up = PeersUp(UNLINKED_S if mission.meeting else 0.0)
@@ -112,6 +116,7 @@ class LiveTeam:
         return [
             MissionFrame(mission=describe_mission(self._mission), source="live", orders=orders),
             *([] if self._feed.map is None else [MapFrame(map=self._feed.map)]),
+            *([] if self._plan is None else [self._plan]),
             *self._revisions.frames,
             PastFrame(frames=tuple(self._past.frames)),
             PeersFrame(up=tuple(sorted(self._told_up))),
@@ -192,11 +197,12 @@ def join_run(folder: RunFolder, operator: Operator, *, leads: bool) -> LiveTeam:
     mission = folder.read_mission()
     clock = MissionClock(folder.path, mission.epoch_unix_s)
     cause = partial(give_order, folder, mission) if leads else None
-    return LiveTeam(mission, clock.now_s, operator.identity(mission, clock.unix_s), cause)
+    plan = saved_plan_frame(folder.path / mission.map_path)
+    return LiveTeam(mission, clock.now_s, operator.identity(mission, clock.unix_s), cause, plan)
 
 
 def join_from_elsewhere(file: Path, operator: Operator) -> LiveTeam:
-    """Join a team, given a copy of its ``mission.json`` alone.
+    """Join a team, given a copy of its ``mission.json``. A copy of its map beside that file adds the original plan.
 
     Args:
         file: the copy.
@@ -210,7 +216,8 @@ def join_from_elsewhere(file: Path, operator: Operator) -> LiveTeam:
         mission = read_mission(file)
     except (OSError, msgspec.DecodeError) as problem:
         raise ScenarioFault(f"{file} is not a mission file of this version: {problem}") from problem
-    return LiveTeam(mission, lambda: time.time() - mission.epoch_unix_s, operator.identity(mission, time.time), None)
+    identity, plan = operator.identity(mission, time.time), saved_plan_frame(file.parent / mission.map_path)
+    return LiveTeam(mission, lambda: time.time() - mission.epoch_unix_s, identity, None, plan)
 
 
 def as_fault_order(fault: WantedFault) -> FaultOrder:

@@ -17,6 +17,7 @@ from launcher.console.frames import (
     MissionFrame,
     PastFrame,
     PeersFrame,
+    PlanFrame,
     Play,
     PlayingFrame,
     TextLine,
@@ -38,6 +39,7 @@ class Film(Protocol):
     source: Literal["simulation", "recording"]
     mission: Mission
     map: MapReport
+    plan: PlanFrame | None
     reel: Reel
     """What has happened so far."""
     duration_s: float
@@ -84,7 +86,8 @@ class Player:
         film = self._film
         mission = MissionFrame(mission=describe_mission(film.mission), source=film.source, orders=film.orders)
         revisions = film.reel.revisions.frames[: self._revised]
-        return [mission, MapFrame(map=film.map), *revisions, PastFrame(frames=film.reel.thinned()), *self._all()]
+        floor: list[ConsoleFrame] = [MapFrame(map=film.map), *([film.plan] if film.plan else [])]
+        return [mission, *floor, *revisions, PastFrame(frames=film.reel.thinned()), *self._all()]
 
     def look(self) -> list[ConsoleFrame]:
         """What is new since the last look."""

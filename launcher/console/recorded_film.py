@@ -6,6 +6,7 @@ from typing import Literal
 
 from agents.situation.map_report import describe_map
 from launcher.console.frames import Ask
+from launcher.console.original_plan import plan_frame
 from launcher.console.recorded_messages import make_reel
 from launcher.console.source import Reply
 from launcher.review.conclusion import recorded
@@ -29,7 +30,8 @@ class RecordedFilm:
 
     def __init__(self, folder: RunFolder) -> None:
         self.mission = folder.read_mission()
-        self.map = describe_map(Environment.load(folder.path / self.mission.map_path))
+        environment = Environment.load(folder.path / self.mission.map_path)
+        self.map, self.plan = describe_map(environment), plan_frame(environment.plan)
         with recorded(folder) as recording:
             self.reel = make_reel(read_records(recording), self.mission)
         self.duration_s = self.reel.ends_s

@@ -72,7 +72,12 @@ def send_goal(
 
 
 def send_order(
-    mission: Mission, order: Instruction, area: Sequence[Point] | None = None, clock: Callable[[], float] = time.time
+    mission: Mission,
+    order: Instruction,
+    area: Sequence[Point] | None = None,
+    clock: Callable[[], float] = time.time,
+    *,
+    keeps_walls: bool = False,
 ) -> OrderReply:
     """Give the team an order, repeatedly until its leader answers.
 
@@ -81,13 +86,19 @@ def send_order(
         order: what to do.
         area: for ``close`` and ``open``: the 3 to 64 vertices of a polygon, metres, map frame.
         clock: seconds since 1970 by the team's clock.
+        keeps_walls: for ``open``: the plan's walls in the area stay.
 
     Raises:
         KeyFault: the team has keys, and none here is for the launcher.
         ScenarioFault: the order does not fit its schema, the team does not run, or no leader answers within
             :data:`ORDER_WITHIN_S`.
     """
-    fields = {**msgspec.structs.asdict(order), "area": area, "correlation": secrets.token_hex(8)}
+    fields = {
+        **msgspec.structs.asdict(order),
+        "area": area,
+        "keeps_walls": keeps_walls,
+        "correlation": secrets.token_hex(8),
+    }
     try:
         request = msgspec.convert(fields, OperatorOrder)
     except msgspec.ValidationError as problem:

@@ -109,20 +109,20 @@ def _no_person(mission: Mission, name: str) -> str:
     return f"team '{mission.team}' has no person '{printable(name[:40])}'; choose one of {known}"
 
 
-def describe_order(order: Instruction) -> str:
-    """What an order that was accepted leads to."""
+def describe_order(order: Instruction, room: str = "") -> str:
+    """What an order that was accepted leads to; ``room`` names its position or area, if the operator did."""
     if order.agent is not None:
         return _PERSONS_EFFECTS.get(order.what, "the team keeps {} first").format(order.agent)
     who = order.robot or "the team"
     if order.what in ("close", "open"):
-        return f"the area is {'closed' if order.what == 'close' else 'open'}"
+        return f"{room or 'the area'} is {'closed' if order.what == 'close' else 'open'}"
     if order.what == "meet" and order.place is not None:
-        return f"the team builds its chain to {describe_place(order.place)}"
+        return f"the team builds its chain to {describe_place(order.place, room)}"
     if order.what == "go" and order.place is not None:
-        return f"{who} goes to {describe_place(order.place)}"
+        return f"{who} goes to {describe_place(order.place, room)}"
     return f"{who} {_EFFECTS.get(order.what, 'goes on')}"
 
 
-def describe_place(point: Point) -> str:
-    """A position, in metres."""
-    return f"{point[0]:.1f}, {point[1]:.1f}"
+def describe_place(point: Point, room: str = "") -> str:
+    """A position, in metres, after the name of its room if that is given."""
+    return f"{room}{' at ' * bool(room)}{point[0]:.1f}, {point[1]:.1f}"

@@ -16,6 +16,7 @@ from launcher.live.observer import Status
 from launcher.live.person_view import STATES, PersonStatus
 from launcher.terminal import tell
 from launcher.wording import counted
+from planning.environment.named_rooms import Room, room_at
 from protocol.messages import Point
 
 LINE_S = 5.0
@@ -40,11 +41,11 @@ _COLOURS = {
 
 
 @contextlib.contextmanager
-def shown(mission: Mission, console: Console) -> Iterator[Callable[[Status, float], None]]:
+def shown(mission: Mission, console: Console, rooms: Sequence[Room] = ()) -> Iterator[Callable[[Status, float], None]]:
     """Yield a function that shows a status: a table redrawn in place on a terminal, lines now and then elsewhere."""
     if console.is_terminal:
         with Live(console=console, auto_refresh=False, transient=True) as live:
-            yield lambda status, now_s: live.update(draw(status, mission, now_s), refresh=True)
+            yield lambda status, now_s: live.update(draw(status, mission, now_s, rooms), refresh=True)
         return
     said: tuple[float, object] = (-LINE_S, None)
 
@@ -53,19 +54,19 @@ def shown(mission: Mission, console: Console) -> Iterator[Callable[[Status, floa
         state = _contact(status).plain, status.up, [_standing(person) for person in status.crew]
         if now_s >= said[0] + LINE_S or state != said[1]:
             said = (now_s, state)
-            tell(describe(status, mission, now_s), console)
+            tell(describe(status, mission, now_s, rooms), console)
 
     yield say
 
 
-def describe(status: Status, mission: Mission, now_s: float) -> str:
+def describe(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] = ()) -> str:
     """The team as one line, which begins with whether the person is in contact."""
     parts = [f"{status.up}/{len(status.peers)} up"]
     if status.deployment is None:
         parts.append("starting")
     else:
         parts += [_leads(status, mission), counted(status.relays, "relay")]
-        parts += _crew(status.crew) or [f"person {_person(status.persons[0], mission)}"]
+        parts += _crew(status.crew) or [f"person {_person(status.persons[0], mission, rooms)}"]
     if strays := ", ".join(peer.name for peer in status.peers if peer.up and peer.mode == "lost"):
         parts.append(f"{strays} without a position (see logs/)")
     return f"{_contact(status).plain} · now {now_s:.1f} s · {', '.join(parts)}"
@@ -88,7 +89,7 @@ def _standing(person: PersonStatus) -> str:
     return f"{words} ({STATES[person.state]})" if person.state in STATES else words
 
 
-def draw(status: Status, mission: Mission, now_s: float) -> Table:
+def draw(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] = ()) -> Table:
     """The team as a table."""
     length = f" of {mission.duration_s:g} s" if mission.duration_s is not None else " s, Ctrl-C ends the run"
     leads = Text(_leads(status, mission), "" if _leader(status) else "bold red")
@@ -107,7 +108,7 @@ def draw(status: Status, mission: Mission, now_s: float) -> Table:
     spare = (
         {placement.robot: placement.spare for placement in status.deployment.placements} if status.deployment else {}
     )
-    tasks = {person.name: _task(person, mission) for person in status.persons}
+    tasks = {person.name: _task(person, mission, rooms) for person in status.persons}
     duties = {} if status.relief is None else {duty.robot: duty for duty in status.relief.robots}
     for peer, entry in zip(status.peers, mission.processes, strict=True):
         task = "base station" if entry.role == "base_station" else tasks.pop(peer.name, "")
@@ -118,16 +119,18 @@ def draw(status: Status, mission: Mission, now_s: float) -> Table:
             task = ", ".join(filter(None, (doing or task, f"battery {math.floor(100.0 * duty.charge)} %")))
         if peer.mode == "lost":
             task = f"see logs/{peer.name}.log"
-        table.add_row(peer.name, Text(peer.mode, _COLOURS.get(peer.mode, "")), _place(peer.position), task)
+        # As Text, because rich takes brackets in a string for markup, and the names of rooms may have any.
+        position = Text(_place(peer.position) + _room(peer.position, rooms))
+        table.add_row(peer.name, Text(peer.mode, _COLOURS.get(peer.mode, "")), position, Text(task))
     for name, task in tasks.items() if mission.crew else ():
-        table.add_row(name, "no device", _place(None), task)
+        table.add_row(name, "no device", _place(None), Text(task))
     return table
 
 
-def _task(person: PersonStatus, mission: Mission) -> str:
+def _task(person: PersonStatus, mission: Mission, rooms: Sequence[Room]) -> str:
     if not mission.crew:
-        return _person(person, mission)
-    return "outside" if person.state == "outside" else f"{_standing(person)}, {_person(person, mission)}"
+        return _person(person, mission, rooms)
+    return "outside" if person.state == "outside" else f"{_standing(person)}, {_person(person, mission, rooms)}"
 
 
 def _deployment(status: Status) -> str:
@@ -161,14 +164,21 @@ def _leads(status: Status, mission: Mission) -> str:
     return f"no leader ({there} of {len(voters.voters)} voters up, {voters.majority} needed)"
 
 
-def _person(person: PersonStatus, mission: Mission) -> str:
+def _person(person: PersonStatus, mission: Mission, rooms: Sequence[Room]) -> str:
     """What is known of the person: the announced goal, or a distance that is rounded up so that it stays a bound."""
     if mission.person_traits[person.name].announces:
-        return f"walks to ({_place(person.goal)})" if person.goal else "has no goal"
+        return f"walks to ({_place(person.goal)}){_room(person.goal, rooms)}" if person.goal else "has no goal"
     if (known := person.whereabouts) is None:
         # The first report of contact can arrive before the first estimate.
         return "not located yet" if person.contact is not None and person.contact.holds else "not found yet"
-    return f"within {math.ceil(10.0 * known.radius_m) / 10.0:.1f} m of ({_place(known.center)})"
+    bound_m = math.ceil(10.0 * known.radius_m) / 10.0
+    return f"within {bound_m:.1f} m of ({_place(known.center)}){_room(known.center, rooms)}"
+
+
+def _room(point: Point | None, rooms: Sequence[Room]) -> str:
+    """What follows a position whose room has a name."""
+    room = None if point is None else room_at(rooms, point)
+    return "" if room is None else f" in {room.name}"
 
 
 def _place(point: Point | None) -> str:

@@ -16,6 +16,7 @@ import shapely
 from launcher.wording import printable
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.environment.room_labels import find_spaces, fit_labels
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -44,6 +45,9 @@ ROUTER = "#55606e"
 
 _STRIP_M = 0.1
 """Half the width of the widest strip between floor and wall."""
+
+_ROOM_PT = 7.5
+"""Height of the names of rooms."""
 
 _APART_PT = 11.0
 """Distance between the centres of two markers."""
@@ -183,6 +187,12 @@ def draw_floor(
                 PathPatch(area, facecolor=_UNEXPLORED, edgecolor=_SOLID, linewidth=0, hatch="////", zorder=0.5)
             )
         title += "; hatched: unexplored"
+    for label in fit_labels(find_spaces(environment.rooms, environment.polygon), _ROOM_PT / 72 / scale):
+        axes.text(
+            *label.position, "\n".join(label.lines), color=ROUTER, fontsize=_ROOM_PT, ha="center", va="center",
+            rotation=90 * label.is_upright, parse_math=False, zorder=3.5,
+            bbox={"facecolor": _FLOOR, "edgecolor": "none", "pad": 1.0},
+        )  # fmt: skip
     axes.set_title(printable(title), fontsize=11, loc="left", pad=8, parse_math=False)
     axes.set_xlabel("x [m]", fontsize=8)
     axes.set_ylabel("y [m]", fontsize=8)

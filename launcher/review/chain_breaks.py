@@ -21,6 +21,7 @@ from launcher.review.beliefs import TeamBelief, describe_belief
 from launcher.review.contacts import STANDING_M_S
 from launcher.wording import in_prose
 from planning.arrays import Bools, Floats
+from planning.environment.named_rooms import Room, room_at
 from protocol.keys import AGENT
 
 if TYPE_CHECKING:
@@ -62,6 +63,8 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     """Whether a thing appeared between the two, which would have stayed linked without it."""
     agent: str = AGENT
     """The person who lost contact."""
+    room: str = ""
+    """The name of the room in which that person was; empty if it has none."""
 
 
 def find_breaks(
@@ -72,6 +75,7 @@ def find_breaks(
     times_s: Floats,
     lengths_s: Floats,
     links: TrueLinks,
+    rooms: Sequence[Room] = (),
 ) -> Iterator[ChainBreak]:
     """Find the breaks after the chain was made first.
 
@@ -83,6 +87,7 @@ def find_breaks(
         times_s: (t,) float, mission time of each row.
         lengths_s: (t,) float: seconds that each row stands for.
         links: which links truly held.
+        rooms: the named rooms of the map.
 
     Complexity: O(t n²), and a polygon of what is seen for each peer and some moments of each break.
     """
@@ -111,6 +116,7 @@ def find_breaks(
         stood_s = None
         if late is not None:
             stood_s = _stood_s(places[:now, late[0]], times_s[:now], lengths_s[:now])
+        room = room_at(rooms, places[last, agent].tolist())
         yield ChainBreak(
             at_s=float(times_s[now] - 0.5 * lengths_s[now]),
             lasted_s=lasted_s,
@@ -123,6 +129,7 @@ def find_breaks(
             gone=tuple(trails[index].peer for index in (a, b) if not there[now, index]),
             shut=bool(moved) and bool(before.direct(*ends)[0] and not then.direct(*ends)[0]),
             agent=trails[agent].peer,
+            room="" if room is None else room.name,
         )
 
 
@@ -190,7 +197,16 @@ def _stood_s(places: Floats, times_s: Floats, lengths_s: Floats) -> float:
 
 
 def describe_cause(one: ChainBreak) -> str:
-    """Which link broke, and why."""
+    """Which link broke, why, and in which room the person was."""
+    cause, person = _describe_link(one), in_prose(one.agent)
+    if not one.room:
+        return cause
+    if cause.startswith(f"{person} went "):
+        return f"{person}, in {one.room},{cause.removeprefix(person)}"
+    return f"{cause} while {person} was in {one.room}"
+
+
+def _describe_link(one: ChainBreak) -> str:
     a, b = map(in_prose, one.link)
     if one.gone:
         return f"{' and '.join(map(in_prose, one.gone))} {'was' if len(one.gone) == 1 else 'were'} down"

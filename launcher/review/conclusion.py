@@ -36,7 +36,8 @@ class MeasuredRun:
     @property
     def true_floor(self) -> Environment:
         """The floor as it truly was, without things."""
-        return self.environment if self.trace.true_floor is None else self.trace.true_floor
+        floor = self.trace.true_floor
+        return self.environment if floor is None else floor.with_rooms(self.environment.rooms)
 
 
 def conclude(folder: RunFolder) -> Metrics:

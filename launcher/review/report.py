@@ -205,7 +205,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         rows = connections[name].inside & view.agent_known
         found = find_breaks(
             (*view.trails, *view.routers), standing[rows][:, members], everywhere[rows][:, members], own[rows],
-            middles_s[rows], lengths_s[rows], links,
+            middles_s[rows], lengths_s[rows], links, environment.rooms,
         )  # fmt: skip
         breaks[name] = [structs.replace(one, believed=belief_at(view, one.at_s)) for one in found]
     connection = ContactSeries.of_all([*connections.values()])

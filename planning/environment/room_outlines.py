@@ -24,6 +24,7 @@ _WIDER: Final = (1.15, 1.6)
 """The floor is so many times as wide as a door on the door's narrower side, and on its wider side. A corridor is only
 √2 times as wide at its crossings, so it stays one room."""
 _LEAST_ROOM_M2: Final = 1.5
+_LARGEST_THING_M2: Final = 10.0
 _SLIT_M: Final = 0.005
 
 
@@ -76,11 +77,15 @@ class RoomOutlines:
 def outline_of(room: shapely.Geometry, floor: shapely.Geometry) -> Floats:
     """One open ring (n, 2) around the largest part of a room, rounded to millimetres.
 
-    The ring includes pillars and furniture. It leaves out other floor that the room surrounds, such as the offices
+    The ring includes pillars and furniture. It leaves out larger things that the room surrounds, such as the core
     within a circular corridor, by way of a slit.
     """
     room = _largest(room)
-    holes = [hole for hole in map(shapely.Polygon, room.interiors) if hole.intersection(floor).area > _LEAST_ROOM_M2]
+    holes = [
+        hole
+        for hole in map(shapely.Polygon, room.interiors)
+        if hole.area > _LARGEST_THING_M2 or hole.intersection(floor).area > _LEAST_ROOM_M2
+    ]
     room = shapely.Polygon(room.exterior)
     while holes:
         hole = holes.pop(int(np.argmin(shapely.distance(room.exterior, holes))))

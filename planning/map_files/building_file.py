@@ -19,6 +19,8 @@ import shapely
 from planning.arrays import Floats
 from planning.environment.environment import Environment
 from planning.map_files.choices import Choices
+from planning.map_files.floor_polygon import Label
+from planning.map_files.names.naming import with_waypoint_rooms
 from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.text_file import LevelNeeded, UnreadableMap
 from planning.map_files.wall_lines import floor_between
@@ -87,6 +89,11 @@ def read_building(path: Path, keys: dict[Any, Any], level: str | None, containin
         else:
             raise UnreadableMap(f"{path}: its coordinate system is {system}: save it in {_PIXELS} or {_METRES} instead")
         corners = np.stack([places.real, places.imag], axis=1)
+        waypoints = [
+            Label(str(vertex[3]).removeprefix(f"{name}_").replace("_", " "), (x, y))
+            for vertex, (x, y) in zip(content["vertices"], corners.tolist(), strict=True)
+            if len(vertex) > 3 and isinstance(vertex[3], str)
+        ]
         walls = [corners[edge[:2]] for edge in content.get("walls") or []]
         doors = [corners[edge[:2]] for edge in content.get("doors") or []]
         floors = [corners[floor["vertices"]] for floor in content.get("floors") or []]
@@ -120,7 +127,7 @@ def read_building(path: Path, keys: dict[Any, Any], level: str | None, containin
     no_floor = [f"{len(holes)} hole{'s' * (len(holes) > 1)} in the floor"] if holes else []
     no_floor += [f"the shaft{'s' * (len(shafts) > 1)} of {', '.join(shafts)}"] if shafts else []
     building = path.name.partition(".")[0]
-    return Environment(
+    environment = Environment(
         part.outer,
         part.holes,
         building if len(levels) == 1 else f"{building} {name}",
@@ -128,6 +135,7 @@ def read_building(path: Path, keys: dict[Any, Any], level: str | None, containin
         assumptions=(said, f"not counted as floor: {' and '.join(no_floor)}") if no_floor else (said,),
         cut_off=part.rest,
     )
+    return with_waypoint_rooms(environment, waypoints)
 
 
 def _passes(lift: dict[str, Any], levels: dict[str, Any], name: str) -> bool:

@@ -18,8 +18,8 @@ class Label:
     text: str
     position: tuple[float, float]
     """Metres, map frame."""
-    size: float = 0.0
-    """Height of its letters, in any unit that all labels of a file share."""
+    size_m: float = 0.0
+    """Height of its letters, at the scale of the map."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,5 +36,7 @@ class FloorPolygon:
     """The same with unexplored space."""
     rooms: tuple[Room | Label, ...] = ()
     plan: OriginalPlan | None = None
+    named: tuple[tuple[str, shapely.Geometry], ...] = ()
+    """Polygons of the file that have names, and may be rooms."""
     cut_off: tuple[shapely.Polygon, ...] = ()
     """Floor that is drawn, and is not connected to this piece."""

@@ -12,12 +12,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any, Final
 
+from planning.environment.named_rooms import plain_name
 from planning.map_files.feature_roles import FeatureRole, find_levels, find_role, find_width
 from planning.map_files.floor_polygon import FloorPolygon
 
 _LEVEL_KEYS: Final = ("level_id", "level", "floor", "ordinal", "storey")
 """Properties that say on which level a feature lies, the first that is there."""
 
+_ROOM_KEYS: Final = (("name", "room_name", "roomname", "alt_name"), ("ref", "room_number", "room_no"))
+"""Properties that give the name of a room, and those that give its number."""
 
 _TYPES: Final = {
     name.lower(): name
@@ -62,6 +65,8 @@ class FloorFeature:
     width_m: float | None = None
     unread: int = 0
     """Number of its geometries of a type that GeoJSON does not have, such as CurvePolygon."""
+    room: str = ""
+    """Its own name and number, as people would call it if it is a room."""
 
 
 def find_features(node: Any, name: str) -> list[FloorFeature]:
@@ -122,7 +127,16 @@ def _walk(node: Any, name: str, place: str) -> Iterator[FloorFeature]:
         doors=tuple(doors),
         width_m=find_width(properties),
         unread=sum(not form for form, _ in geometries),
+        room=_name_room(properties),
     )
+
+
+def _name_room(properties: dict[str, Any]) -> str:
+    """The name of a feature and its number together; empty if it has neither."""
+    name, number = (
+        next(filter(None, (plain_name(text_of(properties.get(key))) for key in keys)), "") for keys in _ROOM_KEYS
+    )
+    return plain_name(name if number in name.split() or number == name else f"{name} {number}")
 
 
 def _geometries(node: Any, place: str, with_points: bool) -> Iterator[tuple[str, list[list[list[float]]]]]:

@@ -64,10 +64,10 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
     corners = sum(len(ring) for ring in (polygon.outer, *polygon.holes) if isinstance(ring, list | np.ndarray))
     check_corners(file, corners, "simplify its outlines")
     from planning.map_files.joined_obstacles import bound_free_space
-    from planning.map_files.names.naming import with_own_rooms
+    from planning.map_files.names.naming import with_named_polygons, with_own_rooms
 
     try:
         environment = bound_free_space(polygon, containing)
     except InvalidEnvironment as error:
         raise InvalidEnvironment(f"{file}: {error}") from None
-    return with_own_rooms(environment, polygon.rooms).with_plan(polygon.plan)
+    return with_own_rooms(with_named_polygons(environment, polygon.named), polygon.rooms).with_plan(polygon.plan)

@@ -23,7 +23,7 @@ from planning.map_files.floor_polygon import FloorPolygon
 from planning.map_files.geojson import BadGeoJson, FloorFeature, find_features, members, text_of
 from planning.map_files.own_json import read_own_map
 from planning.map_files.reference_systems import Conversion, UnsuitableSystem, find_conversion, name_system
-from planning.map_files.rooms import ADD_DOORS, LevelDrawing, choose_level, make_floor
+from planning.map_files.rooms import ADD_DOORS, LevelDrawing, choose_level, make_floor, shape_of
 from planning.map_files.text_file import MOST_CORNERS, DecodedText, UnreadableMap, check_points, read_text
 from planning.map_files.well_known_text import BadText, is_well_known_text, parse
 from planning.map_files.zipped_file import find_units, size_of
@@ -36,6 +36,8 @@ FORMATS = (
 
 _BESIDE_UNITS = ("opening", "level", "fixture", "kiosk")
 """The other files of IMDF that matter for a floor."""
+
+_OF_ROOMS = (FeatureRole.FLOOR, FeatureRole.ROOM, FeatureRole.AREA)
 
 _OF_GEOJSON = frozenset({"type", "features", "geometry", "geometries", "coordinates"})
 """Members that only GeoJSON has."""
@@ -133,6 +135,9 @@ def _read_geojson(path: Path, content: Any, containing: Floats | None, choices: 
         name = f"{choices.path.stem} {choices.name or ''}".strip()
     apart = "nothing joins the others to it, such as features of the kind opening"
     floor = _make_floor(path, drawing, name, containing, choices, apart)
+    rooms = [it.room if it.role in _OF_ROOMS else "" for it in features for _ in it.polygons]
+    named = [(room, shape_of(polygon)) for room, (_, polygon) in zip(rooms, drawing.polygons, strict=True) if room]
+    floor = replace(floor, named=tuple(named))
     if unread := sum(it.unread for it in features):
         said = f"left out: {unread} of its geometries, whose types GeoJSON does not have; save curves as polygons"
         return replace(floor, assumptions=(*floor.assumptions, said))

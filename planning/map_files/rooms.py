@@ -124,7 +124,7 @@ def make_floor(
     """
     roles = np.array([role for role, _ in drawing.polygons], dtype=np.object_)
     polygons = [polygon for _, polygon in drawing.polygons]
-    shapes = np.array([_shape_of(polygon) for polygon in polygons], dtype=np.object_)
+    shapes = np.array([shape_of(polygon) for polygon in polygons], dtype=np.object_)
     is_solid = roles == FeatureRole.SOLID
     is_solid &= not is_solid.all()  # a file of nothing else calls its floor so
     is_floor, said = ~is_solid, []
@@ -167,7 +167,7 @@ def make_floor(
     return floor, floors, said
 
 
-def _shape_of(polygon: FloorPolygon) -> shapely.Geometry:
+def shape_of(polygon: FloorPolygon) -> shapely.Geometry:
     """What a polygon covers, also if its rings cross."""
     shape = shapely.Polygon(np.asarray(polygon.outer), [np.asarray(hole) for hole in polygon.holes])
     return shape if shape.is_valid else shapely.make_valid(shape, method="structure", keep_collapsed=False)

@@ -97,6 +97,7 @@ from protocol.messages.situation import (
     ChainReport,
     EstimateReport,
     MapReport,
+    MapRoom,
     PersonContact,
 )
 from protocol.messages.tree import (
@@ -201,6 +202,7 @@ __all__ = [
     "MapPatch",
     "MapReport",
     "MapRevision",
+    "MapRoom",
     "Mayday",
     "MeasuredLink",
     "MemberTree",

@@ -16,6 +16,8 @@ class OperatorOrder(MessageBody, Instruction, frozen=True, kw_only=True, tag="or
     correlation: Correlation
     area: Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=64)] | None = None
     """The vertices of a polygon, for ``close`` and ``open``."""
+    keeps_walls: bool = False
+    """For ``open``: the plan's walls in the area stay, also if nothing else blocks it."""
 
 
 class UnreadableOrder(OperatorOrder, frozen=True, kw_only=True, tag="order"):

@@ -145,6 +145,14 @@ class AlarmReport(MessageBody, frozen=True, kw_only=True, tag="alarm"):
     """Alarms that have ended within the last ten seconds, the newest first."""
 
 
+class MapRoom(msgspec.Struct, frozen=True, kw_only=True):
+    """A room that has a name."""
+
+    name: Text
+    """Comes from a user or a map file, so show it as plain text. Several rooms may have the same name."""
+    outline: Outline
+
+
 class MapReport(MessageBody, frozen=True, kw_only=True, tag="map"):
     """The map of the mission, simplified for drawing."""
 
@@ -157,3 +165,5 @@ class MapReport(MessageBody, frozen=True, kw_only=True, tag="map"):
     """Regions next to the free space that no robot has scanned."""
     unexplored_holes: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=10000)] = ()
     """Known floor and walls that lie within these regions."""
+    rooms: Annotated[tuple[MapRoom, ...], msgspec.Meta(max_length=2000)] = ()
+    """The rooms that have names. Where rooms overlap, the smallest one counts."""

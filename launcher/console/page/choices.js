@@ -1,7 +1,5 @@
 /** What an operator can ask, by what they point at. */
 
-import { place as words } from "./words.js";
-
 /** @import {Askable, Instruction, Mission, Peer, Point, Wish} from "./types.js" */
 
 /** How long a fault lasts: as long as those of the keys on the launcher's terminal. */
@@ -40,18 +38,18 @@ export const GO_ON = { key: "o", label: "Go on", wish: { order: { what: "go_on",
 
 /**
  * @param {Point} place
+ * @param {string} there the place in words
  * @param {Peer | null} chosen
  * @param {Askable[]} may be asked
  * @param {string[] | null} walkers the persons of a crew who take goals; null: there is no crew
  * @returns {Choice[]}
  */
-export function choicesAt(place, chosen, may, walkers) {
-  const there = words(place);
+export function choicesAt(place, there, chosen, may, walkers) {
   const rounded = toCentimetres(place);
   /** @type {Choice[]} */
   const choices = [];
   if (may.includes("order")) {
-    if (chosen?.role === "robot") choices.push(sending(chosen, place));
+    if (chosen?.role === "robot") choices.push(sending(chosen, place, there));
     const order = /** @type {Instruction} */ ({ what: "meet", robot: null, place: rounded });
     choices.push({ key: "m", label: `Meet the ${walkers ? "crew" : "person"} at ${there}`, wish: { order } });
   }
@@ -59,18 +57,22 @@ export function choicesAt(place, chosen, may, walkers) {
   if (!walkers) {
     return [...choices, { key: "p", label: `Send the person to ${there}`, wish: { goal: { position: rounded } } }];
   }
-  if (chosen && walkers.includes(chosen.name)) return [...choices, sending(chosen, place)];
-  const each = walkers.map((name, i) => ({ ...sending({ name, role: "tracked_agent" }, place), key: String(i + 1) }));
+  if (chosen && walkers.includes(chosen.name)) return [...choices, sending(chosen, place, there)];
+  const each = walkers.map((name, i) => ({
+    ...sending({ name, role: "tracked_agent" }, place, there),
+    key: String(i + 1),
+  }));
   return [...choices, ...each];
 }
 
 /**
  * @param {Pick<Peer, "name" | "role">} peer a robot, or a simulated person of a crew
  * @param {Point} place
+ * @param {string} there the place in words
  * @returns {Choice}
  */
-export function sending({ name, role }, place) {
-  const [label, position] = [`Send ${name} to ${words(place)}`, toCentimetres(place)];
+export function sending({ name, role }, place, there) {
+  const [label, position] = [`Send ${name} to ${there}`, toCentimetres(place)];
   return role === "robot"
     ? { key: "r", label, wish: { order: { what: "go", robot: name, place: position } } }
     : { key: "p", label, wish: { goal: { position, agent: name } } };

@@ -121,6 +121,7 @@ export class OperatorConsole {
       return this.write(); // the timers of a hidden page are slow, and a mayday must not wait for them
     }
     if (frame.kind === "map") return this.chart.setMap(frame.map);
+    if (frame.kind === "plan") return this.chart.setPlan(frame);
     if (frame.kind === "revision") return this.revisions.add(frame);
     if (frame.kind === "playing") {
       this.playing = frame;
@@ -159,6 +160,7 @@ export class OperatorConsole {
     [this.mission, this.source, this.may, this.playing] = [mission, source, orders, null];
     [this.team, this.past, this.ended] = [new Team(mission), null, ""];
     this.revisions = new Revisions();
+    this.chart.setPlan(null);
     this.chart.radii_m = new Map(Object.entries(mission.radii_m));
     this.startCrew(mission.crew);
     this.heard_ms = performance.now();
@@ -209,20 +211,25 @@ export class OperatorConsole {
     part("source").textContent = this.ended ? `${kind}, ended` : playing?.paused ? `${kind}, paused` : kind;
     part("now").hidden = !past;
     part("follow").ariaPressed = String(this.chart.following);
+    part("plan").hidden = !this.chart.underlay;
+    part("plan").ariaPressed = String(this.chart.showsPlan);
     part("area").ariaPressed = String(this.chart.marking);
     this.hint(this.hintText());
     if (!latest || !shown) return;
     const given = latest.chain?.instructions ?? [];
     /** @type {HTMLButtonElement} */ (part("go-on")).disabled = given.every((order) => order.robot || order.agent);
-    showFacts(part("facts"), shown, this.ledFor(shown));
+    const { rooms } = this.chart;
+    showFacts(part("facts"), shown, this.ledFor(shown), rooms);
     showAlarms(part("alarms"), shown);
     showLinks(part("links"), shown);
-    showInstructions(part("standing"), shown.chain?.instructions ?? [], (order) => this.choose(takingBack(order)));
+    showInstructions(part("standing"), shown.chain?.instructions ?? [], rooms, (order) =>
+      this.choose(takingBack(order)),
+    );
     const pick = (/** @type {Peer} */ peer, /** @type {HTMLElement} */ button) => {
       const box = button.getBoundingClientRect();
       this.tap(null, peer, [box.left, box.bottom - 10]);
     };
-    showPersons(part("persons"), shown, this.chart.selected, pick);
+    showPersons(part("persons"), shown, rooms, this.chart.selected, pick);
     showPeers(part("peers"), shown, this.chart.selected, pick);
     const span = playing
       ? { from_s: 0, to_s: playing.duration_s }
@@ -285,13 +292,13 @@ export class OperatorConsole {
   tap(place, peer, at) {
     if (this.chart.marking && place) return this.markCorner(place);
     const sent = this.latest?.peers.get(this.sends ?? "");
-    if (sent && place) return this.choose(sending(sent, place));
+    if (sent && place) return this.choose(sending(sent, place, this.chart.rooms.describe(place)));
     if (peer) this.select(peer.name);
     if (this.past || !this.shown) return;
     const choices = this.choices(this.shown, place, peer);
     if (!choices.length) return;
     if (!peer) this.setTarget(place);
-    this.menu.open(peer ? peer.name : "Here", choices, at);
+    this.menu.open(peer ? peer.name : (place && this.chart.rooms.at(place)) || "Here", choices, at);
   }
 
   /**
@@ -308,7 +315,13 @@ export class OperatorConsole {
     if (peer || !place) return peer ? choicesFor(peer, standing, this.may) : [];
     const walkers = isCrew ? persons.filter(({ name, outside }) => crew[name].simulated && !outside) : null;
     const chosen = peers.get(this.chart.selected ?? "") ?? null;
-    return choicesAt(place, chosen, this.may, walkers?.map(({ name }) => name) ?? null);
+    return choicesAt(
+      place,
+      this.chart.rooms.describe(place),
+      chosen,
+      this.may,
+      walkers?.map(({ name }) => name) ?? null,
+    );
   }
 
   /** Let the operator mark an area next, or not. Orders are about the present map. @param {boolean} on */

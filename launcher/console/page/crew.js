@@ -4,6 +4,7 @@ import { linkHolds } from "./links.js";
 import { fill, keep } from "./lists.js";
 import { ADVICE, lasting, shortened, within } from "./words.js";
 
+/** @import {Rooms} from "./rooms.js" */
 /** @import {Moment, Peer, Person, PersonState, Standing} from "./types.js" */
 
 /** @type {Partial<Record<PersonState, string>>} what an operator must be told besides the contact */
@@ -60,10 +61,11 @@ export function showBadges(list, moment) {
 /**
  * @param {HTMLElement} list
  * @param {Moment} moment
+ * @param {Rooms} rooms
  * @param {string | null} selected
  * @param {(peer: Peer, button: HTMLElement) => void} choose
  */
-export function showPersons(list, moment, selected, choose) {
+export function showPersons(list, moment, rooms, selected, choose) {
   keep(
     list,
     moment.isCrew ? moment.persons : [],
@@ -77,7 +79,7 @@ export function showPersons(list, moment, selected, choose) {
         ["b", shortened(name, 14)],
         ["em", priority],
         ["span", words],
-        ["small", person.outside ? "" : details(person)],
+        ["small", person.outside ? "" : details(person, rooms)],
       ]);
       button.className = `${standing} ${priority}`;
       button.ariaPressed = String(name === selected);
@@ -87,8 +89,8 @@ export function showPersons(list, moment, selected, choose) {
   );
 }
 
-/** The person's link, region and advice. @param {Person} person */
-function details({ name, contact, estimate, within_m, advice }) {
+/** The person's link, room, region and advice. @param {Person} person @param {Rooms} rooms */
+function details({ name, contact, estimate, within_m, advice }, rooms) {
   const last = contact?.links.at(-1);
   const via = last?.ends.includes(name) && linkHolds(last) ? `via ${last.ends.find((end) => end !== name)}` : "";
   const link = contact?.holds === false ? `for ${lasting(contact.since_s)}` : via;
@@ -96,5 +98,5 @@ function details({ name, contact, estimate, within_m, advice }) {
   const old = age_s >= FRESH_S ? `, ${lasting(age_s)} ago` : "";
   const region = within_m === null ? "not found yet" : `within ${within(within_m)}${old}`;
   const told = advice ? `“${ADVICE[advice.body.what]}”${advice.onDevice ? "" : " not confirmed"}` : "";
-  return [link, region, told].filter((part) => part).join(" · ");
+  return [link, rooms.locate(estimate), region, told].filter((part) => part).join(" · ");
 }

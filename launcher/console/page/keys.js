@@ -36,6 +36,7 @@ export function listen(page) {
     { keys: ["-"], shown: "−", does: "zoom out", run: () => chart.zoom(1 / CLOSER) },
     { keys: ["0"], shown: "0", does: "show the whole map", run: () => chart.fit() },
     { keys: ["f"], shown: "F", does: "follow the person, or the selected robot", run: () => toggleFollowing(page) },
+    { keys: ["p"], shown: "P", does: "show the original plan, if the map has one", run: () => togglePlan(page) },
     { keys: ["w"], shown: "W", does: "show the person’s true position (simulations)", run: () => toggleTruth(page) },
     { keys: ["d"], shown: "D", does: "light or dark", run: () => switchTheme(page) },
     { keys: [","], shown: ",", does: "one second back", run: () => page.lookAt((page.shown?.time_s ?? 0) - 1) },
@@ -52,6 +53,7 @@ export function listen(page) {
     ["farther", "-"],
     ["whole", "0"],
     ["follow", "f"],
+    ["plan", "p"],
     ["theme", "d"],
     ["help", "?"],
   ];
@@ -95,6 +97,12 @@ function switchTheme(page) {
 function toggleFollowing({ chart }) {
   chart.following = !chart.following;
   chart.touch();
+}
+
+/** @param {OperatorConsole} page */
+function togglePlan({ chart }) {
+  chart.showsPlan = !chart.showsPlan;
+  chart.redraw();
 }
 
 /** @param {OperatorConsole} page */

@@ -6,6 +6,7 @@ import { isThere } from "./map/scene.js";
 import { subject } from "./verdict.js";
 import { ADVICE, instruction, lasting, MODES, sentence, shortened, within } from "./words.js";
 
+/** @import {Rooms} from "./rooms.js" */
 /** @import {Alarm, Instruction, Moment, Peer, Person} from "./types.js" */
 
 /**
@@ -35,8 +36,9 @@ function describeAdvice(advice) {
  * @param {HTMLElement} list
  * @param {Moment} moment
  * @param {number} led_s for how long the present leader has led
+ * @param {Rooms} rooms
  */
-export function showFacts(list, moment, led_s) {
+export function showFacts(list, moment, led_s, rooms) {
   const { chain, peers, relays, persons, isCrew } = moment;
   const [{ estimate, within_m, advice }, outlook] = [persons[0], describeOutlook(moment)];
   const robots = [...peers.values()].filter((peer) => peer.role === "robot");
@@ -45,6 +47,7 @@ export function showFacts(list, moment, led_s) {
   const age_s = estimate?.age_s ?? null;
   const heard = age_s === null ? "no signal yet" : age_s < 2 ? "updated just now" : `updated ${lasting(age_s)} ago`;
   const size = within_m === null ? "unknown" : `within ${within(within_m)}`;
+  const room = rooms.locate(estimate);
   const leader = chain?.leader;
   const gone = leader && peers.get(leader)?.up === false;
   const led = gone ? "no contact; election under way" : leader ? `for ${lasting(led_s)}` : "election under way";
@@ -54,7 +57,7 @@ export function showFacts(list, moment, led_s) {
   const roles = `${used} assigned to the ${isCrew ? "tree" : "chain"}, ${there.length - used - away} spare`;
   /** @type {[string, string, string][]} */
   const facts = [
-    ["The person’s position", size, heard],
+    ["The person’s position", room || size, room ? `${size}, ${heard}` : heard],
     ["Advice to the person", ...describeAdvice(advice)],
     ["Leader", breakable(leader ?? "none"), led],
     ["Robots", `${there.length} of ${robots.length} available`, away ? `${roles}, ${away} off duty` : roles],
@@ -116,15 +119,18 @@ export function showAlarms(list, { alarms, over, chain, peers }) {
 /**
  * @param {HTMLElement} section
  * @param {Instruction[]} instructions
+ * @param {Rooms} rooms
  * @param {(order: Instruction) => void} takeBack
  */
-export function showInstructions(section, instructions, takeBack) {
+export function showInstructions(section, instructions, rooms, takeBack) {
   section.hidden = !instructions.length;
   const list = /** @type {HTMLElement} */ (section.querySelector("ul"));
-  keep(list, instructions, instruction, (entry, order) => {
+  const inWords = (/** @type {Instruction} */ order) =>
+    instruction(order, order.place ? rooms.describe(order.place) : "");
+  keep(list, instructions, inWords, (entry, order) => {
     if (entry.children.length) return;
     const [words, button] = [document.createElement("span"), document.createElement("button")];
-    words.textContent = sentence(instruction(order)).slice(0, -1);
+    words.textContent = sentence(inWords(order)).slice(0, -1);
     button.textContent = "Take back";
     button.onclick = () => takeBack(order);
     entry.append(words, button);

@@ -24,6 +24,21 @@ export interface FloorMap {
   holes: Point[][];
   unexplored: Point[][];
   unexplored_holes: Point[][];
+  rooms: MapRoom[];
+}
+
+export interface MapRoom {
+  name: string;
+  outline: Point[];
+}
+
+/** The picture that the map was made from. */
+export interface PlanFrame {
+  kind: "plan";
+  /** In base64. */
+  webp: string;
+  /** Left, bottom, right and top, metres. */
+  bounds: [number, number, number, number];
 }
 
 export type AreaKind = "obstacle" | "thin" | "blocked" | "closed" | "floor" | "opened" | "doubted";
@@ -261,6 +276,7 @@ export type Frame =
   | Playing
   | Answer
   | { kind: "map"; map: FloorMap }
+  | PlanFrame
   | { kind: "past"; frames: MessagesFrame[] }
   | { kind: "peers"; up: string[] }
   | { kind: "truth"; time_s: number; agent: Point; crew: { [name: string]: Point } }

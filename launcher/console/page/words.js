@@ -76,10 +76,9 @@ export function listed(names) {
   return short.length > 1 ? `${short.slice(0, -1).join(", ")} and ${short.at(-1)}` : short.join("");
 }
 
-/** @param {Instruction} order */
-export function instruction({ what, robot, place: where, agent }) {
+/** @param {Instruction} order @param {string} there its position in words */
+export function instruction({ what, robot, agent }, there) {
   const who = agent ?? robot ?? "all robots";
-  const there = where ? place(where) : "";
   return {
     hold: `${who}: hold`,
     go: `${who}: go to ${there}`,

@@ -32,6 +32,8 @@ from planning.map_files.cad.dxf_layers import (
 from planning.map_files.cad.dxf_lines import BadCoordinate, DrawnLines
 from planning.map_files.cad.dxf_text import TOO_MANY, check_text
 from planning.map_files.choices import Choices
+from planning.map_files.names.dxf_labels import read_dxf_labels
+from planning.map_files.names.naming import with_lettered_rooms
 from planning.map_files.outer_walls import describe_openings, enclose
 from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.text_file import MOST_CORNERS, UnreadableMap, check_corners
@@ -136,9 +138,12 @@ def read_dxf(path: Path, wanted: str | None, containing: Floats | None) -> Envir
     if not layers:
         _question_empty(path, drawn, chosen, floor, unit_m)
     assumptions = (said, *describe_openings(openings), *_describe_left_out(path, drawn, chosen))
-    return Environment(
+    with _damage_named(path):
+        labels, are_names = read_dxf_labels(drawing, unit_m)
+    environment = Environment(
         part.outer, part.holes, path.stem, source=f"DXF plan {path.name}", assumptions=assumptions, cut_off=part.rest
     )
+    return with_lettered_rooms(environment, labels, are_names=are_names)
 
 
 def _choose(path: Path, drawn: DrawnLines, named: list[str]) -> list[str]:

@@ -1,16 +1,45 @@
-"""Gives a map the named rooms that the reader of its file has found."""
+"""Gives a map the named rooms that the reader of its file has found.
+
+A wrong name in an alarm sends people to the wrong room. So a room whose name is in doubt gets none.
+"""
 
 from __future__ import annotations
 
+import math
+import re
+from collections import Counter, defaultdict
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
+from dataclasses import replace
+from typing import TYPE_CHECKING, Final
 
-from planning.environment.named_rooms import Room
-from planning.environment.room_outlines import RoomOutlines
+import shapely
+
+from planning.environment.named_rooms import MOST_ROOMS, Room, plain_name
+from planning.environment.room_outlines import RoomOutlines, outline_of
 from planning.map_files.floor_polygon import Label
+from planning.map_files.names.lettering import name_in
 
 if TYPE_CHECKING:
     from planning.environment.environment import Environment
+
+_WHOLE_FLOOR: Final = 0.9
+"""A polygon that covers this share of the floor is named after the building or the level."""
+_LEAST_FLOOR: Final = 0.25
+"""A polygon of which a smaller share is floor is an obstacle, or lies behind walls."""
+
+_LINES_APART: Final = 3.0
+"""Lines that are fewer heights of their letters apart make one label."""
+_MOST_LINES: Final = 2
+"""Of a name: its words and its number. Further lines give the flooring and the like."""
+_SAME_SIZE: Final = 0.2
+"""Letters whose heights differ by a smaller share are of one size."""
+
+_OF_ROBOTS: Final = re.compile(
+    r"charg|dock|patrol|park|spawn|bot|clean|lift|door|waypoint|^[a-z]{0,2}[-_ ]?\d*$", re.IGNORECASE
+)
+"""Waypoints that are named after what robots do there, or are merely numbered."""
+_COMPACT: Final = 32.0
+"""Greatest ratio of a room's squared outline to its area: 16 for a square, 32 for sides of 1 to 5.8."""
 
 
 def with_own_rooms(environment: Environment, given: Sequence[Room | Label]) -> Environment:
@@ -28,3 +57,90 @@ def with_own_rooms(environment: Environment, given: Sequence[Room | Label]) -> E
         else:
             notes.append(f"left out: the room at ({it.position[0]:g}, {it.position[1]:g}), which is not on the floor")
     return environment.with_rooms(rooms, notes)
+
+
+def with_named_polygons(environment: Environment, polygons: Sequence[tuple[str, shapely.Geometry]]) -> Environment:
+    """The map with those named polygons (metres, map frame) as its rooms that are a part of its floor."""
+    rooms = []
+    for name, shape in polygons:
+        floor_m2 = 0.0 if shape.is_empty else environment.free_part(shape).area
+        if _LEAST_FLOOR * shape.area < floor_m2 < _WHOLE_FLOOR * environment.area:
+            rooms.append(Room(name, outline_of(shape, environment.polygon)))
+    return _with_found(environment, rooms, "the file's features")
+
+
+def with_lettered_rooms(environment: Environment, lines: Sequence[Label], *, are_names: bool) -> Environment:
+    """The map with the rooms that the lettering of its plan names.
+
+    Args:
+        environment: the map.
+        lines: of text.
+        are_names: whether the file says that this text is about rooms. Two labels in one space then divide it.
+            Otherwise only labels of the usual size count, and a space with two of them gets no name.
+    """
+    named = [replace(line, text=text) for line in lines if (text := name_in(line.text, takes_numbers=are_names))]
+    named = [line for line in named if all(map(math.isfinite, (*line.position, line.size_m)))]
+    if not named:
+        return environment
+    outlines = RoomOutlines(environment.polygon)
+    spaces = [_join_lines(within) for within in _by_room(outlines, named)]
+    if are_names:
+        labels = [label for within in spaces for label in within]
+        outlines = RoomOutlines(environment.polygon, apart=[label.position for label in labels])
+    else:
+        sizes = Counter(size for within in spaces for size in {round(label.size_m, 2) for label in within})
+        usual_m = max(sizes, key=lambda size: (sizes[size], size), default=0.0)
+        spaces = [[it for it in within if abs(it.size_m - usual_m) <= _SAME_SIZE * usual_m] for within in spaces]
+        labels = [within[0] for within in spaces if len(within) == 1]
+    return _with_found(environment, _rooms_around(outlines, labels), "the text in them")
+
+
+def with_waypoint_rooms(environment: Environment, waypoints: Sequence[Label]) -> Environment:
+    """The map with the rooms that hold a single named waypoint. A waypoint in a corridor names only a spot in it."""
+    places = [it for it in waypoints if plain_name(it.text) and not _OF_ROBOTS.search(it.text)]
+    if not places:
+        return environment
+    outlines = RoomOutlines(environment.polygon)
+    rooms = _rooms_around(outlines, [within[0] for within in _by_room(outlines, places) if len(within) == 1])
+    compact = [room for room in rooms if room.polygon.length**2 < _COMPACT * room.polygon.area]
+    return _with_found(environment, compact, "the only named waypoint in each")
+
+
+def _by_room(outlines: RoomOutlines, labels: Sequence[Label]) -> list[list[Label]]:
+    """The labels on the floor, in a list for each room."""
+    rooms = defaultdict(list)
+    for label in labels:
+        rooms[outlines.number_at(label.position)].append(label)
+    return [within for number, within in rooms.items() if number is not None]
+
+
+def _join_lines(lines: Sequence[Label]) -> list[Label]:
+    """The labels that some lines make; a label has the position and the size of its top line."""
+    blocks: list[list[Label]] = []
+    for line in sorted(lines, key=lambda line: -line.position[1]):
+        above = (
+            block
+            for block in blocks
+            if math.dist(block[-1].position, line.position) <= _LINES_APART * max(block[-1].size_m, line.size_m)
+        )
+        if (block := next(above, None)) is None:
+            blocks.append([line])
+        else:
+            block.append(line)
+    return [replace(block[0], text=" ".join(line.text for line in block[:_MOST_LINES])) for block in blocks]
+
+
+def _rooms_around(outlines: RoomOutlines, labels: Sequence[Label]) -> list[Room]:
+    found = ((label.text, outlines.around(label.position)) for label in labels[:MOST_ROOMS])
+    return [Room(name, outline) for name, outline in found if outline is not None]
+
+
+def _with_found(environment: Environment, rooms: Sequence[Room], source: str) -> Environment:
+    rooms = rooms[:MOST_ROOMS]
+    if not rooms:
+        return environment
+    examples = ", ".join(f"'{room.name}'" for room in rooms[:3])
+    count = (
+        f"1 room has a name, {examples}" if len(rooms) == 1 else f"{len(rooms)} rooms have names, such as {examples}"
+    )
+    return environment.with_rooms(rooms, [f"{count}, from {source}"])

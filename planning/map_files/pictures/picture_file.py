@@ -16,6 +16,8 @@ from PIL import Image
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.original_plan import OriginalPlan
 from planning.map_files.choices import Choices
+from planning.map_files.names.naming import with_lettered_rooms
+from planning.map_files.names.pdf_labels import read_pdf_labels
 from planning.map_files.outer_walls import describe_openings, enclose
 from planning.map_files.pictures.sheet import in_cells, open_page, open_picture
 from planning.map_files.space_parts import NoSpace, find_part
@@ -90,7 +92,9 @@ def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Envi
     )
     page = choices.number("page", "its number")
     bounds = (0.0, 0.0, picture.width * pixel_m, picture.height * pixel_m)
-    return environment.with_plan(OriginalPlan(path.absolute(), bounds, None if page is None else int(page)))
+    plan = OriginalPlan(path.absolute(), bounds, None if page is None else int(page))
+    labels = read_pdf_labels(plan) if path.suffix.lower() == ".pdf" else []
+    return with_lettered_rooms(environment, labels, are_names=False).with_plan(plan)
 
 
 @np.errstate(invalid="ignore", divide="ignore")

@@ -14,6 +14,7 @@ from launcher.console.frames import (
     MessagesFrame,
     PastFrame,
     PeersFrame,
+    PlanFrame,
     Play,
     PlayingFrame,
     TruthFrame,
@@ -34,6 +35,7 @@ class Growing:
     mission: Mission
     source: Literal["simulation", "recording"] = "simulation"
     map: MapReport = MAP
+    plan: PlanFrame | None = None
     reel: Reel = field(default_factory=Reel)
     duration_s: float = DURATION_S
     orders: tuple[str, ...] = ("order",)

@@ -1,5 +1,6 @@
 /** The map on the page: draws when something has changed, and turns hands into places. */
 
+import { Rooms } from "../rooms.js";
 import { distance_m } from "../words.js";
 import { drawBox } from "./corrections.js";
 import { Floor } from "./floor.js";
@@ -8,10 +9,11 @@ import { prepared, readPalette } from "./palette.js";
 import { showScale } from "./scale.js";
 import { drawScene, whoIsAt } from "./scene.js";
 import { Gliding } from "./smooth.js";
+import { Underlay } from "./underlay.js";
 import { View } from "./view.js";
 
 /** @import {Extras} from "./scene.js" */
-/** @import {FloorMap, MapArea, Moment, Peer, Point} from "../types.js" */
+/** @import {FloorMap, MapArea, Moment, Peer, PlanFrame, Point} from "../types.js" */
 
 /** Time between two pictures. */
 const PICTURE_MS = 30;
@@ -34,6 +36,10 @@ export class Chart {
   box = null;
   following = false;
   showsTruth = false;
+  rooms = new Rooms();
+  /** @type {Underlay | null} */
+  underlay = null;
+  showsPlan = false;
   /** @type {Extras["radii_m"]} */
   radii_m = new Map();
   /** @type {Extras["trails"]} */
@@ -80,9 +86,15 @@ export class Chart {
   /** @param {FloorMap} map */
   setMap(map) {
     this.floor.setMap(map);
+    this.rooms = new Rooms(map.rooms);
     this.scaleBar.hidden = false;
     this.view.whole = true;
     this.#reframe();
+  }
+
+  /** @param {PlanFrame | null} frame */
+  setPlan(frame) {
+    this.underlay = frame && new Underlay(frame, () => this.redraw());
   }
 
   /** @param {MapArea[]} areas in which the building differs from its plan */
@@ -159,7 +171,7 @@ export class Chart {
     const place = (/** @type {string} */ name) => this.#gliding.place(name, now_ms);
     if (this.following) this.#follow(place);
     if (this.#floorDirty) {
-      this.floor.draw(this.view, this.colours);
+      this.floor.draw(this.view, this.colours, this.rooms.spaces, this.showsPlan ? this.underlay : null);
       showLegend(this.legend, this.floor.looks, this.colours);
       showScale(this.scaleBar, this.view.scale);
     }

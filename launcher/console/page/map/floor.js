@@ -8,10 +8,13 @@
 
 import { GAINED, LOOKS, paint, UNEXPLORED } from "./corrections.js";
 import { prepared } from "./palette.js";
+import { drawRoomNames } from "./room_names.js";
 
 /** @import {Look} from "./corrections.js" */
 /** @import {Palette} from "./palette.js" */
 /** @import {FloorMap, MapArea, Point} from "../types.js" */
+/** @import {Space} from "../rooms.js" */
+/** @import {Underlay} from "./underlay.js" */
 /** @import {View} from "./view.js" */
 
 /** Least thickness of a drawn wall. */
@@ -76,8 +79,10 @@ export class Floor {
   /**
    * @param {View} view
    * @param {Palette} colours
+   * @param {Space[]} spaces for the names of rooms
+   * @param {Underlay | null} underlay
    */
-  draw(view, colours) {
+  draw(view, colours, spaces = [], underlay = null) {
     const context = prepared(this.canvas);
     const [x, y] = view.toScreen([0, 0]);
     const pixel = 1 / view.scale;
@@ -90,6 +95,7 @@ export class Floor {
       context.fill(path, path === this.#free ? "evenodd" : "nonzero");
     };
     const [wall_m, seam_m] = [2 * Math.max(WALL_M, WALL_PX * pixel), Math.max(SEAM_M, 1.5 * pixel)];
+    context.save();
     context.transform(view.scale, 0, 0, -view.scale, x, y);
     context.lineJoin = context.lineCap = "round";
     fill(this.#pillars, colours.pillar);
@@ -102,9 +108,12 @@ export class Floor {
     fill(this.#free, colours.floor);
     fill(this.#added, colours.floor);
     stroke(this.#added, colours.floor, seam_m);
+    underlay?.draw(context, colours);
     context.lineCap = "butt";
     paint(context, GAINED, this.#gained, pixel, colours);
     for (const [look, path] of this.#marks) paint(context, look, path, pixel, colours);
+    context.restore();
+    drawRoomNames(context, spaces, view, colours);
   }
 
   /** Whether a piece of floor reaches into space that the map calls unexplored. @param {MapArea} area */
