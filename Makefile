@@ -12,7 +12,7 @@ INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --no
 INSTALL_REFERENCES := $(INSTALL) --no-deps --require-hashes --requirement tests/benchmarks/references.lock
 FIGURES = $(ONLY) $(if $(SCALE),--scale $(SCALE))
 
-# What checks the scripts of the console's and the person's page; the pages themselves need no tool.
+# What checks the scripts of the console's, the person's and the editor's page; the pages themselves need no tool.
 PAGE_TESTS := tests/launcher/console/page
 PAGE_TOOLS := .venv/page
 
@@ -36,7 +36,7 @@ lint: $(DEVELOPED)
 		else echo "npm is not installed: the scripts of the pages are not checked"; fi
 
 lint-page: $(PAGE_TOOLS)/.ready
-	$(PAGE_TOOLS)/node_modules/.bin/biome ci --config-path $(PAGE_TESTS) launcher/console/page launcher/device/page
+	$(PAGE_TOOLS)/node_modules/.bin/biome ci --config-path $(PAGE_TESTS) launcher/console/page launcher/device/page launcher/editor/page
 	$(PAGE_TOOLS)/node_modules/.bin/tsc --project $(PAGE_TESTS)
 
 # Times single functions. With ONLY it prints tables of `make figures` instead, and writes nothing:

@@ -202,7 +202,7 @@ class ConsoleServer:
         try:
             wish = msgspec.json.decode(text, type=Ask | Play | Write | Acknowledge | SpeakTo)
         except msgspec.DecodeError as problem:
-            reply(AnswerFrame(id=_number(text), accepted=False, text=f"invalid request: {problem}"))
+            reply(AnswerFrame(id=number_of(text), accepted=False, text=f"invalid request: {problem}"))
             return
         if isinstance(wish, Play):
             await self._with_source(lambda: self._source.play(wish))
@@ -221,8 +221,8 @@ class _Numbered(msgspec.Struct):
     id: int = 0
 
 
-def _number(text: str) -> int:
-    """Number of a malformed ask, so that the page knows which one was refused."""
+def number_of(text: str | bytes) -> int:
+    """The number of a request, even of a malformed one, so that the page knows which one is answered."""
     try:
         return msgspec.json.decode(text, type=_Numbered).id
     except msgspec.DecodeError:

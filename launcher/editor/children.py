@@ -1,0 +1,66 @@
+"""Child processes that end with the editor, however it ends."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import fcntl
+import os
+import signal
+import sys
+from pathlib import Path
+from typing import Final
+
+_LONGEST_LINE: Final = 1 << 26
+"""Bytes. A line may hold a map of the greatest size."""
+
+
+class ChildProcess:
+    """A Python module that runs in a process group of its own, and talks in lines. See :meth:`start`."""
+
+    def __init__(self, process: asyncio.subprocess.Process, lifeline: int) -> None:
+        assert process.stdin is not None and process.stdout is not None and process.stderr is not None
+        self._process, self._lifeline = process, os.fdopen(lifeline, "wb")
+        self.input, self.output = process.stdin, process.stdout
+        self._errors = asyncio.ensure_future(process.stderr.read())
+
+    @classmethod
+    async def start(cls, scratch: Path, module: str, *words: str) -> ChildProcess:
+        """Start a module with some arguments. Its temporary files go into the folder ``scratch``."""
+        # Without a display the child opens no browser of its own.
+        variables = {key: value for key, value in os.environ.items() if key not in ("DISPLAY", "WAYLAND_DISPLAY")}
+        variables |= {"TMPDIR": str(scratch), "OPENBLAS_NUM_THREADS": "1", "PYTHONUNBUFFERED": "1", "TERM": "dumb"}
+        held, lifeline = os.pipe()
+        pipe = asyncio.subprocess.PIPE
+        try:
+            process = await asyncio.create_subprocess_exec(
+                sys.executable, "-P", "-m", module, *words, stdin=pipe, stdout=pipe, stderr=pipe, env=variables,
+                pass_fds=(held,), start_new_session=True, limit=_LONGEST_LINE,
+            )  # fmt: skip
+            # When the pipe's other end closes, even by SIGKILL, the kernel ends the child and all its forks by SIGIO.
+            with contextlib.suppress(ProcessLookupError):
+                fcntl.fcntl(held, fcntl.F_SETOWN, -process.pid)
+                fcntl.fcntl(held, fcntl.F_SETFL, os.O_ASYNC)
+        finally:
+            os.close(held)
+        return cls(process, lifeline)
+
+    def interrupt(self) -> None:
+        """Ask the child to finish."""
+        with contextlib.suppress(ProcessLookupError):
+            self._process.terminate()
+
+    async def end(self) -> None:
+        """End the child and its forks now."""
+        self._lifeline.close()
+        if self._process.returncode is None:
+            with contextlib.suppress(ProcessLookupError):
+                os.killpg(self._process.pid, signal.SIGKILL)
+        self.input.close()
+        await self._process.wait()
+
+    async def last_words(self) -> str:
+        """End the child, and return the last line of its error output."""
+        await self.end()
+        lines = (await self._errors).decode(errors="replace").strip().splitlines()
+        return lines[-1].removeprefix("sightline: ") if lines else "it ended without a word, perhaps for lack of memory"

@@ -1,0 +1,71 @@
+"""Describes a draft for the page."""
+
+from __future__ import annotations
+
+import zlib
+from pathlib import Path
+
+import numpy as np
+import shapely
+
+from launcher.editor.draft import Draft
+from launcher.editor.messages import DraftView, FloorView, Rings, RoomView
+from launcher.editor.reading import PlanPicture, read_draft
+from launcher.editor.survey import FloorSurvey, draw_space, name_rooms, survey_draft
+from launcher.editor.team_choice import complete_team
+from planning.map_files.text_file import is_plan
+
+
+def picture_name(picture: PlanPicture) -> str:
+    """The name under which the server gives out a picture. It changes when the picture does."""
+    return f"plan-{zlib.crc32(picture.png):08x}.png"
+
+
+def view_draft(draft: Draft, *, with_team: bool) -> DraftView:
+    """A draft with its floor and rooms, and with its team if that is wanted."""
+    reading, file = read_draft(draft), Path(draft.file)
+    survey = survey_draft(draft, reading)
+    shapes = draw_space(reading, draft.strokes).shapes
+    said = reading.floor.assumptions if reading.floor else ()
+    return DraftView(
+        file=file.name,
+        is_picture=is_plan(file),
+        levels=draft.levels,
+        level=draft.level,
+        options=draft.options,
+        picture=picture_name(reading.picture) if reading.picture else "",
+        bounds=reading.bounds,
+        needs_scale=reading.needs_scale,
+        ruler=draft.ruler,
+        refusal=reading.refusal,
+        assumptions=[line for line in said if "--picture" not in line],  # the page is that picture
+        floor=survey and _view_floor(survey),
+        strokes=[(stroke.tool, _rings(shape)) for stroke, shape in zip(draft.strokes, shapes, strict=True)],
+        rooms=_view_rooms(draft, survey) if survey else [],
+        team=complete_team(draft, survey.floor) if survey and with_team else None,
+    )
+
+
+def _view_floor(survey: FloorSurvey) -> FloorView:
+    floor, cut_off = survey.floor, shapely.GeometryCollection(survey.cut_off)
+    corners = shapely.get_coordinates(shapely.oriented_envelope(floor.polygon))
+    shorter_m, longer_m = sorted(np.hypot(*np.diff(corners[:3], axis=0).T).tolist())
+    return FloorView(
+        rings=_rings(floor.polygon),
+        area_m2=float(floor.area),
+        sides_m=(longer_m, shorter_m),
+        cut_off=_rings(cut_off),
+        cut_off_m2=cut_off.area,
+        unexplored=_rings(floor.unwalled.polygon.difference(floor.polygon)) if floor.unwalled else [],
+    )
+
+
+def _view_rooms(draft: Draft, survey: FloorSurvey) -> list[RoomView]:
+    middles = ((room, room.middle(survey.floor.polygon)) for room in name_rooms(survey.floor, draft.names))
+    return [
+        RoomView(name=room.name, outline=room.outline.tolist(), middle=middle[:2]) for room, middle in middles if middle
+    ]
+
+
+def _rings(shape: shapely.Geometry) -> Rings:
+    return [shapely.get_coordinates(ring).round(3).tolist() for ring in shapely.get_rings(shapely.get_parts(shape))]

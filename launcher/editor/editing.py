@@ -1,0 +1,137 @@
+"""Makes the first draft of a plan, and the next draft from an edit."""
+
+from __future__ import annotations
+
+import contextlib
+import math
+from pathlib import Path
+from typing import Final
+
+from msgspec.structs import replace
+
+from launcher.editor.draft import Draft, EditRefused, Stroke, rescaled
+from launcher.editor.messages import AddStroke, ChooseReading, DraftEdit, NameRoom, PlaceSomebody, SetScale
+from launcher.editor.reading import SCALE_KEYS, read_draft, scale_key
+from launcher.editor.strokes import THICKEST_M
+from launcher.editor.survey import draw_space, name_rooms, survey_draft
+from launcher.editor.team_choice import complete_team
+from launcher.scenario_file.scenario import ScenarioFault, read_scenario
+from launcher.starter.kinds import KINDS
+from launcher.starter.places import judge_start
+from planning.environment import Environment
+from planning.environment.named_rooms import MOST_ROOMS, room_at
+from planning.map_files.text_file import is_plan, split_level
+
+MOST_STROKES: Final = 1000
+
+
+def first_draft(named: Draft) -> Draft:
+    """Split the options behind ``#`` from the name of a plan. A saved map gets the team of the scenario beside it."""
+    file, chosen = split_level(Path(named.file))
+    if is_plan(file):
+        entries = (entry.partition("=") for entry in (chosen or "").split(",") if entry)
+        options = {key.strip().lower() if sign else "": value.strip() if sign else key for key, sign, value in entries}
+        draft = replace(named, file=str(file), level=options.pop("page", "1"), options=tuple(options.items()))
+    else:
+        draft = replace(named, file=str(file), options=(("", chosen),) if chosen else ())
+    with contextlib.suppress(ScenarioFault, OSError):
+        scenario = read_scenario(file.with_suffix(".toml"))
+        if scenario.map == file.name and not is_plan(file):
+            robot, count = named.robot or scenario.robots.profile, named.count or scenario.robot_count
+            draft = replace(draft, base=scenario.base.position, start=scenario.agent.start, robot=robot, count=count)
+    return replace(draft, levels=read_draft(draft).levels)
+
+
+def edit_draft(draft: Draft, edit: DraftEdit) -> Draft:
+    """The draft after an edit.
+
+    Raises:
+        EditRefused: the edit makes no sense on this floor.
+    """
+    if isinstance(edit, ChooseReading):
+        return _read_anew(draft, edit)
+    if isinstance(edit, SetScale):
+        return _set_scale(draft, edit)
+    if isinstance(edit, AddStroke):
+        return _add_stroke(draft, edit.stroke)
+    if isinstance(edit, NameRoom):
+        return _name_room(draft, edit)
+    if isinstance(edit, PlaceSomebody):
+        return _place(draft, edit)
+    if edit.robot not in (None, *KINDS):
+        raise EditRefused(f"There is no such kind of robot. Choose one of {', '.join(KINDS)}.")
+    return replace(draft, robot=edit.robot or draft.robot, count=edit.count or draft.count)
+
+
+def floor_of(draft: Draft) -> Environment:
+    """The floor of a draft. Raises EditRefused if it has none."""
+    survey = survey_draft(draft, read_draft(draft))
+    if survey is None:
+        raise EditRefused("There is no floor yet. Go back to the step “Floor”.")
+    return survey.floor
+
+
+def _read_anew(draft: Draft, edit: ChooseReading) -> Draft:
+    if edit.level == draft.level:
+        return replace(draft, options=edit.options)
+    if edit.level not in draft.levels:
+        raise EditRefused("This file has no such level or page.")
+    # Another level is another floor, and another page may have another scale.
+    options = () if is_plan(Path(draft.file)) else edit.options
+    return Draft(file=draft.file, levels=draft.levels, level=edit.level, options=options, robot=draft.robot)
+
+
+def _set_scale(draft: Draft, edit: SetScale) -> Draft:
+    reading, file = read_draft(draft), Path(draft.file)
+    if not is_plan(file) or reading.picture is None or reading.bounds is None:
+        raise EditRefused("Only a picture takes a scale.")
+    width_m, apart_m = reading.bounds[2], math.dist(*edit.ruler)
+    if apart_m < 0.002 * width_m:
+        raise EditRefused("These two points are too close to each other. Click the ends of something longer.")
+    factor = edit.length_m / apart_m
+    scale = (scale_key(file), f"{factor * width_m / reading.picture.sides[0]:.7g}")
+    others = (option for option in draft.options if option[0] not in SCALE_KEYS)
+    return rescaled(replace(draft, options=(scale, *others), ruler=edit.ruler), factor)
+
+
+def _add_stroke(draft: Draft, stroke: Stroke) -> Draft:
+    reading = read_draft(draft)
+    if reading.needs_scale:
+        raise EditRefused("Set the scale first.")
+    if len(draft.strokes) >= MOST_STROKES:
+        raise EditRefused(f"A draft holds {MOST_STROKES} strokes. Save the map, and open it again to draw more.")
+    strokes = (*draft.strokes, stroke)
+    before, after = draw_space(reading, draft.strokes), draw_space(reading, strokes)
+    if abs(after.free.area - before.free.area) < 1e-4:
+        raise EditRefused(
+            {
+                "wall": "This wall crosses no floor.",
+                "door": f"A door needs a wall of up to {THICKEST_M:g} m with floor on both sides. Click on one.",
+                "erase": "This box holds no wall.",
+                "block": "This box holds no floor.",
+            }[stroke.tool]
+        )
+    return replace(draft, strokes=strokes)
+
+
+def _name_room(draft: Draft, edit: NameRoom) -> Draft:
+    floor, position = floor_of(draft), edit.room.position
+    rooms = name_rooms(floor, draft.names)
+    if room_at(rooms, position) is None:
+        if not floor.contains([position])[0]:
+            raise EditRefused("There is no floor here. Click inside a room.")
+        if len(rooms) >= MOST_ROOMS:
+            raise EditRefused(f"A map names at most {MOST_ROOMS} rooms.")
+    return replace(draft, names=(*draft.names, edit.room))
+
+
+def _place(draft: Draft, edit: PlaceSomebody) -> Draft:
+    if edit.who == "start":
+        fault = judge_start(floor_of(draft), edit.position)
+        placed = replace(draft, start=edit.position)
+    else:
+        placed = replace(draft, base=edit.position)
+        fault = complete_team(replace(placed, start=None), floor_of(placed)).fault
+    if fault:
+        raise EditRefused(fault)
+    return placed

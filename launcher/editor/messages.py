@@ -1,0 +1,207 @@
+"""What page and server send each other; ``page/drafts.d.ts`` has the same types. Metres, map frame.
+
+The server answers each request with the console's :class:`~launcher.console.frames.AnswerFrame`, after it has sent the
+frames that show the result.
+"""
+
+from __future__ import annotations
+
+from typing import Annotated, Literal, TypeAlias
+
+from msgspec import Meta, Struct
+
+from launcher.editor.draft import RoomName, Stroke
+from launcher.scenario_file.robot_tables import MOST_ROBOTS
+from protocol.messages import Point
+
+_Text: TypeAlias = Annotated[str, Meta(max_length=1000)]
+
+Rings: TypeAlias = list[list[Point]]
+"""An area: what lies within an odd number of these rings."""
+
+
+class PageRequest(Struct, frozen=True, kw_only=True, tag_field="kind"):
+    """What all requests have."""
+
+    id: int = 0
+
+
+class ChooseReading(PageRequest, frozen=True, tag="reading"):
+    """Read the plan with another level or other options."""
+
+    level: _Text
+    options: tuple[tuple[_Text, _Text], ...]
+
+
+class SetScale(PageRequest, frozen=True, tag="scale"):
+    """Scale the picture so that two points on it lie so far apart."""
+
+    ruler: tuple[Point, Point]
+    length_m: Annotated[float, Meta(ge=0.01, le=1e4)]
+
+
+class AddStroke(PageRequest, frozen=True, tag="stroke"):
+    """Correct the floor."""
+
+    stroke: Stroke
+
+
+class NameRoom(PageRequest, frozen=True, tag="room"):
+    """Give a room a name, or take it away."""
+
+    room: RoomName
+
+
+class PlaceSomebody(PageRequest, frozen=True, tag="place"):
+    """Put the base station, or the person's start, at a position."""
+
+    who: Literal["base", "start"]
+    position: Point
+
+
+class ChooseRobots(PageRequest, frozen=True, tag="robots"):
+    """Choose the kind of the robots, or their number. None leaves a choice as it is."""
+
+    robot: _Text | None = None
+    count: Annotated[int, Meta(ge=1, le=MOST_ROBOTS)] | None = None
+
+
+DraftEdit: TypeAlias = ChooseReading | SetScale | AddStroke | NameRoom | PlaceSomebody | ChooseRobots
+
+
+class BeginUpload(PageRequest, frozen=True, tag="upload"):
+    """Announce files by name and size in bytes."""
+
+    files: list[tuple[_Text, Annotated[int, Meta(ge=0)]]]
+
+
+class UploadPiece(PageRequest, frozen=True, tag="piece"):
+    """The next bytes of the file with this index."""
+
+    file: Annotated[int, Meta(ge=0)]
+    content: bytes
+
+
+class SaveDraft(PageRequest, frozen=True, tag="save"):
+    """Write map and scenario under a name, and then perhaps run the scenario."""
+
+    name: _Text
+    then: Literal["watch", "size"] | None = None
+    replaces: tuple[_Text, ...] = ()
+    """The foreign files that the user has agreed to replace."""
+
+
+class PlainRequest(PageRequest, frozen=True, tag="do"):
+    """``open`` the uploaded plan, ``undo`` the last edit, show the ``team``, or ``finish`` the search for its size."""
+
+    what: Literal["open", "undo", "team", "finish"]
+
+
+EditorRequest: TypeAlias = DraftEdit | BeginUpload | UploadPiece | SaveDraft | PlainRequest
+
+
+class FloorView(Struct, frozen=True, kw_only=True):
+    """The floor as it would be saved."""
+
+    rings: Rings
+    area_m2: float
+    sides_m: tuple[float, float]
+    """Of the smallest rectangle around it, the longer first."""
+    cut_off: Rings
+    cut_off_m2: float
+    unexplored: Rings
+
+
+class RoomView(Struct, frozen=True, kw_only=True):
+    """A named room."""
+
+    name: str
+    outline: list[Point]
+    middle: Point
+
+
+class TeamView(Struct, frozen=True, kw_only=True):
+    """The team as it would be saved: the user's choices, and suggestions for the rest."""
+
+    kinds: list[tuple[str, str]]
+    """The name and the label of each kind of robot."""
+    robot: str
+    count: int
+    rough_count: int | None = None
+    """The number that the shape of the floor suggests."""
+    base: Point | None
+    start: Point | None
+    """None if the floor has no room."""
+    fault: str = ""
+    """Why this team cannot be saved."""
+    warnings: tuple[str, ...] = ()
+
+
+class DraftView(Struct, frozen=True, kw_only=True):
+    """A draft, and all that is derived from it."""
+
+    file: str
+    """The plan's name."""
+    is_picture: bool
+    levels: tuple[str, ...]
+    level: str
+    options: tuple[tuple[str, str], ...]
+    picture: str
+    """The address of the original plan; empty if there is none."""
+    bounds: tuple[float, float, float, float] | None
+    """Of that picture."""
+    needs_scale: bool
+    ruler: tuple[Point, Point] | None
+    refusal: str
+    assumptions: list[str]
+    floor: FloorView | None
+    strokes: list[tuple[str, Rings]]
+    """The tool and the area of each."""
+    rooms: list[RoomView]
+    team: TeamView | None
+    """None until the page asks for it, because it takes long on a large floor."""
+
+
+class DraftFrame(Struct, frozen=True, kw_only=True, tag_field="kind", tag="draft"):
+    """The present draft; None before the first plan."""
+
+    draft: DraftView | None = None
+    can_undo: bool = False
+
+
+class WeakSpot(Struct, frozen=True):
+    """A place where simulated tours lost contact."""
+
+    number: int
+    position: Point
+
+
+class SizingLine(Struct, frozen=True):
+    """What the page shows of a line of ``sightline size --json-lines``."""
+
+    progress: float = 0.0
+    finished: bool = False
+    robots: int | None = None
+    headline: str = ""
+    remarks: tuple[str, ...] = ()
+    weak_places: tuple[WeakSpot, ...] = ()
+
+
+class WorkFrame(Struct, frozen=True, kw_only=True, tag_field="kind", tag="work"):
+    """What the server does, and what came of the saved scenario."""
+
+    busy: str = ""
+    """What the user is waiting for."""
+    folder: str
+    name: str = ""
+    """Under which the draft was saved last."""
+    saved: tuple[str, ...] = ()
+    """The files that hold the present draft."""
+    in_the_way: tuple[str, ...] = ()
+    """The foreign files that kept the draft from being saved."""
+    mission: str = ""
+    """The address of a console that shows a mission."""
+    sizing: SizingLine | None = None
+    sizing_fault: str = ""
+    report: str = ""
+    """The address of the report."""

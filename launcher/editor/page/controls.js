@@ -1,0 +1,213 @@
+/** Shows the editor's state in the header and the side panel. Whatever users and files have named is written as text. */
+
+import { fill, keep, part, setText } from "./lists.js";
+import { beside, HINTS, isOpen, ORDER, STEPS } from "./steps.js";
+import { listed, sentence } from "./words.js";
+
+/** @import {Draft, Team, Work} from "./drafts.js" */
+/** @import {Editor} from "./editor.js" */
+
+/** @param {string} id of an input, a select or a button */
+export function field(id) {
+  return /** @type {HTMLInputElement} */ (part(id));
+}
+
+/** @param {string} name */
+export function readingField(name) {
+  return /** @type {HTMLInputElement} */ (part("reading").querySelector(`[name="${name}"]`));
+}
+
+/** @param {Editor} editor */
+export function showControls(editor) {
+  const { draft, work, step } = editor;
+  for (const element of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-for]"))) {
+    element.hidden = !element.dataset.for?.split(" ").includes(step);
+  }
+  showSteps(editor);
+  showPlan(editor);
+  showLegend(editor);
+  showRooms(editor);
+  if (draft?.team) showTeam(editor, draft.team);
+  if (work) showWork(work, draft?.team ?? null);
+}
+
+/**
+ * Write the draft's own values into the forms. This is done only when they change, so that nobody's typing is lost.
+ * @param {Draft} draft
+ */
+export function fillForms({ file, levels, level, options, refusal }) {
+  const prompt = level ? [] : [new Option("Choose one", "")];
+  part("level").replaceChildren(...prompt, ...levels.map((name) => new Option(name, name)));
+  field("level").value = level;
+  const values = new Map(options);
+  for (const name of ["walls", "colour", "frame"]) readingField(name).value = values.get(name) ?? "";
+  readingField("text").value = values.get("") ?? "";
+  field("name").value = file.replace(/(\.building)?\.[^.]*$/, "");
+  if (refusal) part("options").setAttribute("open", "");
+}
+
+/** @param {Editor} editor */
+function showSteps(editor) {
+  const { draft, step, sheet, connected } = editor;
+  Object.assign(document.body.dataset, { step, connected });
+  setText(part("title"), connected ? STEPS[step].title : "No connection");
+  const detail = STEPS[step].detail ?? HINTS[sheet.tool];
+  setText(part("detail"), connected ? detail : "This page works while “sightline new” runs in its terminal.");
+  keep(part("steps"), ORDER, String, (entry, one) => {
+    const button = buttonOf(entry, () => editor.goTo(one));
+    fill(button, [
+      ["i", String(ORDER.indexOf(one) + 1)],
+      ["span", STEPS[one].label],
+    ]);
+    button.disabled = !isOpen(one, draft);
+    button.ariaCurrent = one === step ? "step" : null;
+    button.title = one === "scale" && draft && !draft.is_picture ? "This file has a scale of its own" : "";
+  });
+  for (const button of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("button[data-tool]"))) {
+    button.ariaPressed = String(button.dataset.tool === sheet.tool);
+  }
+  const next = beside(step, 1, draft);
+  setText(part("next"), next ? `Next: ${STEPS[next].label}` : "Next");
+  field("next").disabled = !next;
+  part("next").hidden = step === "run";
+  part("back").hidden = step === "plan";
+  field("undo").disabled = !editor.canUndo;
+}
+
+/** @param {Editor} editor */
+function showPlan({ draft, step, ruler }) {
+  const floor = draft?.floor;
+  part("drop").hidden = Boolean(floor || draft?.bounds);
+  part("chosen").hidden = !draft;
+  part("level-field").hidden = !draft?.levels.length;
+  part("size").hidden ||= !floor;
+  part("options").hidden ||= !draft || (step === "plan" && (draft.is_picture || !draft.refusal));
+  setText(part("choose"), draft ? "Choose another file" : "Choose a file");
+  setText(part("refusal"), draft?.refusal ? `${draft.refusal}.` : "");
+  if (!draft) return;
+  setText(part("file"), draft.file);
+  setText(part("level-word"), draft.is_picture ? "Page" : "Level");
+  part("picture-options").hidden = !draft.is_picture;
+  part("file-options").hidden = draft.is_picture;
+  field("length").disabled = field("set-scale").disabled = !(ruler ?? draft.ruler);
+  field("length").placeholder = field("length").disabled ? "Click two points first" : "";
+  part("assumed").hidden = !draft.assumptions.length;
+  showLines("assumptions", draft.assumptions.map(sentence));
+  const cutOff = `${area(floor?.cut_off_m2 ?? 0)} lie behind walls, and are left out. If a door leads there, draw it.`;
+  setText(part("cut-off"), floor?.cut_off.length ? cutOff : "");
+  if (!floor) return;
+  setText(part("sides"), `${floor.sides_m.map((side) => side.toFixed(1)).join(" × ")} m`);
+  setText(part("area"), `${area(floor.area_m2)} to walk on`);
+}
+
+/** @param {Editor} editor */
+function showLegend({ draft, step }) {
+  const floor = step === "plan" || step === "scale" ? null : draft?.floor;
+  const isChecked = floor && step === "floor";
+  const entries = [
+    isChecked && ["floor", "floor"],
+    isChecked && draft?.bounds && ["left-out", "wall or left out"],
+    floor?.cut_off.length && ["cut-off", "cut off"],
+    floor?.unexplored.length && ["unexplored", "unexplored"],
+    isChecked && draft?.strokes.length && ["drawn", "drawn by you"],
+  ].filter((entry) => Array.isArray(entry));
+  keep(part("legend"), entries, String, (entry, [look, text]) => {
+    fill(entry, [
+      ["i", ""],
+      ["span", text],
+    ]);
+    entry.children[0].className = look;
+  });
+}
+
+/** @param {Editor} editor */
+function showRooms(editor) {
+  const rooms = editor.draft?.rooms ?? [];
+  part("no-rooms").hidden = rooms.length > 0;
+  keep(
+    part("rooms"),
+    rooms,
+    ({ name, middle }) => `${middle} ${name}`,
+    (entry, { name, middle }) => {
+      fill(entry, [
+        ["span", name],
+        ["button", "Remove"],
+      ]);
+      buttonOf(entry, () => editor.send({ kind: "room", room: { position: middle, name: "" } }));
+    },
+  );
+}
+
+/** @param {Editor} editor @param {Team} team */
+function showTeam(editor, team) {
+  setText(part("team-fault"), team.fault && sentence(team.fault));
+  keep(part("kinds"), team.kinds, String, (entry, [name, label]) => {
+    const button = buttonOf(entry, () => editor.send({ kind: "robots", robot: name }));
+    const [model, figures] = label.split(": ");
+    fill(button, [
+      ["span", model],
+      ["small", figures],
+    ]);
+    button.ariaPressed = String(name === team.robot);
+  });
+  showLines("warnings", team.warnings, "warning");
+  if (document.activeElement !== part("count")) field("count").value = String(team.count);
+  const rough = `The shape of the floor suggests ${team.rough_count}. “How many robots?” in the next step tests that.`;
+  setText(part("rough"), team.rough_count ? rough : "");
+}
+
+/** @param {Work} work @param {Team | null} team */
+function showWork({ busy, folder, saved, in_the_way, mission, sizing, sizing_fault, report }, team) {
+  part("busy").hidden = !busy;
+  setText(part("busy"), `${busy} …`);
+  setText(
+    part("saved"),
+    saved.length ? `Saved in ${folder}: ${listed(saved)}.` : `Not saved yet. It goes to ${folder}.`,
+  );
+  part("in-the-way").hidden = !in_the_way.length;
+  const are = in_the_way.length > 1 ? "are there already, or were" : "is there already, or was";
+  setText(
+    part("in-the-way-text"),
+    in_the_way.length ? `${listed(in_the_way)} ${are} edited. Choose another name, or:` : "",
+  );
+  for (const id of ["save", "watch", "size-team"]) field(id).disabled = Boolean(busy || !team || team.fault);
+  field("size-team").disabled ||= sizing?.finished === false;
+  showLink("mission", mission);
+  showLink("report", report);
+  setText(part("sizing-fault"), sizing_fault);
+  part("sizing").hidden = !sizing;
+  if (!sizing) return;
+  part("searching").hidden = sizing.finished;
+  part("finish").hidden = !sizing.headline;
+  part("progress").setAttribute("value", String(sizing.progress));
+  setText(part("headline"), sizing.headline || "Looking at the floor …");
+  showLines("remarks", sizing.remarks);
+  part("adopt").hidden = !sizing.finished || !sizing.robots || sizing.robots === team?.count;
+  setText(part("adopt"), `Take ${sizing.robots}, not ${team?.count}`);
+}
+
+/** @param {string} id of a list @param {string[]} lines @param {string} look */
+function showLines(id, lines, look = "") {
+  keep(part(id), lines, String, (entry, line) => {
+    entry.className = look;
+    setText(entry, line);
+  });
+}
+
+/** @param {string} id @param {string} address empty: there is nothing to link to */
+function showLink(id, address) {
+  part(id).hidden = !address;
+  if (address) part(id).setAttribute("href", address);
+}
+
+/** The button of a list's entry, which is made the first time. @param {HTMLElement} entry @param {() => void} act */
+function buttonOf(entry, act) {
+  const button = entry.querySelector("button") ?? entry.appendChild(document.createElement("button"));
+  button.onclick = act;
+  return button;
+}
+
+/** @param {number} area_m2 */
+function area(area_m2) {
+  return `${Math.max(1, Math.round(area_m2)).toLocaleString("en")} m²`;
+}

@@ -1,0 +1,76 @@
+/** What the editor's server sends; launcher/editor/messages.py explains each field. Metres, map frame. */
+
+import type { Point } from "./types.js";
+
+export type Rings = Point[][];
+export type Option = [key: string, value: string];
+export type Step = "plan" | "scale" | "floor" | "rooms" | "places" | "robots" | "run";
+export type Tool = "move" | "ruler" | "wall" | "door" | "erase" | "block" | "name" | "base" | "start";
+
+export interface Floor {
+  rings: Rings;
+  area_m2: number;
+  sides_m: [number, number];
+  cut_off: Rings;
+  cut_off_m2: number;
+  unexplored: Rings;
+}
+
+export interface Room {
+  name: string;
+  outline: Point[];
+  middle: Point;
+}
+
+export interface Team {
+  kinds: [name: string, label: string][];
+  robot: string;
+  count: number;
+  rough_count: number | null;
+  base: Point | null;
+  start: Point | null;
+  fault: string;
+  warnings: string[];
+}
+
+export interface Draft {
+  file: string;
+  is_picture: boolean;
+  levels: string[];
+  level: string;
+  options: Option[];
+  picture: string;
+  bounds: [number, number, number, number] | null;
+  needs_scale: boolean;
+  ruler: [Point, Point] | null;
+  refusal: string;
+  assumptions: string[];
+  floor: Floor | null;
+  strokes: [tool: Tool, area: Rings][];
+  rooms: Room[];
+  team: Team | null;
+}
+
+export interface Sizing {
+  progress: number;
+  finished: boolean;
+  robots: number | null;
+  headline: string;
+  remarks: string[];
+  weak_places: { number: number; position: Point }[];
+}
+
+export interface Work {
+  kind: "work";
+  busy: string;
+  folder: string;
+  name: string;
+  saved: string[];
+  in_the_way: string[];
+  mission: string;
+  sizing: Sizing | null;
+  sizing_fault: string;
+  report: string;
+}
+
+export type EditorFrame = Work | { kind: "draft"; draft: Draft | null; can_undo: boolean };

@@ -1,0 +1,142 @@
+/** Draws a draft over its plan. */
+
+import { drawLabels } from "./map/labels.js";
+import { drawBase, drawPerson, FONT } from "./map/marks.js";
+import { hatching } from "./map/palette.js";
+import { showsTeam } from "./steps.js";
+import { distance_m } from "./words.js";
+
+/** @import {Draft, Rings, Sizing, Step} from "./drafts.js" */
+/** @import {Label} from "./map/labels.js" */
+/** @import {Sheet} from "./sheet.js" */
+/** @import {Point} from "./types.js" */
+
+/** @typedef {CanvasRenderingContext2D} Context */
+
+/**
+ * @typedef {object} Scene
+ * @property {Draft} draft
+ * @property {Step} step
+ * @property {HTMLImageElement} picture of the plan; it may still be loading
+ * @property {[Point, Point] | null} ruler
+ * @property {Sizing | null} sizing
+ */
+
+/** @param {Context} context @param {Sheet} sheet @param {Scene} scene */
+export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing }) {
+  const { view, colours } = sheet;
+  if (draft.bounds && picture.complete && picture.naturalWidth) {
+    const [left, top] = view.toScreen([draft.bounds[0], draft.bounds[3]]);
+    const [right, bottom] = view.toScreen([draft.bounds[2], draft.bounds[1]]);
+    context.save();
+    context.imageSmoothingQuality = "high";
+    // Once the floor is checked, the plan's own words must not compete with the names of the rooms.
+    context.globalAlpha = ["plan", "scale"].includes(step) ? 1 : ["floor", "rooms"].includes(step) ? 0.6 : 0.3;
+    context.drawImage(picture, left, top, right - left, bottom - top);
+    context.restore();
+  }
+  if (!draft.bounds || !["plan", "scale"].includes(step)) drawFloor(context, sheet, draft, step);
+  /** @type {Label[]} */
+  const labels = [];
+  if (showsTeam(step) && draft.team) {
+    const { base, start } = draft.team;
+    if (base) drawBase(context, view.toScreen(base), colours);
+    if (start) drawPerson(context, view.toScreen(start), colours, true);
+    const common = { gap: 15, weight: 700, needed: true };
+    if (base) labels.push({ ...common, text: "base station", at: view.toScreen(base), colour: colours.ink });
+    if (start) labels.push({ ...common, text: "person", at: view.toScreen(start), colour: colours.person });
+  }
+  for (const { number, position } of (step === "run" && sizing?.weak_places) || []) {
+    drawTag(context, String(number), view.toScreen(position), colours.broken, colours["on-solid"]);
+  }
+  drawLabels(context, labels, colours);
+  if (sheet.sketch) drawSketch(context, sheet, sheet.sketch, !draft.needs_scale);
+  else if (step === "scale" && ruler) drawSketch(context, sheet, ruler, ruler === draft.ruler);
+  if (sheet.aims) drawCross(context, view.toScreen(view.center), colours.ink);
+}
+
+/** @param {Context} context @param {Sheet} sheet @param {Draft} draft @param {Step} step */
+function drawFloor(context, { view, colours }, { floor, strokes, rooms, bounds }, step) {
+  /** @param {Rings} rings @param {string | CanvasPattern} fill @param {number} opacity @param {string} [line] */
+  const paint = (rings, fill, opacity, line) => {
+    const path = new Path2D();
+    for (const ring of rings) {
+      path.moveTo(...view.toScreen(ring[0]));
+      for (const corner of ring) path.lineTo(...view.toScreen(corner));
+      path.closePath();
+    }
+    context.save();
+    [context.fillStyle, context.globalAlpha] = [fill, opacity];
+    context.fill(path, "evenodd");
+    [context.strokeStyle, context.globalAlpha, context.lineWidth] = [line ?? "transparent", 1, 1.5];
+    context.stroke(path);
+    context.restore();
+  };
+  if (!floor) return;
+  paint(floor.unexplored, colours.unexplored, 0.7);
+  if (!bounds) paint(floor.rings, colours.floor, 1);
+  paint(floor.rings, colours.held, step === "floor" ? 0.22 : 0.1, step === "floor" ? colours.held : colours.wall);
+  paint(floor.cut_off, hatching(context, colours.broken), 0.7, colours.broken);
+  for (const [tool, area] of strokes) {
+    const isSolid = tool === "wall" || tool === "block";
+    if (step === "floor") paint(area, colours.ordered, isSolid ? 0.8 : 0.2, colours.ordered);
+    else if (isSolid) paint(area, colours.wall, 0.5);
+  }
+  if (step === "floor" || step === "plan") return;
+  for (const { outline } of step === "rooms" ? rooms : []) paint([outline], colours.robot, 0.2, colours.robot);
+  for (const { name, outline, middle } of rooms) {
+    const xs = outline.map(([x]) => x);
+    // On a large floor, names appear as one zooms in.
+    if ((Math.max(...xs) - Math.min(...xs)) * view.scale < 40) continue;
+    const [fill, ink] = step === "rooms" ? [colours.robot, colours["on-solid"]] : [colours.panel, colours.ink];
+    drawTag(context, name, view.toScreen(middle), fill, ink);
+  }
+}
+
+/**
+ * @param {Context} context
+ * @param {Sheet} sheet
+ * @param {[Point, Point]} ends metres
+ * @param {boolean} isToScale
+ */
+function drawSketch(context, { view, colours, tool }, [start, end], isToScale) {
+  const [[x0, y0], [x1, y1]] = [view.toScreen(start), view.toScreen(end)];
+  const isBox = tool === "erase" || tool === "block";
+  const colour = tool === "ruler" ? colours.person : colours.ordered;
+  context.save();
+  [context.strokeStyle, context.lineWidth] = [colour, 3];
+  context.beginPath();
+  context.moveTo(x0, y0);
+  if (isBox) context.rect(x0, y0, x1 - x0, y1 - y0);
+  else context.lineTo(x1, y1);
+  context.stroke();
+  context.restore();
+  drawCross(context, [x0, y0], colour);
+  drawCross(context, [x1, y1], colour);
+  if (isBox || !isToScale || start === end) return;
+  const length = `${Number(distance_m(start, end).toFixed(2))} m`;
+  drawTag(context, length, [(x0 + x1) / 2, (y0 + y1) / 2 - 22], colour, colours["on-solid"]);
+}
+
+/** @param {Context} context @param {Point} at pixels @param {string} colour */
+function drawCross(context, [x, y], colour) {
+  context.save();
+  context.fillStyle = colour;
+  context.fillRect(x - 10, y - 1, 20, 2);
+  context.fillRect(x - 1, y - 10, 2, 20);
+  context.restore();
+}
+
+/** @param {Context} context @param {string} text @param {Point} at pixels @param {string} fill @param {string} ink */
+function drawTag(context, text, [x, y], fill, ink) {
+  context.save();
+  [context.font, context.textAlign, context.textBaseline] = [`600 13px ${FONT}`, "center", "middle"];
+  const width = Math.max(24, context.measureText(text).width + 14);
+  context.beginPath();
+  context.roundRect(x - width / 2, y - 12, width, 24, 12);
+  context.fillStyle = fill;
+  context.fill();
+  context.fillStyle = ink;
+  context.fillText(text, x, y + 0.5);
+  context.restore();
+}

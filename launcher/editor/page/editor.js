@@ -1,0 +1,301 @@
+/** The editor's page. The server keeps the draft; the page keeps only the step, the view and unfinished gestures. */
+
+import { field, fillForms, readingField, showControls } from "./controls.js";
+import { drawDraft } from "./drawing.js";
+import { Feed } from "./feed.js";
+import { fill, part } from "./lists.js";
+import { showScale } from "./map/scale.js";
+import { Sheet } from "./sheet.js";
+import { beside, firstStep, isOpen, ORDER, STEPS, showsTeam } from "./steps.js";
+import { upload } from "./upload.js";
+import { sentence } from "./words.js";
+
+/** @import {Draft, EditorFrame, Option, Step, Tool, Work} from "./drafts.js" */
+/** @import {Answer, Point} from "./types.js" */
+
+/** A refusal is shown for so long, or until the next request. */
+const NOTE_MS = 10000;
+
+export class Editor {
+  /** @type {Draft | null} */
+  draft = null;
+  /** @type {Work | null} */
+  work = null;
+  /** @type {Step} */
+  step = "plan";
+  canUndo = false;
+  connected = false;
+  /** @type {[Point, Point] | null} two points whose distance has not been given yet */
+  ruler = null;
+  sheet = new Sheet(
+    /** @type {HTMLCanvasElement} */ (part("sheet")),
+    (context) => this.#draw(context),
+    (start, end) => this.#mark(start, end),
+  );
+  #feed = new Feed(
+    (frame) => this.#take(/** @type {EditorFrame} */ (/** @type {unknown} */ (frame))),
+    (connected) => {
+      this.connected = connected;
+      this.#show();
+    },
+    () => {},
+  );
+  #picture = new Image();
+  /** @type {Point | null} in the room whose name is being typed */
+  #naming = null;
+  /** @type {"watch" | "size" | null} what was to follow the last saving */
+  #then = null;
+  #asksTeam = false;
+
+  begin() {
+    this.#picture.onload = () => this.sheet.touch();
+    this.#listenToFiles();
+    this.#listenToTools();
+    this.#listenToForms();
+    this.#feed.connect();
+  }
+
+  /** @param {Step | undefined} step */
+  goTo(step) {
+    if (!step) return;
+    this.step = step;
+    history.replaceState(null, "", `#${step}`);
+    this.sheet.take(STEPS[step].tool);
+    part("notes").replaceChildren();
+    this.#frame();
+    this.#show();
+  }
+
+  /** Send a request, and show why it is refused. @param {object} request @returns {Promise<boolean>} */
+  async send(request) {
+    part("notes").replaceChildren();
+    return this.#note(await this.#feed.request(request));
+  }
+
+  /** @param {Pick<Answer, "accepted" | "text">} answer */
+  #note({ accepted, text }) {
+    if (accepted) return true;
+    const note = document.createElement("li");
+    note.className = "refused";
+    fill(note, [["span", /^\S+\.\w/.test(text) ? text : sentence(text)]]); // a file's name keeps its letters
+    part("notes").replaceChildren(note);
+    setTimeout(() => note.remove(), NOTE_MS);
+    return false;
+  }
+
+  /** @param {EditorFrame} frame */
+  #take(frame) {
+    if (frame.kind === "work") {
+      if (frame.name && frame.name !== this.work?.name) field("name").value = frame.name;
+      this.work = frame;
+      return this.#show();
+    }
+    const [before, { draft }] = [this.draft, frame];
+    [this.draft, this.canUndo, this.#asksTeam] = [draft, frame.can_undo, false];
+    if (!draft) return this.goTo("plan");
+    const reading = (/** @type {Draft | null} */ one) => JSON.stringify([one?.file, one?.level, one?.options]);
+    if (reading(draft) !== reading(before)) {
+      fillForms(draft);
+      field("name").value = this.work?.name || field("name").value;
+      [this.ruler, this.sheet.view.whole] = [null, true];
+    }
+    if (draft.picture && draft.picture !== before?.picture) this.#picture.src = draft.picture;
+    const reloaded = ORDER.find((step) => `#${step}` === location.hash && step !== "plan");
+    const step = before ? this.step : reloaded;
+    if (!step || !isOpen(step, draft)) return this.goTo(firstStep(draft));
+    if (!before) return this.goTo(step);
+    this.#frame();
+    this.#show();
+  }
+
+  /** Let the view take in the whole picture until the floor is checked, and then only the floor. */
+  #frame() {
+    const { bounds, floor } = this.draft ?? {};
+    const corners = floor ? [...floor.rings[0], ...floor.cut_off.flat()] : [];
+    if (bounds && (!floor || ORDER.indexOf(this.step) <= ORDER.indexOf("floor"))) {
+      corners.push([bounds[0], bounds[1]], [bounds[2], bounds[3]]);
+    }
+    if (corners.length) this.sheet.view.setBounds(corners, false);
+  }
+
+  #show() {
+    showControls(this);
+    this.sheet.touch();
+    if (showsTeam(this.step) && this.connected && this.draft?.floor && !this.draft.team && !this.#asksTeam) {
+      this.#asksTeam = true;
+      this.send({ kind: "do", what: "team" });
+    }
+  }
+
+  /** @param {CanvasRenderingContext2D} context */
+  #draw(context) {
+    const { draft, step, sheet } = this;
+    part("scale").hidden = !draft || draft.needs_scale || !(draft.floor || draft.bounds);
+    if (!draft) return;
+    showScale(part("scale"), sheet.view.scale);
+    const [ruler, sizing] = [this.ruler ?? draft.ruler, this.work?.sizing ?? null];
+    drawDraft(context, sheet, { draft, step, picture: this.#picture, ruler, sizing });
+    if (!this.#naming) return;
+    const [x, y] = sheet.view.toScreen(this.#naming);
+    const left = Math.min(Math.max(x, 100), sheet.view.width - 100);
+    Object.assign(part("naming").style, { left: `${left}px`, top: `${y}px` });
+  }
+
+  /** @param {Point} start @param {Point} end */
+  async #mark(start, end) {
+    const { tool } = this.sheet;
+    if (tool === "ruler") {
+      this.ruler = [start, end];
+      this.#show();
+      field("length").value = "";
+      field("length").focus();
+    } else if (tool === "name") {
+      this.#beginName(start);
+    } else if (tool === "base" || tool === "start") {
+      const isPlaced = await this.send({ kind: "place", who: tool, position: start });
+      if (isPlaced && this.sheet.tool === "base") this.#takeTool("start");
+    } else if (tool !== "move") {
+      this.send({ kind: "stroke", stroke: { tool, start, end } });
+    }
+  }
+
+  /** @param {Tool} tool */
+  #takeTool(tool) {
+    this.sheet.take(tool);
+    this.#show();
+  }
+
+  /** @param {Point} position */
+  #beginName(position) {
+    const room = this.draft?.rooms.find(({ outline }) => encloses([outline], position));
+    if (!room && !encloses(this.draft?.floor?.rings ?? [], position)) {
+      this.#note({ accepted: false, text: "There is no floor here. Click inside a room." });
+      return;
+    }
+    this.#naming = position;
+    field("room-name").value = field("room-name").defaultValue = room?.name ?? "";
+    part("naming").hidden = false;
+    field("room-name").focus({ preventScroll: true });
+    field("room-name").select();
+    this.sheet.touch();
+  }
+
+  /** @param {boolean} keeps whether what was typed counts */
+  #endName(keeps) {
+    const [position, { value, defaultValue }] = [this.#naming, field("room-name")];
+    this.#naming = null;
+    part("naming").hidden = true;
+    if (position && keeps && value !== defaultValue) this.send({ kind: "room", room: { position, name: value } });
+  }
+
+  /** @param {File[]} files */
+  async #open(files) {
+    if (!files.length) return;
+    part("notes").replaceChildren();
+    const isOpened = this.#note(await upload(files, (request) => this.#feed.request(request)));
+    if (isOpened && this.draft) this.goTo(firstStep(this.draft));
+  }
+
+  /** @param {"watch" | "size" | null} then @param {string[]} replaces */
+  async #save(then, replaces = []) {
+    if (!field("name").reportValidity()) return;
+    this.#then = then;
+    // Browsers open a tab only at once after a click, so the tab waits for the console.
+    const tab = then === "watch" ? window.open("starting.html") : null;
+    const isDone = await this.send({ kind: "save", name: field("name").value, then, replaces });
+    if (isDone && this.work?.mission) tab?.location.replace(this.work.mission);
+    else tab?.close();
+  }
+
+  #listenToFiles() {
+    part("choose").onclick = () => part("files").click();
+    part("files").onchange = () => {
+      this.#open([...(field("files").files ?? [])]);
+      field("files").value = "";
+    };
+    window.ondragover = (event) => {
+      event.preventDefault();
+      document.body.classList.add("dropping");
+    };
+    window.ondragleave = () => document.body.classList.remove("dropping");
+    window.ondrop = (event) => {
+      event.preventDefault();
+      document.body.classList.remove("dropping");
+      this.#open([...(event.dataTransfer?.files ?? [])]);
+    };
+  }
+
+  #listenToTools() {
+    for (const button of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("button[data-tool]"))) {
+      button.onclick = () => this.#takeTool(/** @type {Tool} */ (button.dataset.tool));
+    }
+    part("nearer").onclick = () => this.sheet.zoom(1.5);
+    part("farther").onclick = () => this.sheet.zoom(1 / 1.5);
+    part("whole").onclick = () => this.sheet.fit();
+    part("undo").onclick = () => this.send({ kind: "do", what: "undo" });
+    part("next").onclick = () => this.goTo(beside(this.step, 1, this.draft));
+    part("back").onclick = () => this.goTo(beside(this.step, -1, this.draft));
+    part("watch").onclick = () => this.#save("watch");
+    part("size-team").onclick = () => this.#save("size");
+    part("replace").onclick = () => this.#save(this.#then, this.work?.in_the_way);
+    part("finish").onclick = () => this.send({ kind: "do", what: "finish" });
+    part("adopt").onclick = async () => (await this.#setCount(this.work?.sizing?.robots ?? null)) && this.#save(null);
+    window.onkeydown = ({ key, ctrlKey, metaKey, target }) => {
+      if (key === "Escape") this.#endName(false);
+      if (key === "z" && (ctrlKey || metaKey) && !(target instanceof HTMLInputElement)) part("undo").click();
+    };
+  }
+
+  #listenToForms() {
+    const onSubmit = (/** @type {string} */ id, /** @type {() => void} */ act) =>
+      part(id).addEventListener("submit", (event) => {
+        event.preventDefault();
+        act();
+      });
+    onSubmit("measure", () => this.#setScale());
+    onSubmit("reading", () => this.#readAgain());
+    onSubmit("naming", () => part("sheet").focus());
+    onSubmit("saving", () => this.#save(null));
+    part("room-name").onblur = () => this.#endName(true);
+    part("level").onchange = () => this.#readAgain();
+    part("count").onchange = () =>
+      field("count").reportValidity() && this.#setCount(field("count").valueAsNumber || null);
+  }
+
+  /** @param {number | null} count */
+  #setCount(count) {
+    return this.send({ kind: "robots", count });
+  }
+
+  #setScale() {
+    const ruler = this.ruler ?? this.draft?.ruler;
+    const length_m = Number(field("length").value.replace(",", ".").replace(/m\s*$/, ""));
+    if (length_m >= 0.01 && length_m <= 1e4) this.send({ kind: "scale", ruler, length_m });
+    else this.#note({ accepted: false, text: "Type the distance in metres, such as 12.5" });
+  }
+
+  #readAgain() {
+    if (!this.draft) return;
+    const keys = this.draft.is_picture ? ["walls", "colour", "frame"] : [""];
+    /** @type {Option[]} */
+    const chosen = keys.map((key) => [key, readingField(key || "text").value.trim()]);
+    const options = [
+      ...this.draft.options.filter(([key]) => !keys.includes(key)),
+      ...chosen.filter(([, value]) => value),
+    ];
+    this.send({ kind: "reading", level: field("level").value || this.draft.level, options });
+  }
+}
+
+/** Whether a position lies within an odd number of rings. @param {Point[][]} rings @param {Point} position */
+function encloses(rings, [x, y]) {
+  const crossed = rings.flatMap((ring) =>
+    ring.filter(([x0, y0], index) => {
+      const [x1, y1] = ring[(index + 1) % ring.length];
+      return y0 > y !== y1 > y && x < x0 + ((y - y0) / (y1 - y0)) * (x1 - x0);
+    }),
+  );
+  return crossed.length % 2 === 1;
+}
+
+new Editor().begin();

@@ -1,0 +1,75 @@
+/** The steps from a plan to an answer: what each asks, and when it can be taken. */
+
+/** @import {Draft, Step, Tool} from "./drafts.js" */
+
+/** @type {Record<Step, {label: string, title: string, tool: Tool, detail?: string}>} in their order */
+export const STEPS = {
+  plan: {
+    label: "Plan",
+    title: "Choose the plan of your floor",
+    tool: "move",
+    detail: "In a few minutes you will know how many robots it needs.",
+  },
+  scale: { label: "Scale", title: "Set the scale", tool: "ruler" },
+  floor: { label: "Floor", title: "Check the floor", tool: "move" },
+  rooms: { label: "Rooms", title: "Name the rooms", tool: "name" },
+  places: { label: "Start", title: "Place base station and person", tool: "base" },
+  robots: {
+    label: "Robots",
+    title: "Choose the robots",
+    tool: "move",
+    detail: "Take the kind that is most like yours. You can change its figures in the scenario later.",
+  },
+  run: {
+    label: "Run",
+    title: "Save it and try it",
+    tool: "move",
+    detail: "Both trials are simulated, and save map and scenario first.",
+  },
+};
+
+/** @type {Record<Tool, string>} */
+export const HINTS = {
+  move: "Green is what Sightline took for floor. Correct it with the tools where it is wrong.",
+  ruler: "Click two points whose distance you know, and type that distance.",
+  wall: "Drag along the wall that is missing, or click its two ends.",
+  door: "Click on a wall to open a door of 1 m. Drag along the wall for a wider one.",
+  erase: "Drag a box over what is no wall. All of the box becomes floor.",
+  block: "Drag a box over stairs, a void or furniture. Nobody walks or sees through it.",
+  name: "Click in a room and type its name. Alarms and reports will use it.",
+  base: "Click where the base station stands, or keep the suggestion.",
+  start: "Click where the person starts, or keep the suggestion.",
+};
+
+export const ORDER = /** @type {Step[]} */ (Object.keys(STEPS));
+
+/** @param {Step} step @param {Draft | null} draft */
+export function isOpen(step, draft) {
+  if (step === "plan" || !draft) return step === "plan";
+  if (step === "scale") return draft.is_picture && draft.bounds !== null;
+  if (step === "floor") return draft.floor !== null || (draft.bounds !== null && !draft.needs_scale);
+  return draft.floor !== null;
+}
+
+/**
+ * The nearest step that can be taken.
+ * @param {Step} step
+ * @param {1 | -1} direction
+ * @param {Draft | null} draft
+ */
+export function beside(step, direction, draft) {
+  const order = direction > 0 ? ORDER : ORDER.toReversed();
+  return order.slice(order.indexOf(step) + 1).find((other) => isOpen(other, draft));
+}
+
+/** @param {Draft} draft of a plan that has just been opened @returns {Step} */
+export function firstStep(draft) {
+  if (draft.levels.length) return "plan";
+  if (draft.needs_scale) return "scale";
+  return isOpen("floor", draft) ? "floor" : "plan";
+}
+
+/** @param {Step} step */
+export function showsTeam(step) {
+  return ORDER.indexOf(step) >= ORDER.indexOf("places");
+}

@@ -1,0 +1,136 @@
+"""Reads the plan of a draft. A reader's refusal is a result here, because the user goes on from it."""
+
+from __future__ import annotations
+
+import io
+from dataclasses import dataclass
+from functools import lru_cache
+from pathlib import Path
+from typing import Final
+
+from PIL import Image
+
+from launcher.editor.draft import Draft
+from planning.environment import Environment
+from planning.map_files.pictures.sheet import open_page, open_picture
+from planning.map_files.pictures.underlay import LONGEST_SIDE, open_underlay
+from planning.map_files.text_file import LevelNeeded, UnreadableMap, is_plan
+
+SCALE_KEYS: Final = ("resolution", "scale", "length")
+"""The options that give a picture its scale."""
+
+_UNSCALED_M: Final = 40.0
+"""A picture without a scale is shown as if it were this long."""
+
+
+@dataclass(frozen=True, eq=False)
+class PlanPicture:
+    """A picture for the page."""
+
+    png: bytes
+    sides: tuple[float, float]
+    """Width and height of the original: pixels of an image, or metres of paper of a PDF."""
+
+
+@dataclass(frozen=True, eq=False)
+class PlanReading:
+    """What a file gave."""
+
+    floor: Environment | None = None
+    refusal: str = ""
+    """Why there is no floor, or why the reader doubts this one."""
+    levels: tuple[str, ...] = ()
+    """Among which the user has to choose, or the pages of a PDF that has several."""
+    picture: PlanPicture | None = None
+    bounds: tuple[float, float, float, float] | None = None
+    """Of the picture: (x_min, y_min, x_max, y_max), metres, map frame."""
+    needs_scale: bool = False
+
+
+def read_draft(draft: Draft) -> PlanReading:
+    """Read the plan of a draft. The last readings are kept."""
+    return _read(Path(draft.file), draft.level, draft.options)
+
+
+def scale_key(file: Path) -> str:
+    """The option that gives the metres per unit of :attr:`PlanPicture.sides`."""
+    return "scale" if _is_pdf(file) else "resolution"
+
+
+@lru_cache(maxsize=4)
+def _read(file: Path, level: str, options: tuple[tuple[str, str], ...]) -> PlanReading:
+    entries = [f"{key}={value}" if key else value for key, value in options]
+    if not is_plan(file):
+        return _read_map(file, [level, *entries] if level else entries)
+    page = int(level) if level.isdecimal() else 1
+    try:
+        picture = _open_picture(file, page)
+    except UnreadableMap as problem:
+        return PlanReading(refusal=_without_folder(problem, file))
+    pages = _list_pages(file) if _is_pdf(file) else ()
+    has_scale = any(key in SCALE_KEYS for key, _ in options)
+    found = _load(file, [*entries, f"page={page}"] if pages else entries) if has_scale else PlanReading()
+    width, height = picture.sides
+    try:
+        unit_m = float(dict(options)[scale_key(file)].removeprefix("1:"))
+    except (KeyError, ValueError):
+        unit_m = 0.0
+    if found.floor is not None and found.floor.plan is not None:
+        unit_m = found.floor.plan.bounds[2] / width
+    needs_scale = not 0.0 < unit_m * width < 1e6
+    unit_m = _UNSCALED_M / max(width, height) if needs_scale else unit_m
+    bounds = (0.0, 0.0, unit_m * width, unit_m * height)
+    return PlanReading(found.floor, found.refusal, pages, picture, bounds, needs_scale)
+
+
+def _read_map(file: Path, entries: list[str]) -> PlanReading:
+    """Read a file that has a scale of its own."""
+    found = _load(file, entries)
+    if found.floor is None or (plan := found.floor.plan) is None:
+        return found
+    try:
+        picture = open_underlay(plan)
+    except UnreadableMap as problem:
+        return PlanReading(found.floor, _without_folder(problem, file))
+    return PlanReading(found.floor, found.refusal, (), _for_page(picture, 1.0), plan.bounds)
+
+
+def _load(file: Path, entries: list[str]) -> PlanReading:
+    """A floor that the reader only doubts is taken all the same, since the user sees it and can correct it."""
+    refusal = ""
+    for chosen in (entries, [*entries, "part=largest"]):
+        try:
+            return PlanReading(Environment.load(f"{file}#{','.join(chosen)}" if chosen else file), refusal)
+        except LevelNeeded as problem:
+            return PlanReading(levels=tuple(problem.levels), refusal="" if problem.levels else str(problem))
+        except ValueError as problem:
+            refusal = refusal or _without_folder(problem, file)
+    return PlanReading(refusal=refusal)
+
+
+@lru_cache(maxsize=2)
+def _open_picture(file: Path, page: int) -> PlanPicture:
+    return _for_page(*(open_page(file, page, f"{file.name}#page=1") if _is_pdf(file) else open_picture(file)))
+
+
+def _list_pages(file: Path) -> tuple[str, ...]:
+    import pypdfium2  # slow to import
+
+    with pypdfium2.PdfDocument(file) as document:
+        return tuple(str(index + 1) for index in range(len(document))) if len(document) > 1 else ()
+
+
+def _for_page(picture: Image.Image, unit: float) -> PlanPicture:
+    sides, encoded = (unit * picture.width, unit * picture.height), io.BytesIO()
+    picture.thumbnail((LONGEST_SIDE, LONGEST_SIDE))
+    picture.save(encoded, "PNG", compress_level=1)
+    return PlanPicture(encoded.getvalue(), sides)
+
+
+def _is_pdf(file: Path) -> bool:
+    return file.suffix.lower() == ".pdf"
+
+
+def _without_folder(problem: ValueError, file: Path) -> str:
+    """The user does not know the folder of an upload."""
+    return str(problem).replace(f"{file.parent}/", "")

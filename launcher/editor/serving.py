@@ -1,0 +1,138 @@
+"""Serves the editor's page on this machine alone, with the console's door and safeguards."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import re
+import socket
+import tempfile
+from collections.abc import Coroutine
+from pathlib import Path
+from typing import Final
+
+import msgspec
+from websockets.asyncio.server import ServerConnection, broadcast
+from websockets.exceptions import ConnectionClosed
+from websockets.http11 import Response
+
+from launcher.console.browser import open_browser
+from launcher.console.door import Door, open_door
+from launcher.console.frames import AnswerFrame
+from launcher.console.server import PAGE, number_of
+from launcher.console.serving import set_by_signals
+from launcher.console.site import file_response, open_site
+from launcher.editor.draft import Draft, EditRefused
+from launcher.editor.messages import EditorRequest
+from launcher.editor.session import REPORT, EditorSession
+from launcher.scenario_file.scenario import find_map
+from launcher.starter.kinds import GENERIC, OfferedKind
+from launcher.terminal import complain, tell
+
+FOLDERS: Final = (Path(__file__).resolve().parent / "page", PAGE)
+"""Where the page's files are looked for."""
+
+MOST_BYTES: Final = 1 << 21
+"""Of a request. The page sends files in pieces of 1 MB, in Base64."""
+
+REPORT_POLICY: Final = (
+    "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'; "
+    "frame-ancestors 'none'; sandbox"
+)
+"""The report is one file with its styles and pictures in it. It runs no script, and loads nothing."""
+
+
+def serve_editor(plan: str | None, folder: Path, kind: OfferedKind = GENERIC, count: int | None = None) -> None:
+    """Print the address of the editor, and serve it until Ctrl-C.
+
+    Args:
+        plan: a file with its ``#`` options, or a packaged map; None: the user drops one on the page.
+        folder: where map, scenario and report are saved.
+        kind: of the robots, until the user chooses another.
+        count: of the robots, likewise; None: the rough answer for the floor.
+
+    Raises:
+        ScenarioFault: there is no such plan.
+    """
+    file = "" if plan is None else str(find_map(plan, Path()).absolute())
+    named = Draft(file=file, robot=None if kind is GENERIC else kind.name, count=count)
+    door, listener = open_door()
+
+    async def run() -> None:
+        ended = set_by_signals()
+        open_browser(door.address, label="Editor")
+        tell(f"It saves into {folder.absolute()}. Ctrl-C ends it.")
+        with tempfile.TemporaryDirectory(prefix="sightline-new-") as scratch:
+            await EditorServer(named, folder.absolute(), Path(scratch)).run(door, listener, ended)
+
+    with listener:
+        asyncio.run(run())
+
+
+class EditorServer:
+    """Joins the pages to a session. The arguments are those of :class:`~launcher.editor.session.EditorSession`."""
+
+    def __init__(self, named: Draft, folder: Path, scratch: Path) -> None:
+        self._scratch = scratch
+        self._pages: set[ServerConnection] = set()
+        self._jobs: set[asyncio.Task[None]] = set()
+        self._session = EditorSession(named, folder, scratch, lambda frame: broadcast(self._pages, _written(frame)))
+
+    async def run(self, door: Door, listener: socket.socket, ended: asyncio.Event) -> None:
+        """Serve on a bound socket until an event is set, and then end all child processes."""
+        self._start(self._begin())
+        try:
+            async with open_site(door, listener, FOLDERS, self._accompany, most_bytes=MOST_BYTES, made=self._made):
+                await ended.wait()
+        finally:
+            for job in self._jobs:
+                job.cancel()
+            await asyncio.gather(*self._jobs, return_exceptions=True)
+            await self._session.close()
+
+    def _made(self, name: str) -> Response | None:
+        """The picture of the plan, or the report."""
+        with contextlib.suppress(FileNotFoundError):
+            if re.fullmatch(r"plan-[0-9a-f]{8}\.png", name):
+                return file_response((self._scratch / name).read_bytes(), ".png")
+            if name == REPORT:
+                return file_response((self._scratch / name).read_bytes(), ".html", REPORT_POLICY)
+        return None
+
+    async def _accompany(self, page: ServerConnection) -> None:
+        self._pages.add(page)
+        for frame in (self._session.work, self._session.shown):
+            broadcast([page], _written(frame))
+        try:
+            with contextlib.suppress(ConnectionClosed):
+                async for message in page:
+                    self._start(self._answer(page, message))  # a reload must not break off the work
+        finally:
+            self._pages.remove(page)
+
+    def _start(self, work: Coroutine[None, None, None]) -> None:
+        job = asyncio.create_task(work)
+        self._jobs.add(job)
+        job.add_done_callback(self._jobs.discard)
+
+    async def _begin(self) -> None:
+        try:
+            await self._session.begin()
+        except EditRefused as problem:
+            complain(str(problem))
+
+    async def _answer(self, page: ServerConnection, message: str | bytes) -> None:
+        refusal = ""
+        try:
+            await self._session.take(msgspec.json.decode(message, type=EditorRequest))
+        except EditRefused as problem:
+            refusal = str(problem)
+        except (msgspec.DecodeError, UnicodeError) as problem:
+            refusal = f"invalid request: {problem}"
+        except OSError as problem:
+            refusal = f"{problem.filename2 or problem.filename or 'A file'} cannot be written: {problem.strerror}"
+        broadcast([page], _written(AnswerFrame(id=number_of(message), accepted=not refusal, text=refusal)))
+
+
+def _written(frame: msgspec.Struct) -> str:
+    return msgspec.json.encode(frame).decode()

@@ -1,0 +1,77 @@
+"""Applies the user's strokes to free space. All shapes are in metres, in the map frame."""
+
+from __future__ import annotations
+
+from typing import Final
+
+import numpy as np
+import shapely
+
+from launcher.editor.draft import Stroke
+from planning.arrays import Floats
+
+WALL_M: Final = 0.12
+"""The thickness of a drawn wall."""
+
+SNAP_M: Final = 0.4
+"""A drawn wall is extended to a wall that is this near, and a door finds a wall that is this near."""
+
+DOOR_M: Final = 1.0
+"""The width of a door, unless it is drawn wider."""
+
+THICKEST_M: Final = 1.0
+"""A door opens no thicker wall."""
+
+_OVERLAP_M: Final = 0.05
+"""Shapes reach this far into what they are to join, because traced walls are not quite straight."""
+
+
+def shape_of(stroke: Stroke, space: shapely.Geometry) -> shapely.Geometry:
+    """The area that a stroke covers in some free space. It is empty for a door that finds no wall."""
+    start, end = np.array(stroke.start), np.array(stroke.end)
+    if stroke.tool == "door":
+        return _door(space, (start + end) / 2, max(DOOR_M, float(np.linalg.norm(end - start))))
+    if stroke.tool == "wall":
+        line = shapely.LineString([_extended(space, end, start), _extended(space, start, end)])
+        return line.buffer(WALL_M / 2, cap_style="square")
+    return shapely.MultiPoint([start, end]).envelope.buffer(0.0)
+
+
+def with_stroke(space: shapely.Geometry, stroke: Stroke, shape: shapely.Geometry) -> shapely.Geometry:
+    """The free space after a stroke that covers ``shape``."""
+    return space.union(shape) if stroke.tool in ("door", "erase") else space.difference(shape)
+
+
+def _extended(space: shapely.Geometry, start: Floats, end: Floats) -> Floats:
+    """The end (2,) of a wall, moved on to the next wall if only a gap would be left that nobody has meant."""
+    length_m = float(np.linalg.norm(end - start))
+    if not length_m or not shapely.contains_xy(space, *end):
+        return end
+    ahead = shapely.LineString([end, end + SNAP_M * (end - start) / length_m])
+    hits = shapely.get_coordinates(ahead.intersection(space.boundary))
+    nearest: Floats = min(hits, key=lambda hit: float(np.linalg.norm(hit - end)), default=end)
+    return nearest
+
+
+def _door(space: shapely.Geometry, middle: Floats, width_m: float) -> shapely.Geometry:
+    """A rectangle through the wall nearest to a point (2,); empty unless that wall has floor on both sides."""
+    click = shapely.Point(middle)
+    rings = shapely.get_rings(shapely.get_parts(shapely.orient_polygons(space)))
+    if not len(rings):
+        return shapely.Polygon()
+    corners = shapely.get_coordinates(rings[shapely.distance(rings, click).argmin()])
+    edges = np.asarray(shapely.linestrings(np.stack([corners[:-1], corners[1:]], axis=1)))
+    # The end face of a wall is shorter than a door, and runs across the wall.
+    costs_m = shapely.distance(edges, click) + SNAP_M * (shapely.length(edges) < SNAP_M)
+    nearest = int(costs_m.argmin())
+    along = (corners[nearest + 1] - corners[nearest]) / edges[nearest].length
+    into = np.array([along[1], -along[0]])  # the floor lies to the left of each edge
+    foot = shapely.get_coordinates(shapely.shortest_line(edges[nearest], click))[0]
+    beyond = shapely.LineString([foot + 1e-4 * into, foot + THICKEST_M * into]).intersection(space)
+    if beyond.is_empty or (edges[nearest].distance(click) > SNAP_M and space.covers(click)):
+        return shapely.Polygon()
+    thickness_m = beyond.distance(shapely.Point(foot))
+    if edges[nearest].distance(click) > SNAP_M + thickness_m:
+        return shapely.Polygon()
+    across = shapely.LineString([foot - _OVERLAP_M * into, foot + (thickness_m + _OVERLAP_M) * into])
+    return across.buffer(width_m / 2, cap_style="flat")

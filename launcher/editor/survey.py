@@ -1,0 +1,111 @@
+"""Derives the floor and its rooms from a reading and the user's corrections. Metres, map frame."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import Final
+
+import shapely
+
+from launcher.editor.draft import Draft, RoomName, Stroke
+from launcher.editor.reading import PlanReading
+from launcher.editor.strokes import shape_of, with_stroke
+from planning.environment import Environment
+from planning.environment.named_rooms import Room, plain_name, room_at
+from planning.environment.room_outlines import RoomOutlines
+from planning.map_files.space_parts import NoSpace, find_part
+from protocol.messages import Point
+
+_LEAST_M2: Final = 0.5
+"""A smaller piece that is cut off is a nook, and is not marked."""
+
+_CORRECTED: Final = ", corrected by hand"
+
+
+@dataclass(frozen=True, eq=False)
+class DrawnSpace:
+    """Free space after some strokes."""
+
+    free: shapely.Geometry
+    """All floor, joined or not."""
+    unwalled: shapely.Geometry | None
+    """The same with unexplored space; None if the map has none."""
+    shapes: tuple[shapely.Geometry, ...] = ()
+    """What each stroke covers."""
+
+
+@dataclass(frozen=True, eq=False)
+class FloorSurvey:
+    """The floor of a draft."""
+
+    floor: Environment
+    """The part that holds the base station, or else the largest. It has the rooms that the file names."""
+    cut_off: tuple[shapely.Geometry, ...]
+    """The other parts."""
+
+
+@lru_cache(maxsize=4)
+def name_rooms(floor: Environment, names: tuple[RoomName, ...]) -> tuple[Room, ...]:
+    """The rooms of a map with the user's names applied in their order. A name that is not on the floor is skipped."""
+    rooms = list(floor.rooms)
+    outlines = RoomOutlines(floor.polygon) if names else None
+    for given in names:
+        known = room_at(rooms, given.position)
+        index = len(rooms) if known is None else rooms.index(known)
+        outline = outlines and outlines.around(given.position) if known is None else known.outline
+        rooms[index : index + 1] = [] if outline is None or not plain_name(given.name) else [Room(given.name, outline)]
+    return tuple(rooms)
+
+
+def draw_space(reading: PlanReading, strokes: tuple[Stroke, ...]) -> DrawnSpace:
+    """Apply strokes in their order to all floor of a reading."""
+    for done in range(len(strokes) + 1):  # from the start, so that each step finds the one before it in the cache
+        space = _drawn(reading, strokes[:done])
+    return space
+
+
+@lru_cache(maxsize=2048)
+def _drawn(reading: PlanReading, strokes: tuple[Stroke, ...]) -> DrawnSpace:
+    if not strokes:
+        if (floor := reading.floor) is None:
+            return DrawnSpace(shapely.Polygon(), None)
+        free = shapely.union_all([floor.polygon, *floor.cut_off])
+        return DrawnSpace(free, None if floor.unwalled is None else floor.unwalled.polygon.union(free))
+    before, stroke = _drawn(reading, strokes[:-1]), strokes[-1]
+    shape = shape_of(stroke, before.free)
+    unwalled = None if before.unwalled is None else with_stroke(before.unwalled, stroke, shape)
+    return DrawnSpace(with_stroke(before.free, stroke, shape), unwalled, (*before.shapes, shape))
+
+
+def survey_draft(draft: Draft, reading: PlanReading) -> FloorSurvey | None:
+    """The floor of a draft; None if it has none."""
+    return _survey(reading, draft.strokes, draft.base)
+
+
+@lru_cache(maxsize=4)
+def _survey(reading: PlanReading, strokes: tuple[Stroke, ...], base: Point | None) -> FloorSurvey | None:
+    read, space = reading.floor, draw_space(reading, strokes)
+    if read is not None and not strokes and (base is None or read.polygon.covers(shapely.Point(base))):
+        floor = read
+    else:
+        try:
+            floor = _part_of(space, base, read)
+        except NoSpace:
+            return None
+    inside = floor.polygon.representative_point()
+    others = (part for part in shapely.get_parts(space.free) if part.area > _LEAST_M2 and not part.covers(inside))
+    return FloorSurvey(floor, tuple(others))
+
+
+def _part_of(space: DrawnSpace, base: Point | None, read: Environment | None) -> Environment:
+    """A part of the space as a map, with all else that was read. Raises NoSpace."""
+    part, unwalled = find_part(space.free, base), None
+    if space.unwalled is not None:
+        inside = shapely.Polygon(part.outer, part.holes).representative_point()
+        around = find_part(space.unwalled, (inside.x, inside.y), widen=True)
+        unwalled = Environment(around.outer, around.holes)
+    if read is None:
+        return Environment(part.outer, part.holes, source="drawn by hand")
+    source = f"{read.source.removesuffix(_CORRECTED)}{_CORRECTED}".removeprefix(", ")
+    return Environment(part.outer, part.holes, read.name, source=source, unwalled=unwalled).with_rooms(read.rooms)

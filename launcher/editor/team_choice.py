@@ -1,0 +1,75 @@
+"""Completes the user's choices of base station, start and robots with suggestions, and judges the result."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from pathlib import Path
+from typing import Final
+
+from launcher.editor.draft import Draft
+from launcher.editor.messages import TeamView
+from launcher.scenario_file.ground import Ground
+from launcher.scenario_file.scenario import ScenarioFault, parse_scenario
+from launcher.sizing.reach import FloorReach
+from launcher.starter.first_scenario import OpenedScenario, place_team
+from launcher.starter.kinds import FIELD_COUNT, GENERIC, KINDS, WALKING_M_S, OfferedKind
+from launcher.starter.places import NoRoom, choose_places, describe_doors, judge_base, judge_start
+from launcher.starter.scenario_text import write_scenario
+from planning.environment import Environment
+from protocol.messages import Point
+
+_NAME: Final = "plan"
+"""Stands for the files, which are not written yet."""
+
+
+def kind_of(draft: Draft) -> OfferedKind:
+    """The kind of the draft's robots."""
+    return KINDS[draft.robot] if draft.robot else GENERIC
+
+
+def complete_team(draft: Draft, floor: Environment) -> TeamView:
+    """The team of a draft on its floor."""
+    return _complete(floor, kind_of(draft), draft.count, draft.base, draft.start)
+
+
+@lru_cache(maxsize=8)
+def _complete(
+    floor: Environment, kind: OfferedKind, count: int | None, base: Point | None, start: Point | None
+) -> TeamView:
+    fault, warnings, rough = "", [], None
+    try:
+        if base is None:
+            (base, suggested), _ = place_team(_NAME, floor, kind.clear_radius_m, count)
+            start = start or suggested
+        if fault := judge_base(floor, base, kind, 1):
+            raise NoRoom(fault)
+        rough = _count_roughly(floor, kind, base)
+        if fault := judge_base(floor, base, kind, count or rough):
+            raise NoRoom(fault)
+        start = start or choose_places(floor, kind.clear_radius_m, count or rough, base).start
+        fault = judge_start(floor, start)
+        warnings.append(describe_doors(floor, base, kind))
+    except (NoRoom, ScenarioFault) as problem:
+        fault = str(problem).removeprefix(f"{_NAME}: ")
+    if kind.is_slow:
+        warnings.append(
+            f"These robots cannot keep up with {WALKING_M_S:g} m/s, so the person will often be told to wait."
+        )
+    return TeamView(
+        kinds=[(name, one.label) for name, one in KINDS.items()],
+        robot=kind.name,
+        count=count or rough or FIELD_COUNT,
+        rough_count=rough,
+        base=base,
+        start=start,
+        fault=fault,
+        warnings=tuple(filter(None, warnings)),
+    )
+
+
+@lru_cache(maxsize=8)
+def _count_roughly(floor: Environment, kind: OfferedKind, base: Point) -> int:
+    """The rough answer of ``sightline size``. Raises NoRoom or ScenarioFault."""
+    file, start = Path(_NAME), choose_places(floor, kind.clear_radius_m, 1, base).start
+    scenario = parse_scenario(write_scenario(_NAME, base, start, kind, 1), file)
+    return FloorReach(OpenedScenario(file, scenario, Ground(file, floor))).answer_roughly().robots

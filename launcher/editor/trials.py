@@ -1,0 +1,65 @@
+"""Runs a saved scenario by the commands that a user would type: one mission to watch, and the search for a size."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+import msgspec
+
+from launcher.editor.children import ChildProcess
+from launcher.editor.draft import EditRefused
+from launcher.editor.messages import SizingLine
+
+
+class ScenarioTrials:
+    """At most one mission and one search at a time; ``scratch`` is a private folder."""
+
+    def __init__(self, scratch: Path) -> None:
+        self._scratch = scratch
+        self._mission: ChildProcess | None = None
+        self._search: ChildProcess | None = None
+
+    async def watch(self, scenario: Path) -> str:
+        """Start a simulated mission instead of the last one, and return the address of its console.
+
+        Raises:
+            EditRefused: the command has refused the scenario.
+        """
+        if self._mission is not None:
+            await self._mission.end()
+        self._mission = child = await self._start("simulate", str(scenario), "--console")
+        async for line in child.output:
+            if address := re.fullmatch(rb"Console +(http://\S+)\s*", line):
+                return address[1].decode()
+        raise EditRefused(await child.last_words())
+
+    async def size(self, scenario: Path, report: Path) -> AsyncIterator[SizingLine]:
+        """Search for the number of robots, and yield each better answer. The report exists before the last one.
+
+        Raises:
+            EditRefused: the command has refused the scenario.
+        """
+        self._search = child = await self._start("size", str(scenario), "--json-lines", "--report", str(report))
+        try:
+            async for text in child.output:
+                yield (line := msgspec.json.decode(text, type=SizingLine))
+                if line.finished:
+                    return
+            raise EditRefused(await child.last_words())
+        finally:
+            await child.end()
+
+    def finish_search(self) -> None:
+        """Let the search end with the answer that it has."""
+        if self._search is not None:
+            self._search.interrupt()
+
+    async def close(self) -> None:
+        """End both."""
+        for child in filter(None, (self._mission, self._search)):
+            await child.end()
+
+    async def _start(self, *words: str) -> ChildProcess:
+        return await ChildProcess.start(self._scratch, "launcher.cli", *words)

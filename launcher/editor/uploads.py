@@ -1,0 +1,74 @@
+"""Receives dropped files in a private folder. The page suggests their names, and never their place."""
+
+from __future__ import annotations
+
+import re
+import tempfile
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Final
+
+from launcher.editor.draft import EditRefused
+from planning.map_files.pictures.sheet import MOST_FILE_BYTES
+from planning.map_files.text_file import MOST_BYTES, is_plan
+
+MOST_FILES: Final = 40
+"""A venue in IMDF has up to 17."""
+
+_GRID_IMAGES: Final = (".pgm", ".ppm", ".pbm", ".pnm")
+_LEADING: Final = (".yaml", ".yml", "unit.geojson", ".dxf", ".zip", ".json", ".geojson", ".wkt")
+"""Of several files, the one whose name ends in the earliest of these is the map, and refers to the others."""
+
+
+def file_name(suggested: str) -> str:
+    """A name that stays within its folder, is not hidden, and is taken for neither an option nor a level."""
+    last = re.split(r"[\\/]", suggested)[-1]
+    return re.sub(r"[^\w .()+-]", "_", last)[-60:].lstrip(". -").rstrip() or "plan"
+
+
+class Upload:
+    """Files that arrive one after the other, in pieces.
+
+    Args:
+        within: an existing folder. The files get a new folder in it.
+        files: the name and the size in bytes of each.
+
+    Raises:
+        EditRefused: they are too many or too large, or two have the same name.
+    """
+
+    def __init__(self, within: Path, files: Sequence[tuple[str, int]]) -> None:
+        if not 1 <= len(files) <= MOST_FILES:
+            raise EditRefused(f"Drop one plan, with the files that belong to it: at most {MOST_FILES} in all.")
+        names = [file_name(name) for name, _ in files]
+        if len(set(names)) < len(names):
+            raise EditRefused("Two of these files have the same name. Rename one of them.")
+        for name, (_, size) in zip(names, files, strict=True):
+            most = MOST_FILE_BYTES if is_plan(Path(name)) or name.lower().endswith(_GRID_IMAGES) else MOST_BYTES
+            if size > most:
+                raise EditRefused(
+                    f"{name} has {size / 1e6:,.0f} MB, and at most {most / 1e6:g} MB are read. Cut out the floor that "
+                    "you need."
+                )
+        if sum(size for _, size in files) > MOST_FILE_BYTES + MOST_BYTES:
+            raise EditRefused("These files are too large together. Drop only one plan.")
+        self.folder = Path(tempfile.mkdtemp(dir=within))
+        self._missing = {self.folder / name: size for name, (_, size) in zip(names, files, strict=True)}
+        for file in self._missing:
+            file.touch()
+
+    def add(self, index: int, piece: bytes) -> None:
+        """Append a piece to the file of this number. Raises EditRefused if it was not announced."""
+        files = list(self._missing)
+        if index >= len(files) or len(piece) > self._missing[files[index]]:
+            raise EditRefused("A file has changed while it was sent. Drop it again.")
+        with files[index].open("ab") as file:
+            file.write(piece)
+        self._missing[files[index]] -= len(piece)
+
+    def plan(self) -> Path:
+        """The file to read. Raises EditRefused if a piece is missing."""
+        if any(self._missing.values()):
+            raise EditRefused("A file has not arrived whole. Drop it again.")
+        leading = (file for ending in _LEADING for file in self._missing if file.name.lower().endswith(ending))
+        return next(leading, None) or max(self._missing, key=is_plan)
