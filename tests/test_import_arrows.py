@@ -103,6 +103,8 @@ MAY_USE = {
     " planning/environment planning/map_files protocol protocol/*",
     "launcher/device": "launcher launcher/console launcher/hosts launcher/scenario_file agents protocol/buses"
     " protocol protocol/credentials protocol/messages",
+    "launcher/editor": "launcher launcher/console launcher/scenario_file launcher/sizing launcher/starter"
+    " planning/environment planning/map_files protocol/messages",
     "launcher/tak": "launcher launcher/live launcher/scenario_file agents planning/map_files protocol/*",
     "launcher/trace": "agents planning/environment planning/radio protocol/messages protocol/tree",
     "launcher/simulation": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment"

@@ -74,7 +74,9 @@ function drawFloor(context, { view, colours }, { floor, strokes, rooms, bounds }
   };
   if (!floor) return;
   paint(floor.unexplored, colours.unexplored, 0.7);
-  if (!bounds) paint(floor.rings, colours.floor, 1);
+  // The picture still shows the walls that the user has opened.
+  const opened = strokes.filter(([tool]) => tool === "door" || tool === "erase").map(([, area]) => area);
+  for (const area of bounds ? opened : [floor.rings]) paint(area, colours.floor, 0.9);
   paint(floor.rings, colours.held, step === "floor" ? 0.22 : 0.1, step === "floor" ? colours.held : colours.wall);
   paint(floor.cut_off, hatching(context, colours.broken), 0.7, colours.broken);
   for (const [tool, area] of strokes) {
