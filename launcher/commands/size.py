@@ -84,7 +84,7 @@ def size(
                 answer = search.run(seconds, show, is_cancelled)
             command = _repeat_command(named, profile, answer)
             report.write_text(write_report(search, command), encoding="utf-8")
-        besides = {"assumed": assumed, "command": command, "report": str(report)}
+        besides: dict[str, object] = {"assumed": assumed, "command": command, "report": str(report)}
         if as_lines:
             _print_line(answer, besides)
         elif as_json:

@@ -140,7 +140,7 @@ class ReportPage:
             picture = FloorPicture(floor, 480.0 if len(floors) > 1 else 960.0).draw(name, self._starts.get(name, {}))
             text = "; ".join([describe_extent(floor), *floor.assumptions])
             yield f"<figure>{picture}<figcaption><b>{escape(name)}</b>: {escape(text)}.</figcaption></figure>"
-        yield "</div><p class='note'>B: the base station. A, or squares: where persons start, unless hidden.</p></section>"
+        yield "</div><p class='note'>B: the base station. A or a square: a person's start, unless hidden.</p></section>"
 
     # --- How the agent walks
 

@@ -76,6 +76,8 @@ def _persons(scenario: Scenario) -> Iterator[str]:
         f"The first tour begins with a walk to the far end. All other goals are drawn from floor that no tour has "
         f"passed yet, with a rest of {PAUSE_S:g} s at each."
     )
+    if any(person.heeds for person in scenario.persons.values()):
+        yield "A person who heeds the advice gets no goal that no chain reaches."
 
 
 def _radio(scenario: Scenario) -> Iterator[str]:

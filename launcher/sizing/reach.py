@@ -95,10 +95,13 @@ class FloorReach:
         )
 
     def passed_by(self, paths: Iterable[Sequence[Point] | Floats]) -> Bools:
-        """Which spots some paths cover, each (m, 2) metres with m > 1: (n,) bool."""
+        """Which spots some paths cover, each (m, 2) metres: (n,) bool. A path may stay at one position."""
         passed = np.zeros(len(self.spots), dtype=np.bool_)
         for path in paths:
-            for step in shapely.get_coordinates(shapely.segmentize(shapely.linestrings(path), PASSED_M / 6.0)):
+            corners = np.array(path, dtype=np.float64)
+            along_m = np.append(0.0, np.cumsum(np.hypot(*np.diff(corners, axis=0).T)))
+            steps_m = np.append(np.arange(0.0, along_m[-1], PASSED_M / 6.0), along_m[-1])
+            for step in np.column_stack([np.interp(steps_m, along_m, axis) for axis in corners.T]):
                 near = np.flatnonzero(~passed & (np.hypot(*(self.spots - step).T) <= PASSED_M))
                 if len(near):
                     passed[near] = self.floor.line_of_sight(step, self.spots[near])

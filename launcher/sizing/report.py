@@ -133,7 +133,7 @@ def _curve(search: SizeSearch) -> Iterator[str]:
     yield "Blue: the share of the time in contact, with its 95&nbsp;% interval, and a small dot for each tour."
     yield "</figcaption></figure><div class='wide'><table><thead><tr><th>robots</th><th>in contact</th>"
     yield "<th>95 % interval</th><th>tours</th><th>simulated</th><th>breaks</th><th>longest break</th>"
-    yield "<th>gain on the same tours, points (95 % interval)</th></tr></thead><tbody>"
+    yield "<th>gain on the same tours, points (95&nbsp;% interval)</th></tr></thead><tbody>"
     for team in answer.teams:
         yield f"<tr{' class=chosen' * (team.robots == answer.robots)}><th>{team.robots}</th>"
         yield f"{''.join(f'<td>{text}</td>' for text in _cells(team))}</tr>"

@@ -13,6 +13,8 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
+from planning.trees.deployment import NO_CHAIN
+
 if TYPE_CHECKING:
     from launcher.scenario_file.person_tables import Agent
     from launcher.sizing.reach import FloorReach
@@ -59,16 +61,19 @@ class TourRoutes:
     def _draw(self, person: Agent) -> TourRoute:
         reach, goals, length_m, seconds = self._reach, list["Point"](), 0.0, 0.0
         here = reach.walks.nearest(person.start)
+        # A person who heeds the advice would wait for ever where no chain reaches.
+        allowed = reach.robots != NO_CHAIN
+        allowed |= not (person.heeds and allowed.any())
         while seconds < LEAST_S:
-            if self._passed.any():
-                spot = int(self._chance.choice(np.flatnonzero(~self._passed)))
+            if self._passed[allowed].all():  # the floor is covered, and is now covered once more
+                self._passed = reach.passed_by([here[None]])
+            if self._tours or goals:
+                left = allowed & ~self._passed
+                spot = int(self._chance.choice(np.flatnonzero(left if left.any() else allowed)))
             else:
                 spot = int(np.lexsort((reach.walks.lengths(here, reach.spots), reach.robots))[-1])
             path = reach.walks.path(here, reach.spots[spot])
             self._passed |= reach.passed_by([path])
-            if self._passed.all():  # the floor is covered, and is now covered once more
-                self._passed[:] = False
-                self._passed[spot] = len(self._passed) > 1
             here = reach.spots[spot]
             goals.append((float(here[0]), float(here[1])))
             length_m += float(np.hypot(*np.diff(path, axis=0).T).sum())

@@ -25,8 +25,8 @@ TOURS_TO_ANSWER: Final = 3
 
 
 def percent(share: float) -> str:
-    """A share as a whole percentage. It is 100 only if nothing is missing."""
-    return f"{min(round(100.0 * share), 100 if share > 1.0 - 1e-9 else 99)} %"
+    """A share as a whole percentage, rounded down: it shows an aim, or 100 %, only if that was reached."""
+    return f"{math.floor(100.0 * share + 1e-9)} %"
 
 
 def span_of(team: TeamContact) -> str:
@@ -77,7 +77,7 @@ def state_answer(answer: SizeAnswer) -> str:
     team, *larger = (one for one in answer.teams if one.robots >= answer.robots)
     who = "somebody who walks" if answer.rough.persons == 1 else f"all of {answer.rough.persons} persons who walk"
     where = "anywhere on this floor"
-    if answer.covered < WELL_COVERED:
+    if answer.covered < WELL_COVERED or (team.pace is not None and answer.rough.reached[-1] < WORTH_SAYING):
         where = f"tours over {percent(answer.covered)} of this floor"
     if team.stalled:
         return (

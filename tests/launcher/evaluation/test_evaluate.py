@@ -31,7 +31,7 @@ def test_a_run_goes_on_where_it_was(tmp_path: Path, monkeypatch: pytest.MonkeyPa
     done = evaluate(tmp_path, "room1", "--seeds", "1")
     assert done.exit_code == 0, done.output
     assert f"room1 (packaged scenario): k = {read_floor('room1').needed}; robots at up to" in done.output
-    assert "<h1>" in (tmp_path / "report.html").read_text()
+    assert "The floor as it was read" in (tmp_path / "report.html").read_text()
     (first,) = OutcomeFile(tmp_path / "missions.jsonl").read().values()
     assert (first.map, first.policy, first.robots, first.seed) == ("room1", "convoy", 2, 0)
     assert 0.0 < first.chain <= first.hindsight <= 1.0

@@ -1,0 +1,131 @@
+"""Intervals, the choice of tours and the sentences, on made-up tours whose true shares are known."""
+
+from __future__ import annotations
+
+import math
+from collections import Counter
+from collections.abc import Callable
+
+import numpy as np
+import pytest
+
+from launcher.scenario_file.robot_tables import Robots
+from launcher.scenario_file.scenario import Agent, Base, Scenario
+from launcher.sizing.allocation import TourAllocation, recommend
+from launcher.sizing.answer import LostContact, RoughAnswer, SizeAnswer, TourResult
+from launcher.sizing.contact import bound_loss, sum_up
+from launcher.sizing.sentences import explain_answer, state_answer
+
+TOUR_S = 60.0
+AIM = 0.95
+
+
+def tour_with(robots: int, tour: int, *lost: tuple[float, float], **more: object) -> TourResult:
+    """A tour with breaks, each given by its beginning and its length."""
+    breaks = tuple(LostContact(at_s=at_s, lasted_s=lasted_s, position=(0.0, 0.0)) for at_s, lasted_s in lost)
+    contact = 1.0 - sum(lasted_s for _, lasted_s in lost) / TOUR_S
+    return TourResult(robots=robots, tour=tour, counted_s=TOUR_S, contact=contact, breaks=breaks, **more)
+
+
+def random_tour(robots: int, tour: int, share: float, chance: np.random.Generator) -> TourResult:
+    """Contact comes and goes as a stationary Markov chain, whose breaks last 4 s on average."""
+    lost, now_s, is_lost = [], 0.0, chance.random() > share
+    while now_s < TOUR_S:
+        lasts_s = min(chance.exponential(4.0 if is_lost else 4.0 * share / (1.0 - share)), TOUR_S - now_s)
+        lost += [(now_s, lasts_s)] * is_lost
+        now_s, is_lost = now_s + lasts_s + 1e-9, not is_lost
+    return tour_with(robots, tour, *lost)
+
+
+def allocate(run: Callable[[int, int], TourResult], tours: int, sizes: range = range(3, 17)) -> TourAllocation:
+    """Run two tours at a time from a guess of 5 robots, until so many are done or none is wanted."""
+    allocation, running = TourAllocation(5, sizes, AIM), []
+    for _ in range(tours):
+        while len(running) < 2 and (proposed := allocation.propose()):
+            allocation.begin(proposed[0])
+            running.append(proposed)
+        if running:
+            allocation.add(run(*running.pop(0)))
+    return allocation
+
+
+def said(results: list[TourResult], covered: float = 0.9) -> str:
+    teams = sum_up(results)
+    answer = SizeAnswer(
+        kind="simulated", robots=recommend(teams, AIM).robots, aim=AIM, teams=teams, covered=covered,
+        rough=RoughAnswer(robots=5, chain=3, reached=(0.2, 0.5, 0.9, 1.0), walkable=1.0, persons=1),
+        tours=tuple(results),
+    )  # fmt: skip
+    scenario = Scenario(base=Base(position=(0, 0)), agent=Agent(start=(1, 1), speed_m_s=1.3), robots=Robots(count=1))
+    return " ".join([state_answer(answer), *explain_answer(answer, scenario)])
+
+
+def test_outages_of_one_length_have_the_exact_interval_of_a_poisson_count() -> None:
+    assert bound_loss([]) == pytest.approx((0.0, -5.0 * math.log(0.025)))
+    assert bound_loss([5.0] * 10) == pytest.approx((5.0 * 4.795, 5.0 * 18.39), rel=1e-3)  # Garwood's table
+
+
+@pytest.mark.parametrize(("share", "tours"), [(0.99, 3), (0.95, 2), (0.95, 12), (0.7, 3)])
+def test_the_interval_holds_the_true_share_in_95_of_100_trials(share: float, tours: int) -> None:
+    chance = np.random.default_rng(0)
+    teams = [sum_up(random_tour(5, tour, share, chance) for tour in range(tours))[0] for _ in range(400)]
+    assert all(0.0 <= team.low <= team.contact <= team.high <= 1.0 for team in teams)
+    assert np.mean([team.low <= share <= team.high for team in teams]) >= 0.95
+
+
+def test_breaks_in_quick_succession_count_as_one_outage() -> None:
+    (whole,), (split,), (apart,) = (
+        sum_up([tour_with(5, 0, (10.0, 3.0), (second_s, 3.0))]) for second_s in (13.0, 15.0, 40.0)
+    )
+    assert whole.low == pytest.approx(split.low)
+    assert split.low < apart.low
+
+
+@pytest.mark.parametrize("enough", [3, 5, 6, 10])
+def test_tours_go_to_the_smallest_team_that_reaches_the_aim_and_end_when_that_is_clear(enough: int) -> None:
+    chance = np.random.default_rng(enough)
+
+    def run(robots: int, tour: int) -> TourResult:
+        return random_tour(robots, tour, 0.995 if robots >= enough else 0.8 - 0.1 * (enough - robots), chance)
+
+    allocation = allocate(run, 200)
+    assert allocation.propose() is None
+    assert recommend(sum_up(allocation.results), AIM).robots == enough
+    tours = Counter(one.robots for one in allocation.results)
+    assert sum(number for robots, number in tours.items() if abs(robots - enough) <= 1) > 0.6 * tours.total()
+    assert "reaches the aim of 95 %, with its whole interval" in said(allocation.results)
+
+
+def test_the_search_ends_when_more_robots_do_not_help_and_says_what_would() -> None:
+    allocation = allocate(lambda robots, tour: tour_with(robots, tour, (5.0, 6.0 + tour % 2), (30.0, 6.0)), 200)
+    assert allocation.propose() is None
+    assert max(one.robots for one in allocation.results) <= 9
+    text = said(allocation.results)
+    assert text.startswith("5 robots keep contact 79 %")
+    assert "No team of up to" in text and "More robots do not help" in text
+    assert "heeds = true" in text and "faster robots" in text
+
+
+def test_tours_without_a_break_prove_neither_100_percent_nor_a_difference() -> None:
+    text = said([tour_with(robots, tour) for robots in (5, 6) for tour in range(2)])
+    # 3.69 outages of 5 s in 120 s.
+    assert text.startswith("5 robots keep contact 100 % of the time (95 % interval: 84 to 100 %) with somebody who")
+    assert "anywhere on this floor; 6 keep 100 %" in text
+    assert "its interval reaches below" in text and "cannot tell 5 from 6 robots" in text
+    assert "anywhere" not in said([tour_with(5, 0)], covered=0.2)
+
+
+def test_neither_one_lucky_tour_nor_a_person_who_waits_for_ever_makes_the_answer() -> None:
+    tried = [tour_with(6, tour, (10.0, 1.0)) for tour in range(2)]
+    assert recommend(sum_up([tour_with(5, 0), *tried]), AIM).robots == 6
+    held = [tour_with(5, tour, pace=0.1, stalled=True) for tour in range(2)]
+    assert said(held + tried).startswith("6 robots keep contact 98 %")
+    assert "did not get to the end of the tour" in said(held)
+
+
+def test_a_tour_counts_only_after_the_earlier_ones() -> None:
+    allocation = TourAllocation(5, range(1, 9), AIM)
+    allocation.add(tour_with(5, 1))
+    assert allocation.results == []
+    allocation.add(tour_with(5, 0))
+    assert [one.tour for one in allocation.results] == [0, 1]
