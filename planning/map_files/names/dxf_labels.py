@@ -14,9 +14,8 @@ _ROOMS: Final = re.compile(
     re.IGNORECASE,
 )
 """Words for rooms, in the names of layers and the tags of attributes."""
-_TEXT: Final = re.compile(r"^0$|te?xt|anno|label|name|beschrift|текст|文字", re.IGNORECASE)
 _OTHER_THINGS: Final = re.compile(
-    r"dim|door|wind|glaz|furn|equip|eqpm|elec|light|grid|note|title|ttlb|legend|finish|bema[sß]", re.IGNORECASE
+    r"dim|door|wind|glaz|furn|equip|eqpm|elec|light|grid|title|ttlb|legend|finish|bema[sß]", re.IGNORECASE
 )
 _NAME_TAG: Final = re.compile(
     r"name|nom|bez|nutz|descr|num|(?<![a-z])n[or](?![a-z])|^(?:room|raum)(?:n[or])?$", re.IGNORECASE
@@ -28,7 +27,7 @@ _MOST_TEXTS: Final = 20_000
 def read_dxf_labels(drawing: Any, unit_m: float) -> tuple[list[Label], bool]:
     """The lines of text that may name rooms, and whether their layers or tags say so.
 
-    Text on general layers counts only in a drawing that has no text on layers of rooms.
+    Text on other layers counts only in a drawing that has no text on layers of rooms.
     """
     hidden = {layer.dxf.name.casefold() for layer in drawing.layers if layer.is_off() or layer.is_frozen()}
     of_rooms: list[Label] = []
@@ -44,7 +43,7 @@ def read_dxf_labels(drawing: Any, unit_m: float) -> tuple[list[Label], bool]:
                 continue
             if _ROOMS.search(f"{layer} {tag}"):
                 of_rooms += _lines_of(text, unit_m)
-            elif _TEXT.search(layer) and not is_block:
+            elif not is_block:
                 general += _lines_of(text, unit_m)
     return of_rooms or general, bool(of_rooms)
 

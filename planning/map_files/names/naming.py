@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import math
 import re
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
@@ -17,7 +17,7 @@ import shapely
 from planning.environment.named_rooms import MOST_ROOMS, Room, plain_name
 from planning.environment.room_outlines import RoomOutlines, outline_of
 from planning.map_files.floor_polygon import Label
-from planning.map_files.names.lettering import name_in
+from planning.map_files.names.lettering import is_about_a_room, name_in
 
 if TYPE_CHECKING:
     from planning.environment.environment import Environment
@@ -31,11 +31,9 @@ _LINES_APART: Final = 3.0
 """Lines that are fewer heights of their letters apart make one label."""
 _MOST_LINES: Final = 2
 """Of a name: its words and its number. Further lines give the flooring and the like."""
-_SAME_SIZE: Final = 0.2
-"""Letters whose heights differ by a smaller share are of one size."""
 
 _OF_ROBOTS: Final = re.compile(
-    r"charg|dock|patrol|park|spawn|bot|clean|lift|door|waypoint|^[a-z]{0,2}[-_ ]?\d*$", re.IGNORECASE
+    r"charg|dock|patrol|park|spawn|bot|clean|lift|door|waypoint|^[a-z]{0,2}[-\d ]*$", re.IGNORECASE
 )
 """Waypoints that are named after what robots do there, or are merely numbered."""
 _COMPACT: Final = 32.0
@@ -75,23 +73,17 @@ def with_lettered_rooms(environment: Environment, lines: Sequence[Label], *, are
     Args:
         environment: the map.
         lines: of text.
-        are_names: whether the file says that this text is about rooms. Two labels in one space then divide it.
-            Otherwise only labels of the usual size count, and a space with two of them gets no name.
+        are_names: whether the file says that this text is about rooms. Otherwise a label needs a word for a room.
     """
-    named = [replace(line, text=text) for line in lines if (text := name_in(line.text, takes_numbers=are_names))]
+    named = [replace(line, text=text) for line in lines if (text := name_in(line.text))]
     named = [line for line in named if all(map(math.isfinite, (*line.position, line.size_m)))]
     if not named:
         return environment
-    outlines = RoomOutlines(environment.polygon)
-    spaces = [_join_lines(within) for within in _by_room(outlines, named)]
-    if are_names:
-        labels = [label for within in spaces for label in within]
-        outlines = RoomOutlines(environment.polygon, apart=[label.position for label in labels])
-    else:
-        sizes = Counter(size for within in spaces for size in {round(label.size_m, 2) for label in within})
-        usual_m = max(sizes, key=lambda size: (sizes[size], size), default=0.0)
-        spaces = [[it for it in within if abs(it.size_m - usual_m) <= _SAME_SIZE * usual_m] for within in spaces]
-        labels = [within[0] for within in spaces if len(within) == 1]
+    labels = []
+    for within in _by_room(RoomOutlines(environment.polygon), named):
+        joined = {label.text: label for label in _join_lines(within)}  # a corridor may bear its name twice
+        labels += [label for label in joined.values() if are_names or is_about_a_room(label.text)]
+    outlines = RoomOutlines(environment.polygon, apart=[label.position for label in labels])
     return _with_found(environment, _rooms_around(outlines, labels), "the text in them")
 
 
@@ -127,7 +119,8 @@ def _join_lines(lines: Sequence[Label]) -> list[Label]:
             blocks.append([line])
         else:
             block.append(line)
-    return [replace(block[0], text=" ".join(line.text for line in block[:_MOST_LINES])) for block in blocks]
+    texts = (list(dict.fromkeys(line.text for line in block))[:_MOST_LINES] for block in blocks)
+    return [replace(block[0], text=" ".join(text)) for block, text in zip(blocks, texts, strict=True)]
 
 
 def _rooms_around(outlines: RoomOutlines, labels: Sequence[Label]) -> list[Room]:
