@@ -9,6 +9,7 @@ import logging
 import socket
 import ssl
 from collections.abc import Awaitable, Callable, Sequence
+from contextlib import AbstractAsyncContextManager
 from http import HTTPStatus
 from pathlib import Path
 from typing import Final
@@ -55,7 +56,7 @@ def open_site(
     most_bytes: int,
     protection: ssl.SSLContext | None = None,
     made: Callable[[str], Response | None] = lambda _: None,
-) -> serve:
+) -> AbstractAsyncContextManager[object]:
     """A server that runs within ``async with``.
 
     Args:

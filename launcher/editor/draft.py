@@ -29,7 +29,7 @@ class RoomName(Struct, frozen=True):
     name: str
 
 
-class Draft(Struct, frozen=True, kw_only=True):
+class PlanDraft(Struct, frozen=True, kw_only=True):
     """A plan and the user's choices. Sightline suggests a value for each choice that is None."""
 
     file: str
@@ -52,7 +52,7 @@ class Draft(Struct, frozen=True, kw_only=True):
     count: int | None = None
 
 
-def rescaled(draft: Draft, factor: float) -> Draft:
+def rescaled(draft: PlanDraft, factor: float) -> PlanDraft:
     """The draft on a picture that is so many times as large. Every position keeps its place on the picture."""
 
     def moved(point: Point) -> Point:

@@ -8,7 +8,7 @@ from pathlib import Path
 import numpy as np
 import shapely
 
-from launcher.editor.draft import Draft
+from launcher.editor.draft import PlanDraft
 from launcher.editor.messages import DraftView, FloorView, Rings, RoomView
 from launcher.editor.reading import PlanPicture, read_draft
 from launcher.editor.survey import FloorSurvey, draw_space, name_rooms, survey_draft
@@ -21,7 +21,7 @@ def picture_name(picture: PlanPicture) -> str:
     return f"plan-{zlib.crc32(picture.png):08x}.png"
 
 
-def view_draft(draft: Draft, *, with_team: bool) -> DraftView:
+def view_draft(draft: PlanDraft, *, with_team: bool) -> DraftView:
     """A draft with its floor and rooms, and with its team if that is wanted."""
     reading, file = read_draft(draft), Path(draft.file)
     survey = survey_draft(draft, reading)
@@ -39,7 +39,7 @@ def view_draft(draft: Draft, *, with_team: bool) -> DraftView:
         ruler=draft.ruler,
         refusal=reading.refusal,
         assumptions=[line for line in said if "--picture" not in line],  # the page is that picture
-        floor=survey and _view_floor(survey),
+        floor=_view_floor(survey) if survey else None,
         strokes=[(stroke.tool, _rings(shape)) for stroke, shape in zip(draft.strokes, shapes, strict=True)],
         rooms=_view_rooms(draft, survey) if survey else [],
         team=complete_team(draft, survey.floor) if survey and with_team else None,
@@ -60,7 +60,7 @@ def _view_floor(survey: FloorSurvey) -> FloorView:
     )
 
 
-def _view_rooms(draft: Draft, survey: FloorSurvey) -> list[RoomView]:
+def _view_rooms(draft: PlanDraft, survey: FloorSurvey) -> list[RoomView]:
     middles = ((room, room.middle(survey.floor.polygon)) for room in name_rooms(survey.floor, draft.names))
     return [
         RoomView(name=room.name, outline=room.outline.tolist(), middle=middle[:2]) for room, middle in middles if middle

@@ -9,7 +9,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from launcher.editor.draft import Draft, EditRefused, Stroke, rescaled
+from launcher.editor.draft import EditRefused, PlanDraft, Stroke, rescaled
 from launcher.editor.messages import AddStroke, ChooseReading, DraftEdit, NameRoom, PlaceSomebody, SetScale
 from launcher.editor.reading import SCALE_KEYS, read_draft, scale_key
 from launcher.editor.strokes import THICKEST_M
@@ -25,7 +25,7 @@ from planning.map_files.text_file import is_plan, split_level
 MOST_STROKES: Final = 1000
 
 
-def first_draft(named: Draft) -> Draft:
+def first_draft(named: PlanDraft) -> PlanDraft:
     """Split the options behind ``#`` from the name of a plan. A saved map gets the team of the scenario beside it."""
     file, chosen = split_level(Path(named.file))
     if is_plan(file):
@@ -42,7 +42,7 @@ def first_draft(named: Draft) -> Draft:
     return replace(draft, levels=read_draft(draft).levels)
 
 
-def edit_draft(draft: Draft, edit: DraftEdit) -> Draft:
+def edit_draft(draft: PlanDraft, edit: DraftEdit) -> PlanDraft:
     """The draft after an edit.
 
     Raises:
@@ -63,7 +63,7 @@ def edit_draft(draft: Draft, edit: DraftEdit) -> Draft:
     return replace(draft, robot=edit.robot or draft.robot, count=edit.count or draft.count)
 
 
-def floor_of(draft: Draft) -> Environment:
+def floor_of(draft: PlanDraft) -> Environment:
     """The floor of a draft. Raises EditRefused if it has none."""
     survey = survey_draft(draft, read_draft(draft))
     if survey is None:
@@ -71,17 +71,17 @@ def floor_of(draft: Draft) -> Environment:
     return survey.floor
 
 
-def _read_anew(draft: Draft, edit: ChooseReading) -> Draft:
+def _read_anew(draft: PlanDraft, edit: ChooseReading) -> PlanDraft:
     if edit.level == draft.level:
         return replace(draft, options=edit.options)
     if edit.level not in draft.levels:
         raise EditRefused("This file has no such level or page.")
     # Another level is another floor, and another page may have another scale.
     options = () if is_plan(Path(draft.file)) else edit.options
-    return Draft(file=draft.file, levels=draft.levels, level=edit.level, options=options, robot=draft.robot)
+    return PlanDraft(file=draft.file, levels=draft.levels, level=edit.level, options=options, robot=draft.robot)
 
 
-def _set_scale(draft: Draft, edit: SetScale) -> Draft:
+def _set_scale(draft: PlanDraft, edit: SetScale) -> PlanDraft:
     reading, file = read_draft(draft), Path(draft.file)
     if not is_plan(file) or reading.picture is None or reading.bounds is None:
         raise EditRefused("Only a picture takes a scale.")
@@ -94,7 +94,7 @@ def _set_scale(draft: Draft, edit: SetScale) -> Draft:
     return rescaled(replace(draft, options=(scale, *others), ruler=edit.ruler), factor)
 
 
-def _add_stroke(draft: Draft, stroke: Stroke) -> Draft:
+def _add_stroke(draft: PlanDraft, stroke: Stroke) -> PlanDraft:
     reading = read_draft(draft)
     if reading.needs_scale:
         raise EditRefused("Set the scale first.")
@@ -114,7 +114,7 @@ def _add_stroke(draft: Draft, stroke: Stroke) -> Draft:
     return replace(draft, strokes=strokes)
 
 
-def _name_room(draft: Draft, edit: NameRoom) -> Draft:
+def _name_room(draft: PlanDraft, edit: NameRoom) -> PlanDraft:
     floor, position = floor_of(draft), edit.room.position
     rooms = name_rooms(floor, draft.names)
     if room_at(rooms, position) is None:
@@ -125,7 +125,7 @@ def _name_room(draft: Draft, edit: NameRoom) -> Draft:
     return replace(draft, names=(*draft.names, edit.room))
 
 
-def _place(draft: Draft, edit: PlaceSomebody) -> Draft:
+def _place(draft: PlanDraft, edit: PlaceSomebody) -> PlanDraft:
     if edit.who == "start":
         fault = judge_start(floor_of(draft), edit.position)
         placed = replace(draft, start=edit.position)

@@ -10,7 +10,7 @@ from typing import Final
 
 from PIL import Image
 
-from launcher.editor.draft import Draft
+from launcher.editor.draft import PlanDraft
 from planning.environment import Environment
 from planning.map_files.pictures.sheet import open_page, open_picture
 from planning.map_files.pictures.underlay import LONGEST_SIDE, open_underlay
@@ -47,7 +47,7 @@ class PlanReading:
     needs_scale: bool = False
 
 
-def read_draft(draft: Draft) -> PlanReading:
+def read_draft(draft: PlanDraft) -> PlanReading:
     """Read the plan of a draft. The last readings are kept."""
     return _read(Path(draft.file), draft.level, draft.options)
 

@@ -22,7 +22,7 @@ from launcher.console.frames import AnswerFrame
 from launcher.console.server import PAGE, number_of
 from launcher.console.serving import set_by_signals
 from launcher.console.site import file_response, open_site
-from launcher.editor.draft import Draft, EditRefused
+from launcher.editor.draft import EditRefused, PlanDraft
 from launcher.editor.messages import EditorRequest
 from launcher.editor.session import REPORT, EditorSession
 from launcher.scenario_file.scenario import find_map
@@ -55,7 +55,7 @@ def serve_editor(plan: str | None, folder: Path, kind: OfferedKind = GENERIC, co
         ScenarioFault: there is no such plan.
     """
     file = "" if plan is None else str(find_map(plan, Path()).absolute())
-    named = Draft(file=file, robot=None if kind is GENERIC else kind.name, count=count)
+    named = PlanDraft(file=file, robot=None if kind is GENERIC else kind.name, count=count)
     door, listener = open_door()
 
     async def run() -> None:
@@ -72,7 +72,7 @@ def serve_editor(plan: str | None, folder: Path, kind: OfferedKind = GENERIC, co
 class EditorServer:
     """Joins the pages to a session. The arguments are those of :class:`~launcher.editor.session.EditorSession`."""
 
-    def __init__(self, named: Draft, folder: Path, scratch: Path) -> None:
+    def __init__(self, named: PlanDraft, folder: Path, scratch: Path) -> None:
         self._scratch = scratch
         self._pages: set[ServerConnection] = set()
         self._jobs: set[asyncio.Task[None]] = set()

@@ -14,7 +14,7 @@ import msgspec
 from msgspec.structs import replace
 
 from launcher.editor.children import ChildProcess
-from launcher.editor.draft import Draft, EditRefused
+from launcher.editor.draft import EditRefused, PlanDraft
 from launcher.editor.messages import (
     BeginUpload,
     ChooseReading,
@@ -58,12 +58,12 @@ class EditorSession:
     """
 
     def __init__(
-        self, named: Draft, folder: Path, scratch: Path, publish: Callable[[DraftFrame | WorkFrame], None]
+        self, named: PlanDraft, folder: Path, scratch: Path, publish: Callable[[DraftFrame | WorkFrame], None]
     ) -> None:
         self.shown, self.work = DraftFrame(), WorkFrame(folder=str(folder))
         self._named, self._scratch, self._publish = named, scratch, publish
         self._files, self._trials = SavedFiles(folder), ScenarioTrials(scratch)
-        self._drafts: deque[Draft] = deque(maxlen=MOST_UNDONE + 1)
+        self._drafts: deque[PlanDraft] = deque(maxlen=MOST_UNDONE + 1)
         self._turn = asyncio.Lock()
         self._worker: ChildProcess | None = None
         self._upload: Upload | None = None
@@ -217,7 +217,7 @@ class EditorSession:
         self.work = replace(self.work, **changes)
         self._publish(self.work)
 
-    def _draft(self) -> Draft:
+    def _draft(self) -> PlanDraft:
         if not self._drafts:
             raise EditRefused("Choose a plan first.")
         return self._drafts[-1]

@@ -6,6 +6,7 @@ from typing import Final
 
 import numpy as np
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from launcher.editor.draft import Stroke
 from planning.arrays import Floats
@@ -26,7 +27,7 @@ _OVERLAP_M: Final = 0.05
 """Shapes reach this far into what they are to join, because traced walls are not quite straight."""
 
 
-def shape_of(stroke: Stroke, space: shapely.Geometry) -> shapely.Geometry:
+def shape_of(stroke: Stroke, space: BaseGeometry) -> BaseGeometry:
     """The area that a stroke covers in some free space. It is empty for a door that finds no wall."""
     start, end = np.array(stroke.start), np.array(stroke.end)
     if stroke.tool == "door":
@@ -37,12 +38,12 @@ def shape_of(stroke: Stroke, space: shapely.Geometry) -> shapely.Geometry:
     return shapely.MultiPoint([start, end]).envelope.buffer(0.0)
 
 
-def with_stroke(space: shapely.Geometry, stroke: Stroke, shape: shapely.Geometry) -> shapely.Geometry:
+def with_stroke(space: BaseGeometry, stroke: Stroke, shape: BaseGeometry) -> BaseGeometry:
     """The free space after a stroke that covers ``shape``."""
     return space.union(shape) if stroke.tool in ("door", "erase") else space.difference(shape)
 
 
-def _extended(space: shapely.Geometry, start: Floats, end: Floats) -> Floats:
+def _extended(space: BaseGeometry, start: Floats, end: Floats) -> Floats:
     """The end (2,) of a wall, moved on to the next wall if only a gap would be left that nobody has meant."""
     length_m = float(np.linalg.norm(end - start))
     if not length_m or not shapely.contains_xy(space, *end):
@@ -53,7 +54,7 @@ def _extended(space: shapely.Geometry, start: Floats, end: Floats) -> Floats:
     return nearest
 
 
-def _door(space: shapely.Geometry, middle: Floats, width_m: float) -> shapely.Geometry:
+def _door(space: BaseGeometry, middle: Floats, width_m: float) -> BaseGeometry:
     """A rectangle through the wall nearest to a point (2,); empty unless that wall has floor on both sides."""
     click = shapely.Point(middle)
     rings = shapely.get_rings(shapely.get_parts(shapely.orient_polygons(space)))

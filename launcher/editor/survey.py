@@ -7,8 +7,9 @@ from functools import lru_cache
 from typing import Final
 
 import shapely
+from shapely.geometry.base import BaseGeometry
 
-from launcher.editor.draft import Draft, RoomName, Stroke
+from launcher.editor.draft import PlanDraft, RoomName, Stroke
 from launcher.editor.reading import PlanReading
 from launcher.editor.strokes import shape_of, with_stroke
 from planning.environment import Environment
@@ -27,11 +28,11 @@ _CORRECTED: Final = ", corrected by hand"
 class DrawnSpace:
     """Free space after some strokes."""
 
-    free: shapely.Geometry
+    free: BaseGeometry
     """All floor, joined or not."""
-    unwalled: shapely.Geometry | None
+    unwalled: BaseGeometry | None
     """The same with unexplored space; None if the map has none."""
-    shapes: tuple[shapely.Geometry, ...] = ()
+    shapes: tuple[BaseGeometry, ...] = ()
     """What each stroke covers."""
 
 
@@ -41,19 +42,20 @@ class FloorSurvey:
 
     floor: Environment
     """The part that holds the base station, or else the largest. It has the rooms that the file names."""
-    cut_off: tuple[shapely.Geometry, ...]
+    cut_off: tuple[BaseGeometry, ...]
     """The other parts."""
 
 
 @lru_cache(maxsize=4)
 def name_rooms(floor: Environment, names: tuple[RoomName, ...]) -> tuple[Room, ...]:
     """The rooms of a map with the user's names applied in their order. A name that is not on the floor is skipped."""
-    rooms = list(floor.rooms)
-    outlines = RoomOutlines(floor.polygon) if names else None
+    if not names:
+        return floor.rooms
+    rooms, outlines = list(floor.rooms), RoomOutlines(floor.polygon)
     for given in names:
         known = room_at(rooms, given.position)
         index = len(rooms) if known is None else rooms.index(known)
-        outline = outlines and outlines.around(given.position) if known is None else known.outline
+        outline = outlines.around(given.position) if known is None else known.outline
         rooms[index : index + 1] = [] if outline is None or not plain_name(given.name) else [Room(given.name, outline)]
     return tuple(rooms)
 
@@ -78,7 +80,7 @@ def _drawn(reading: PlanReading, strokes: tuple[Stroke, ...]) -> DrawnSpace:
     return DrawnSpace(with_stroke(before.free, stroke, shape), unwalled, (*before.shapes, shape))
 
 
-def survey_draft(draft: Draft, reading: PlanReading) -> FloorSurvey | None:
+def survey_draft(draft: PlanDraft, reading: PlanReading) -> FloorSurvey | None:
     """The floor of a draft; None if it has none."""
     return _survey(reading, draft.strokes, draft.base)
 

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from launcher.editor.draft import Draft
+from launcher.editor.draft import PlanDraft
 from launcher.editor.messages import DraftEdit, DraftView
 
 
 class WorkerTask(Struct, frozen=True, kw_only=True):
     """Edit a draft if there is an edit, and describe the result."""
 
-    draft: Draft
+    draft: PlanDraft
     is_new: bool = False
     """Whether the draft holds only what the user has named, and its first reading is still to come."""
     edit: DraftEdit | None = None
@@ -23,7 +23,7 @@ class WorkerTask(Struct, frozen=True, kw_only=True):
 class WorkerResult(Struct, frozen=True, kw_only=True):
     """What came of a task."""
 
-    draft: Draft
+    draft: PlanDraft
     view: DraftView
     files: dict[str, bytes] = {}
     """Contents by name: the map, its plan and the scenario."""

@@ -6,10 +6,11 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Final
 
-from launcher.editor.draft import Draft
+from launcher.editor.draft import PlanDraft
 from launcher.editor.messages import TeamView
-from launcher.scenario_file.ground import Ground
+from launcher.scenario_file.ground import Ground, check_corners
 from launcher.scenario_file.scenario import ScenarioFault, parse_scenario
+from launcher.scenario_file.starts import checked_starts
 from launcher.sizing.reach import FloorReach
 from launcher.starter.first_scenario import OpenedScenario, place_team
 from launcher.starter.kinds import FIELD_COUNT, GENERIC, KINDS, WALKING_M_S, OfferedKind
@@ -22,12 +23,12 @@ _NAME: Final = "plan"
 """Stands for the files, which are not written yet."""
 
 
-def kind_of(draft: Draft) -> OfferedKind:
+def kind_of(draft: PlanDraft) -> OfferedKind:
     """The kind of the draft's robots."""
     return KINDS[draft.robot] if draft.robot else GENERIC
 
 
-def complete_team(draft: Draft, floor: Environment) -> TeamView:
+def complete_team(draft: PlanDraft, floor: Environment) -> TeamView:
     """The team of a draft on its floor."""
     return _complete(floor, kind_of(draft), draft.count, draft.base, draft.start)
 
@@ -38,6 +39,7 @@ def _complete(
 ) -> TeamView:
     fault, warnings, rough = "", [], None
     try:
+        check_corners("", floor)
         if base is None:
             (base, suggested), _ = place_team(_NAME, floor, kind.clear_radius_m, count)
             start = start or suggested
@@ -47,7 +49,7 @@ def _complete(
         if fault := judge_base(floor, base, kind, count or rough):
             raise NoRoom(fault)
         start = start or choose_places(floor, kind.clear_radius_m, count or rough, base).start
-        fault = judge_start(floor, start)
+        fault = judge_start(floor, start) or _judge_together(_as_scenario(floor, kind, base, start, count or rough))
         warnings.append(describe_doors(floor, base, kind))
     except (NoRoom, ScenarioFault) as problem:
         fault = str(problem).removeprefix(f"{_NAME}: ")
@@ -70,6 +72,20 @@ def _complete(
 @lru_cache(maxsize=8)
 def _count_roughly(floor: Environment, kind: OfferedKind, base: Point) -> int:
     """The rough answer of ``sightline size``. Raises NoRoom or ScenarioFault."""
-    file, start = Path(_NAME), choose_places(floor, kind.clear_radius_m, 1, base).start
-    scenario = parse_scenario(write_scenario(_NAME, base, start, kind, 1), file)
-    return FloorReach(OpenedScenario(file, scenario, Ground(file, floor))).answer_roughly().robots
+    start = choose_places(floor, kind.clear_radius_m, 1, base).start
+    return FloorReach(_as_scenario(floor, kind, base, start, 1)).answer_roughly().robots
+
+
+def _judge_together(opened: OpenedScenario) -> str:
+    """Each position is sound by itself, but the robots do not start where the person stands."""
+    try:
+        checked_starts(opened.scenario, opened.ground, None)
+    except ScenarioFault:
+        return "The person leaves the robots no room to start. Move the person, or the base station."
+    return ""
+
+
+def _as_scenario(floor: Environment, kind: OfferedKind, base: Point, start: Point, count: int) -> OpenedScenario:
+    file = Path(_NAME)
+    scenario = parse_scenario(write_scenario(_NAME, base, start, kind, count), file)
+    return OpenedScenario(file, scenario, Ground(file, floor))

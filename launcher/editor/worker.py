@@ -12,7 +12,7 @@ from pathlib import Path
 
 import msgspec
 
-from launcher.editor.draft import Draft, EditRefused
+from launcher.editor.draft import EditRefused, PlanDraft
 from launcher.editor.draft_view import view_draft
 from launcher.editor.editing import edit_draft, first_draft, floor_of
 from launcher.editor.reading import read_draft
@@ -40,7 +40,7 @@ def carry_out(task: WorkerTask, pictures: Path) -> WorkerResult:
     return WorkerResult(draft=draft, view=view, files=files)
 
 
-def _make_files(draft: Draft, name: str, picture: Path) -> dict[str, bytes]:
+def _make_files(draft: PlanDraft, name: str, picture: Path) -> dict[str, bytes]:
     floor, bounds = floor_of(draft), read_draft(draft).bounds
     team = complete_team(draft, floor)
     if team.fault or team.base is None or team.start is None:
