@@ -93,7 +93,7 @@ MAY_USE = {
     "launcher": "maps launcher launcher/commands launcher/scenario_file launcher/review launcher/simulation"
     " launcher/pages planning/map_files protocol/messages",
     "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
-    "launcher/starter": "launcher launcher/scenario_file agents/drivers planning/* protocol/messages",
+    "launcher/starter": "launcher launcher/scenario_file agents agents/drivers planning/* protocol/messages",
     "launcher/hosts": "launcher launcher/scenario_file agents agents/drivers agents/policies agents/ros2"
     " planning/environment protocol/buses protocol/credentials protocol/messages",
     "launcher/live": "launcher launcher/scenario_file launcher/hosts agents agents/*"

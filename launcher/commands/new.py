@@ -48,7 +48,7 @@ def new(
             return
         from launcher.editor.serving import serve_editor
 
-        serve_editor(named, folder)
+        serve_editor(named, folder, kind, robots)
 
 
 def _is_watched() -> bool:

@@ -139,7 +139,7 @@ def read_floor(named: str) -> Floor:
                 )
     else:
         environment, kind = read_bare_map(named), "bare map"
-        (base, start), _ = place_team(named, environment, Robots().radius_m, None)
+        (base, start), _ = place_team(named, environment, Robots().radius_m, None, remote=True)
         file = Path(f"{find_map(named, Path()).stem}.toml")
         scenario = Scenario(map=named, base=Base(position=base), agent=Agent(start=start), robots=Robots(count=1))
         ground = Ground(file, environment)

@@ -14,7 +14,7 @@ from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.scenario_file.scenario import Scenario, ScenarioFault, find_map, find_scenario, packaged, parse_scenario
 from launcher.starter.kinds import FIELD_COUNT, GENERIC, WALKING_M_S, OfferedKind
 from launcher.starter.scenario_text import write_scenario
-from launcher.wording import counted, text_of
+from launcher.wording import counted
 from planning.map_files.text_file import is_plan, split_level
 
 if TYPE_CHECKING:
@@ -98,6 +98,7 @@ def start_scenario(
     named: str, floor: Environment, kind: OfferedKind, count: int | None, announce: Callable[[str], None]
 ) -> OpenedScenario:
     """The first scenario on a floor whose map is ``named``. The other arguments are those of :func:`open_scenario`."""
+    from agents.wording import describe_position
     from launcher.kernels import parts_for, warm_up
     from launcher.scenario_file.preparation import count_relays
 
@@ -111,17 +112,19 @@ def start_scenario(
     if count is None and FIELD_COUNT == scenario.robot_count < (needed := count_relays(scenario, floor)):
         with contextlib.suppress(ScenarioFault):  # without room for more, the check warns that these are too few
             (text, scenario), why = make(min(needed, MOST_ROBOTS)), ", for the longest chain on this floor"
-    base, start = text_of(scenario.base.position), text_of(scenario.agent.start)
+    base, start = (describe_position(one, floor.rooms) for one in (scenario.base.position, scenario.agent.start))
     waits = f", and waits for the robots when told to: at {kind.speed_m_s:.2g} m/s they cannot keep up" * kind.is_slow
     chosen = (
         f"Chosen: {counted(scenario.robot_count, 'robot')}{why} ({kind.label}), and a radio that walls block.",
-        f"The base station stands at the remote position {base}. The person starts at {start}, tours the floor at "
+        f"The base station stands {base}, where it sees far. The person starts {start}, tours the floor at "
         f"{WALKING_M_S:g} m/s{waits or ' and tells no route'}.",
     )
     return OpenedScenario(Path(named), scenario, Ground(Path(named), floor), text, chosen)
 
 
-def place_team(named: str, floor: Environment, clear_radius_m: float, count: int | None) -> tuple[StartPlaces, int]:
+def place_team(
+    named: str, floor: Environment, clear_radius_m: float, count: int | None, *, remote: bool = False
+) -> tuple[StartPlaces, int]:
     """Where a team starts on a floor, and how many robots it has.
 
     Args:
@@ -129,6 +132,7 @@ def place_team(named: str, floor: Environment, clear_radius_m: float, count: int
         floor: the map as drawn.
         clear_radius_m: a robot's radius and margin.
         count: of the robots; None: as under field conditions, or as many as have room.
+        remote: see :func:`launcher.starter.places.choose_places`.
 
     Raises:
         ScenarioFault: the floor has no room for them.
@@ -139,7 +143,7 @@ def place_team(named: str, floor: Environment, clear_radius_m: float, count: int
     lack = ""
     for room_for in dict.fromkeys((max(SPARE_ROOM, wanted), wanted, *range(0 if count else wanted, 0, -1))):
         try:
-            return choose_places(floor, clear_radius_m, room_for), min(wanted, room_for)
+            return choose_places(floor, clear_radius_m, room_for, remote=remote), min(wanted, room_for)
         except NoRoom as problem:
             lack = str(problem)
     raise ScenarioFault(f"{named}: {lack}")

@@ -1,7 +1,8 @@
 """Chooses where base station and person start on a floor, and judges the positions that a user chooses.
 
-The base station stands at the most remote position that has room for the team: the one from which the paths to all
-others are longest. So an answer for this position errs on the safe side. Positions are in metres, in the map frame.
+The base station stands where the view is longest, which is usually at an end of the main corridor or hall, as an
+entrance is. An evaluation wants the hardest case instead: the most remote position, from which the paths to all others
+are longest. Either position has room for the team. Positions are in metres, in the map frame.
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 AROUND_M: Final = 4.0
-"""A base station is preferred if it sees :data:`ROOM_M2` of floor within this distance, as in a lobby."""
+"""A remote position is preferred if it sees :data:`ROOM_M2` of floor within this distance, as in a lobby."""
 
 ROOM_M2: Final = 16.0
 
@@ -42,7 +43,10 @@ OPEN_SHARE: Final = 0.5
 """A person is hemmed in if the robots at their starts cut off more than this share of the floor."""
 
 MOST_TRIED: Final = 40
-"""So many roomy positions are tried for the base station, and so many others."""
+"""So many of the best positions are tried for the base station, and so many others from all over the floor."""
+
+SAMPLES: Final = 1000
+"""About so many points, evenly spread, stand for the floor when views are compared."""
 
 _STEP_M: Final = 0.25
 """The spacing of the positions that are tried for the person."""
@@ -60,7 +64,9 @@ class StartPlaces(NamedTuple):
     """Of the person."""
 
 
-def choose_places(floor: Environment, clear_radius_m: float, count: int, base: Point | None = None) -> StartPlaces:
+def choose_places(
+    floor: Environment, clear_radius_m: float, count: int, base: Point | None = None, *, remote: bool = False
+) -> StartPlaces:
     """Positions with room for the robots around the base station, and the person in its sight, ahead of the robots.
 
     They are as sound for any smaller team.
@@ -70,20 +76,49 @@ def choose_places(floor: Environment, clear_radius_m: float, count: int, base: P
         clear_radius_m: a robot's radius and margin.
         count: of the robots.
         base: the position of the base station, if the user has chosen it.
+        remote: whether the base station takes the most remote position instead of the longest view.
 
     Raises:
         NoRoom: no such positions were found.
     """
     try:
-        compiled = CompiledMap(floor, radius_m=clear_radius_m, containing=base)
+        compiled = CompiledMap(
+            floor, radius_m=clear_radius_m, containing=base or _find_main_part(floor, clear_radius_m)
+        )
         free = compiled.free
     except NothingLeft as problem:
         raise NoRoom(_describe_lack(floor, clear_radius_m, count, base)) from problem
-    for position in _remote_positions(compiled) if base is None else [base]:
+    ranked = _remote_positions if remote else _viewpoints
+    for position in ranked(compiled) if base is None else [base]:
         robots = places_around(floor, free, position, clear_radius_m, count)[:count]
         if len(robots) == count and (start := _choose_start(floor, free, position, robots, clear_radius_m)):
             return StartPlaces(position, start)
     raise NoRoom(_describe_lack(floor, clear_radius_m, count, base))
+
+
+def _find_main_part(floor: Environment, radius_m: float) -> Point | None:
+    """A point in the part of the robots' space with the longest outline; None if they fit nowhere.
+
+    If doors are too narrow for the robots, that part is the corridor, while the largest may be a single room.
+    """
+    parts = shapely.get_parts(floor.polygon.buffer(-1.01 * radius_m))  # inflation takes up to 0.5 % more
+    main = max(parts, key=shapely.length, default=shapely.Polygon())
+    return None if main.is_empty else main.point_on_surface().coords[0]
+
+
+def _viewpoints(compiled: CompiledMap) -> Iterator[Point]:
+    """Positions for the base station, by the sum of the distances to all floor in sight, and then some others."""
+    free = compiled.free
+    x0, y0, x1, y1 = free.bounds
+    # The second bound keeps the grid small around a thin floor that runs diagonally.
+    step_m = np.sqrt(max(free.area, (x1 - x0) * (y1 - y0) / 100.0) / SAMPLES)
+    grid = np.meshgrid(np.arange(x0 + step_m / 2, x1, step_m), np.arange(y0 + step_m / 2, y1, step_m))
+    points = np.vstack([free.polygon.point_on_surface().coords, np.stack(grid, axis=-1).reshape(-1, 2)]).round(2)
+    points = points[free.contains(points)]
+    view_m = (compiled.environment.visibility_matrix(points) * np.linalg.norm(points[:, None] - points, axis=2)).sum(1)
+    positions = [(x, y) for x, y in points[np.argsort(-view_m, kind="stable")].tolist()]
+    yield from positions[:MOST_TRIED]
+    yield from _thin_out(positions)
 
 
 def _remote_positions(compiled: CompiledMap) -> Iterator[Point]:
@@ -92,7 +127,11 @@ def _remote_positions(compiled: CompiledMap) -> Iterator[Point]:
     order = np.argsort(-graph.distances.mean(axis=1), kind="stable")
     positions = [(x, y) for x, y in graph.positions[order].round(3).tolist()]
     yield from islice((one for one in positions if _is_roomy(compiled.environment, one)), MOST_TRIED)
-    yield from positions[:: -(-len(positions) // MOST_TRIED)]
+    yield from _thin_out(positions)
+
+
+def _thin_out(positions: list[Point]) -> list[Point]:
+    return positions[:: len(positions) // MOST_TRIED + 1]
 
 
 def _is_roomy(floor: Environment, position: Point) -> bool:
