@@ -65,9 +65,10 @@ def order(
     words: Annotated[
         list[str] | None,
         typer.Argument(
-            metavar="[NAME] [X,Y]...",
+            metavar="[NAME] [X,Y|ROOM]...",
             help="hold and go_on take a robot, or none for all. leave takes a robot, go a robot and a position, meet a "
             "position. close and open take two opposite corners of a rectangle, or the corners of a polygon. Metres. "
+            "The name of a room can stand for a position or an area. "
             "In a crew, prefer and leave take a person, and go_on with that person takes both back.",
         ),
     ] = None,
@@ -76,22 +77,24 @@ def order(
     """Give a running team an order, such as to hold, or to close an area of the map."""
     from agents.mission_clock import MissionClock
     from launcher.live.operator import send_order
-    from launcher.live.order_words import addressed, describe_order, read_order
+    from launcher.live.order_words import addressed, describe_order
+    from launcher.live.room_words import floor_of, read_room_order
     from launcher.scenario_file.run_folder import RunFolder
 
     with plainly():
-        instruction, area = read_order(what, words or ())
+        instruction, area, room = read_room_order(what, words or (), lambda: floor_of(RunFolder.find(run)))
         folder = RunFolder.find(run)
         mission = folder.read_mission()
         instruction = addressed(instruction, mission)
-        reply = send_order(mission, instruction, area, MissionClock(folder.path, mission.epoch_unix_s).unix_s)
+        clock = MissionClock(folder.path, mission.epoch_unix_s)
+        reply = send_order(mission, instruction, area, clock.unix_s, keeps_walls=bool(room))
         if not reply.accepted:
             raise ScenarioFault(f"the team refused the order: {reply.reason}")
-        tell(f"Confirmed: {describe_order(instruction)}.")
+        tell(f"Confirmed: {describe_order(instruction, room)}.")
 
 
 def goal(
-    place: Annotated[str, typer.Argument(metavar="X,Y", help="The goal, in metres.")],
+    place: Annotated[str, typer.Argument(metavar="X,Y|ROOM", help="The goal, in metres, or the name of a room.")],
     run: Annotated[str | None, typer.Option(help="Folder or name of the run; the latest if not given.")] = None,
     person: Annotated[str | None, typer.Option(metavar="NAME", help="In a crew: the person who is to go.")] = None,
 ) -> None:
@@ -99,17 +102,19 @@ def goal(
     from agents.mission_clock import MissionClock
     from launcher.live.operator import send_goal
     from launcher.live.order_words import choose_person
+    from launcher.live.room_words import floor_of, read_goal
     from launcher.scenario_file.run_folder import RunFolder
 
     with plainly():
-        x, y = read_point(place, "X,Y")
+        (x, y), room = read_goal(place, lambda: floor_of(RunFolder.find(run)))
+        there = f"{room}{' at ' * bool(room)}({x:.1f}, {y:.1f})"
         folder = RunFolder.find(run)
         mission = folder.read_mission()
         name = choose_person(mission, person, [name for name, one in mission.crew.items() if one.simulated])
         reply = send_goal(mission, (x, y), MissionClock(folder.path, mission.epoch_unix_s).unix_s, name)
         if not reply.accepted:
-            raise ScenarioFault(f"{in_prose(name)} cannot go to ({x:.1f}, {y:.1f}): {reply.reason}")
-        tell(f"{name if mission.crew else 'The person'} goes to ({x:.1f}, {y:.1f}).")
+            raise ScenarioFault(f"{in_prose(name)} cannot go to {there}: {reply.reason}")
+        tell(f"{name if mission.crew else 'The person'} goes to {there}.")
 
 
 def fault(

@@ -49,6 +49,7 @@ from launcher.scenario_file.run_folder import RUNS, RunFolder
 from launcher.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.terminal import busy, tell
 from launcher.wording import counted
+from planning.environment.named_rooms import Room
 from protocol.buses.bus import Refused
 from protocol.buses.inbox import Inbox
 from protocol.buses.link_faults import LINKS, LinkTable
@@ -157,7 +158,7 @@ def run(
     running = RunningTeam(mission, clock, view, supervisor, links, bodies, journal, replacements, peers, meeting)
     try:
         with beside(folder):
-            asyncio.run(_accompany(running, faults, outcome, stop, console))
+            asyncio.run(_accompany(running, faults, outcome, stop, console, preparation.environment.rooms))
     finally:
         if radio is not None and not radio.stop():
             tell(
@@ -234,7 +235,12 @@ def _gather(
 
 
 async def _accompany(
-    team: RunningTeam, faults: Sequence[LiveFault], outcome: RunOutcome, stop: asyncio.Event, console: Console
+    team: RunningTeam,
+    faults: Sequence[LiveFault],
+    outcome: RunOutcome,
+    stop: asyncio.Event,
+    console: Console,
+    rooms: Sequence[Room],
 ) -> None:
     """Watch the team until its end or a signal, then stop it."""
     loop = asyncio.get_running_loop()
@@ -264,7 +270,7 @@ async def _accompany(
         chaos.play(faults)
         async with contextlib.AsyncExitStack() as stack:
             await _take_orders(stack, chaos, team, outcome.folder.path, console)
-            show = stack.enter_context(shown(mission, console))
+            show = stack.enter_context(shown(mission, console, rooms))
             while not stop.is_set():
                 now_s = mission_time()
                 for event in inbox.wait(0.0):

@@ -65,10 +65,10 @@ class MappedTeam:
     def logged(self, words):
         return [time_s for time_s, _, line in self.trace.logs if words in line.text]
 
-    def order(self, what, area):
+    def order(self, what, area, **more):
         """Repeat an order until it is answered."""
         self._bus = self._bus or self.team.network.attach("visitor", self._hear, operator=True)
-        body = OperatorOrder(correlation=str(self._sequence), what=what, area=area)
+        body = OperatorOrder(correlation=str(self._sequence), what=what, area=area, **more)
         while body.correlation not in self.replies:
             assert self._sequence < 100
             self._sequence += 1
