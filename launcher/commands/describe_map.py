@@ -168,7 +168,7 @@ def _describe_plainly(
     environment = load_map(file, file, None, tolerance_m)
     facts = _state_facts(environment.name or file.stem, environment)
     if picture is not None:
-        _draw(environment, file, None, picture, f"{facts.name}: {facts.area_m2:.0f} m² of floor")
+        _draw(environment, None, picture, f"{facts.name}: {facts.area_m2:.0f} m² of floor")
     tell_plainly(facts, file, environment, picture)
     for heading, text in _answer_roughly(named, environment, patience_s):
         tell(f"  {heading:<10} {text}")
@@ -203,7 +203,7 @@ def _answer_roughly(named: str, environment: Environment, patience_s: float) -> 
     ]
 
 
-def _draw(environment: Environment, file: Path, cells: Sequence[Floats] | None, picture: Path, title: str) -> None:
+def _draw(environment: Environment, cells: Sequence[Floats] | None, picture: Path, title: str) -> None:
     """Draw a floor over its original plan, or else with the polygons of its cells."""
     from launcher.offline.picture import draw_map
     from launcher.offline.plan_picture import draw_over_plan
@@ -211,7 +211,7 @@ def _draw(environment: Environment, file: Path, cells: Sequence[Floats] | None, 
     if environment.plan is None:
         draw_map(environment, cells, picture, title)
     else:
-        draw_over_plan(environment, file, picture)
+        draw_over_plan(environment, environment.plan, picture)
 
 
 def _describe(
@@ -272,7 +272,7 @@ def _describe(
     elif picture is not None:
         number = f"about {forecast.cells}" if cells is None else f"{len(cells)}"
         polygons = None if cells is None else cells.polygons
-        _draw(environment, file, polygons, picture, f"{facts.name}: {number} cells ({kind})")
+        _draw(environment, polygons, picture, f"{facts.name}: {number} cells ({kind})")
     if as_json:
         print_json(facts, demand)
     else:

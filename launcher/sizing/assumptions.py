@@ -77,7 +77,7 @@ def _persons(scenario: Scenario) -> Iterator[str]:
         f"passed yet, with a rest of {PAUSE_S:g} s at each."
     )
     if any(person.heeds for person in scenario.persons.values()):
-        yield "A person who heeds the advice gets no goal that no chain reaches."
+        yield "A person who heeds the advice gets only goals that a chain of robots reaches."
 
 
 def _radio(scenario: Scenario) -> Iterator[str]:

@@ -2,21 +2,22 @@
 
 Every tour begins at the person's start, so a fixed short time would never see the far end of a large floor. A tour
 therefore consists of whole legs, however long they are. Each goal is drawn evenly from the floor that no earlier leg
-has passed. The first goal of all is the hardest one: the farthest of the spots that need the longest chain.
+has passed. The first goal of all is the hardest one: the farthest of the spots that need the rough answer's chain.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
+from planning.arrays import Bools, Floats
 from planning.trees.deployment import NO_CHAIN
 
 if TYPE_CHECKING:
     from launcher.scenario_file.person_tables import Agent
+    from launcher.scenario_file.scenario import Scenario
     from launcher.sizing.reach import FloorReach
     from protocol.messages import Point
 
@@ -34,48 +35,54 @@ class TourRoute:
     goals: tuple[Point, ...]
     length_m: float
     seconds: float
-    """The mission time at which the person arrives at the last goal, if nothing holds them up."""
+    """The mission time at which the person arrives at the last goal, if nothing holds them up.
+    A person who heeds the advice is expected to be no faster than the slowest robot."""
 
 
 class TourRoutes:
-    """Draws tours as they are asked for. A tour depends only on the seed and on its number.
+    """Draws tours as they are asked for. A tour depends only on the scenario and on its number.
 
     Args:
         reach: the floor.
-        persons: by name, those who choose their own way.
-        seed: of all draws.
+        scenario: gives the persons and the seed.
     """
 
-    def __init__(self, reach: FloorReach, persons: Mapping[str, Agent], seed: int) -> None:
-        self._reach, self._persons = reach, persons
-        self._chance = np.random.default_rng(seed)
+    def __init__(self, reach: FloorReach, scenario: Scenario) -> None:
+        self._reach = reach
+        self._persons = {name: one for name, one in scenario.persons.items() if not one.stays_with}
+        self._robots_m_s = min(one.robots.speed_m_s for one in scenario.by_robot.values())
+        self._chance = np.random.default_rng(scenario.seed)
+        self._chained = (reach.robots != NO_CHAIN) & (reach.robots <= reach.answer_roughly().chain)
         self._passed = np.zeros(len(reach.spots), dtype=np.bool_)
         self._tours: list[dict[str, TourRoute]] = []
 
     def __getitem__(self, tour: int) -> dict[str, TourRoute]:
-        """The route of each person in the tour with this number, from 0."""
+        """The route of each person who chooses their own way, in the tour with this number, from 0."""
         while len(self._tours) <= tour:
             self._tours.append({name: self._draw(person) for name, person in self._persons.items()})
         return self._tours[tour]
 
     def _draw(self, person: Agent) -> TourRoute:
         reach, goals, length_m, seconds = self._reach, list["Point"](), 0.0, 0.0
+        speed_m_s = min(person.speed_m_s, self._robots_m_s) if person.heeds else person.speed_m_s
+        # A person who heeds the advice would wait for ever on the way to a spot that the chain does not reach.
+        allowed = self._chained | (not (person.heeds and self._chained.any()))
         here = reach.walks.nearest(person.start)
-        # A person who heeds the advice would wait for ever where no chain reaches.
-        allowed = reach.robots != NO_CHAIN
-        allowed |= not (person.heeds and allowed.any())
         while seconds < LEAST_S:
-            if self._passed[allowed].all():  # the floor is covered, and is now covered once more
-                self._passed = reach.passed_by([here[None]])
-            if self._tours or goals:
-                left = allowed & ~self._passed
-                spot = int(self._chance.choice(np.flatnonzero(left if left.any() else allowed)))
-            else:
-                spot = int(np.lexsort((reach.walks.lengths(here, reach.spots), reach.robots))[-1])
-            path = reach.walks.path(here, reach.spots[spot])
+            goal = reach.spots[self._choose(here, allowed)]
+            path = reach.walks.path(here, goal)
             self._passed |= reach.passed_by([path])
-            here = reach.spots[spot]
-            goals.append((float(here[0]), float(here[1])))
+            goals.append((float(goal[0]), float(goal[1])))
             length_m += float(np.hypot(*np.diff(path, axis=0).T).sum())
-            seconds = length_m / person.speed_m_s + PAUSE_S * len(goals)
+            here, seconds = goal, length_m / speed_m_s + PAUSE_S * len(goals)
         return TourRoute(tuple(goals), length_m, person.enters_s + person.start_after_s + seconds - PAUSE_S)
+
+    def _choose(self, here: Floats, allowed: Bools) -> int:
+        """The spot that is the next goal of a person at a position (2,), of those that are allowed (n,)."""
+        reach = self._reach
+        if not self._passed.any():
+            return int(np.lexsort((reach.walks.lengths(here, reach.spots), reach.robots, self._chained))[-1])
+        if self._passed[allowed].all():  # the floor is covered, and is now covered once more
+            self._passed = reach.passed_by([here[None]])
+        left = allowed & ~self._passed
+        return int(self._chance.choice(np.flatnonzero(left if left.any() else allowed)))

@@ -57,12 +57,13 @@ class SizeSearch:
                 )
         self.opened, self.reach, self._teams = opened, FloorReach(opened), teams
         rough = self.reach.answer_roughly()
-        # A smaller team cannot even stand so that it reaches the share of the floor that is asked for.
-        least = min(max(1, shortest_chain(rough.reached, aim)), MOST_ROBOTS)
+        # A smaller team cannot even stand so that it reaches the share of the floor that is asked for, or all the
+        # goals of a person who waits for it.
+        waits = any(person.heeds for person in opened.scenario.persons.values())
+        least = min(max(1, rough.chain if waits else shortest_chain(rough.reached, aim)), MOST_ROBOTS)
         sizes = range(least, min(2 * rough.robots + MOST_SPARE, MOST_ROBOTS) + 1)
         self._allocation = TourAllocation(rough.robots, sizes, aim, teams)
-        walkers = {name: one for name, one in opened.scenario.persons.items() if not one.stays_with}
-        self._routes = TourRoutes(self.reach, walkers, opened.scenario.seed)
+        self._routes = TourRoutes(self.reach, opened.scenario)
         self._prepared: dict[int, Preparation] = {}
         self._costs: list[tuple[float, float]] = []
         """Of each finished tour: the seconds that it took, and its work."""

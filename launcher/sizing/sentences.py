@@ -6,6 +6,7 @@ import math
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final
 
+from agents.wording import describe_place
 from launcher.sizing.allocation import NO_GAIN, STRIDE, suffices
 from launcher.sizing.contact import compare_teams
 from launcher.wording import counted
@@ -75,7 +76,7 @@ def state_answer(answer: SizeAnswer) -> str:
     if not answer.teams:
         return state_rough(answer.rough)
     team, *larger = (one for one in answer.teams if one.robots >= answer.robots)
-    who = "somebody who walks" if answer.rough.persons == 1 else f"all of {answer.rough.persons} persons who walk"
+    who = "somebody who walks" if answer.rough.persons == 1 else "a whole crew that walks"
     where = "anywhere on this floor"
     if answer.covered < WELL_COVERED or (team.pace is not None and answer.rough.reached[-1] < WORTH_SAYING):
         where = f"tours over {percent(answer.covered)} of this floor"
@@ -88,7 +89,7 @@ def state_answer(answer: SizeAnswer) -> str:
         f"the time (95 % interval: {span_of(team)}) with {who} {where}"
     )
     if team.pace is not None:
-        text += f", and who {'waits' if answer.rough.persons == 1 else 'wait'} when told to"
+        text += " and waits when told to"
     for other in [one for one in larger if not one.stalled][:1]:
         text += f"; {other.robots} keep {percent(other.contact)} ({span_of(other)})"
     return f"{text}."
@@ -106,10 +107,8 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
     team = next(one for one in answer.teams if one.robots == answer.robots)
     yield from _judge(answer, team, scenario)
     if team.pace is not None:
-        yield (
-            f"Waiting has its price: the person got on at {team.pace * scenario.agent.speed_m_s:.2f} m/s, which is "
-            f"{percent(team.pace)} of their speed."
-        )
+        speed = "" if scenario.agents else f", or {team.pace * scenario.agent.speed_m_s:.2f} m/s"
+        yield f"Waiting slowed the person down to {percent(team.pace)} of their speed{speed}."
     if stalled := [str(one.robots) for one in answer.teams if one.stalled and one is not team]:
         yield f"With {' or '.join(stalled)} robots, the person was held back so long that a tour was not finished."
     far_end = "" if team.stalled else ", and went to its far end"
@@ -189,6 +188,5 @@ def _more_time(answer: SizeAnswer) -> str:
 
 def describe_weak_place(place: WeakPlace) -> str:
     """Where a weak place is, and what was lost there."""
-    where = f"in {place.room}" if place.room else "at"
-    x, y = place.position
-    return f"{where} ({x:.1f}, {y:.1f}): {counted(place.breaks, 'break')}, {place.lost_s:.1f} s without contact"
+    where = f"{f'in {place.room} ' * bool(place.room)}at {describe_place(place.position)}"
+    return f"{where}: {counted(place.breaks, 'break')}, {place.lost_s:.1f} s without contact"

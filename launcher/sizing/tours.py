@@ -32,8 +32,8 @@ ARRIVED_M: Final = 0.5
 PATIENCE: Final = 1.5
 """A tour is ended after so many times the time that it should take."""
 
-HEEDING_PACE: Final = 0.5
-"""A person who heeds the advice should get on at this share of the speed of the slowest robot, or of their own."""
+HEEDING_PATIENCE: Final = 4.0
+"""The same for a person who heeds the advice. On unexplored floor, that halves the pace."""
 
 
 def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:
@@ -132,12 +132,8 @@ def _with_routes(mission: Mission, routes: Mapping[str, TourRoute]) -> Mission:
 
 def _longest_s(mission: Mission, routes: Mapping[str, TourRoute]) -> float:
     """The mission time after which a tour is ended, wherever the persons are."""
-    longest_s = 0.0
-    for name, route in routes.items():
-        person = mission.person_traits[name]
-        pace = HEEDING_PACE * min(1.0, mission.least_speed_m_s / person.speed_m_s) if person.heeds else 1.0
-        longest_s = max(longest_s, PATIENCE * route.seconds / pace)
-    return longest_s
+    traits = mission.person_traits
+    return max((HEEDING_PATIENCE if traits[name].heeds else PATIENCE) * one.seconds for name, one in routes.items())
 
 
 def _persons(trace: MissionTrace) -> dict[str, Trail]:

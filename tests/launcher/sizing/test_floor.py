@@ -49,17 +49,17 @@ def test_a_room_that_robots_cannot_enter_or_see_is_reached_by_no_chain(tmp_path:
         [7.5, 1.5], [6, 1.5], [6, 6], [0, 6],
     ]  # fmt: skip
     opened = open_floor(tmp_path, outer, [1.0, 2.0], "radius_m = 0.4")
-    reach = FloorReach(opened)
+    reach, scenario = FloorReach(opened), opened.scenario
     assert reach.answer_roughly().reached[-1] == pytest.approx(0.5, abs=0.02)
-    heeding = TourRoutes(reach, {"agent": structs.replace(opened.scenario.agent, heeds=True)}, 0)
+    heeding = TourRoutes(reach, structs.replace(scenario, agent=structs.replace(scenario.agent, heeds=True)))
     assert max(x for tour in range(2) for x, _ in heeding[tour]["agent"].goals) < 8.0
-    assert max(x for x, _ in TourRoutes(reach, opened.scenario.persons, 0)[0]["agent"].goals) > 10.0
+    assert max(x for x, _ in TourRoutes(reach, scenario)[0]["agent"].goals) > 10.0
 
 
 def test_tours_go_to_the_far_end_however_long_that_takes_and_cover_the_floor(tmp_path: Path) -> None:
     opened = open_floor(tmp_path, HAIRPIN, [1.0, 1.0])
     reach = FloorReach(opened)
-    first = TourRoutes(reach, opened.scenario.persons, seed=0)[0]["agent"]
+    first = TourRoutes(reach, opened.scenario)[0]["agent"]
     ((x, y),) = first.goals
     assert x < 1.0 and y > 3.0
     assert first.length_m == pytest.approx(95.0 + 1.5 + 98.0, abs=1.5)
@@ -72,7 +72,7 @@ def test_tours_go_to_the_far_end_however_long_that_takes_and_cover_the_floor(tmp
 def test_a_tour_depends_only_on_seed_and_number(tmp_path: Path) -> None:
     opened = open_floor(tmp_path, CORNER, [1.0, 2.0])
     reach = FloorReach(opened)
-    one, same, other = (TourRoutes(reach, opened.scenario.persons, seed) for seed in (1, 1, 2))
+    one, same, other = (TourRoutes(reach, structs.replace(opened.scenario, seed=seed)) for seed in (1, 1, 2))
     assert [one[0], one[1]][1] == same[1] != other[1]
     goals = np.array([opened.scenario.agent.start, *one[0]["agent"].goals])
     assert reach.passed_by(reach.walks.path(*pair) for pair in pairwise(goals)).all()

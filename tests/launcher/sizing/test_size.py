@@ -67,7 +67,7 @@ def test_one_robot_loses_the_person_behind_the_second_bend_and_the_report_repeat
     assert again["tours"] == [alone]
     assert again["weak_places"][0]["room"] == ROOM
     page = Path("runs/size.html").read_text()
-    assert f"<li>in {html.escape(ROOM)} (" in page and "<script" not in page
+    assert f"<li>in {html.escape(ROOM)} at (" in page and "<script" not in page
 
 
 def test_a_cancelled_search_keeps_its_answer_and_leaves_no_process() -> None:
