@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
-from agents.drivers.profiles import ProfileName
+from launcher.scenario_file.robot_tables import ProfileName
 from launcher.scenario_file.scenario import ScenarioFault, packaged
 from launcher.terminal import busy, check_option, err, tell
 from planning.map_files.text_file import is_plan, split_level

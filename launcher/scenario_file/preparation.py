@@ -418,7 +418,7 @@ def _check_speeds(scenario: Scenario) -> Iterator[str]:
             remedy = f"set {table}.heeds = true" if person.simulated else "tell the person to heed the advice"
             yield (
                 f"{table}.speed_m_s is {person.speed_m_s:g}, and no robot drives faster than {fastest_m_s:g} m/s: the "
-                f"chain will break unless the person waits for the robots; {remedy}"
+                f"chain is likely to break unless the person waits for the robots; {remedy}"
             )
 
 

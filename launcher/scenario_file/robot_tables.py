@@ -9,7 +9,8 @@ import msgspec
 from msgspec import Meta
 
 from agents.drivers.limits import GAIN_M_S2, LATE_S, OFF_M
-from agents.drivers.profiles import PROFILES, ProfileName
+from agents.drivers.profiles import PROFILES
+from agents.drivers.profiles import ProfileName as ProfileName
 from agents.mission import CHARGE_S
 from launcher.wording import counted
 from protocol.messages import Point

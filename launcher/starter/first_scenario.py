@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import math
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -26,6 +27,10 @@ MAP_SUFFIXES: Final = (".json", ".geojson", ".wkt", ".yaml", ".yml", ".dxf", ".z
 
 SPARE_ROOM: Final = 12
 """Where it can, a first scenario has room for so many robots, so that the user can raise their number."""
+
+FARTHEST_START_M: Final = 6.0
+"""If that spare room puts the person farther from the base station, as in a narrow corridor, the person starts just
+ahead of the actual team."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -143,7 +148,10 @@ def place_team(
     lack = ""
     for room_for in dict.fromkeys((max(SPARE_ROOM, wanted), wanted, *range(0 if count else wanted, 0, -1))):
         try:
-            return choose_places(floor, clear_radius_m, room_for, remote=remote), min(wanted, room_for)
+            places = choose_places(floor, clear_radius_m, room_for, remote=remote)
+            if room_for > wanted and math.dist(*places) > FARTHEST_START_M:
+                places = choose_places(floor, clear_radius_m, wanted, places.base)
+            return places, min(wanted, room_for)
         except NoRoom as problem:
             lack = str(problem)
     raise ScenarioFault(f"{named}: {lack}")

@@ -10,6 +10,9 @@ from protocol.messages import Point
 DURATION_S: Final = 90
 """The length of a mission under field conditions."""
 
+SLOW_DURATION_S: Final = 300
+"""A person who waits for slow robots needs longer to see a few rooms."""
+
 _COMMENT_AT: Final = 26
 """The column of comments."""
 
@@ -40,7 +43,7 @@ def write_scenario(map_name: str, base: Point, start: Point, kind: OfferedKind, 
         "# A person walks from room to room, and robots keep a chain of lines of sight to the base station.",
         "# Positions are [x, y] in metres, in the frame of the map. docs/scenario.md lists all keys.",
         _line("map", map_name),
-        _line("duration_s", DURATION_S),
+        _line("duration_s", SLOW_DURATION_S if kind.is_slow else DURATION_S),
         "",
         "[base]",
         _line("position", base),
