@@ -194,7 +194,7 @@ def _answer_roughly(named: str, environment: Environment, patience_s: float) -> 
         return [("robots", f"not computed: {problem}")]
     team = (
         f"That is for small robots at {GENERIC.speed_m_s:g} m/s, a person at {WALKING_M_S:g} m/s, and a base station "
-        f"at {text_of(opened.scenario.base.position)}, far from most of the floor."
+        f"at {text_of(opened.scenario.base.position)}, where it sees far."
     )
     return [
         ("robots", state_rough(rough)),

@@ -20,7 +20,7 @@ def list_assumptions(opened: OpenedScenario, floor: Environment) -> dict[str, li
     """Sentences by their subject; ``floor`` is the one on which the missions take place."""
     scenario = opened.scenario
     base = f"The base station stands at {text_of(scenario.base.position)}"
-    chosen = ". Sightline chose that position, far from most of the floor, to err on the safe side"
+    chosen = ". Sightline chose that position for its long view; another position may need more robots"
     return {
         "floor": [f"{describe_extent(floor)}.", *map(_as_sentence, floor.assumptions), *_world(scenario)],
         "base": [f"{base}{chosen * (opened.text is not None)}. The robots start around it."],
