@@ -45,4 +45,5 @@ def describe_commit() -> str:
 def describe_machine() -> str:
     model = re.search(r"^model name\s*: (.+)$", Path("/proc/cpuinfo").read_text(), re.MULTILINE)
     processor = " ".join(model[1].split()) if model else platform.machine()
-    return f"{len(os.sched_getaffinity(0))} cores of {processor}, Python {platform.python_version()}"
+    cores = len(os.sched_getaffinity(0))
+    return f"{cores} core{'' if cores == 1 else 's'} of {processor}, Python {platform.python_version()}"

@@ -48,7 +48,7 @@ def test_a_table_that_crashes_or_lacks_its_input_stays_and_the_others_are_writte
     assert written["crash"] == written["miss"] == "old\n"
     assert "**Failed:** overlap" in written["fail"]
     assert "| missions |\n|---|\n| 2 |" in written["good"]
-    assert re.search(r"`make figures ONLY=good SCALE=0.5` at .*commit.* cores of .*shortened trial", written["good"])
+    assert re.search(r"`make figures ONLY=good SCALE=0.5` at .*commit.* cores? of .*shortened trial", written["good"])
     assert re.match("The headline.*shortened trial", blocks(readme.read_text())["good"])
     assert re.findall(r"On (\w+)\.", page.read_text()) == list(steps)
     assert "The table miss is left as it stands: there are no data." in capsys.readouterr().out
