@@ -48,6 +48,8 @@ class TourResult(Struct, frozen=True, kw_only=True):
     breaks: tuple[LostContact, ...] = ()
     paths: tuple[tuple[Point, ...], ...] = ()
     """Where each person walked."""
+    goals_reached: int = 0
+    """By the person who reached the fewest."""
     pace: float | None = None
     """The share of their speed at which a person got on who heeds the advice; None for others."""
     stalled: bool = False

@@ -100,7 +100,7 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
     if not answer.teams:
         yield from explain_rough(answer.rough)
         if answer.ended_by == "time" and answer.spent_s:
-            yield f"This floor is too large for the time given: no tour was finished. {_more_time(answer)}"
+            yield f"The time given is too short for this floor: no tour was finished. {_more_time(answer)}"
         elif answer.ended_by == "user":
             yield "The simulation was stopped before a tour was finished."
         return
@@ -111,7 +111,8 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
         yield f"Waiting slowed the person down to {percent(team.pace)} of their speed{speed}."
     if stalled := [str(one.robots) for one in answer.teams if one.stalled and one is not team]:
         yield f"With {' or '.join(stalled)} robots, the person was held back so long that a tour was not finished."
-    far_end = "" if team.stalled else ", and went to its far end"
+    first = next(one for one in answer.tours if one.robots == team.robots)
+    far_end = ", and went to its far end" if first.goals_reached else ", and never got to its far end"
     yield (
         f"The figure rests on {counted(team.tours, 'simulated tour')} of {team.counted_s:.0f} s in all, which passed "
         f"{percent(answer.covered)} of the floor{far_end}."

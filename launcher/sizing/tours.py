@@ -89,6 +89,7 @@ def run_tour(
         robots=metrics.robots, tour=tour, counted_s=shares.seconds, contact=shares.chain_connected or 0.0,
         breaks=tuple(_find_losses(trace, metrics)),
         paths=tuple(_simplify(trail) for trail in _persons(trace).values()),
+        goals_reached=min(walk.reached for walk in walks.values()),
         pace=min((one.pace for one in waiting if one is not None), default=None),
         stalled=any(mission.person_traits[name].heeds and not walk.has_ended for name, walk in walks.items()),
         failures=metrics.failures,
@@ -99,7 +100,7 @@ class _Walk:
     """How far a person has come along a route."""
 
     def __init__(self, route: TourRoute) -> None:
-        self._route, self._walked_m, self._reached = route, 0.0, 0
+        self._route, self._walked_m, self.reached = route, 0.0, 0
         self._last: Point | None = None
 
     def note(self, position: Point | None) -> None:
@@ -107,11 +108,11 @@ class _Walk:
             return
         self._walked_m += math.dist(position, self._last or position)
         self._last = position
-        self._reached += math.dist(position, self._route.goals[self._reached]) <= ARRIVED_M
+        self.reached += math.dist(position, self._route.goals[self.reached]) <= ARRIVED_M
 
     @property
     def has_ended(self) -> bool:
-        return self._reached == len(self._route.goals)
+        return self.reached == len(self._route.goals)
 
     @property
     def share(self) -> float:

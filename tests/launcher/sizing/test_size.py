@@ -51,7 +51,7 @@ def test_one_robot_loses_the_person_behind_the_second_bend_and_the_report_repeat
     alone, three = last["tours"]
     assert alone["contact"] < 0.9 < three["contact"]
     for tour in (alone, three):
-        assert tour["paths"][0][-1][0] > 14.0
+        assert tour["paths"][0][-1][0] > 14.0 and tour["goals_reached"] == 1
         assert sum(one["lasted_s"] for one in tour["breaks"]) == pytest.approx(
             (1.0 - tour["contact"]) * tour["counted_s"], abs=0.3
         )
