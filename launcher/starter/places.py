@@ -103,7 +103,8 @@ def _find_main_part(floor: Environment, radius_m: float) -> Point | None:
     """
     parts = shapely.get_parts(floor.polygon.buffer(-1.01 * radius_m))  # inflation takes up to 0.5 % more
     main = max(parts, key=shapely.length, default=shapely.Polygon())
-    return None if main.is_empty else main.point_on_surface().coords[0]
+    inside = main.point_on_surface()
+    return None if inside.is_empty else (inside.x, inside.y)
 
 
 def _viewpoints(compiled: CompiledMap) -> Iterator[Point]:
