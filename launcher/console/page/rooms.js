@@ -32,10 +32,10 @@ export class Rooms {
     return room?.name ?? "";
   }
 
-  /** A position in words: "Office 3 at 12.1, 4.0". @param {Point} point */
+  /** A position in words: "Office 3 (12.1, 4.0)". @param {Point} point */
   describe(point) {
     const name = this.at(point);
-    return name ? `${name} at ${place(point)}` : place(point);
+    return name ? `${name} (${place(point)})` : place(point);
   }
 
   /**

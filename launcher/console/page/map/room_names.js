@@ -8,6 +8,7 @@ import { FONT } from "./marks.js";
 
 const LETTER_PX = 12;
 const LINE_PX = 15;
+const MARGIN_PX = 4;
 
 /**
  * @param {CanvasRenderingContext2D} context in pixels of the page
@@ -23,8 +24,8 @@ export function drawRoomNames(context, spaces, view, colours) {
   for (const { name, at, width_m, height_m } of spaces) {
     const [x, y] = view.toScreen(at);
     const layouts = [[name], halves(name), [name]].map((lines, i) => {
-      const along = Math.max(...lines.map((line) => context.measureText(line).width)) + 6;
-      const [across, isUpright] = [LINE_PX * lines.length, i === 2];
+      const along = Math.max(...lines.map((line) => context.measureText(line).width)) + 2 * MARGIN_PX;
+      const [across, isUpright] = [LINE_PX * lines.length + MARGIN_PX, i === 2];
       return { lines, isUpright, width: isUpright ? across : along, height: isUpright ? along : across };
     });
     const fitting = layouts.find(
@@ -38,7 +39,7 @@ export function drawRoomNames(context, spaces, view, colours) {
     taken.push([x, y, width / 2, height / 2]);
     context.save();
     context.translate(x, y);
-    context.fillStyle = colours.floor; // covers what the original plan has there
+    context.fillStyle = colours.floor; // covers the lettering that the original plan has there
     context.fillRect(-width / 2, -height / 2, width, height);
     if (isUpright) context.rotate(-Math.PI / 2);
     context.fillStyle = colours.soft;

@@ -41,5 +41,5 @@ def test_a_mark_on_the_plan_lies_in_its_room(page: Page, tmp_path: Path) -> None
         page.locator("#plan").click()
         mark = page.wait_for_function(f"() => ({MIDDLE_OF_RED})(document.getElementById('floor'))").json_value()
         page.locator("#team").click(position=mark)
-        page.locator("#menu").get_by_text(f"Meet the person at {ODD_NAMES[0]} at 4.0, 7.0").click()
-        expect(page.locator("#instructions")).to_contain_text(f"{ODD_NAMES[0]} at 4.0, 7.0")
+        page.locator("#menu").get_by_text(f"Meet the person at {ODD_NAMES[0]} (4.0, 7.0)").click()
+        expect(page.locator("#instructions")).to_contain_text(f"{ODD_NAMES[0]} (4.0, 7.0)")
