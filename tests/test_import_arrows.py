@@ -78,7 +78,7 @@ MAY_USE = {
     "agents/crew": "agents agents/driving agents/mapping agents/sensing agents/situation agents/targets agents/team"
     " protocol/messages",
     "agents/batteries": "agents agents/drivers agents/policies agents/situation agents/team planning/paths"
-    " protocol/messages",
+    " planning/environment protocol/messages",
     "agents/tree": "agents agents/driving agents/sensing agents/team agents/policies planning/environment"
     " planning/certificate planning/links planning/paths protocol protocol/*",
     "agents/leading": "agents agents/driving agents/team agents/planner agents/policies agents/targets agents/tree"
