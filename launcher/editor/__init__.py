@@ -1,6 +1,6 @@
 """How does a picture of a floor become a map and a scenario, in a browser?
 
-A :class:`~launcher.editor.draft.PlanDraft` is an immutable record of what the user has chosen. The floor, the rooms and the
+A :class:`~launcher.editor.draft.PlanDraft` is an immutable record of the user's choices. The floor, the rooms and the
 team are derived from it by pure functions (``survey``, ``team_choice``), and ``editing`` makes the next draft. All of
 that runs in a child process (``worker``), so a large plan never blocks the server. The server (``session``) keeps the
 drafts, and talks with the page in ``page/`` by the messages of ``messages``. Start with ``serving``.

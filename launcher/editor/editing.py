@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import math
 from pathlib import Path
 from typing import Final
@@ -15,7 +14,7 @@ from launcher.editor.reading import SCALE_KEYS, read_draft, scale_key
 from launcher.editor.strokes import THICKEST_M
 from launcher.editor.survey import draw_space, name_rooms, survey_draft
 from launcher.editor.team_choice import complete_team
-from launcher.scenario_file.scenario import ScenarioFault, read_scenario
+from launcher.scenario_file.scenario import Scenario, ScenarioFault, read_scenario
 from launcher.starter.kinds import KINDS
 from launcher.starter.places import judge_start
 from planning.environment import Environment
@@ -34,12 +33,19 @@ def first_draft(named: PlanDraft) -> PlanDraft:
         draft = replace(named, file=str(file), level=options.pop("page", "1"), options=tuple(options.items()))
     else:
         draft = replace(named, file=str(file), options=(("", chosen),) if chosen else ())
-    with contextlib.suppress(ScenarioFault, OSError):
-        scenario = read_scenario(file.with_suffix(".toml"))
-        if scenario.map == file.name and not is_plan(file):
-            robot, count = named.robot or scenario.robots.profile, named.count or scenario.robot_count
-            draft = replace(draft, base=scenario.base.position, start=scenario.agent.start, robot=robot, count=count)
+    if (scenario := scenario_beside(file)) is not None:
+        robot, count = named.robot or scenario.robots.profile, named.count or scenario.robot_count
+        draft = replace(draft, base=scenario.base.position, start=scenario.agent.start, robot=robot, count=count)
     return replace(draft, levels=read_draft(draft).levels)
+
+
+def scenario_beside(file: Path) -> Scenario | None:
+    """The scenario that has the name of a map file and uses that map; None if there is none, or it is faulty."""
+    try:
+        scenario = read_scenario(file.with_suffix(".toml"))
+    except ScenarioFault:
+        return None
+    return scenario if scenario.map == file.name else None
 
 
 def edit_draft(draft: PlanDraft, edit: DraftEdit) -> PlanDraft:

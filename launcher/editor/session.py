@@ -209,7 +209,7 @@ class EditorSession:
     def _show(self, result: WorkerResult) -> None:
         if not self._drafts or result.draft != self._drafts[-1]:
             self._drafts.append(result.draft)
-            self._tell(saved=())
+            self._tell(saved=(), mission="")
         self.shown = DraftFrame(draft=result.view, can_undo=len(self._drafts) > 1)
         self._publish(self.shown)
 

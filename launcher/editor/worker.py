@@ -7,21 +7,15 @@ the pictures for the page into the folder.
 from __future__ import annotations
 
 import sys
-import tempfile
 from pathlib import Path
 
 import msgspec
 
-from launcher.editor.draft import EditRefused, PlanDraft
+from launcher.editor.draft_files import make_files
 from launcher.editor.draft_view import view_draft
-from launcher.editor.editing import edit_draft, first_draft, floor_of
+from launcher.editor.editing import edit_draft, first_draft
 from launcher.editor.reading import read_draft
-from launcher.editor.survey import name_rooms
 from launcher.editor.tasks import WorkerResult, WorkerTask
-from launcher.editor.team_choice import complete_team, kind_of
-from launcher.starter.scenario_text import write_scenario
-from planning.environment import Environment
-from planning.environment.original_plan import OriginalPlan
 
 
 def carry_out(task: WorkerTask, pictures: Path) -> WorkerResult:
@@ -36,22 +30,8 @@ def carry_out(task: WorkerTask, pictures: Path) -> WorkerResult:
     view, picture = view_draft(draft, with_team=task.with_team), read_draft(draft).picture
     if picture is not None and not (pictures / view.picture).exists():
         (pictures / view.picture).write_bytes(picture.png)
-    files = _make_files(draft, task.save_as, pictures / view.picture) if task.save_as else {}
+    files = make_files(draft, task.save_as, pictures / view.picture) if task.save_as else {}
     return WorkerResult(draft=draft, view=view, files=files)
-
-
-def _make_files(draft: PlanDraft, name: str, picture: Path) -> dict[str, bytes]:
-    floor, bounds = floor_of(draft), read_draft(draft).bounds
-    team = complete_team(draft, floor)
-    if team.fault or team.base is None or team.start is None:
-        raise EditRefused(team.fault)
-    named = Environment(floor.outer, floor.holes, name, source=floor.source, unwalled=floor.unwalled)
-    named = named.with_rooms(name_rooms(floor, draft.names)).with_plan(bounds and OriginalPlan(picture, bounds))
-    with tempfile.TemporaryDirectory() as folder:
-        named.save(Path(folder) / f"{name}.json")
-        files = {file.name: file.read_bytes() for file in sorted(Path(folder).iterdir())}
-    scenario = write_scenario(f"{name}.json", team.base, team.start, kind_of(draft), team.count)
-    return {f"{name}.toml": scenario.encode()} | files
 
 
 def _work(pictures: Path) -> None:

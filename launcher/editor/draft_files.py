@@ -1,0 +1,51 @@
+"""Makes the contents of the files that hold a draft."""
+
+from __future__ import annotations
+
+import tempfile
+from pathlib import Path
+
+from launcher.editor.draft import EditRefused, PlanDraft
+from launcher.editor.editing import floor_of, scenario_beside
+from launcher.editor.reading import read_draft
+from launcher.editor.survey import name_rooms
+from launcher.editor.team_choice import complete_team, kind_of
+from launcher.starter.kinds import GENERIC
+from launcher.starter.scenario_text import write_scenario
+from planning.environment import Environment
+from planning.environment.original_plan import OriginalPlan
+from planning.map_files.text_file import is_plan
+
+
+def make_files(draft: PlanDraft, name: str, picture: Path) -> dict[str, bytes]:
+    """The scenario, the map and the map's original plan, by their names.
+
+    Args:
+        draft: what is saved.
+        name: of the files, before their endings.
+        picture: the file of the plan as the page shows it, if the draft has one.
+
+    Raises:
+        EditRefused: the draft has no floor, or its team has no room.
+    """
+    floor, reading = floor_of(draft), read_draft(draft)
+    plan = reading.floor.plan if reading.floor else None
+    if reading.bounds is not None and is_plan(Path(draft.file)):
+        plan = OriginalPlan(picture, reading.bounds)  # the original may take long to open again
+    files = {f"{name}.toml": _scenario_text(draft, floor, f"{name}.json")}
+    named = Environment(floor.outer, floor.holes, name, source=floor.source, unwalled=floor.unwalled)
+    with tempfile.TemporaryDirectory() as folder:
+        named.with_rooms(name_rooms(floor, draft.names)).with_plan(plan).save(Path(folder) / f"{name}.json")
+        return files | {file.name: file.read_bytes() for file in sorted(Path(folder).iterdir())}
+
+
+def _scenario_text(draft: PlanDraft, floor: Environment, map_name: str) -> bytes:
+    """A scenario that came with the map keeps the user's own edits, unless the draft has another team."""
+    team, file = complete_team(draft, floor), Path(draft.file)
+    if team.fault or team.base is None or team.start is None:
+        raise EditRefused(team.fault)
+    if file.name == map_name and (old := scenario_beside(file)) is not None:
+        had = old.base.position, old.agent.start, old.robots.profile or GENERIC.name, old.robot_count
+        if had == (team.base, team.start, team.robot, team.count):
+            return file.with_suffix(".toml").read_bytes()
+    return write_scenario(map_name, team.base, team.start, kind_of(draft), team.count).encode()

@@ -1,0 +1,142 @@
+"""Edits of a draft, held against areas that are worked out by hand."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import numpy as np
+import pytest
+import shapely
+from PIL import Image
+
+from launcher.editor.draft import EditRefused, PlanDraft, RoomName, Stroke
+from launcher.editor.draft_files import make_files
+from launcher.editor.draft_view import view_draft
+from launcher.editor.editing import edit_draft, first_draft, floor_of
+from launcher.editor.messages import AddStroke, ChooseReading, ChooseRobots, NameRoom, PlaceSomebody, SetScale
+from launcher.editor.reading import read_draft
+from launcher.editor.saving import SavedFiles
+from launcher.editor.strokes import shape_of
+from planning.environment import Environment
+from tests.planning.map_files.printed_plans import SHEET_M, Style, draw
+from tests.planning.map_files.printed_plans import floor_of as printed_floor
+
+WALL = AddStroke(stroke=Stroke("wall", (8.0, 0.3), (8.0, 5.7)))
+"""Nearly across the hall."""
+DOOR = AddStroke(stroke=Stroke("door", (8.2, 3.0), (8.2, 3.0)))
+
+
+def opened(file: Path) -> PlanDraft:
+    return first_draft(PlanDraft(file=str(file)))
+
+
+@pytest.fixture
+def hall(tmp_path: Path) -> PlanDraft:
+    """12 m by 6 m."""
+    (tmp_path / "hall.json").write_text(json.dumps({"outer": [[0, 0], [12, 0], [12, 6], [0, 6]]}))
+    return opened(tmp_path / "hall.json")
+
+
+def test_a_wall_cuts_floor_off_and_a_door_joins_it_again(hall: PlanDraft) -> None:
+    walled = edit_draft(hall, WALL)
+    floor = view_draft(walled, with_team=False).floor
+    assert floor is not None
+    assert (floor.area_m2, floor.cut_off_m2) == pytest.approx((7.94 * 6, 3.94 * 6))
+    moved = edit_draft(walled, PlaceSomebody(who="base", position=(10.0, 1.0)))
+    assert floor_of(moved).area == pytest.approx(3.94 * 6)
+    joined = edit_draft(walled, DOOR)
+    assert floor_of(joined).area == pytest.approx(72 - 0.12 * 5)
+    blocked = edit_draft(joined, AddStroke(stroke=Stroke("block", (3.0, 3.0), (2.0, 1.0))))
+    assert floor_of(blocked).area == pytest.approx(70 - 0.12 * 5)
+    assert floor_of(edit_draft(blocked, AddStroke(stroke=Stroke("erase", (1, 0), (9, 6))))).area == pytest.approx(72)
+
+
+@pytest.mark.parametrize("degrees", [0, 33, 90, 200])
+def test_a_door_goes_straight_through_a_wall_at_any_angle(degrees: float) -> None:
+    def turned(shape: shapely.Geometry) -> shapely.Geometry:
+        return shapely.affinity.rotate(shape, degrees, (0, 0))
+
+    space = turned(shapely.box(-5, -5, 5, 5) - shapely.box(-0.2, -5, 0.2, 5))
+    click = turned(shapely.Point(0.1, 1.0)).coords[0]
+    opening = shape_of(Stroke("door", click, click), space) - space
+    assert (opening ^ turned(shapely.box(-0.2, 0.5, 0.2, 1.5))).area < 1e-6
+
+
+@pytest.mark.parametrize(
+    ("edit", "said"),
+    [
+        (AddStroke(stroke=Stroke("door", (0.0, 3.0), (0.0, 3.0))), "floor on both sides"),
+        (AddStroke(stroke=Stroke("wall", (20.0, 0.0), (20.0, 5.0))), "crosses no floor"),
+        (AddStroke(stroke=Stroke("block", (2.0, 2.0), (2.0, 2.0))), "holds no floor"),
+        (NameRoom(room=RoomName((13.0, 1.0), "Yard")), "no floor here"),
+        (PlaceSomebody(who="base", position=(13.0, 1.0)), "outside the floor"),
+        (PlaceSomebody(who="start", position=(0.1, 1.0)), "from the walls"),
+        (SetScale(ruler=((0.0, 0.0), (1.0, 0.0)), length_m=2.0), "Only a picture"),
+        (ChooseRobots(robot="submarine"), "no such kind"),
+    ],
+)
+def test_a_senseless_edit_is_refused_in_a_sentence(hall: PlanDraft, edit: AddStroke, said: str) -> None:
+    with pytest.raises(EditRefused, match=said):
+        edit_draft(hall, edit)
+
+
+def test_edits_keep_their_place_on_the_picture_when_the_scale_changes(tmp_path: Path) -> None:
+    draw(Style(), 0.05).save(tmp_path / "plan.png")
+    draft = opened(tmp_path / "plan.png")
+    reading = read_draft(draft)
+    assert reading.needs_scale and reading.bounds is not None
+    unit = reading.bounds[2] / SHEET_M[0]
+    draft = edit_draft(draft, SetScale(ruler=((3 * unit, 4 * unit), (21 * unit, 4 * unit)), length_m=18.0))
+    assert floor_of(draft).area == pytest.approx(printed_floor(Style()).area, rel=0.05)
+    draft = edit_draft(draft, AddStroke(stroke=Stroke("block", (9.0, 5.0), (10.0, 6.0))))
+    draft = edit_draft(draft, NameRoom(room=RoomName((5.0, 14.0), "Store")))
+    assert draft.ruler is not None
+    view = view_draft(larger := edit_draft(draft, SetScale(ruler=draft.ruler, length_m=27.0)), with_team=False)
+    assert floor_of(larger).contains(1.5 * np.array([[9.5, 5.5], [10.2, 5.5]])).tolist() == [False, True]
+    between_walls = shapely.box(*1.5 * np.array([3.15, 11.07, 6.93, 15.85]))
+    assert (shapely.Polygon(view.rooms[0].outline) ^ between_walls).area < 0.05 * between_walls.area
+
+
+def test_a_pdf_offers_its_pages(tmp_path: Path) -> None:
+    Image.new("RGB", (20, 10)).save(tmp_path / "plan.pdf", save_all=True, append_images=[Image.new("RGB", (10, 20))])
+    draft = opened(tmp_path / "plan.pdf")
+    assert draft.levels == ("1", "2")
+    second = read_draft(edit_draft(draft, ChooseReading(level="2", options=())))
+    assert second.bounds is not None and second.bounds[3] == pytest.approx(2 * second.bounds[2], rel=0.01)
+
+
+def test_a_file_with_levels_offers_them_and_a_refusal_names_no_folder(tmp_path: Path) -> None:
+    def level(name: str, side_m: float) -> dict[str, object]:
+        geometry = shapely.box(1000, 1000, 1000 + side_m, 1000 + side_m).__geo_interface__
+        return {"type": "Feature", "properties": {"level": name}, "geometry": geometry}
+
+    file = tmp_path / "house.geojson"
+    file.write_text(json.dumps({"type": "FeatureCollection", "features": [level("0", 5), level("1", 4)]}))
+    assert opened(file).levels == ("0", "1")
+    assert floor_of(edit_draft(opened(file), ChooseReading(level="1", options=()))).area == pytest.approx(16)
+    (tmp_path / "torn.png").write_bytes(b"\x89PNG")
+    assert read_draft(opened(tmp_path / "torn.png")).refusal.startswith("torn.png: this picture cannot be read")
+
+
+def test_a_saved_draft_is_opened_again_with_rooms_team_and_edits_by_hand(hall: PlanDraft, tmp_path: Path) -> None:
+    draft = hall
+    for edit in (
+        WALL,
+        DOOR,
+        NameRoom(room=RoomName((2.0, 2.0), "Hall")),
+        NameRoom(room=RoomName((10.0, 2.0), "Shop")),
+        NameRoom(room=RoomName((11.0, 5.0), 'The "lab"')),
+        NameRoom(room=RoomName((3.0, 3.0), "")),
+        PlaceSomebody(who="base", position=(2.0, 2.0)),
+        ChooseRobots(robot="turtlebot4", count=3),
+    ):
+        draft = edit_draft(draft, edit)
+    SavedFiles(tmp_path).write(make_files(draft, "site", tmp_path))
+    (room,) = Environment.load(tmp_path / "site.json").rooms
+    assert room.name == 'The "lab"' and room.polygon.area == pytest.approx(3.94 * 6, abs=0.2)
+    scenario = tmp_path / "site.toml"
+    scenario.write_text(scenario.read_text() + "# my own remark\n")
+    again = opened(tmp_path / "site.json")
+    assert (again.base, again.robot, again.count) == ((2.0, 2.0), "turtlebot4", 3)
+    assert make_files(again, "site", tmp_path) == {file.name: file.read_bytes() for file in tmp_path.glob("site.*")}

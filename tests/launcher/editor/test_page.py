@@ -1,0 +1,145 @@
+"""From a picture to a running mission, through the command and a real browser."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+import subprocess
+import sys
+import time
+import tomllib
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from planning.environment import Environment
+from tests.launcher.console.page.conftest import PATIENCE_MS, browser, page  # noqa: F401
+from tests.places import ROOT
+from tests.planning.map_files.printed_plans import SHEET_M, Style, draw, floor_of
+
+pytestmark = pytest.mark.processes
+
+MARKUP = "<img src=x onerror=alert(1)>"
+
+
+@contextlib.contextmanager
+def running(folder: Path) -> Iterator[subprocess.Popen[str]]:
+    """``sightline new`` in a folder, which also takes its temporary files."""
+    words = [sys.executable, "-m", "launcher.cli", "new", "--browser"]
+    variables = os.environ | {"PYTHONPATH": str(ROOT), "TMPDIR": str(folder), "DISPLAY": "", "WAYLAND_DISPLAY": ""}
+    with subprocess.Popen(words, cwd=folder, env=variables, stdout=subprocess.PIPE, text=True) as command:
+        try:
+            yield command
+        finally:
+            command.kill()
+
+
+def working_in(folder: Path) -> list[str]:
+    """The ids of the processes whose working directory this is."""
+    found = []
+    for process in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):
+            found += [process.name] * ((process / "cwd").readlink() == folder)
+    return found
+
+
+def find_sheet(page: Page) -> Callable[[float, float], tuple[float, float]]:  # noqa: F811
+    """Where the metres of the printed sheet are in the window, found by the pixels that the picture covers."""
+    covered = """() => {
+        const canvas = document.getElementById("sheet"), { width, height } = canvas;
+        const { data } = canvas.getContext("2d").getImageData(0, 0, width, height);
+        const [first, last] = ["findIndex", "findLastIndex"].map((find) => data[find]((value) => value > 0) >> 2);
+        const { x, y } = canvas.getBoundingClientRect();
+        return first >= 0 && [x + (first % width), x + (last % width) + 1, y + Math.floor(last / width) + 1];
+    }"""
+    expect(page.locator("#sheet")).to_be_visible()
+    while not (box := page.evaluate(covered)):
+        page.wait_for_timeout(50)
+    left, right, bottom = box
+    per_m = (right - left) / SHEET_M[0]
+    return lambda x, y: (left + x * per_m, bottom - y * per_m)
+
+
+def test_a_picture_becomes_a_running_mission_by_clicks(page: Page, tmp_path: Path) -> None:  # noqa: F811
+    def shows(selector: str, text: str | re.Pattern[str], where: Page = page) -> None:
+        expect(where.locator(selector)).to_contain_text(text, timeout=2 * PATIENCE_MS)
+
+    picture = tmp_path / f"{MARKUP}.png"
+    draw(Style(escape_signs=True), 0.04).save(picture)
+    (tmp_path / "site.toml").write_text("# somebody else's\n")
+    with running(tmp_path) as command:
+        assert command.stdout is not None
+        address = command.stdout.readline().split()[-1]
+        assert address.startswith("http://127.0.0.1:")
+        assert page.request.get(address.rsplit("/", 2)[0] + "/guess/").status == 403
+        page.goto(address)
+        shows("#title", "Choose the plan")
+        page.set_input_files("#files", picture)
+
+        shows("#title", "Set the scale")
+        at = find_sheet(page)
+        page.mouse.click(*at(3, 4))
+        page.mouse.click(*at(21, 4))
+        page.keyboard.type("18\n")
+        shows("#sides", "18.0 × 11.7 m")  # from the entrance to the inner face of the far wall
+
+        page.click("#next")
+        page.click("button[data-tool=wall]")
+        for end in ((17.8, 9), (19.2, 9)):  # shuts the door of a room
+            page.mouse.click(*at(*end))
+        shows("#cut-off", "behind walls")
+        page.click("#undo")
+        expect(page.locator("#cut-off")).to_be_hidden(timeout=PATIENCE_MS)
+
+        page.click("#next")
+        page.click("#nearer")  # the view no longer follows the floor, and the whole sheet is found again below
+        for _ in range(3):
+            page.click("#farther")
+        page.wait_for_timeout(200)
+        at = find_sheet(page)
+        page.mouse.click(*at(5, 14))
+        page.keyboard.type(f"{MARKUP}\n")
+        shows("#rooms", MARKUP)
+
+        page.click("#next")
+        page.mouse.click(*at(1, 1))
+        shows("#notes", "outside the floor")
+        page.mouse.click(*at(5, 6))
+        shows("#detail", "where the person starts")
+        page.mouse.click(*at(9, 10))
+        page.click("#next")
+        page.fill("#count", "2")
+        page.click("#next")
+
+        page.reload()
+        shows("#title", "Save it and try it")
+        page.fill("#name", "site")
+        page.click("#save")
+        shows("#in-the-way", "site.toml is there already")
+        assert (tmp_path / "site.toml").read_text() == "# somebody else's\n"
+        page.click("#replace")
+        shows("#saved", "site.toml, site.json and site.plan.webp")
+        scenario, floor = tomllib.loads((tmp_path / "site.toml").read_text()), Environment.load(tmp_path / "site.json")
+        assert scenario["base"]["position"] == pytest.approx([5, 6], abs=0.2)
+        assert scenario["agent"]["start"] == pytest.approx([9, 10], abs=0.2)
+        assert floor.area == pytest.approx(floor_of(Style()).area, rel=0.05)
+        assert [room.name for room in floor.rooms] == [MARKUP]
+
+        page.click("#size-team")
+        shows("#headline", re.compile(r"\d+ robots?"))
+        page.click("#finish")
+        expect(page.locator("#report")).to_be_visible(timeout=PATIENCE_MS)
+        report = page.request.get(f"{address}report.html")
+        assert "default-src 'none'" in report.headers["content-security-policy"] and MARKUP not in report.text()
+
+        with page.expect_popup() as opening:
+            page.click("#watch")
+        shows("#peers", "robot2", opening.value)
+        shows("#clock", re.compile(r"0:(0[2-9]|[1-5]\d)"), opening.value)
+        assert page.locator("img").count() == opening.value.locator("img").count() == 0
+        assert len(working_in(tmp_path)) >= 3  # the command, its worker and the mission
+    while working_in(tmp_path):  # the command was killed, and had no time to end its children
+        time.sleep(0.05)
