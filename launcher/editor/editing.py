@@ -96,7 +96,7 @@ def _set_scale(draft: PlanDraft, edit: SetScale) -> PlanDraft:
         raise EditRefused("These two points are too close to each other. Click the ends of something longer.")
     factor = edit.length_m / apart_m
     scale = (scale_key(file), f"{factor * width_m / reading.picture.sides[0]:.7g}")
-    others = (option for option in draft.options if option[0] not in SCALE_KEYS)
+    others = (option for option in draft.options if option[0] not in ("", *SCALE_KEYS))
     return rescaled(replace(draft, options=(scale, *others), ruler=edit.ruler), factor)
 
 

@@ -41,6 +41,7 @@ REPORT: Final = "report.html"
 MOST_UNDONE: Final = 200
 
 _READING: Final = "Reading the plan"
+_PLACING: Final = "Placing the team"
 
 
 class EditorSession:
@@ -99,7 +100,7 @@ class EditorSession:
         elif request.what == "undo":
             await self._undo()
         elif request.what == "team":
-            async with self._busy("Placing the team"):
+            async with self._busy(_PLACING):
                 self._show(await self._ask(WorkerTask(draft=self._draft(), with_team=True)))
         else:
             self._trials.finish_search()
@@ -113,9 +114,9 @@ class EditorSession:
 
     async def _open(self) -> None:
         plan, self._upload = self._begun_upload().plan(), None
-        if self.work.busy == _READING and self._worker is not None:
-            reader, self._worker = self._worker, None
-            await reader.end()  # nobody should wait for the wrong plan
+        if self.work.busy in (_READING, _PLACING) and self._worker is not None:
+            worker, self._worker = self._worker, None
+            await worker.end()  # nobody should wait for the wrong plan
         async with self._busy(_READING):
             result = await self._ask(WorkerTask(draft=replace(self._named, file=str(plan)), is_new=True))
             await self._forget_search()

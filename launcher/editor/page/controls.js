@@ -1,7 +1,7 @@
 /** Shows the editor's state in the header and the side panel. Whatever users and files have named is written as text. */
 
 import { fill, keep, part, setText } from "./lists.js";
-import { beside, HINTS, isOpen, ORDER, STEPS } from "./steps.js";
+import { beside, instruct, isOpen, ORDER, STEPS } from "./steps.js";
 import { listed, sentence } from "./words.js";
 
 /** @import {Draft, Team, Work} from "./drafts.js" */
@@ -43,7 +43,9 @@ export function fillForms({ file, levels, level, options, refusal }) {
   for (const name of ["walls", "colour", "frame"]) readingField(name).value = values.get(name) ?? "";
   readingField("text").value = values.get("") ?? "";
   field("name").value = file.replace(/(\.building)?\.[^.]*$/, "");
-  if (refusal) part("options").setAttribute("open", "");
+  if (!refusal) return;
+  part("options").setAttribute("open", "");
+  part("controls").scrollTop = 0;
 }
 
 /** @param {Editor} editor */
@@ -51,7 +53,7 @@ function showSteps(editor) {
   const { draft, step, sheet, connected } = editor;
   Object.assign(document.body.dataset, { step, connected });
   setText(part("title"), connected ? STEPS[step].title : "No connection");
-  const detail = STEPS[step].detail ?? HINTS[sheet.tool];
+  const detail = instruct(step, sheet.tool, draft);
   setText(part("detail"), connected ? detail : "This page works while “sightline new” runs in its terminal.");
   keep(part("steps"), ORDER, String, (entry, one) => {
     const button = buttonOf(entry, () => editor.goTo(one));
@@ -77,7 +79,7 @@ function showSteps(editor) {
 /** @param {Editor} editor */
 function showPlan({ draft, step, ruler }) {
   const floor = draft?.floor;
-  part("drop").hidden = Boolean(floor || draft?.bounds);
+  part("drop").hidden = Boolean(floor || draft?.bounds || draft?.levels.length);
   part("chosen").hidden = !draft;
   part("level-field").hidden = !draft?.levels.length;
   part("size").hidden ||= !floor;
@@ -190,7 +192,7 @@ function showWork({ busy, folder, saved, in_the_way, mission, sizing, sizing_fau
 function showLines(id, lines, look = "") {
   keep(part(id), lines, String, (entry, line) => {
     entry.className = look;
-    setText(entry, line);
+    setText(entry, line.replace(/(\d) (?=(m|m²|m\/s|%)(?![a-z]))/g, "$1\u00a0")); // a unit stays with its number
   });
 }
 

@@ -32,6 +32,7 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing 
     context.imageSmoothingQuality = "high";
     // Once the floor is checked, the plan's own words must not compete with the names of the rooms.
     context.globalAlpha = ["plan", "scale"].includes(step) ? 1 : ["floor", "rooms"].includes(step) ? 0.6 : 0.3;
+    if (matchMedia("(prefers-color-scheme: dark)").matches) context.filter = "invert(1) hue-rotate(180deg)";
     context.drawImage(picture, left, top, right - left, bottom - top);
     context.restore();
   }
@@ -73,10 +74,11 @@ function drawFloor(context, { view, colours }, { floor, strokes, rooms, bounds }
     context.restore();
   };
   if (!floor) return;
+  if (!bounds) paint([floor.rings[0]], colours.pillar, 1);
   paint(floor.unexplored, colours.unexplored, 0.7);
   // The picture still shows the walls that the user has opened.
   const opened = strokes.filter(([tool]) => tool === "door" || tool === "erase").map(([, area]) => area);
-  for (const area of bounds ? opened : [floor.rings]) paint(area, colours.floor, 0.9);
+  for (const area of bounds ? opened : [floor.rings]) paint(area, colours.floor, bounds ? 0.9 : 1);
   paint(floor.rings, colours.held, step === "floor" ? 0.22 : 0.1, step === "floor" ? colours.held : colours.wall);
   paint(floor.cut_off, hatching(context, colours.broken), 0.7, colours.broken);
   for (const [tool, area] of strokes) {

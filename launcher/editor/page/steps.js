@@ -29,7 +29,7 @@ export const STEPS = {
 };
 
 /** @type {Record<Tool, string>} */
-export const HINTS = {
+const HINTS = {
   move: "Green is what Sightline took for floor. Correct it with the tools where it is wrong.",
   ruler: "Click two points whose distance you know, and type that distance.",
   wall: "Drag along the wall that is missing, or click its two ends.",
@@ -42,6 +42,22 @@ export const HINTS = {
 };
 
 export const ORDER = /** @type {Step[]} */ (Object.keys(STEPS));
+
+/**
+ * What the user is to do now.
+ * @param {Step} step
+ * @param {Tool} tool
+ * @param {Draft | null} draft
+ */
+export function instruct(step, tool, draft) {
+  if (step === "plan" && draft?.levels.length) {
+    return `This file has several ${draft.is_picture ? "pages" : "levels"}. Choose one.`;
+  }
+  if (step === "floor" && tool === "move" && !draft?.floor) {
+    return "No floor was found. Check the scale, read the plan differently, or draw the floor with “Erase”.";
+  }
+  return STEPS[step].detail ?? HINTS[tool];
+}
 
 /** @param {Step} step @param {Draft | null} draft */
 export function isOpen(step, draft) {
