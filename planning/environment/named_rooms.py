@@ -11,6 +11,7 @@ from typing import Final
 import numpy as np
 import shapely
 from numpy.typing import ArrayLike
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 
@@ -65,16 +66,16 @@ class Room:
             raise ValueError("its outline encloses no area: give three or more points that are not on one line")
 
     @cached_property
-    def polygon(self) -> shapely.Geometry:
+    def polygon(self) -> BaseGeometry:
         """The room as a valid shape. All threads share it, so nobody may prepare it."""
         return shapely.make_valid(shapely.Polygon(self.outline))
 
-    def floor_in(self, floor: shapely.Geometry) -> shapely.Polygon:
+    def floor_in(self, floor: BaseGeometry) -> shapely.Polygon:
         """The largest connected part of a floor that lies in the room; empty if there is none."""
         parts = [part for part in shapely.get_parts(shapely.intersection(self.polygon, floor)) if part.area > 1e-4]
         return max(parts, key=lambda part: part.area, default=shapely.Polygon())
 
-    def middle(self, floor: shapely.Geometry) -> tuple[float, float, float] | None:
+    def middle(self, floor: BaseGeometry) -> tuple[float, float, float] | None:
         """The room's most open position on a floor, and its clearance: (x, y, radius), metres, map frame.
 
         Of positions that are nearly as open, as along a corridor, the one nearest to the centroid is taken. None if no

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from typing import Final
 
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.environment.named_rooms import Room
 
@@ -39,7 +40,7 @@ class RoomLabel:
     """Whether the text runs from the bottom to the top, as in a corridor along y."""
 
 
-def find_spaces(rooms: Sequence[Room], floor: shapely.Geometry) -> list[RoomSpace]:
+def find_spaces(rooms: Sequence[Room], floor: BaseGeometry) -> list[RoomSpace]:
     """The space in each room that has floor."""
     spaces = []
     for room in rooms:

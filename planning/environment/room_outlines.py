@@ -12,6 +12,7 @@ from typing import Final
 import numpy as np
 import shapely
 from numpy.typing import ArrayLike
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats, Ints
 
@@ -37,7 +38,7 @@ class RoomOutlines:
             place between them does.
     """
 
-    def __init__(self, floor: shapely.Geometry, apart: ArrayLike = ()) -> None:
+    def __init__(self, floor: BaseGeometry, apart: ArrayLike = ()) -> None:
         from scipy.spatial import Delaunay  # slow to import
 
         self._floor = floor
@@ -51,7 +52,7 @@ class RoomOutlines:
         shapely.prepare(prepared)
         is_floor = shapely.contains_xy(prepared, *corners.mean(axis=1).T) & (areas_m2 > 1e-9)
         first, side = np.nonzero(mesh.neighbors > np.arange(len(corners))[:, None])
-        second = mesh.neighbors[first, side]
+        second = mesh.neighbors[first, side].astype(np.int64)
         widths_m = np.hypot(*(corners[first, side - 1] - corners[first, side - 2]).T)
         inner = np.flatnonzero(is_floor[first] & is_floor[second])
         inner = inner[np.argsort(-widths_m[inner], kind="stable")]
@@ -74,7 +75,7 @@ class RoomOutlines:
         return outline_of(shapely.union_all(self._triangles[self._rooms == number]), self._floor)
 
 
-def outline_of(room: shapely.Geometry, floor: shapely.Geometry) -> Floats:
+def outline_of(room: BaseGeometry, floor: BaseGeometry) -> Floats:
     """One open ring (n, 2) around the largest part of a room, rounded to millimetres.
 
     The ring includes pillars and furniture. It leaves out larger things that the room surrounds, such as the core
@@ -94,7 +95,7 @@ def outline_of(room: shapely.Geometry, floor: shapely.Geometry) -> Floats:
     return np.round(shapely.get_coordinates(shapely.simplify(room, _SLIT_M / 2).exterior)[:-1], 3)
 
 
-def _largest(shape: shapely.Geometry) -> shapely.Polygon:
+def _largest(shape: BaseGeometry) -> shapely.Polygon:
     largest: shapely.Polygon = max(shapely.get_parts(shape), key=lambda part: part.area)
     return largest
 

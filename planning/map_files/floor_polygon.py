@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 import shapely
 from numpy.typing import ArrayLike
+from shapely.geometry.base import BaseGeometry
 
 from planning.environment.named_rooms import Room
 from planning.environment.original_plan import OriginalPlan
@@ -36,7 +37,7 @@ class FloorPolygon:
     """The same with unexplored space."""
     rooms: tuple[Room | Label, ...] = ()
     plan: OriginalPlan | None = None
-    named: tuple[tuple[str, shapely.Geometry], ...] = ()
+    named: tuple[tuple[str, BaseGeometry], ...] = ()
     """Polygons of the file that have names, and may be rooms."""
     cut_off: tuple[shapely.Polygon, ...] = ()
     """Floor that is drawn, and is not connected to this piece."""

@@ -59,7 +59,8 @@ def read_own_map(path: Path, content: dict[str, Any]) -> FloorPolygon:
     plan = None if content.get("plan") is None else read_plan_field(path, content["plan"])
     assumptions: tuple[str, ...] = ()
     if plan is not None and not plan.file.is_file():
-        plan, assumptions = None, (f"left out: the original plan, because {plan.file.name} is not beside the map",)
+        assumptions = (f"left out: the original plan, because {plan.file.name} is not beside the map",)
+        plan = None
     return FloorPolygon(name, content["outer"], tuple(holes), source, assumptions, beyond, rooms, plan)
 
 

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
-import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.environment.named_rooms import MOST_ROOMS, Room, plain_name
 from planning.environment.room_outlines import RoomOutlines, outline_of
@@ -26,6 +26,7 @@ _WHOLE_FLOOR: Final = 0.9
 """A polygon that covers this share of the floor is named after the building or the level."""
 _LEAST_FLOOR: Final = 0.25
 """A polygon of which a smaller share is floor is an obstacle, or lies behind walls."""
+_LEAST_ROOM_M2: Final = 0.5
 
 _LINES_APART: Final = 3.0
 """Lines that are fewer heights of their letters apart make one label."""
@@ -57,12 +58,12 @@ def with_own_rooms(environment: Environment, given: Sequence[Room | Label]) -> E
     return environment.with_rooms(rooms, notes)
 
 
-def with_named_polygons(environment: Environment, polygons: Sequence[tuple[str, shapely.Geometry]]) -> Environment:
+def with_named_polygons(environment: Environment, polygons: Sequence[tuple[str, BaseGeometry]]) -> Environment:
     """The map with those named polygons (metres, map frame) as its rooms that are a part of its floor."""
     rooms = []
     for name, shape in polygons:
         floor_m2 = 0.0 if shape.is_empty else environment.free_part(shape).area
-        if _LEAST_FLOOR * shape.area < floor_m2 < _WHOLE_FLOOR * environment.area:
+        if max(_LEAST_FLOOR * shape.area, _LEAST_ROOM_M2) < floor_m2 < _WHOLE_FLOOR * environment.area:
             rooms.append(Room(name, outline_of(shape, environment.polygon)))
     return _with_found(environment, rooms, "the file's features")
 
