@@ -24,7 +24,7 @@ MOST_CORNERS: Final = 64
 """Of the area of an order."""
 
 _MOST_SUGGESTED: Final = 4
-_POSITION: Final = re.compile(r"[-+.\de ]*,[-+.,\de ]*")
+_POSITION: Final = re.compile(r"[-+.\de ]*[,;][-+.,;\de ]*")
 
 
 def read_room_order(

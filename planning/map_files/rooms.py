@@ -17,6 +17,7 @@ from typing import Final, TypeAlias
 import numpy as np
 import shapely
 from numpy.typing import NDArray
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Bools, Floats
 from planning.environment.polygon_validation import InvalidEnvironment, read_simple_rings
@@ -167,7 +168,7 @@ def make_floor(
     return floor, floors, said
 
 
-def shape_of(polygon: FloorPolygon) -> shapely.Geometry:
+def shape_of(polygon: FloorPolygon) -> BaseGeometry:
     """What a polygon covers, also if its rings cross."""
     shape = shapely.Polygon(np.asarray(polygon.outer), [np.asarray(hole) for hole in polygon.holes])
     return shape if shape.is_valid else shapely.make_valid(shape, method="structure", keep_collapsed=False)

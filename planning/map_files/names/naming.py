@@ -62,7 +62,7 @@ def with_named_polygons(environment: Environment, polygons: Sequence[tuple[str, 
     """The map with those named polygons (metres, map frame) as its rooms that are a part of its floor."""
     rooms = []
     for name, shape in polygons:
-        floor_m2 = 0.0 if shape.is_empty else environment.free_part(shape).area
+        floor_m2 = 0.0 if shape.is_empty else float(shapely.area(environment.free_part(shape)))
         if max(_LEAST_FLOOR * shape.area, _LEAST_ROOM_M2) < floor_m2 < _WHOLE_FLOOR * environment.area:
             rooms.append(Room(name, outline_of(shape, environment.polygon)))
     return _with_found(environment, rooms, "the file's features")
