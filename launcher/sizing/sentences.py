@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Final
 from agents.wording import describe_place
 from launcher.sizing.allocation import NO_GAIN, STRIDE, suffices
 from launcher.sizing.contact import compare_teams
+from launcher.starter.kinds import WALKING_M_S
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -118,6 +119,8 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
         f"{percent(answer.covered)} of the floor{far_end}."
     )
     yield from _limits(answer.rough)
+    if easier := _find_easier(scenario):
+        yield f"The scenario is easier than field conditions: {', and '.join(easier)}."
     if failed := [one for one in answer.tours if one.failures]:
         yield (
             f"{counted(len(failed), 'tour')} had a failure, first with {counted(failed[0].robots, 'robot')}: "
@@ -127,6 +130,18 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
         yield "The simulation was stopped early."
     elif answer.ended_by == "time":
         yield f"More tours narrow the intervals and cover more floor. {_more_time(answer)}"
+
+
+def _find_easier(scenario: Scenario) -> list[str]:
+    """What makes a scenario's figure better than a reader would expect of real robots and a walking person."""
+    speed_m_s = max(person.speed_m_s for person in scenario.persons.values())
+    holds = {
+        f"the person walks at {speed_m_s:g} m/s": speed_m_s < WALKING_M_S,
+        "the person announces the route": scenario.announces,
+        "the robots have no inertia": scenario.body == "disc",
+        "the team's messages pass walls": scenario.radio.model == "ideal",
+    }
+    return [text for text, is_so in holds.items() if is_so]
 
 
 def _judge(answer: SizeAnswer, team: TeamContact, scenario: Scenario) -> Iterator[str]:
@@ -143,7 +158,10 @@ def _judge(answer: SizeAnswer, team: TeamContact, scenario: Scenario) -> Iterato
         yield f"{counted(smaller.robots, 'robot')} kept {percent(smaller.contact)} ({span_of(smaller)})."
     elif not place and team.robots > 1 and suffices(team, answer.aim):
         reached = answer.rough.reached[min(team.robots - 1, len(answer.rough.reached) - 1)]
-        yield f"Smaller teams were not simulated. A chain of {team.robots - 1} reaches {percent(reached)} of the floor."
+        yield (
+            f"Smaller teams were not simulated{', and may do as well' * (reached >= answer.aim)}: a standing chain of "
+            f"{team.robots - 1} reaches {percent(reached)} of the floor."
+        )
     alike = [
         f"{one.gain.over} from {one.robots}"
         for one in teams[place : place + 2]

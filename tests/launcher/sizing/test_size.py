@@ -15,7 +15,9 @@ import shapely
 from typer.testing import CliRunner, Result
 
 from launcher.cli import app
+from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation.mission_pool import ForkedMissions
+from launcher.sizing.answer import LostContact, TourResult
 from launcher.sizing.search import SizeSearch
 from launcher.starter.first_scenario import open_scenario
 
@@ -68,6 +70,23 @@ def test_one_robot_loses_the_person_behind_the_second_bend_and_the_report_repeat
     assert again["weak_places"][0]["room"] == ROOM
     page = Path("runs/size.html").read_text()
     assert f"<li>in {html.escape(ROOM)} at (" in page and "<script" not in page
+
+
+def test_the_search_goes_up_to_the_largest_team_that_has_room(monkeypatch: pytest.MonkeyPatch) -> None:
+    def prepare(_: object, robots: int) -> int:
+        if robots > 6:
+            raise ScenarioFault("no room")
+        return robots
+
+    def run(robots: int, tour: int, *_: object) -> TourResult:
+        breaks = tuple(LostContact(at_s=20.0 * n, lasted_s=5.0, position=(7.0, 5.0)) for n in range(20 * (6 - robots)))
+        return TourResult(robots=robots, tour=tour, counted_s=1000.0, contact=1.0 - 0.1 * (6 - robots), breaks=breaks)
+
+    monkeypatch.setattr("launcher.sizing.search.prepare_team", prepare)
+    monkeypatch.setattr("launcher.sizing.search.run_tour", run)
+    answer = SizeSearch(open_scenario("<i>.toml"), 0.95).run(math.inf)
+    assert (answer.robots, answer.ended_by, answer.weak_places) == (6, "answer", ())
+    assert [team.robots for team in answer.teams] == [4, 5, 6]
 
 
 def test_a_cancelled_search_keeps_its_answer_and_leaves_no_process() -> None:

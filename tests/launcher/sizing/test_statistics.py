@@ -112,6 +112,7 @@ def test_tours_without_a_break_prove_neither_100_percent_nor_a_difference() -> N
     assert text.startswith("5 robots keep contact 100 % of the time (95 % interval: 84 to 100 %) with somebody who")
     assert "anywhere on this floor; 6 keep 100 %" in text
     assert "its interval reaches below" in text and "cannot tell 5 from 6 robots" in text
+    assert "easier than field conditions: the person announces the route, and the robots have no inertia" in text
     assert "anywhere" not in said([tour_with(5, 0)], covered=0.2)
 
 
