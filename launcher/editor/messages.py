@@ -87,6 +87,8 @@ class SaveDraft(PageRequest, frozen=True, tag="save"):
 
     name: _Text
     then: Literal["watch", "size"] | None = None
+    time_s: Annotated[int, Meta(ge=0, le=86400)] = 120
+    """To spend on the search for the team's size."""
     replaces: tuple[_Text, ...] = ()
     """The foreign files that the user has agreed to replace."""
 

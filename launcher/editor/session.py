@@ -160,12 +160,13 @@ class EditorSession:
             elif request.then == "size":
                 await self._forget_search()
                 self._tell(sizing=SizingLine())
-                self._search = asyncio.create_task(self._size(scenario, may_replace=f"{name}.html" in in_the_way))
+                search = self._size(scenario, request.time_s, may_replace=f"{name}.html" in in_the_way)
+                self._search = asyncio.create_task(search)
 
-    async def _size(self, scenario: Path, *, may_replace: bool) -> None:
+    async def _size(self, scenario: Path, time_s: int, *, may_replace: bool) -> None:
         report, name = self._scratch / REPORT, f"{scenario.stem}.html"
         try:
-            async for line in self._trials.size(scenario, report):
+            async for line in self._trials.size(scenario, report, time_s):
                 self._tell(sizing=line, report=REPORT if line.finished else "")
             if may_replace or not self._files.is_foreign(name):
                 self._files.write({name: report.read_bytes()})

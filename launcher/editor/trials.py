@@ -35,13 +35,14 @@ class ScenarioTrials:
                 return address[1].decode()
         raise EditRefused(await child.last_words())
 
-    async def size(self, scenario: Path, report: Path) -> AsyncIterator[SizingLine]:
+    async def size(self, scenario: Path, report: Path, time_s: int) -> AsyncIterator[SizingLine]:
         """Search for the number of robots, and yield each better answer. The report exists before the last one.
 
         Raises:
             EditRefused: the command has refused the scenario.
         """
-        self._search = child = await self._start("size", str(scenario), "--json-lines", "--report", str(report))
+        options = "--json-lines", "--time", str(time_s), "--report", str(report)
+        self._search = child = await self._start("size", str(scenario), *options)
         try:
             async for text in child.output:
                 yield (line := msgspec.json.decode(text, type=SizingLine))

@@ -103,7 +103,7 @@ function showPlan({ draft, step, ruler }) {
 }
 
 /** @param {Editor} editor */
-function showLegend({ draft, step }) {
+function showLegend({ draft, step, work }) {
   const floor = step === "plan" || step === "scale" ? null : draft?.floor;
   const isChecked = floor && step === "floor";
   const entries = [
@@ -112,6 +112,7 @@ function showLegend({ draft, step }) {
     floor?.cut_off.length && ["cut-off", "cut off"],
     floor?.unexplored.length && ["unexplored", "unexplored"],
     isChecked && draft?.strokes.length && ["drawn", "drawn by you"],
+    step === "run" && work?.sizing?.weak_places.length && ["weak", "contact broke here; 1 is the worst place"],
   ].filter((entry) => Array.isArray(entry));
   keep(part("legend"), entries, String, (entry, [look, text]) => {
     fill(entry, [

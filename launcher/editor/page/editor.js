@@ -202,7 +202,8 @@ export class Editor {
     this.#then = then;
     // Browsers open a tab only at once after a click, so the tab waits for the console.
     const tab = then === "watch" ? window.open("starting.html") : null;
-    const isDone = await this.send({ kind: "save", name: field("name").value, then, replaces });
+    const [name, time_s] = [field("name").value, Number(field("time").value)];
+    const isDone = await this.send({ kind: "save", name, then, time_s, replaces });
     if (isDone && this.work?.mission) tab?.location.replace(this.work.mission);
     else tab?.close();
   }
