@@ -94,7 +94,7 @@ def order(
 
 
 def goal(
-    place: Annotated[str, typer.Argument(metavar="X,Y|ROOM", help="The goal, in metres, or the name of a room.")],
+    place: Annotated[str, typer.Argument(metavar="X,Y", help="The goal, in metres, or the name of a room.")],
     run: Annotated[str | None, typer.Option(help="Folder or name of the run; the latest if not given.")] = None,
     person: Annotated[str | None, typer.Option(metavar="NAME", help="In a crew: the person who is to go.")] = None,
 ) -> None:

@@ -12,6 +12,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
+import shapely
 from shapely.geometry.base import BaseGeometry
 
 from planning.environment.named_rooms import MOST_ROOMS, Room, plain_name
