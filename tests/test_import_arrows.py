@@ -105,6 +105,7 @@ MAY_USE = {
     " protocol protocol/credentials protocol/messages",
     "launcher/editor": "launcher launcher/console launcher/scenario_file launcher/sizing launcher/starter"
     " planning/environment planning/map_files protocol/messages",
+    "launcher/sizing": "launcher launcher/* agents agents/policies planning/* protocol/messages",
     "launcher/tak": "launcher launcher/live launcher/scenario_file agents planning/map_files protocol/*",
     "launcher/trace": "agents planning/environment planning/radio protocol/messages protocol/tree",
     "launcher/simulation": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment"

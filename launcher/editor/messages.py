@@ -122,7 +122,7 @@ class RoomView(Struct, frozen=True, kw_only=True):
     middle: Point
 
 
-class TeamView(Struct, frozen=True, kw_only=True):
+class DraftTeam(Struct, frozen=True, kw_only=True):
     """The team as it would be saved: the user's choices, and suggestions for the rest."""
 
     kinds: list[tuple[str, str]]
@@ -160,7 +160,7 @@ class DraftView(Struct, frozen=True, kw_only=True):
     strokes: list[tuple[str, Rings]]
     """The tool and the area of each."""
     rooms: list[RoomView]
-    team: TeamView | None
+    team: DraftTeam | None
     """None until the page asks for it, because it takes long on a large floor."""
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from launcher.editor.draft import PlanDraft
-from launcher.editor.messages import TeamView
+from launcher.editor.messages import DraftTeam
 from launcher.scenario_file.ground import Ground, check_corners
 from launcher.scenario_file.scenario import ScenarioFault, parse_scenario
 from launcher.scenario_file.starts import checked_starts
@@ -28,7 +28,7 @@ def kind_of(draft: PlanDraft) -> OfferedKind:
     return KINDS[draft.robot] if draft.robot else GENERIC
 
 
-def complete_team(draft: PlanDraft, floor: Environment) -> TeamView:
+def complete_team(draft: PlanDraft, floor: Environment) -> DraftTeam:
     """The team of a draft on its floor."""
     return _complete(floor, kind_of(draft), draft.count, draft.base, draft.start)
 
@@ -36,7 +36,7 @@ def complete_team(draft: PlanDraft, floor: Environment) -> TeamView:
 @lru_cache(maxsize=8)
 def _complete(
     floor: Environment, kind: OfferedKind, count: int | None, base: Point | None, start: Point | None
-) -> TeamView:
+) -> DraftTeam:
     fault, warnings, rough = "", [], None
     try:
         check_corners("", floor)
@@ -57,7 +57,7 @@ def _complete(
         warnings.append(
             f"These robots cannot keep up with {WALKING_M_S:g} m/s, so the person will often be told to wait."
         )
-    return TeamView(
+    return DraftTeam(
         kinds=[(name, one.label) for name, one in KINDS.items()],
         robot=kind.name,
         count=count or rough or FIELD_COUNT,
