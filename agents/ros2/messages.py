@@ -20,6 +20,11 @@ DEFINITIONS: Final[Mapping[str, str]] = {
     "geometry_msgs/Pose": "geometry_msgs/Point position, geometry_msgs/Quaternion orientation",
     "geometry_msgs/PoseWithCovariance": "geometry_msgs/Pose pose, float64[36] covariance",
     "geometry_msgs/PoseWithCovarianceStamped": "std_msgs/Header header, geometry_msgs/PoseWithCovariance pose",
+    "geometry_msgs/Transform": "geometry_msgs/Vector3 translation, geometry_msgs/Quaternion rotation",
+    "geometry_msgs/TransformStamped": "std_msgs/Header header, string child_frame_id,"
+    " geometry_msgs/Transform transform",
+    "tf2_msgs/TFMessage": "geometry_msgs/TransformStamped[] transforms",
+    "rosgraph_msgs/Clock": "builtin_interfaces/Time clock",
     "geometry_msgs/Twist": "geometry_msgs/Vector3 linear, geometry_msgs/Vector3 angular",
     "geometry_msgs/TwistStamped": "std_msgs/Header header, geometry_msgs/Twist twist",
     "geometry_msgs/TwistWithCovariance": "geometry_msgs/Twist twist, float64[36] covariance",
@@ -33,6 +38,8 @@ DEFINITIONS: Final[Mapping[str, str]] = {
     "sensor_msgs/LaserScan": "std_msgs/Header header, float32 angle_min, float32 angle_max, float32 angle_increment,"
     " float32 time_increment, float32 scan_time, float32 range_min, float32 range_max, float32[] ranges,"
     " float32[] intensities",
+    "sensor_msgs/Range": "std_msgs/Header header, uint8 radiation_type, float32 field_of_view, float32 min_range,"
+    " float32 max_range, float32 range, float32 variance",
     "sensor_msgs/BatteryState": "std_msgs/Header header, float32 voltage, float32 temperature, float32 current,"
     " float32 charge, float32 capacity, float32 design_capacity, float32 percentage, uint8 power_supply_status,"
     " uint8 power_supply_health, uint8 power_supply_technology, bool present, float32[] cell_voltage,"

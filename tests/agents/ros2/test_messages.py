@@ -24,6 +24,12 @@ def ros(request: pytest.FixtureRequest) -> Any:
     return get_typestore(STORES[request.param])
 
 
+def shared_with(ros: Any) -> list[str]:
+    """Our types that this release of ROS has in the same form. Humble's Range has no variance."""
+    has_variance = "variance" in dict(ros.fielddefs["sensor_msgs/msg/Range"][1])
+    return [name for name in DEFINITIONS if has_variance or name != "sensor_msgs/Range"]
+
+
 def draw(ros: Any, name: str, chance: Random) -> Any:
     """A message of rosbags with values of all sizes."""
     package, short = name.split("/")[0], name.split("/")[-1]
@@ -64,7 +70,7 @@ def plain(value: Any) -> Any:
 
 
 def test_messages_are_those_of_ros(ros: Any) -> None:
-    for name in DEFINITIONS:
+    for name in shared_with(ros):
         full = name.replace("/", "/msg/")
         for seed in range(3):
             theirs = draw(ros, name, Random(seed))
@@ -84,7 +90,7 @@ def test_what_is_not_given_is_zero() -> None:
 
 
 def test_cdr_without_dds_is_that_of_ros(ros: Any) -> None:
-    for name in DEFINITIONS:
+    for name in shared_with(ros):
         full = name.replace("/", "/msg/")
         for seed in range(3):
             theirs = draw(ros, name, Random(seed))
@@ -95,7 +101,7 @@ def test_cdr_without_dds_is_that_of_ros(ros: Any) -> None:
 
 
 def test_type_hashes_are_those_of_ros(ros: Any) -> None:
-    for name in DEFINITIONS:
+    for name in shared_with(ros):
         assert type_hash(name) == ros.hash_rihs01(name.replace("/", "/msg/"))
 
 
