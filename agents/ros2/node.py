@@ -6,7 +6,7 @@ import os
 from typing import Any, Final
 from xml.sax.saxutils import quoteattr
 
-from cyclonedds.builtin import BuiltinDataReader, BuiltinTopicDcpsSubscription
+from cyclonedds.builtin import BuiltinDataReader, BuiltinTopicDcpsPublication, BuiltinTopicDcpsSubscription
 from cyclonedds.core import DDSException, InstanceState
 from cyclonedds.domain import Domain, DomainParticipant
 from cyclonedds.pub import DataWriter
@@ -15,6 +15,7 @@ from cyclonedds.sub import DataReader
 from cyclonedds.topic import Topic
 from cyclonedds.util import duration
 
+from agents.ros2.graph import Endpoint
 from agents.ros2.messages import message_type, ros_name
 from agents.ros2.transport import LOOPBACK, NoRosDomain, Publisher, domain_number
 
@@ -28,15 +29,39 @@ _domains: dict[int, Domain] = {}
 
 
 class Subscription:
-    """Receives the latest message of a topic."""
+    """Receives the latest messages of a topic."""
 
     def __init__(self, reader: DataReader[Any]) -> None:
         self._reader = reader
 
     def take(self) -> Any:
-        """The latest message, if it is new; else None."""
-        heard = [said for said in self._reader.take(1) if said.sample_info.valid_data]  # others say that one has left
-        return heard[-1] if heard else None
+        """The oldest message that is kept and has not been taken; else None."""
+        while samples := self._reader.take(1):
+            if samples[0].sample_info.valid_data:  # other samples say that a publisher has left
+                return samples[0]
+        return None
+
+
+class _Discovery:
+    """Follows the publishers, or the subscriptions, of a domain."""
+
+    def __init__(self, participant: Any, *, publishes: bool) -> None:
+        topic = BuiltinTopicDcpsPublication if publishes else BuiltinTopicDcpsSubscription
+        self._changes, self._publishes, self._own = BuiltinDataReader(participant, topic), publishes, participant.guid
+        self._alive: dict[Any, tuple[Endpoint, bool]] = {}
+
+    def endpoints(self, *, own: bool) -> list[Endpoint]:
+        """Those on ROS topics; ``own``: with those of this node."""
+        while changes := self._changes.take(64):
+            for one in changes:
+                if one.sample_info.instance_state != InstanceState.Alive:
+                    self._alive.pop(one.key, None)
+                elif one.sample_info.valid_data and one.topic_name.startswith("rt/"):
+                    reliable = Policy.Reliability.BestEffort not in one.qos
+                    latched = Policy.Durability.TransientLocal in one.qos
+                    endpoint = Endpoint(one.topic_name[2:], ros_name(one.type_name), self._publishes, reliable, latched)
+                    self._alive[one.key] = endpoint, one.participant_key == self._own
+        return [endpoint for endpoint, is_own in self._alive.values() if own or not is_own]
 
 
 class Ros2Node:
@@ -61,29 +86,31 @@ class Ros2Node:
             theirs = os.environ.get("CYCLONEDDS_URI")
             remedy = "fix CYCLONEDDS_URI" if theirs else "give the address of an interface that `ip address` shows"
             raise NoRosDomain(f"ROS domain {number} cannot be joined at {interface}; {remedy}") from problem
-        self._discovery = BuiltinDataReader(self._participant, BuiltinTopicDcpsSubscription)
-        self._readers: dict[Any, tuple[str, str]] = {}
-        """Topic and type of each subscription in the domain, by its key."""
+        self._readers = _Discovery(self._participant, publishes=False)
 
     def publisher(self, topic: str, kind: str, *, latched: bool = False) -> Publisher:
         """Create a reliable publisher, as ROS subscriptions ask for by default."""
         writer: Publisher = DataWriter(self._participant, self._topic(topic, kind), _reliable(latched))
         return writer
 
-    def subscription(self, topic: str, kind: str, *, latched: bool = False) -> Subscription:
+    def subscription(self, topic: str, kind: str, *, latched: bool = False, depth: int = 1) -> Subscription:
         """Create a subscription. It is best-effort, which matches every publisher, unless it is latched."""
-        wanted = _reliable(latched) if latched else Qos(Policy.Reliability.BestEffort, Policy.History.KeepLast(1))
+        history = Policy.History.KeepLast(depth)
+        wanted = _reliable(latched, depth) if latched else Qos(Policy.Reliability.BestEffort, history)
         return Subscription(DataReader(self._participant, self._topic(topic, kind), wanted))
 
     def subscribed_types(self, topic: str) -> set[str]:
         """The message types with which nodes subscribe to a topic now."""
-        while changes := self._discovery.take(64):
-            for reader in changes:
-                if reader.sample_info.instance_state != InstanceState.Alive:
-                    self._readers.pop(reader.key, None)
-                elif reader.sample_info.valid_data:
-                    self._readers[reader.key] = reader.topic_name, ros_name(reader.type_name)
-        return {kind for name, kind in self._readers.values() if name == f"rt{topic}"}
+        return {one.kind for one in self._readers.endpoints(own=True) if one.topic == topic}
+
+    def endpoints(self) -> list[Endpoint]:
+        """The publishers and subscriptions of other nodes that have been discovered."""
+        writers = _Discovery(self._participant, publishes=True)  # a new reader gets all that Cyclone knows
+        return writers.endpoints(own=False) + self._readers.endpoints(own=False)
+
+    def other_domains(self) -> set[int]:
+        """None are known: each domain of DDS has its own ports."""
+        return set()
 
     def close(self) -> None:
         """Do nothing: Cyclone DDS leaves the domain when the node and its publishers are garbage collected."""
@@ -92,9 +119,9 @@ class Ros2Node:
         return Topic(self._participant, f"rt{topic}", message_type(kind))
 
 
-def _reliable(latched: bool) -> Any:
+def _reliable(latched: bool, depth: int = 1) -> Any:
     durability = Policy.Durability.TransientLocal if latched else Policy.Durability.Volatile
-    return Qos(Policy.Reliability.Reliable(duration(milliseconds=50)), Policy.History.KeepLast(1), durability)
+    return Qos(Policy.Reliability.Reliable(duration(milliseconds=50)), Policy.History.KeepLast(depth), durability)
 
 
 def _configuration(interface: str) -> str:

@@ -21,12 +21,13 @@ _ENDPOINT: Final = re.compile(r"[a-z]+/[^/?#\s]+:[0-9]{1,5}([?#].*)?")
 
 @dataclass(frozen=True)
 class Ros2Options:
-    """How one robot is reached. Topics that do not begin with a slash are below its name, such as ``/robot2/odom``.
+    """How one robot is reached. Topics that do not begin with a slash are in its namespace: ``/robot2/odom``.
 
     Args:
         name: of the robot.
         odometry: topic of ``nav_msgs/Odometry``; empty: none.
-        localisation: topic of ``geometry_msgs/PoseWithCovarianceStamped``; empty: none, the odometry is in the map.
+        localisation: topic of ``geometry_msgs/PoseWithCovarianceStamped``; empty: that of AMCL or
+            slam_toolbox, if there is one.
         command: ``twist`` for ``geometry_msgs/Twist``, ``twist_stamped`` for ``geometry_msgs/TwistStamped``, ``auto``
             for that of the two which is subscribed, ``path`` for ``nav_msgs/Path``.
         command_topic: if not given, ``cmd_vel``, or ``way`` for paths.
@@ -38,8 +39,16 @@ class Ros2Options:
         interface: for DDS, the address of the network interface to the robot.
         zenoh_router: for rmw_zenoh, the endpoint of the robot's router; empty: the robot uses DDS.
         scan: topic of ``sensor_msgs/LaserScan``; empty: none.
-        scanner_at: the scanner's place on the robot: metres ahead and to the left, and its heading in radians.
+        scanner_at: the scanner's place on the robot: metres ahead and to the left, and its heading in radians. None:
+            as the transforms say.
         battery: topic of ``sensor_msgs/BatteryState``; empty: none.
+        battery_full: the ``percentage`` that a full battery reports. ROS defines it as 1.
+        namespace: of the robot's topics; empty: none. None: the robot's name.
+        tf: topic of ``tf2_msgs/TFMessage``, with the static ones on that name plus ``_static``; empty: none. ``auto``:
+            ``tf`` in the robot's namespace, or else ``/tf``.
+        base_frame: the frame of the robot's body; empty: the child frame of its odometry.
+        use_sim_time: whether the robot's time is that of ``/clock``.
+        turn_to_localise: whether the robot may turn on the spot while its pose is too uncertain to drive.
 
     Raises:
         ValueError: a value cannot be, or DDS is needed and not installed. The text has a remedy.
@@ -66,34 +75,41 @@ class Ros2Options:
     interface: str = LOOPBACK
     zenoh_router: str = ""
     scan: str = ""
-    scanner_at: tuple[float, float, float] = (0.0, 0.0, 0.0)
+    scanner_at: tuple[float, float, float] | None = (0.0, 0.0, 0.0)
     battery: str = ""
+    battery_full: float = 1.0
+    namespace: str | None = None
+    tf: str = "auto"
+    base_frame: str = ""
+    use_sim_time: bool = False
+    turn_to_localise: bool = True
 
     def __post_init__(self) -> None:
-        topics = "odometry", "localisation", "command_topic", "scan", "battery"
-        for key in (*topics, "command", "frame", "interface", "zenoh_router"):
+        topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf"
+        for key in (*topics, "command", "frame", "base_frame", "interface", "zenoh_router"):
             if not isinstance(value := getattr(self, key), str):
                 raise ValueError(f"{key} = {value!r} is not a string; write it in quotes")
         if self.command not in self.TOPICS:
             raise ValueError(f"command = '{self.command}' is not one of {', '.join(self.TOPICS)}; choose one of them")
-        if not (self.odometry or self.localisation):
-            raise ValueError("neither odometry nor localisation has a topic; name one")
+        if not (self.odometry or self.localisation or self.tf):
+            raise ValueError("neither odometry nor localisation has a topic, and tf has none; name one")
         for key in topics:
             if (topic := getattr(self, key)) and not _TOPIC.fullmatch(topic):
                 raise ValueError(f"{key} = '{topic}' is not a ROS topic; write it as `ros2 topic list` shows it")
-        for key in ("latency_s", "acceleration_m_s2", "turning_rad_s"):
-            value = getattr(self, key)
-            is_number = isinstance(value, int | float) and 0.0 <= value < math.inf
-            if not is_number or (value == 0.0 and key != "latency_s"):
-                raise ValueError(f"{key} = {value!r} is invalid; give a positive number")
-        if self.domain is not None and not (type(self.domain) is int and 0 <= self.domain <= LAST_DOMAIN):
-            raise ValueError(f"domain = {self.domain!r} is invalid; give a whole number from 0 to {LAST_DOMAIN}")
+        self._check_namespace()
+        self._check_values()
         self._check_mount()
         self._check_transport()
 
     def resolve(self, topic: str) -> str:
         """The full name of a topic; empty if the topic is."""
-        return topic if topic.startswith("/") or not topic else f"/{self.name}/{topic}"
+        return topic if topic.startswith("/") or not topic else f"{self.prefix}/{topic}"
+
+    @property
+    def prefix(self) -> str:
+        """The robot's namespace as the beginning of a topic, such as ``/robot2``; empty if it has none."""
+        namespace = (self.name if self.namespace is None else self.namespace).strip("/")
+        return namespace and f"/{namespace}"
 
     @property
     def commands_to(self) -> str:
@@ -105,8 +121,26 @@ class Ros2Options:
         """Whether velocities are ``TwistStamped``; None if the subscribers decide."""
         return None if self.command == "auto" else self.command == "twist_stamped"
 
+    def _check_namespace(self) -> None:
+        given = self.namespace
+        if given not in (None, "", "/") and not (isinstance(given, str) and _TOPIC.fullmatch(given)):
+            raise ValueError(f'namespace = {given!r} is invalid; write it as "/j100_0001", or "" for none')
+
+    def _check_values(self) -> None:
+        for key in ("latency_s", "acceleration_m_s2", "turning_rad_s", "battery_full"):
+            value = getattr(self, key)
+            is_number = isinstance(value, int | float) and 0.0 <= value < math.inf
+            if not is_number or (value == 0.0 and key != "latency_s"):
+                raise ValueError(f"{key} = {value!r} is invalid; give a positive number")
+        for key in ("use_sim_time", "turn_to_localise"):
+            if not isinstance(value := getattr(self, key), bool):
+                raise ValueError(f"{key} = {value!r} is invalid; write true or false")
+        if self.domain is not None and not (type(self.domain) is int and 0 <= self.domain <= LAST_DOMAIN):
+            raise ValueError(f"domain = {self.domain!r} is invalid; give a whole number from 0 to {LAST_DOMAIN}")
+
     def _check_mount(self) -> None:
-        mount = self.scanner_at
+        if (mount := self.scanner_at) is None:
+            return
         is_place = isinstance(mount, list | tuple) and len(mount) == 3
         if not (is_place and all(isinstance(value, int | float) and math.isfinite(value) for value in mount)):
             raise ValueError(f"scanner_at = {mount!r} is invalid; give [metres ahead, metres to the left, radians]")

@@ -12,13 +12,20 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any, Final
 
+from agents.ros2.graph import Endpoint
 from agents.ros2.messages import DEFINITIONS, fields, ros_name, wire_name
 
 PUBLISHER: Final = "MP"
 SUBSCRIPTION: Final = "MS"
 
+ALL_TOKENS: Final = "@ros2_lv/**"
+
 NO_HASH: Final = "TypeHashNotSupported"
 """ROS 2 Humble has no type hashes, and writes this in their place."""
+
+_BEST_EFFORT: Final = "2"
+_TRANSIENT_LOCAL: Final = "1"
+"""The numbers of these two policies in a token, which are those of ``rmw/types.h``."""
 
 _TYPE_IDS: Final = {
     "int8": 2, "uint8": 3, "int32": 6, "uint32": 7, "float32": 10, "float64": 11, "bool": 15, "string": 17,
@@ -56,6 +63,10 @@ class NodeId:
         qos = f":{'1' if latched else ''}:,1:,:,:,,"
         return f"{self._token(number, role)}/{_mangled(topic)}/{wire_name(kind)}/{hashed}/{qos}"
 
+    def owns(self, token: str) -> bool:
+        """Whether a liveliness token is of this node's session."""
+        return token.startswith(f"@ros2_lv/{self.domain}/{self.session}/")
+
     def _token(self, number: int, role: str) -> str:
         return f"@ros2_lv/{self.domain}/{self.session}/0/{number}/{role}/%/%/{self.name}"
 
@@ -74,6 +85,30 @@ def type_in(token: str) -> tuple[str, str]:
     """The type, such as ``geometry_msgs/Twist``, and its hash, in a token that :func:`tokens_on` matches."""
     on_wire, hashed = token.split("/")[10:12]
     return ros_name(on_wire), hashed
+
+
+def marked_kind(kind: str, hashed: str) -> str:
+    """The type, or ``another version of`` it if its hash shows other fields than Sightline knows."""
+    return f"another version of {kind}" if kind in DEFINITIONS and hashed not in (NO_HASH, type_hash(kind)) else kind
+
+
+def domain_in(token: str) -> int | None:
+    """The ROS domain of a liveliness token; None if the token names none."""
+    domain = token.partition("/")[2].partition("/")[0]
+    return int(domain) if domain.isdecimal() else None
+
+
+def endpoint_in(token: str) -> Endpoint | None:
+    """The publisher or subscription for which a liveliness token stands; None for any other token."""
+    parts = token.split("/")
+    if len(parts) < 13 or parts[5] not in (PUBLISHER, SUBSCRIPTION):
+        return None
+    namespace, topic = parts[7].replace("%", "/"), parts[9].replace("%", "/")
+    reliability, durability, *_ = *parts[12].split(":"), ""
+    kind, node = marked_kind(*type_in(token)), f"{namespace.rstrip('/')}/{parts[8]}"
+    return Endpoint(
+        topic, kind, parts[5] == PUBLISHER, reliability != _BEST_EFFORT, durability == _TRANSIENT_LOCAL, node
+    )
 
 
 def attachment(sequence: int, unix_ns: int, token: str) -> bytes:

@@ -17,13 +17,17 @@ import zenoh
 import zenoh.ext
 
 from agents.ros2 import cdr
-from agents.ros2.messages import DEFINITIONS
+from agents.ros2.graph import Endpoint
 from agents.ros2.rmw_zenoh import (
+    ALL_TOKENS,
     NO_HASH,
     PUBLISHER,
     SUBSCRIPTION,
     NodeId,
     attachment,
+    domain_in,
+    endpoint_in,
+    marked_kind,
     tokens_on,
     topic_key,
     type_hash,
@@ -35,6 +39,9 @@ OPENS_WITHIN_MS: Final = 3000
 
 CLOSES_WITHIN_S: Final = 1.0
 """Closing a session can hang while the router does."""
+
+LISTS_WITHIN_S: Final = 1.0
+"""Longest wait for the router's list of the graph."""
 
 HEARTBEAT_S: Final = 0.5
 """Period in which a latched publisher announces its last message, as in rmw_zenoh."""
@@ -58,22 +65,34 @@ class ZenohNode:
     def __init__(self, router: str, domain: int | None = None, name: str = "sightline") -> None:
         number = domain_number(domain)
         self._session = _open_client(router)
-        self._graph = _Graph(self._session, NodeId(number, str(self._session.info.zid()), name))
+        self._id = NodeId(number, str(self._session.info.zid()), name)
+        self._graph = _Graph(self._session, self._id)
 
     def publisher(self, topic: str, kind: str, *, latched: bool = False) -> Publisher:
         """Create a publisher. A latched one keeps its last message in zenoh's cache."""
         return _Publisher(self._graph, topic, kind, latched)
 
-    def subscription(self, topic: str, kind: str, *, latched: bool = False) -> Receiver:
+    def subscription(self, topic: str, kind: str, *, latched: bool = False, depth: int = 1) -> Receiver:
         """Create a subscription. A latched one asks the caches of publishers, also of those that come later."""
-        return _Subscription(self._graph, topic, kind, latched)
+        return _Subscription(self._graph, topic, kind, latched, depth)
 
     def subscribed_types(self, topic: str) -> set[str]:
         """The message types with which nodes subscribe to a topic now. A type with other fields is marked."""
-        return {
-            f"another version of {kind}" if kind in DEFINITIONS and hashed not in (NO_HASH, type_hash(kind)) else kind
-            for kind, hashed in self._graph.types(topic, SUBSCRIPTION)
-        }
+        return {marked_kind(kind, hashed) for kind, hashed in self._graph.types(topic, SUBSCRIPTION)}
+
+    def endpoints(self) -> list[Endpoint]:
+        """The publishers and subscriptions of other nodes in this domain, as the router lists them."""
+        found = (endpoint_in(token) for token in self._others() if domain_in(token) == self._id.domain)
+        return [endpoint for endpoint in found if endpoint is not None]
+
+    def other_domains(self) -> set[int]:
+        """The other domains in which the router knows nodes."""
+        return {domain for token in self._others() if (domain := domain_in(token)) not in (None, self._id.domain)}
+
+    def _others(self) -> list[str]:
+        replies = self._session.liveliness().get(ALL_TOKENS, timeout=LISTS_WITHIN_S)
+        tokens = (str(reply.ok.key_expr) for reply in replies if reply.ok is not None)
+        return [token for token in tokens if not self._id.owns(token)]
 
     def close(self) -> None:
         """Leave the graph. Returns within :data:`CLOSES_WITHIN_S`."""
@@ -189,16 +208,17 @@ class _Publisher(_Endpoint):
 class _Subscription(_Endpoint):
     role = SUBSCRIPTION
 
-    def __init__(self, graph: _Graph, topic: str, kind: str, latched: bool) -> None:
+    def __init__(self, graph: _Graph, topic: str, kind: str, latched: bool, depth: int) -> None:
         self._declared: list[Any] = []
+        self._depth = depth
         super().__init__(graph, topic, kind, latched)
 
     def declare(self, session: Any, key: str, _token: str, /) -> None:
-        latest: Any = zenoh.handlers.RingChannel(1)
+        latest: Any = zenoh.handlers.RingChannel(self._depth)
         if not self.latched:
             self._declared.append(session.declare_subscriber(key, latest))
             return
-        history = zenoh.ext.HistoryConfig(detect_late_publishers=True, max_samples=1)
+        history = zenoh.ext.HistoryConfig(detect_late_publishers=True, max_samples=self._depth)
         recovery = zenoh.ext.RecoveryConfig(periodic_queries=None, heartbeat=True)
         self._declared.append(
             zenoh.ext.declare_advanced_subscriber(
@@ -208,8 +228,10 @@ class _Subscription(_Endpoint):
 
     def take(self) -> Any:
         self._graph.serve_humble()
-        samples = [sample for declared in self._declared if (sample := declared.try_recv()) is not None]
-        return cdr.decode(self.kind, samples[-1].payload.to_bytes()) if samples else None
+        for declared in reversed(self._declared):
+            if (sample := declared.try_recv()) is not None:
+                return cdr.decode(self.kind, sample.payload.to_bytes())
+        return None
 
 
 def _open_client(router: str) -> Any:

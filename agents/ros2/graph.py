@@ -1,0 +1,32 @@
+"""The publishers and subscriptions of other ROS 2 nodes, as either middleware shows them."""
+
+from __future__ import annotations
+
+from typing import NamedTuple, Protocol
+
+from agents.ros2.transport import Node
+
+
+class Endpoint(NamedTuple):
+    """A publisher or a subscription."""
+
+    topic: str
+    """Its full name."""
+    kind: str
+    """Its message type, such as ``nav_msgs/Odometry``."""
+    publishes: bool
+    reliable: bool = True
+    latched: bool = False
+    """Whether its durability is transient-local."""
+    node: str = ""
+    """The full name of its node. Only rmw_zenoh tells it."""
+
+
+class GraphNode(Node, Protocol):
+    """A node that can list the graph. Both middlewares' nodes can."""
+
+    def endpoints(self) -> list[Endpoint]:
+        """Those of other nodes in this domain, as far as they have been discovered. May wait for a second."""
+
+    def other_domains(self) -> set[int]:
+        """The other domains in which nodes are known to be. May wait for a second."""
