@@ -45,6 +45,8 @@ class Ranged:
     to: str = ""
     """A team member that stands, if the range is to that one and not to the agent. Such ranges show how wrong the radio
     is; the bound does not matter then. In a crew, a range to a person has that person's name here."""
+    age_s: float = 0.0
+    """Time since the measurement, if a :class:`Driver` knows it. Its peer adds the person's walk to the bound."""
 
 
 @dataclass(frozen=True, slots=True)

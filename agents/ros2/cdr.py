@@ -12,9 +12,12 @@ import struct
 from collections.abc import Sequence
 from typing import Any, Final
 
-from agents.ros2.messages import DEFINITIONS, fields, message_type
+from agents.ros2.messages import fields, is_message, message_type
 
-_FORMATS: Final = {"bool": "?", "int8": "b", "uint8": "B", "int32": "i", "uint32": "I", "float32": "f", "float64": "d"}
+_FORMATS: Final = {
+    "bool": "?", "byte": "B", "int8": "b", "uint8": "B", "int16": "h", "uint16": "H", "int32": "i", "uint32": "I",
+    "int64": "q", "uint64": "Q", "float32": "f", "float64": "d",
+}  # fmt: skip
 _LITTLE_ENDIAN: Final = b"\0\1\0\0"
 _BYTE_ORDERS: Final = {b"\0\0": ">", b"\0\1": "<"}
 
@@ -41,7 +44,7 @@ def decode(kind: str, data: bytes) -> Any:
 
 
 def _write(body: bytearray, element: str, values: Sequence[Any]) -> None:
-    if element in DEFINITIONS:
+    if is_message(element):
         for message in values:
             for field in fields(element):
                 value = getattr(message, field.name)
@@ -65,7 +68,7 @@ class _Reader:
         self._body, self._byte_order, self._offset = body, byte_order, 0
 
     def read(self, element: str, count: int) -> list[Any]:
-        if element in DEFINITIONS:
+        if is_message(element):
             return [self._message(element) for _ in range(count)]
         if element == "string":
             return [self._unpack(f"{self._length()}s")[0][:-1].decode() for _ in range(count)]
@@ -76,7 +79,7 @@ class _Reader:
     def _message(self, kind: str) -> Any:
         values = [
             self.read(element, 1)[0] if length is None else self.read(element, length or self._length())
-            for _, element, length in fields(kind)
+            for _, element, length, *_ in fields(kind)
         ]
         return message_type(kind)(*values)
 

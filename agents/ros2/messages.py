@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import make_dataclass
-from functools import cache
+from functools import cache, cached_property
 from importlib.util import find_spec
 from typing import Any, Final, NamedTuple
 
@@ -63,14 +63,44 @@ class Field(NamedTuple):
 
     name: str
     element: str
-    """A primitive type such as ``float64``, or a key of :data:`DEFINITIONS`."""
+    """A primitive type such as ``float64``, or a message type."""
     length: int | None
     """Length of an array; 0 for a sequence of any length; None for a single value."""
+    most_items: int = 0
+    """Of a bounded sequence; else 0."""
+    most_letters: int = 0
+    """Of a bounded string; else 0."""
+
+
+class OwnType(str):
+    """The name of a message type that brings its fields along. It serves wherever a key of :data:`DEFINITIONS` does."""
+
+    fields: tuple[Field, ...]
+
+    def __new__(cls, name: str, fields: Sequence[Field]) -> OwnType:
+        """Give a name such as ``uwb_msgs/Distance`` its fields."""
+        made = super().__new__(cls, name)
+        made.fields = tuple(fields)
+        return made
+
+    @cached_property
+    def python_class(self) -> type[Any]:
+        """See :func:`message_type`. Types of the same name may differ, so no cache by name can hold it."""
+        return _make_class(self)
+
+
+def is_message(element: str) -> bool:
+    """Whether the type of a field is a message type, and not a primitive one."""
+    return "/" in element
+
+
+def fields(name: str) -> Sequence[Field]:
+    """The fields of a message type such as ``geometry_msgs/Twist``, in their order on the wire."""
+    return name.fields if isinstance(name, OwnType) else _known_fields(name)
 
 
 @cache
-def fields(name: str) -> Sequence[Field]:
-    """The fields of a message type such as ``geometry_msgs/Twist``, in their order on the wire."""
+def _known_fields(name: str) -> Sequence[Field]:
     found = []
     for definition in DEFINITIONS[name].split(","):
         kind, field = definition.split()
@@ -90,9 +120,17 @@ def ros_name(on_wire: str) -> str:
     return on_wire.replace("::msg::dds_::", "/").removesuffix("_")
 
 
-@cache
 def message_type(name: str) -> type[Any]:
     """The dataclass of a message type. Where Cyclone DDS is installed, the class is also a type of that library."""
+    return name.python_class if isinstance(name, OwnType) else _known_class(name)
+
+
+@cache
+def _known_class(name: str) -> type[Any]:
+    return _make_class(name)
+
+
+def _make_class(name: str) -> type[Any]:
     short = f"{name.partition('/')[2]}_"
     if find_spec("cyclonedds") is None:  # rmw_zenoh needs no DDS
         return make_dataclass(short, [field.name for field in fields(name)])
@@ -116,10 +154,10 @@ def message(name: str, **values: Any) -> Any:
 def _idl_type(field: Field) -> Any:
     from cyclonedds.idl import types
 
-    if field.element in DEFINITIONS:
+    if is_message(field.element):
         inner = message_type(field.element)
     else:
-        inner = {"bool": bool, "string": str}.get(field.element) or getattr(types, field.element)
+        inner = {"bool": bool, "string": str, "byte": types.uint8}.get(field.element) or getattr(types, field.element)
     if field.length is None:
         return inner
     return types.array[inner, field.length] if field.length else types.sequence[inner]
@@ -128,7 +166,7 @@ def _idl_type(field: Field) -> Any:
 def _value(element: str, length: int | None, value: Any) -> Any:
     if length is not None:
         items = [0] * length if value is None else value
-        return [_value(element, None, item) for item in items] if element in DEFINITIONS else items
-    if element not in DEFINITIONS:
+        return [_value(element, None, item) for item in items] if is_message(element) else items
+    if not is_message(element):
         return {"bool": False, "string": ""}.get(element, 0) if value is None else value
     return message(element, **(value or {})) if value is None or isinstance(value, Mapping) else value

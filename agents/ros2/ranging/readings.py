@@ -1,0 +1,121 @@
+"""Reads the ranges out of the messages of one topic, and takes only those that are new."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Sequence
+from typing import Any, Final, NamedTuple
+
+from agents.ros2.ranging.topics import RANGE, RangeTopic
+
+STALE_S: Final = 0.3
+"""An older range is not used. The team's estimate allows for this age."""
+
+
+class Reading(NamedTuple):
+    """A horizontal range in metres, and when it was measured, by the robot's clock."""
+
+    to: str
+    range_m: float
+    bound_m: float
+    stamp_s: float
+
+
+class Readings:
+    """Remembers the last range to each target of a topic.
+
+    A range with a stamp is new if the stamp is. Many drivers of radios give no stamps, and repeat their last value
+    while a tag is silent. Such a range is new only if it differs from the one before, so the first one never is.
+    """
+
+    def __init__(self, topic: RangeTopic) -> None:
+        self.problem = ""
+        """What is wrong with the last message that was no repetition, with a remedy."""
+        self._topic = topic
+        self._stamps_s: dict[str, float] = {}
+        self._values: dict[str, float] = {}
+        self._knows_a_tag = False
+
+    def read(self, message: Any, after_s: float, now_s: float) -> Iterator[Reading]:
+        """The new ranges of a message that has arrived between two times of the robot's clock."""
+        stamp_s = _stamp_s(message)
+        for to, value in self._values_by_target(message):
+            is_new = self._is_fresh(to, stamp_s, now_s) if stamp_s else self._differs(to, value)
+            measured_s = stamp_s or after_s
+            if is_new and now_s - measured_s <= STALE_S and (measured := self._metres(message, value)) is not None:
+                level = _horizontal(*measured, self._topic.targets[to])
+                if level is not None:
+                    yield Reading(to, *level, measured_s)
+
+    def _values_by_target(self, message: Any) -> list[tuple[str, float]]:
+        topic = self._topic
+        values = _at(message, topic.path)
+        if not topic.tags:
+            return [(next(iter(topic.targets)), values[0])]
+        tags = [*map(_tag, _at(message, topic.tag_path) if topic.tag_path else range(len(values)))]
+        if len(tags) != len(values):
+            self.problem = f"{topic.topic} has {len(values)} ranges and {len(tags)} tags; name another tag_field"
+            return []
+        known = [(topic.tags[tag], value) for tag, value in zip(tags, values, strict=True) if tag in topic.tags]
+        self._knows_a_tag = self._knows_a_tag or bool(known)
+        if tags and not self._knows_a_tag:
+            self.problem = f"{topic.topic} has only unknown tags, such as {tags[0][:40]!r}; name its carrier in tags"
+        return known
+
+    def _differs(self, to: str, value: float) -> bool:
+        before, self._values[to], self.problem = self._values.get(to, value), value, ""
+        return value != before
+
+    def _is_fresh(self, to: str, stamp_s: float, now_s: float) -> bool:
+        last_s = self._stamps_s.get(to, -math.inf)
+        if stamp_s <= last_s <= now_s + STALE_S:  # a later last stamp shows that a simulator has started again
+            return False
+        if stamp_s <= now_s + STALE_S:
+            self._stamps_s[to] = stamp_s
+        is_fresh = abs(now_s - stamp_s) <= STALE_S
+        side = "behind" if stamp_s < now_s else "ahead of"
+        wrong = (
+            f"the stamps on {self._topic.topic} are more than {STALE_S} s {side} the poses; give both the same clock"
+        )
+        self.problem = "" if is_fresh else wrong
+        return is_fresh
+
+    def _metres(self, message: Any, value: float) -> tuple[float, float] | None:
+        """Range and bound; None if the tag has not answered. Radios say that by zero, or as REP 117 defines it."""
+        scale, bound_m = self._topic.metres_per_unit, self._topic.bound_m
+        least, most = 0.0, math.inf
+        if self._topic.kind == RANGE and message.max_range > 0.0:  # some drivers leave both limits at zero
+            least, most = message.min_range, message.max_range
+        if value == -math.inf and least > 0.0:  # nearer than the radio can measure
+            return 0.5 * scale * least, bound_m + 0.5 * scale * least
+        return (scale * value, bound_m) if least <= value <= most and 0.0 < value < math.inf else None
+
+
+def _horizontal(range_m: float, bound_m: float, height_m: float) -> tuple[float, float] | None:
+    """Range and bound along the floor, between radios that differ in height; None if the range is too short for it."""
+    if range_m + bound_m < abs(height_m):
+        return None
+    near_m, level_m, far_m = (
+        math.sqrt(max(slant_m * abs(slant_m) - height_m * height_m, 0.0))
+        for slant_m in (range_m - bound_m, range_m, range_m + bound_m)
+    )
+    return level_m, max(level_m - near_m, far_m - level_m)
+
+
+def _at(message: Any, path: Sequence[str]) -> list[Any]:
+    """The values at the end of a path, one for each item of the arrays on the way."""
+    found = [message]
+    for name in path:
+        values = [getattr(one, name) for one in found]
+        found = [item for one in values for item in (one if isinstance(one, list | tuple | bytes) else [one])]
+    return found
+
+
+def _tag(value: str | float) -> str:
+    return value if isinstance(value, str) else f"{value:.0f}" if isinstance(value, float) else str(int(value))
+
+
+def _stamp_s(message: Any) -> float:
+    """Of its header, or of its field ``stamp``; zero if it has none."""
+    stamp = getattr(getattr(message, "header", message), "stamp", None)
+    return float(getattr(stamp, "sec", 0) + 1e-9 * getattr(stamp, "nanosec", 0))

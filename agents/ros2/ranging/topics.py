@@ -1,0 +1,168 @@
+"""The option ``ranges`` of the ROS 2 driver: which topics carry ranges, where in their messages, and to whom."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import Annotated, Final
+
+import msgspec
+
+from agents.ros2.messages import DEFINITIONS, Field, OwnType, fields, is_message
+from agents.ros2.ranging.definition import NUMBERS, read_definition
+
+RANGE: Final = OwnType("sensor_msgs/Range", fields("sensor_msgs/Range")[:-1])
+"""Without its last field, the variance, which Humble lacks. So the messages of every release can be read."""
+
+METRES: Final = {"m": 1.0, "cm": 0.01, "mm": 0.001}
+"""In each unit."""
+
+_TOPIC: Final = re.compile(r"/?\w+(/\w+)*", re.ASCII)
+_TYPE: Final = re.compile(r"([a-z]\w*)/(?:msg/)?([A-Z]\w*)", re.ASCII)
+_Offset = Annotated[float, msgspec.Meta(ge=-2.0, le=2.0)]
+_Height = Annotated[float, msgspec.Meta(ge=-100.0, le=100.0)]
+
+
+class _Table(msgspec.Struct, forbid_unknown_fields=True):
+    """One table of the option, as docs/ros2.md describes it."""
+
+    topic: str
+    to: str = ""
+    tags: dict[str, str] | list[str] = {}
+    tag_field: str = ""
+    type: str = "sensor_msgs/Range"
+    definition: str = ""
+    field: str = "range"
+    unit: str = "m"
+    bound_m: Annotated[float, msgspec.Meta(gt=0.0, le=100.0)] = 0.2
+    height_m: _Height | dict[str, _Height] = 0.0
+    at: tuple[_Offset, _Offset] = (0.0, 0.0)
+
+
+@dataclass(frozen=True)
+class RangeTopic:
+    """A topic with ranges. A *path* is the names of the fields that lead to a value, through any arrays."""
+
+    topic: str
+    """Its full name."""
+    kind: str
+    """Its message type."""
+    path: tuple[str, ...]
+    metres_per_unit: float
+    tags: Mapping[str, str]
+    """Tag → the name of the one who carries it; empty if all ranges are to the only target."""
+    tag_path: tuple[str, ...]
+    """Empty if the index of a range in its array is its tag."""
+    targets: Mapping[str, float]
+    """Name of a person or teammate → the height of that radio above this one, in metres."""
+    bound_m: float
+    at: tuple[float, float]
+    """The radio's place on the robot: metres ahead and to the left."""
+
+
+def range_topics(option: object, resolve: Callable[[str], str]) -> tuple[RangeTopic, ...]:
+    """Read the option: the name of a topic, a table, or a list of these.
+
+    Args:
+        option: as the scenario has it.
+        resolve: gives the full name of a topic.
+
+    Raises:
+        ValueError: the option cannot be. The sentence has a remedy.
+    """
+    entries = option if isinstance(option, list | tuple) else [] if option == "" else [option]
+    topics = []
+    for entry in entries:
+        table = _table({"topic": entry} if isinstance(entry, str) else entry)
+        try:
+            topics.append(_range_topic(table, resolve(table.topic)))
+        except ValueError as problem:
+            raise ValueError(f"ranges on '{table.topic}': {problem}") from problem
+    return tuple(topics)
+
+
+def _table(entry: object) -> _Table:
+    try:
+        return msgspec.convert(entry, _Table)
+    except msgspec.ValidationError as problem:
+        what, keys = str(problem).replace("$.", "").replace("`", "'"), ", ".join(_Table.__struct_fields__)
+        raise ValueError(f"ranges is invalid ({what}); give a topic, or tables with the keys {keys}") from problem
+
+
+def _range_topic(table: _Table, topic: str) -> RangeTopic:
+    if not _TOPIC.fullmatch(table.topic):
+        raise ValueError("that is not a ROS topic; write it as `ros2 topic list` shows it")
+    if table.unit not in METRES:
+        raise ValueError(f"unit = '{table.unit}' is unknown; choose one of {', '.join(METRES)}")
+    kind = _kind(table)
+    steps = _follow(kind, "field", table.field)
+    if steps[-1].element not in NUMBERS:
+        raise ValueError(f"field = '{table.field}' is not a number; name the field that holds the distance")
+    tags = table.tags if isinstance(table.tags, dict) else {name: name for name in table.tags}
+    if tags and table.to:
+        raise ValueError("to names one target, and tags names several; remove one of the two")
+    if not tags and (table.tag_field or _is_array(steps)):
+        raise ValueError('the messages have ranges to several tags; say who carries which, as in tags = { 7 = "anna" }')
+    heights_m = _heights_m(table.height_m, [*tags.values()] or [table.to or "agent"])
+    tag_path = _tag_path(table, kind, steps) if tags else ()
+    path = tuple(step.name for step in steps)
+    return RangeTopic(topic, kind, path, METRES[table.unit], tags, tag_path, heights_m, table.bound_m, table.at)
+
+
+def _kind(table: _Table) -> str:
+    parts = _TYPE.fullmatch(table.type)
+    if parts is None:
+        raise ValueError(f"type = '{table.type}' is not a message type; write it as `ros2 topic type` shows it")
+    name = f"{parts[1]}/{parts[2]}"
+    if name in DEFINITIONS:
+        if table.definition:
+            raise ValueError(f"a definition is given for {name}, which Sightline knows; remove it, or set type")
+        return RANGE if name == RANGE else name
+    if not table.definition or table.definition.strip().endswith(".msg"):
+        shows = f"ros2 interface show {parts[1]}/msg/{parts[2]}"
+        raise ValueError(f"Sightline does not know the type {name}; set definition to the text that `{shows}` prints")
+    return read_definition(name, table.definition)
+
+
+def _follow(kind: str, key: str, path: str) -> list[Field]:
+    """The fields along a path such as ``nodes.dis``, which ends at a primitive type."""
+    steps = []
+    for name in path.split("."):
+        if not is_message(kind):
+            raise ValueError(f"{key} = '{path}' goes on behind a {kind}; end it before '{name}'")
+        known = {field.name: field for field in fields(kind)}
+        if name not in known:
+            raise ValueError(f"{kind} has no field '{name}'; in {key}, name one of {', '.join(known)}")
+        steps.append(known[name])
+        kind = known[name].element
+    if is_message(kind):
+        raise ValueError(f"{key} = '{path}' is a message; name one of its fields, as in {path}.{fields(kind)[-1].name}")
+    return steps
+
+
+def _is_array(steps: list[Field]) -> bool:
+    return any(step.length is not None for step in steps)
+
+
+def _tag_path(table: _Table, kind: str, range_steps: list[Field]) -> tuple[str, ...]:
+    if not table.tag_field and _is_array(range_steps):
+        if not all(tag.isdecimal() for tag in table.tags):
+            raise ValueError("without tag_field, the tags are the indices of the array; give numbers, or tag_field")
+        return ()
+    steps = _follow(kind, "tag_field", table.tag_field or "header.frame_id")
+    if _is_array(steps) != _is_array(range_steps):
+        raise ValueError(
+            "only one of field and tag_field is in an array; name a tag_field that has a tag for each range"
+        )
+    if steps[-1].element != "string" and not all(tag.removeprefix("-").isdecimal() for tag in table.tags):
+        raise ValueError(f'{table.tag_field} is a number; write the tags as decimal numbers, as in {{ 7 = "anna" }}')
+    return tuple(step.name for step in steps)
+
+
+def _heights_m(given: float | dict[str, float], targets: list[str]) -> dict[str, float]:
+    if not isinstance(given, dict):
+        return dict.fromkeys(targets, given)
+    if strangers := given.keys() - set(targets):
+        raise ValueError(f"height_m names '{min(strangers)}', who is no target; name one of {', '.join(targets)}")
+    return {name: given.get(name, 0.0) for name in targets}
