@@ -1,14 +1,16 @@
-"""Robots as they are sold: what their makers publish about size, speed and braking.
+"""Robots as they are sold: what their makers publish about size, speed, braking and topics.
 
 ============  ======================================================================================================
 turtlebot3    The Burger. Speed: ROBOTIS' e-manual, "Specifications". Radius: ROBOTIS-GIT/turtlebot3,
               ``turtlebot3_navigation/param/costmap_common_params_burger.yaml``. Braking: ``decel_lim_x`` in
-              ``turtlebot3_navigation2/param/jazzy/burger.yaml``.
+              ``turtlebot3_navigation2/param/jazzy/burger.yaml``. Turning: ``BURGER_MAX_ANG_VEL`` of its teleoperation.
+              Its battery reports percent, from 0 to 100: ``turtlebot3_node/src/sensors/battery_state.cpp``.
 turtlebot4    Radius: turtlebot/turtlebot4, ``turtlebot4_navigation/config/nav2.yaml``. Speed with the cliff sensors
-              on, and braking: those of its base, the Create 3, in iRobotEducation/create3_sim,
+              on, turning and braking: those of its base, the Create 3, in iRobotEducation/create3_sim,
               ``irobot_create_common/irobot_create_control/config/control.yaml``.
 jackal        clearpathrobotics/clearpath_nav2_demos, ``config/j100/nav2.yaml``: the circle around its ``footprint``
               of 0.508 m by 0.432 m, the speed of its velocity smoother, and the braking of its controller.
+              Odometry and scan are those of that file. Turning: ``config/j100/control.yaml`` of clearpath_control.
 ============  ======================================================================================================
 
 No maker bounds the error of the pose. All three localise by AMCL, so they share :data:`AMCL_ERROR_M`.
@@ -16,13 +18,18 @@ No maker bounds the error of the pose. All three localise by AMCL, so they share
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Final, Literal
+from typing import Any, Final, Literal
 
 ProfileName = Literal["turtlebot3", "turtlebot4", "jackal"]
 
 AMCL_ERROR_M: Final = 0.2
 """About three standard deviations of the pose that AMCL reports when it has converged."""
+
+ROS_LATENCY_S: Final = 0.3
+"""Time until a ROS 2 robot obeys. No maker gives it. It is one period of the peer (0.1 s), one of the driver (0.05 s),
+and the 0.15 s that the driver assumes for link and base."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -36,10 +43,35 @@ class RobotProfile:
     speed_m_s: float
     deceleration_m_s2: float
     pose_error_m: float = AMCL_ERROR_M
+    ros2: Mapping[str, Any]
+    """Options of the ROS 2 driver that differ from its defaults, with topics relative to the robot's namespace."""
 
 
 PROFILES: Final[dict[ProfileName, RobotProfile]] = {
-    "turtlebot3": RobotProfile(model="TurtleBot 3 Burger", radius_m=0.105, speed_m_s=0.22, deceleration_m_s2=2.5),
-    "turtlebot4": RobotProfile(model="TurtleBot 4", radius_m=0.175, speed_m_s=0.306, deceleration_m_s2=0.9),
-    "jackal": RobotProfile(model="Clearpath Jackal", radius_m=0.334, speed_m_s=2.0, deceleration_m_s2=3.0),
+    "turtlebot3": RobotProfile(
+        model="TurtleBot 3 Burger",
+        radius_m=0.105,
+        speed_m_s=0.22,
+        deceleration_m_s2=2.5,
+        ros2={"turning_rad_s": 2.84, "scan": "scan", "battery": "battery_state", "battery_full": 100.0},
+    ),
+    "turtlebot4": RobotProfile(
+        model="TurtleBot 4",
+        radius_m=0.175,
+        speed_m_s=0.306,
+        deceleration_m_s2=0.9,
+        ros2={"turning_rad_s": 1.9, "scan": "scan", "battery": "battery_state"},
+    ),
+    "jackal": RobotProfile(
+        model="Clearpath Jackal",
+        radius_m=0.334,
+        speed_m_s=2.0,
+        deceleration_m_s2=3.0,
+        ros2={
+            "turning_rad_s": 4.0,
+            "odometry": "platform/odom/filtered",
+            "scan": "sensors/lidar2d_0/scan",
+            "battery": "platform/bms/state",
+        },
+    ),
 }

@@ -14,15 +14,21 @@ OVERFULL: Final = 1.2
 """A robot that derives its charge from the voltage reports a little more than 1 when it is full."""
 
 
-def battery_of(message: Any, topic: str) -> Battery:
+def battery_of(message: Any, topic: str, full: float = 1.0) -> Battery:
     """The battery by ``percentage``, or by ``charge`` and ``capacity`` if that is not measured.
+
+    Args:
+        message: as it came.
+        topic: of the message, for the text of an error.
+        full: the ``percentage`` of a full battery.
 
     Raises:
         ValueError: the message tells no charge from 0 to 1.
     """
-    charge = message.percentage
+    charge = message.percentage / full
     if math.isnan(charge) and message.capacity > 0.0:
         charge = message.charge / message.capacity
     if not 0.0 <= charge <= OVERFULL:
-        raise ValueError(f"{topic} has a percentage of {charge:g}; publish it from 0 to 1, as BatteryState defines it")
+        remedy = "publish it from 0 to 1, as BatteryState defines it, or set the option battery_full"
+        raise ValueError(f"{topic} has a percentage of {charge * full:g}; {remedy}")
     return Battery(min(charge, 1.0), charging=message.power_supply_status in ON_CHARGER)

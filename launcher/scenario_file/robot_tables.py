@@ -9,7 +9,8 @@ import msgspec
 from msgspec import Meta
 
 from agents.drivers.limits import GAIN_M_S2, LATE_S, OFF_M
-from agents.drivers.profiles import PROFILES
+from agents.drivers.loading import BUILT_IN
+from agents.drivers.profiles import PROFILES, ROS_LATENCY_S
 from agents.drivers.profiles import ProfileName as ProfileName
 from agents.mission import CHARGE_S
 from launcher.wording import counted
@@ -26,6 +27,9 @@ ChargeShare = Annotated[float, Meta(gt=0, le=1)]
 
 MOST_ROBOTS = 40
 """Every peer is connected to every other. That works for about this many."""
+
+ROS_2 = ("ros2", BUILT_IN["ros2"])
+"""The names of the ROS 2 driver."""
 
 LEAST_PACE = 0.5
 """Robots with less than this share of a person's speed cannot follow a person who does not wait."""
@@ -119,9 +123,21 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
         return self.pose_jump_m + 3.0 * self.pose_noise_m if self.pose_error_m is None else self.pose_error_m
 
 
-def with_profile(table: Any) -> Any:
-    """A table of robots as TOML gives it, with the keys of its profile where it has none of its own."""
-    return _keys_of(table.get("profile")) | table if isinstance(table, dict) else table
+def with_profile(table: Any, team: Mapping[str, Any] | None = None) -> Any:
+    """A table of robots as TOML gives it, with the keys of its profile where it has none of its own.
+
+    Args:
+        table: ``[robots]``, or the table of one robot.
+        team: for the table of one robot, ``[robots]`` as TOML gives it.
+    """
+    if not isinstance(table, dict):
+        return table
+    shared = with_profile(team) if team else {}
+    both, keys = shared | table, _keys_of(table.get("profile"))
+    if both.get("driver") in ROS_2 and _keys_of(both.get("profile")):
+        # The scanner is the one that the robot's localisation needs.
+        keys |= {key: value for key, value in (("scanner", True), ("latency_s", ROS_LATENCY_S)) if key not in shared}
+    return keys | table
 
 
 def _keys_of(name: object) -> dict[str, Any]:
@@ -150,14 +166,37 @@ def is_outpaced(robot_m_s: float, person_m_s: float) -> bool:
 
 def drivers_of(robots: Robots, own: Mapping[str, OwnTable]) -> dict[str, tuple[str, dict[str, Any]]]:
     """Robot → name and options of its driver; robots with built-in bodies are left out."""
-    drivers = {}
+    drivers: dict[str, tuple[str, dict[str, Any]]] = {}
     for robot in (f"robot{number}" for number in range(1, robots.number + 1)):
         table = own.get(robot, OwnTable())
         driver = table.driver or robots.driver
         if driver is not None:
             shared = robots.options if driver == robots.driver else {}
             drivers[robot] = (driver, {**shared, **table.options})
+    graphs = {
+        robot: (options.get("domain"), options.get("zenoh_router"))
+        for robot, (driver, options) in drivers.items()
+        if driver in ROS_2
+    }
+    for robot, graph in graphs.items():
+        driver, options = drivers[robot]
+        one = msgspec.structs.replace(robots, **own.get(robot, OwnTable()).differences)
+        drivers[robot] = driver, _stock_options(one, alone=list(graphs.values()).count(graph) == 1) | options
     return drivers
+
+
+def _stock_options(robot: Robots, *, alone: bool) -> dict[str, Any]:
+    """The options of the ROS 2 driver that a robot's profile stands for.
+
+    Args:
+        robot: ``[robots]`` with the values of that robot.
+        alone: whether no other robot is in its ROS domain. It then needs no namespace, and is sold without one.
+    """
+    if robot.profile is None:
+        return {}
+    profile = PROFILES[robot.profile]
+    options = {**profile.ros2, "acceleration_m_s2": robot.deceleration_m_s2 or profile.deceleration_m_s2}
+    return options | ({} if robot.scanner else {"scan": ""}) | ({"namespace": ""} if alone else {})
 
 
 def braking(robots: Robots, *, inert: bool) -> tuple[float, float]:

@@ -276,7 +276,7 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
         for name in sorted(robots) if isinstance(robots, dict) else ():
             if _ROBOT.match(name):
                 place = f"robots.{name}"
-                own[name] = msgspec.convert(with_profile(robots.pop(name)), OwnTable)
+                own[name] = msgspec.convert(with_profile(robots.pop(name), robots), OwnTable)
         if "robots" in raw:
             raw["robots"] = with_profile(robots)
         agents = {}
