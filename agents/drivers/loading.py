@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import inspect
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Final, TypeAlias
 
 from agents.driver import Driver
@@ -96,3 +96,12 @@ def follows_clock(made: DriverClass) -> bool:
 def can_range(made: DriverClass) -> bool:
     """Whether a driver may have a radio."""
     return getattr(made, "ranges", Driver.ranges) is not Driver.ranges
+
+
+def range_targets(made: DriverClass, choice: DriverChoice, robot: str) -> Collection[str] | None:
+    """The names of those to whom a driver measures ranges with its options; None if it does not say that.
+
+    A class says it by a static method ``range_targets``, which takes the arguments of the class.
+    """
+    own = vars(made).get("range_targets")  # not an inherited one: a subclass may have another radio
+    return own.__func__(robot, **choice.options) if isinstance(own, staticmethod) else None

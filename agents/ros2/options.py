@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import math
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from importlib import import_module
 from typing import ClassVar, Final
 
 from agents.plug_ins import EXTRAS
+from agents.ros2.ranging.topics import range_topics
 from agents.ros2.transport import LOOPBACK
 
 LAST_DOMAIN: Final = 232
@@ -49,6 +50,7 @@ class Ros2Options:
         base_frame: the frame of the robot's body; empty: the child frame of its odometry.
         use_sim_time: whether the robot's time is that of ``/clock``.
         turn_to_localise: whether the robot may turn on the spot while its pose is too uncertain to drive.
+        ranges: topic of ``sensor_msgs/Range`` to the person, or tables for :func:`range_topics`; empty: none.
 
     Raises:
         ValueError: a value cannot be, or DDS is needed and not installed. The text has a remedy.
@@ -83,6 +85,7 @@ class Ros2Options:
     base_frame: str = ""
     use_sim_time: bool = False
     turn_to_localise: bool = True
+    ranges: str | Mapping[str, object] | Sequence[str | Mapping[str, object]] = ()
 
     def __post_init__(self) -> None:
         topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf"
@@ -98,6 +101,7 @@ class Ros2Options:
                 raise ValueError(f"{key} = '{topic}' is not a ROS topic; write it as `ros2 topic list` shows it")
         self._check_namespace()
         self._check_values()
+        range_topics(self.ranges, self.resolve)
         self._check_mount()
         self._check_transport()
 

@@ -13,7 +13,7 @@ from functools import cache
 from typing import Any, Final
 
 from agents.ros2.graph import Endpoint
-from agents.ros2.messages import DEFINITIONS, fields, ros_name, wire_name
+from agents.ros2.messages import DEFINITIONS, fields, is_message, ros_name, wire_name
 
 PUBLISHER: Final = "MP"
 SUBSCRIPTION: Final = "MS"
@@ -28,11 +28,14 @@ _TRANSIENT_LOCAL: Final = "1"
 """The numbers of these two policies in a token, which are those of ``rmw/types.h``."""
 
 _TYPE_IDS: Final = {
-    "int8": 2, "uint8": 3, "int32": 6, "uint32": 7, "float32": 10, "float64": 11, "bool": 15, "string": 17,
+    "int8": 2, "uint8": 3, "int16": 4, "uint16": 5, "int32": 6, "uint32": 7, "int64": 8, "uint64": 9, "float32": 10,
+    "float64": 11, "bool": 15, "byte": 16, "string": 17,
 }  # fmt: skip
-"""The constants of ``type_description_interfaces/FieldType``, as are the next three."""
+"""The constants of ``type_description_interfaces/FieldType``, as are the next five."""
 _NESTED: Final = 1
+_BOUNDED_STRING: Final = 21
 _ARRAY: Final = 48
+_BOUNDED_SEQUENCE: Final = 96
 _SEQUENCE: Final = 144
 
 
@@ -120,9 +123,20 @@ def attachment(sequence: int, unix_ns: int, token: str) -> bytes:
     return struct.pack("<qqB", sequence, unix_ns, 16) + hashlib.blake2b(token.encode(), digest_size=16).digest()
 
 
-@cache
 def type_hash(kind: str) -> str:
-    """The RIHS01 hash of a type such as ``geometry_msgs/Twist``: SHA-256 of its description in JSON."""
+    """The RIHS01 hash of a type such as ``geometry_msgs/Twist``: SHA-256 of its description in JSON.
+
+    A name that Sightline knows has the hash of the whole type, even if only its first fields are read.
+    """
+    return _known_hash(str(kind)) if kind in DEFINITIONS else _hash(kind)
+
+
+@cache
+def _known_hash(kind: str) -> str:
+    return _hash(kind)
+
+
+def _hash(kind: str) -> str:
     nested = [_description(name) for name in sorted(_nested_types(kind))]
     text = json.dumps({"type_description": _description(kind), "referenced_type_descriptions": nested})
     return f"RIHS01_{hashlib.sha256(text.encode()).hexdigest()}"
@@ -133,19 +147,19 @@ def _mangled(name: str) -> str:
 
 
 def _nested_types(kind: str) -> set[str]:
-    direct = {field.element for field in fields(kind)} & DEFINITIONS.keys()
+    direct = {field.element for field in fields(kind) if is_message(field.element)}
     return direct.union(*map(_nested_types, direct))
 
 
 def _description(kind: str) -> dict[str, Any]:
     described = []
-    for name, element, length in fields(kind):
-        container = 0 if length is None else _ARRAY if length else _SEQUENCE
+    for name, element, length, most_items, most_letters in fields(kind):
+        container = 0 if length is None else _ARRAY if length else _BOUNDED_SEQUENCE if most_items else _SEQUENCE
         field_type = {
-            "type_id": _TYPE_IDS.get(element, _NESTED) + container,
-            "capacity": length or 0,
-            "string_capacity": 0,
-            "nested_type_name": element.replace("/", "/msg/") if element in DEFINITIONS else "",
+            "type_id": (_BOUNDED_STRING if most_letters else _TYPE_IDS.get(element, _NESTED)) + container,
+            "capacity": length or most_items,
+            "string_capacity": most_letters,
+            "nested_type_name": element.replace("/", "/msg/") if is_message(element) else "",
         }
         described.append({"name": name, "type": field_type})
     return {"type_name": kind.replace("/", "/msg/"), "fields": described}
