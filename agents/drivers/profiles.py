@@ -10,7 +10,8 @@ turtlebot4    Radius: turtlebot/turtlebot4, ``turtlebot4_navigation/config/nav2.
               ``irobot_create_common/irobot_create_control/config/control.yaml``.
 jackal        clearpathrobotics/clearpath_nav2_demos, ``config/j100/nav2.yaml``: the circle around its ``footprint``
               of 0.508 m by 0.432 m, the speed of its velocity smoother, and the braking of its controller.
-              Odometry and scan are those of that file. Turning: ``config/j100/control.yaml`` of clearpath_control.
+              Odometry and scan are those of that file. Turning: half of the 4 rad/s in clearpath_control's
+              ``config/j100/control.yaml``, at which it would take bends too fast to stay within 0.1 m of its path.
 ============  ======================================================================================================
 
 No maker bounds the error of the pose. All three localise by AMCL, so they share :data:`AMCL_ERROR_M`.
@@ -24,8 +25,9 @@ from typing import Any, Final, Literal
 
 ProfileName = Literal["turtlebot3", "turtlebot4", "jackal"]
 
-AMCL_ERROR_M: Final = 0.2
-"""About three standard deviations of the pose that AMCL reports when it has converged."""
+AMCL_ERROR_M: Final = 0.3
+"""AMCL reports three standard deviations of about 0.2 m when it has converged. Until its next update, the error of the
+heading and the drift of the odometry add 0.05 m. The rest keeps a robot from being lost at each worse update."""
 
 ROS_LATENCY_S: Final = 0.3
 """Time until a ROS 2 robot obeys. No maker gives it. It is one period of the peer (0.1 s), one of the driver (0.05 s),
@@ -68,7 +70,7 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
         speed_m_s=2.0,
         deceleration_m_s2=3.0,
         ros2={
-            "turning_rad_s": 4.0,
+            "turning_rad_s": 2.0,
             "odometry": "platform/odom/filtered",
             "scan": "sensors/lidar2d_0/scan",
             "battery": "platform/bms/state",
