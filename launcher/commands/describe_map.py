@@ -97,7 +97,7 @@ def show(
     details: Annotated[
         bool,
         typer.Option(
-            "--details", help="Print cells, the thesis' counts and the bounds on relays, instead of the rough answer."
+            "--verbose", help="Print cells, the thesis' counts and the bounds on relays, instead of the rough answer."
         ),
     ] = False,
     *,
@@ -177,7 +177,7 @@ def _describe_plainly(
 def _answer_roughly(named: str, environment: Environment, patience_s: float) -> list[tuple[str, str]]:
     """The rough answer of ``size`` for the bare map, as lines with their headings."""
     from launcher.scenario_file.ground import check_corners
-    from launcher.sizing.reach import FloorReach
+    from launcher.sizing.reach import ChainReach
     from launcher.sizing.sentences import explain_rough, state_rough
     from launcher.starter.first_scenario import start_scenario
     from launcher.starter.kinds import GENERIC, WALKING_M_S
@@ -189,7 +189,7 @@ def _answer_roughly(named: str, environment: Environment, patience_s: float) -> 
             return [("robots", f"not computed, as that takes long on this floor; for an answer, run: {command}")]
         with busy("Counting the robots ..."):
             opened = start_scenario(named, environment, GENERIC, None, tell)
-            rough = FloorReach(opened).answer_roughly()
+            rough = ChainReach(opened).answer_roughly()
     except ScenarioFault as problem:
         return [("robots", f"not computed: {problem}")]
     team = (

@@ -11,7 +11,7 @@ from launcher.editor.messages import DraftTeam
 from launcher.scenario_file.ground import Ground, check_corners
 from launcher.scenario_file.scenario import ScenarioFault, parse_scenario
 from launcher.scenario_file.starts import checked_starts
-from launcher.sizing.reach import FloorReach
+from launcher.sizing.reach import ChainReach
 from launcher.starter.first_scenario import OpenedScenario, place_team
 from launcher.starter.kinds import FIELD_COUNT, GENERIC, KINDS, WALKING_M_S, OfferedKind
 from launcher.starter.places import NoRoom, choose_places, describe_doors, judge_base, judge_start
@@ -73,7 +73,7 @@ def _complete(
 def _count_roughly(floor: Environment, kind: OfferedKind, base: Point) -> int:
     """The rough answer of ``sightline size``. Raises NoRoom or ScenarioFault."""
     start = choose_places(floor, kind.clear_radius_m, 1, base).start
-    return FloorReach(_as_scenario(floor, kind, base, start, 1)).answer_roughly().robots
+    return ChainReach(_as_scenario(floor, kind, base, start, 1)).answer_roughly().robots
 
 
 def _judge_together(opened: OpenedScenario) -> str:

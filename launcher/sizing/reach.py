@@ -45,7 +45,7 @@ _STRIDES: Final = (0.7548776662466927, 0.5698402909980532)
 """Of Roberts' R2 sequence, which spreads points evenly and, unlike a grid, never lines up with walls."""
 
 
-class FloorReach:
+class ChainReach:
     """Spots that are spread evenly over the person's floor, and the robots that a chain to each needs.
 
     Args:

@@ -18,7 +18,7 @@ from planning.trees.deployment import NO_CHAIN
 if TYPE_CHECKING:
     from launcher.scenario_file.person_tables import Agent
     from launcher.scenario_file.scenario import Scenario
-    from launcher.sizing.reach import FloorReach
+    from launcher.sizing.reach import ChainReach
     from protocol.messages import Point
 
 LEAST_S: Final = 45.0
@@ -47,7 +47,7 @@ class TourRoutes:
         scenario: gives the persons and the seed.
     """
 
-    def __init__(self, reach: FloorReach, scenario: Scenario) -> None:
+    def __init__(self, reach: ChainReach, scenario: Scenario) -> None:
         self._reach = reach
         self._persons = {name: one for name, one in scenario.persons.items() if not one.stays_with}
         self._robots_m_s = min(one.robots.speed_m_s for one in scenario.by_robot.values())

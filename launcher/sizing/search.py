@@ -16,7 +16,7 @@ from launcher.simulation.mission_pool import ForkedMissions
 from launcher.sizing.allocation import TourAllocation, recommend
 from launcher.sizing.answer import SizeAnswer, TourResult
 from launcher.sizing.contact import sum_up
-from launcher.sizing.reach import FloorReach, shortest_chain
+from launcher.sizing.reach import ChainReach, shortest_chain
 from launcher.sizing.routes import TourRoutes
 from launcher.sizing.sentences import explain_answer, state_answer
 from launcher.sizing.tours import prepare_team, run_tour
@@ -55,7 +55,7 @@ class SizeSearch:
                 raise ScenarioFault(
                     f"{opened.file}: {table}.simulated is false, but tours need a simulated person; remove it"
                 )
-        self.opened, self.reach, self._teams = opened, FloorReach(opened), teams
+        self.opened, self.reach, self._teams = opened, ChainReach(opened), teams
         rough = self.reach.answer_roughly()
         # A smaller team cannot even stand so that it reaches the share of the floor that is asked for, or all the
         # goals of a person who waits for it.

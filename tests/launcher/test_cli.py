@@ -119,7 +119,7 @@ def test_map_counts_as_the_decomposition_does(tmp_path: Path) -> None:
     assert picture.read_bytes().startswith(b"\x89PNG")
     aspect = json.loads(sightline("map", "room1", "--decomposition", "aspect", "--json").stdout)
     assert (aspect["counts"]["I"], aspect["counts"]["N"]) == (207, 200)
-    assert "counts     V 28" in sightline("map", "room1", "--details").stdout
+    assert "counts     V 28" in sightline("map", "room1", "--verbose").stdout
 
 
 def test_what_users_name_stays_text_in_one_line(tmp_path: Path) -> None:

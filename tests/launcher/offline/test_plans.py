@@ -225,7 +225,7 @@ def test_a_map_says_what_it_asks_for_and_what_it_costs() -> None:
     assert facts["robots"]["cells"] == {"placements": 98, "most_relays": 7, "parts": 1}
     assert facts["robots"]["points"]["most_relays"] == 4
     assert facts["forecast"]["cells"] == pytest.approx(facts["cells"], rel=0.2)
-    text = sightline("map", "room3", "--details").stdout
+    text = sightline("map", "room3", "--verbose").stdout
     assert "any two of 98 cells need at most 7 relays" in text
     assert "need at most 4 relays; other positions need at most 2 more" in text
 

@@ -11,7 +11,7 @@ import pytest
 from msgspec import structs
 
 from launcher.sizing.answer import LostContact
-from launcher.sizing.reach import FloorReach
+from launcher.sizing.reach import ChainReach
 from launcher.sizing.routes import TourRoutes
 from launcher.sizing.weak_places import find_weak_places
 from launcher.starter.first_scenario import OpenedScenario, open_scenario
@@ -34,7 +34,7 @@ def open_floor(folder: Path, outer: list[list[float]], base: list[float], robots
 
 
 def test_the_base_station_reaches_all_but_the_shadow_of_a_corner(tmp_path: Path) -> None:
-    rough = FloorReach(open_floor(tmp_path, CORNER, [1.0, 2.0])).answer_roughly()
+    rough = ChainReach(open_floor(tmp_path, CORNER, [1.0, 2.0])).answer_roughly()
     # The person's centre keeps 0.2 m from the walls. The shadow lies above the line from (1, 2) through (7, 4).
     floor_m2, shadow_m2 = 9.6 * 3.6 + 2.6 * 6.0, 2.6 * (9.8 - 4.5)
     assert rough.reached == pytest.approx((1.0 - shadow_m2 / floor_m2, 1.0), abs=0.01)
@@ -49,7 +49,7 @@ def test_a_room_that_robots_cannot_enter_or_see_is_reached_by_no_chain(tmp_path:
         [7.5, 1.5], [6, 1.5], [6, 6], [0, 6],
     ]  # fmt: skip
     opened = open_floor(tmp_path, outer, [1.0, 2.0], "radius_m = 0.4")
-    reach, scenario = FloorReach(opened), opened.scenario
+    reach, scenario = ChainReach(opened), opened.scenario
     assert reach.answer_roughly().reached[-1] == pytest.approx(0.5, abs=0.02)
     heeding = TourRoutes(reach, structs.replace(scenario, agent=structs.replace(scenario.agent, heeds=True)))
     assert max(x for tour in range(2) for x, _ in heeding[tour]["agent"].goals) < 8.0
@@ -58,7 +58,7 @@ def test_a_room_that_robots_cannot_enter_or_see_is_reached_by_no_chain(tmp_path:
 
 def test_tours_go_to_the_far_end_however_long_that_takes_and_cover_the_floor(tmp_path: Path) -> None:
     opened = open_floor(tmp_path, HAIRPIN, [1.0, 1.0])
-    reach = FloorReach(opened)
+    reach = ChainReach(opened)
     first = TourRoutes(reach, opened.scenario)[0]["agent"]
     ((x, y),) = first.goals
     assert x < 1.0 and y > 3.0
@@ -71,7 +71,7 @@ def test_tours_go_to_the_far_end_however_long_that_takes_and_cover_the_floor(tmp
 
 def test_a_tour_depends_only_on_seed_and_number(tmp_path: Path) -> None:
     opened = open_floor(tmp_path, CORNER, [1.0, 2.0])
-    reach = FloorReach(opened)
+    reach = ChainReach(opened)
     one, same, other = (TourRoutes(reach, structs.replace(opened.scenario, seed=seed)) for seed in (1, 1, 2))
     assert [one[0], one[1]][1] == same[1] != other[1]
     goals = np.array([opened.scenario.agent.start, *one[0]["agent"].goals])

@@ -103,7 +103,7 @@ def test_map_gives_the_rough_answer_of_size_and_keeps_the_counts_for_those_who_a
     assert all(text in plain for text in (rough["headline"], *rough["remarks"], f"sightline size '{FLOOR}'", ROOM))
     assert "counts" not in plain and "cells" not in plain
     assert 'class="floor"' in Path("runs/size.html").read_text()
-    for option in (["--details"], ["--radius", "0.2"]):
+    for option in (["--verbose"], ["--radius", "0.2"]):
         assert "counts     V 8" in sightline("map", FLOOR, *option).stdout
 
 
