@@ -57,7 +57,8 @@ MAY_USE = {
     " protocol/*",
     "agents/drivers": "agents agents/driving planning/environment protocol/buses protocol/credentials"
     " protocol/messages",
-    "agents/ros2": "agents agents/drivers planning/environment protocol/messages",
+    "agents/ros2": "agents agents/drivers planning/environment protocol/messages"
+    " agents/mapping agents/situation planning/map_files",  # for the corrected map as a grid
     "agents/driving": "agents planning/environment planning/certificate planning/scheduling planning/world"
     " protocol/messages",
     "agents/sensing": "agents estimation/exact_sets estimation/measurements planning/environment protocol"

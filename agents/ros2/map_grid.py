@@ -1,18 +1,20 @@
-"""The map of a mission as a ``nav_msgs/OccupancyGrid``."""
+"""The map of a mission, with its corrections, as a ``nav_msgs/OccupancyGrid``."""
 
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
+from collections.abc import Collection
 from typing import Any, Final
 
 import numpy as np
-from numpy.typing import NDArray
-from PIL import Image, ImageDraw
+import shapely
 
+from agents.mapping.areas import STOPS_ONLY_WHEELS
 from agents.ros2.messages import message
-from planning.arrays import Floats
+from agents.situation.shown_floor import ShownFloor
 from planning.environment import Environment
+from planning.map_files import grid_writer
+from protocol.messages import MapArea
 
 FREE: Final = 0
 WALL: Final = 100
@@ -27,41 +29,42 @@ MOST_CELLS: Final = 4_000_000
 AROUND_M: Final = 10.0
 """The grid reaches no farther beyond the floor. Without a plan, unexplored space is a kilometre wide."""
 
+OUTER_WALL_M: Final = 0.05
+"""The outer wall of the building is so thick. Nothing is known of what lies behind it."""
 
-def map_grid(environment: Environment, frame: str) -> Any:
+
+def map_grid(environment: Environment, frame: str, areas: Collection[MapArea] = ()) -> Any:
     """The message. Walls thinner than a cell are in it, too. Cells outside and in unexplored space are unknown.
 
+    All that stops wheels is occupied. The cells of all revisions lie on one lattice, unless the map outgrows it.
+
     Args:
-        environment: the map.
+        environment: the plan.
         frame: its name.
+        areas: the corrections of one revision.
 
-    Complexity: O(c + n) for c cells and n corners.
+    Complexity: O(c log n) for c cells and n corners.
     """
-    around = environment.unwalled or environment
-    low = np.maximum(around.outer.min(axis=0), environment.outer.min(axis=0) - AROUND_M)
-    high = np.minimum(around.outer.max(axis=0), environment.outer.max(axis=0) + AROUND_M)
+    shown = ShownFloor(environment, areas)
+    ground = shown.corrected.ground
+    inside = shapely.union(ground, shown.unexplored)
+    (low, high), (first, last) = (np.reshape(shapely.bounds(shape), (2, 2)) for shape in (inside, ground))
+    low, high = np.maximum(low, first - AROUND_M), np.minimum(high, last + AROUND_M)
     cell_m = max(CELL_M, math.sqrt(float(np.prod(high - low)) / MOST_CELLS))
-    low = low - 2.0 * cell_m  # a border of unknown cells
-    width, height = (int(count) for count in np.ceil((high - low) / cell_m) + 2)
+    low, high = (np.floor(low / cell_m) - 2.0) * cell_m, high + 2.0 * cell_m  # a border of unknown cells
 
-    def cells(rings: Sequence[Floats], *, filled: bool = True) -> NDArray[np.bool_]:
-        image = Image.new("1", (width, height))
-        pencil = ImageDraw.Draw(image)
-        for ring in rings:
-            corners = [(float(x), float(y)) for x, y in (ring - low) / cell_m - 0.5]
-            if filled:
-                pencil.polygon(corners, fill=1, outline=1)
-            else:
-                pencil.line([*corners, corners[0]], fill=1)
-        return np.asarray(image, dtype=bool)
+    building = shapely.union_all(shapely.polygons(shapely.get_exterior_ring(shapely.get_parts(inside))))
+    walled = shapely.buffer(building, OUTER_WALL_M, join_style="mitre", mitre_limit=1.5)
+    outside = shapely.difference(shapely.box(*(low - cell_m), *(high + cell_m)), walled)
+    low_things = shown.of_kinds(*STOPS_ONLY_WHEELS)
+    drivable = shown.corrected.floor if low_things.is_empty else shapely.difference(shown.corrected.floor, low_things)
+    shades = grid_writer.grid_shades(drivable, shapely.union(shown.unexplored, outside), low, high, cell_m)
 
-    data = np.full((height, width), UNKNOWN, dtype=np.int8)
-    data[cells([environment.outer]) & ~cells(environment.holes)] = FREE
-    data[cells(around.holes) | cells([around.outer], filled=False)] = WALL
+    data = np.select([shades == grid_writer.FREE, shades == grid_writer.UNKNOWN], [FREE, UNKNOWN], WALL)
     info = {
         "resolution": cell_m,
-        "width": width,
-        "height": height,
+        "width": data.shape[1],
+        "height": data.shape[0],
         "origin": {"position": {"x": float(low[0]), "y": float(low[1])}, "orientation": {"w": 1.0}},
     }
     return message("nav_msgs/OccupancyGrid", header={"frame_id": frame}, info=info, data=data.ravel().tolist())

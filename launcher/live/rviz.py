@@ -1,17 +1,19 @@
-"""Shows a running mission in RViz, the viewer of ROS 2: its map, its chain, and where the agent may be."""
+"""Shows a running mission in RViz, the viewer of ROS 2: its present map, its chain, and where the agent may be."""
 
 from __future__ import annotations
 
 import secrets
 import threading
 import time
-from typing import Final
+from collections.abc import Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
+from typing import Any, Final
 
 from agents.mission import Mission
 from agents.plug_ins import EXTRAS
 from agents.ros2.map_grid import map_grid
 from agents.ros2.mission_markers import MissionMarkers
-from agents.ros2.transport import NoRosDomain, open_node
+from agents.ros2.transport import NoRosDomain, Publisher, open_node
 from agents.team_identity import identity_of
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import tell
@@ -20,7 +22,8 @@ from protocol.buses.bus import Received
 from protocol.buses.inbox import Inbox
 from protocol.buses.zenoh_bus import ZenohBus
 from protocol.credentials.holders import LAUNCHER
-from protocol.messages import MalformedMessage, decode
+from protocol.keys import parse
+from protocol.messages import Envelope, MalformedMessage, MapCorrections, decode
 
 MAP: Final = "/sightline/map"
 MARKERS: Final = "/sightline/markers"
@@ -28,7 +31,34 @@ MARKERS: Final = "/sightline/markers"
 DRAWS_S: Final = 0.2
 """Time between two pictures."""
 
-KINDS: Final = ("state", "intent", "estimate", "chain")
+KINDS: Final = ("state", "intent", "estimate", "chain", "map_corrections")
+
+
+class _LatchedMap:
+    """Publishes the plan, and then each later revision. A large grid takes seconds, so another thread draws it."""
+
+    def __init__(self, publisher: Publisher, plan: Environment, frame: str) -> None:
+        self._publisher, self._plan, self._frame = publisher, plan, frame
+        self._latest = self._drawn = MapCorrections()
+        self._drawer = ThreadPoolExecutor(1, "draws the map")
+        self._drawing: Future[Any] | None = None
+        publisher.write(map_grid(plan, frame))
+
+    def hear(self, envelope: Envelope) -> None:
+        if isinstance(envelope.body, MapCorrections) and envelope.body.revision > self._latest.revision:
+            self._latest = envelope.body
+
+    def publish(self) -> None:
+        """Publish a grid that is ready, and begin that of the latest revision."""
+        if self._drawing is not None and self._drawing.done():
+            self._publisher.write(self._drawing.result())
+            self._drawing = None
+        if self._drawing is None and self._latest is not self._drawn:
+            self._drawn = self._latest
+            self._drawing = self._drawer.submit(map_grid, self._plan, self._frame, self._drawn.areas)
+
+    def close(self) -> None:
+        self._drawer.shutdown()
 
 
 def show_in_rviz(
@@ -44,7 +74,7 @@ def show_in_rviz(
 
     Args:
         mission: the mission. It need not run yet.
-        environment: its map.
+        environment: its plan, without corrections.
         domain: ``ROS_DOMAIN_ID`` of RViz; None: this process's own, or 0.
         interface: address of the network interface to RViz.
         frame: name of the map's frame.
@@ -62,8 +92,7 @@ def show_in_rviz(
         raise ScenarioFault(f"this needs the module cyclonedds; {EXTRAS['cyclonedds']}") from problem
     except NoRosDomain as problem:
         raise ScenarioFault(str(problem)) from problem
-    latched = node.publisher(MAP, "nav_msgs/OccupancyGrid", latched=True)
-    latched.write(map_grid(environment, frame))
+    grid = _LatchedMap(node.publisher(MAP, "nav_msgs/OccupancyGrid", latched=True), environment, frame)
     tell(f"Showing the mission on {MAP} and {MARKERS}, in the frame '{frame}'. Ctrl-C ends it.")
     pictures = node.publisher(MARKERS, "visualization_msgs/MarkerArray")
     markers = MissionMarkers(frame, mission.robot_radius_m)
@@ -74,13 +103,25 @@ def show_in_rviz(
     )
     try:
         while not ended.wait(DRAWS_S):
-            for event in inbox.wait(0.0):
-                if isinstance(event, Received):
-                    try:
-                        markers.hear(decode(event.payload), time.monotonic())
-                    except MalformedMessage:
-                        continue
+            for envelope in _of_the_team(inbox, mission):
+                markers.hear(envelope, time.monotonic())
+                grid.hear(envelope)
+            grid.publish()
             pictures.write(markers.draw(time.monotonic()))
     finally:
         bus.close()
+        grid.close()
         node.close()
+
+
+def _of_the_team(inbox: Inbox[None], mission: Mission) -> Iterator[Envelope]:
+    """The waiting messages that peers of the team have sent. Robots may drive by the map, so no operator's counts."""
+    names = {entry.name for entry in mission.roster}
+    for event in inbox.wait(0.0):
+        if isinstance(event, Received) and (address := parse(event.key)) is not None and not address.operator:
+            try:
+                envelope = decode(event.payload)
+            except MalformedMessage:
+                continue
+            if envelope.sender == address.speaker and address.speaker in names:
+                yield envelope

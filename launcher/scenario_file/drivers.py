@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 from msgspec import json
 
-from agents.drivers.loading import NEEDED, RANGES, can_range, check, follows_clock, load
+from agents.drivers.loading import NEEDED, RANGES, can_range, check, follows_clock, load, range_targets
 from agents.mission import FORESIGHT, DriverChoice, Mission, PolicyChoice
 from agents.plug_ins import UnfitPlugIn
 from agents.policies.blame import FailedPolicy, locate
@@ -16,6 +16,7 @@ from agents.policies.loading import check_policy
 from agents.policies.policy_planner import UnfitPosts
 from launcher.scenario_file.robot_tables import drivers_of
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
+from protocol.keys import AGENT
 
 
 def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
@@ -31,7 +32,7 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
     elif radio.options:
         raise ScenarioFault(f"{file}: base.options are given and base.driver is not; add driver, or remove them")
     real = [table for table, person in scenario.person_tables.items() if not person.simulated]
-    somebody_ranges = not real
+    somebody_ranges, lack, remedy = not real, "no driver has ranges()", "add it to a driver"
     for peer, (driver, options) in drivers.items():
         plain = json.decode(json.encode(options))  # as its process will read them
         choice = choices[peer] = DriverChoice(driver=driver, options=plain, folder=str(file.parent.absolute()))
@@ -42,13 +43,28 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
         except UnfitPlugIn as problem:
             place = "base.driver" if peer == BASE else place
             raise ScenarioFault(f"{file}: {place} '{driver}' {problem}") from problem
-        somebody_ranges = somebody_ranges or can_range(made)
+        targets = range_targets(made, choice, peer)
+        if targets is None:
+            somebody_ranges = somebody_ranges or can_range(made)
+        else:
+            somebody_ranges = _ranges_a_person(file, scenario, peer, targets) or somebody_ranges
+            lack, remedy = "no driver's option ranges is to a person", 'add options = { ranges = "TOPIC" }'
     if not somebody_ranges:
         raise ScenarioFault(
-            f"{file}: {real[0]}.simulated is false and no driver has ranges(), so nothing measures ranges to the "
-            "person; add it to a driver, or name a radio by base.driver"
+            f"{file}: {real[0]}.simulated is false and {lack}, so nothing measures ranges to the person; "
+            f"{remedy}, or name a radio by base.driver"
         )
     return choices
+
+
+def _ranges_a_person(file: Path, scenario: Scenario, peer: str, targets: Collection[str]) -> bool:
+    """Whether a person is among those to whom a driver ranges. Raises ScenarioFault for a name that nobody has."""
+    persons = {*scenario.persons, *([AGENT] if len(scenario.persons) == 1 else [])}
+    if strangers := set(targets) - persons - set(scenario.radios):
+        who = "a person without a name" if min(strangers) == AGENT else f"'{min(strangers)}', who is not in the team"
+        names = ", ".join([*scenario.persons, *scenario.radios])
+        raise ScenarioFault(f"{file}: the options of {peer} give ranges to {who}; name one of {names}")
+    return not persons.isdisjoint(targets)
 
 
 def checked_policy(file: Path, scenario: Scenario) -> PolicyChoice | None:

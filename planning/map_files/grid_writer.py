@@ -46,7 +46,7 @@ def write_grid(path: Path, floor: shapely.Geometry, unexplored: shapely.Geometry
     cell_m = round(CELL_M * math.ceil(math.sqrt(np.prod(high - low) / MOST_CELLS) / CELL_M), 3)
     origin = (np.floor(low / cell_m) * cell_m).round(3)
     image = path.with_suffix(".pgm")
-    Image.fromarray(_shades(floor, unexplored, origin, high, cell_m)[::-1]).save(image)  # its first row is the top
+    Image.fromarray(grid_shades(floor, unexplored, origin, high, cell_m)[::-1]).save(image)  # its first row is the top
     keys = {
         "image": image.name,
         "mode": "trinary",
@@ -61,10 +61,13 @@ def write_grid(path: Path, floor: shapely.Geometry, unexplored: shapely.Geometry
     return image
 
 
-def _shades(
+def grid_shades(
     floor: shapely.Geometry, unexplored: shapely.Geometry, low: Floats, high: Floats, cell_m: float
 ) -> NDArray[np.uint8]:
-    """The greys (h, w) of the cells between two corners (2,); row 0 lies at the lowest y."""
+    """The greys (h, w) of the cells between two corners (2,); row 0 lies at the lowest y.
+
+    The corners must lie more than a millimetre outside the floor.
+    """
     xs, ys = (low[axis] + cell_m * (np.arange(math.ceil((high - low)[axis] / cell_m)) + 0.5) for axis in (0, 1))
     shades = np.full((len(ys), len(xs)), OCCUPIED, dtype=np.uint8)
     shades[_holds(unexplored, xs, ys[:, None])] = UNKNOWN

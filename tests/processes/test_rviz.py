@@ -9,6 +9,7 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
+import shapely
 from msgspec import structs
 
 pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
@@ -19,13 +20,14 @@ from cyclonedds.sub import DataReader
 from cyclonedds.topic import Topic
 from cyclonedds.util import duration
 
+from agents.mapping.areas import area_of
 from agents.ros2.messages import message_type
 from agents.ros2.node import LOOPBACK, Ros2Node
 from launcher.live.rviz import MAP, MARKERS, show_in_rviz
 from planning.environment import Environment
 from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
 from protocol.keys import Address
-from protocol.messages import Envelope, State, encode
+from protocol.messages import Envelope, MapCorrections, State, encode
 from tests.missions import make_mission
 
 pytestmark = pytest.mark.processes
@@ -53,6 +55,13 @@ def test_the_map_and_the_team_are_shown(monkeypatch: pytest.MonkeyPatch) -> None
     room = Environment([(0.0, 0.0), (4.0, 0.0), (4.0, 2.0), (0.0, 2.0)])
     showing = threading.Thread(target=show_in_rviz, args=(mission, room, DOMAIN, LOOPBACK, "map", ended))
     bus = ZenohBus.open(mission.team, base.name, base.endpoint, [], lambda _: None)
+
+    def revise(number: int, closed: shapely.Polygon) -> None:
+        body = MapCorrections(revision=(1, number), areas=(area_of("closed", closed),))
+        said = Envelope(sender=base.name, incarnation=0, sequence=number, sent_at_s=0.0, body=body)
+        bus.publish(Address(mission.team, base.name, "map_corrections").key, encode(said))
+
+    revise(1, shapely.box(2.0, 0.0, 2.5, 2.0))  # before anybody listens
     showing.start()
     try:
         sequence = 0
@@ -75,6 +84,18 @@ def test_the_map_and_the_team_are_shown(monkeypatch: pytest.MonkeyPatch) -> None
         (grid,) = wait_for(lambda: reader.take(1))
         assert grid.header.frame_id == "map"
         assert grid.info.width * grid.info.resolution == pytest.approx(4.0, abs=0.3)
+        grids = [grid]
+
+        def occupancy() -> list[int]:
+            """At x = 2.25 m and 3.25 m, in the latest grid."""
+            grids.extend(reader.take(1))
+            info = grids[-1].info
+            row = int((1.0 - info.origin.position.y) / info.resolution) * info.width
+            return [grids[-1].data[row + int((x - info.origin.position.x) / info.resolution)] for x in (2.25, 3.25)]
+
+        wait_for(lambda: occupancy() == [100, 0])
+        revise(2, shapely.box(3.0, 0.0, 3.5, 2.0))
+        wait_for(lambda: occupancy() == [0, 100])
     finally:
         ended.set()
         showing.join()

@@ -8,7 +8,7 @@ from typing import Any, Final, TypeAlias
 
 from agents.driver import Pose, Ranged
 from agents.ros2.messages import message
-from agents.ros2.ranging.readings import Reading, Readings
+from agents.ros2.ranging.readings import NewRange, NewRanges
 from agents.ros2.ranging.topics import RangeTopic
 from agents.ros2.transport import Node
 
@@ -54,7 +54,7 @@ class _Listener:
 
     def __init__(self, node: Node, topic: RangeTopic) -> None:
         self.problem = ""
-        self._topic, self._readings = topic, Readings(topic)
+        self._topic, self._readings = topic, NewRanges(topic)
         self._subscription = node.subscription(topic.topic, topic.kind, depth=KEPT)
 
     def take(self, sensor_pose: SensorPose, after_s: float, now_s: float) -> Iterator[Ranged]:
@@ -66,8 +66,8 @@ class _Listener:
             else:
                 yield Ranged((pose.x_m, pose.y_m), range_m, bound_m, to, max(now_s - stamp_s, 0.0))
 
-    def _newest(self, after_s: float, now_s: float) -> list[Reading]:
-        newest: dict[str, Reading] = {}
+    def _newest(self, after_s: float, now_s: float) -> list[NewRange]:
+        newest: dict[str, NewRange] = {}
         for _ in range(KEPT):
             try:
                 said = self._subscription.take()

@@ -12,7 +12,7 @@ STALE_S: Final = 0.3
 """An older range is not used. The team's estimate allows for this age."""
 
 
-class Reading(NamedTuple):
+class NewRange(NamedTuple):
     """A horizontal range in metres, and when it was measured, by the robot's clock."""
 
     to: str
@@ -21,7 +21,7 @@ class Reading(NamedTuple):
     stamp_s: float
 
 
-class Readings:
+class NewRanges:
     """Remembers the last range to each target of a topic.
 
     A range with a stamp is new if the stamp is. Many drivers of radios give no stamps, and repeat their last value
@@ -36,7 +36,7 @@ class Readings:
         self._values: dict[str, float] = {}
         self._knows_a_tag = False
 
-    def read(self, message: Any, after_s: float, now_s: float) -> Iterator[Reading]:
+    def read(self, message: Any, after_s: float, now_s: float) -> Iterator[NewRange]:
         """The new ranges of a message that has arrived between two times of the robot's clock."""
         stamp_s = _stamp_s(message)
         for to, value in self._values_by_target(message):
@@ -45,7 +45,7 @@ class Readings:
             if is_new and now_s - measured_s <= STALE_S and (measured := self._metres(message, value)) is not None:
                 level = _horizontal(*measured, self._topic.targets[to])
                 if level is not None:
-                    yield Reading(to, *level, measured_s)
+                    yield NewRange(to, *level, measured_s)
 
     def _values_by_target(self, message: Any) -> list[tuple[str, float]]:
         topic = self._topic

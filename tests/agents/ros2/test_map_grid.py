@@ -8,12 +8,14 @@ import shapely
 
 pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
 
+from agents.mapping.areas import area_of
 from agents.ros2 import map_grid
 from planning.environment import Environment
 
 OUTER = [(1.0, 2.0), (9.0, 2.0), (8.0, 7.5), (1.0, 6.0)]
 HOLE = [(3.0, 3.0), (5.0, 3.3), (4.0, 5.0)]
 THIN = [(6.0, 3.0), (6.01, 3.0), (6.01, 5.0), (6.0, 5.0)]
+HOLE_IN_HALL = [(2.0, 1.0), (3.0, 1.0), (3.0, 3.0), (2.0, 3.0)]
 
 
 @pytest.mark.parametrize("most", [map_grid.MOST_CELLS, 2000])
@@ -40,3 +42,26 @@ def test_cells_are_what_the_map_has_there(most: int, monkeypatch: pytest.MonkeyP
     left = int((5.9 - info.origin.position.x) / cell_m)
     beside = data[bottom + 1 : top, left : left + round(0.2 / cell_m) + 1]
     assert (beside == map_grid.WALL).any(axis=1).all(), "a wall that is thinner than a cell has no gaps"
+
+
+def test_cells_are_what_a_revision_has_there() -> None:
+    """A hall, whose right half is unexplored. Each rectangle below says what the grid must have in it."""
+    box = shapely.box
+    plan = Environment(box(0, 0, 6, 4).exterior.coords, [HOLE_IN_HALL], unwalled=Environment(
+        box(0, 0, 12, 4).exterior.coords, [HOLE_IN_HALL]
+    ))  # fmt: skip
+    found, opened = box(5.9, 0, 8, 4), box(1.9, 1.5, 3.1, 2.5)
+    stops = {"obstacle": box(7, 1, 7.5, 2), "closed": box(4, 0, 4.5, 4), "blocked": box(0.5, 0.5, 1, 1)}
+    leg, doubted = box(5.01, 3.01, 5.02, 3.02), box(2, 2.6, 3, 3)
+    shapes = {"floor": found, "opened": opened, "thin": leg, "doubted": doubted, **stops}
+    grid = map_grid.map_grid(plan, "map", [area_of(kind, shape) for kind, shape in shapes.items()])
+    assert grid.info == map_grid.map_grid(plan, "map").info, "Nav2 would resize its costmap"
+    cell_m, origin = grid.info.resolution, grid.info.origin.position
+    data = np.array(grid.data).reshape(grid.info.height, grid.info.width)
+    rows, columns = np.indices(data.shape)
+    centers = shapely.points(origin.x + cell_m * (columns + 0.5), origin.y + cell_m * (rows + 0.5))
+    walls = shapely.union_all([shapely.Polygon(HOLE_IN_HALL) - opened, *stops.values()])
+    assert (data[shapely.contains(walls, centers)] == map_grid.WALL).all()
+    assert (data[shapely.contains((box(0, 0, 8, 4) - walls - leg).buffer(-cell_m), centers)] == map_grid.FREE).all()
+    assert (data[shapely.contains(box(8, 0, 12, 4), centers)] == map_grid.UNKNOWN).all()
+    assert data.flat[shapely.distance(leg, centers).argmin()] == map_grid.WALL, "a chair's leg is smaller than a cell"
