@@ -94,6 +94,8 @@ class Drive(msgspec.Struct, frozen=True):
     """After this time the body stands by itself, even if the mind has failed."""
     way: tuple[Point, ...] = ()
     """For bodies that cannot turn or stop at once: waypoints ahead, as far as it may go. It must stand at the last."""
+    may_turn: bool = False
+    """Whether a body that stands and is lost may turn on the spot meanwhile, to improve its pose."""
 
 
 class DropNode(msgspec.Struct, frozen=True):

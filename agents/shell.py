@@ -20,6 +20,7 @@ from typing import Final, Literal, TypeAlias, TypeVar
 from msgspec import structs
 
 from agents.driver import FallibleDriver, MeasuringDriver, RobotDriver, SensingDriver, WayDriver
+from agents.drivers.localising_turn import TurningBody
 from agents.drivers.simulated_battery import SimulatedBattery
 from agents.records import AnyRecord, JobFailure, LogLine, Told, Track
 from agents.rhythm import EARLY_S
@@ -176,6 +177,7 @@ class PeerShell:
         self._fallible = driver if isinstance(driver, FallibleDriver) else None
         self._measuring = driver if isinstance(driver, MeasuringDriver) else None
         self._sensing = driver if isinstance(driver, SensingDriver) else None
+        self._turning = driver if isinstance(driver, TurningBody) else None
         self._delivery, self._send_data, self._battery = delivery, send_data, battery
         self._bus = bus
         self._name = name
@@ -360,7 +362,9 @@ class PeerShell:
     def _drive(self, command: Drive) -> None:
         if self._battery is not None and self._battery.charge <= 0.0:
             command = Drive((0.0, 0.0))
-        if self._follows is None:
+        if command.may_turn and self._turning is not None:
+            self._turning.may_turn(command.for_s)
+        elif self._follows is None:
             self._driver.drive(command.velocity, command.for_s)
         else:
             self._follows.follow(command.way, math.hypot(*command.velocity), command.for_s)

@@ -299,6 +299,9 @@ class Robot:
         self._orders, self._followed, self._obeys = self._standing.latest, self._allegiance.followed, False
         self._leg, self._mode, self.state = STANDING, "holding", None
         stand, _ = self._inertia.command(STANDING, position, self._patience_s, now_s)
+        if self._may_turn(now_s):
+            turns_s = min(self._patience_s, self._allegiance.obeyed_until_s - now_s)
+            stand = structs.replace(stand, for_s=turns_s, may_turn=True)
         obeying, progress = None if self._orders is None else self._orders.authority, self._follower.progress
         said = State(
             position=position,
@@ -312,7 +315,21 @@ class Robot:
         urgent, self._said = self._said != "lost", "lost"
         effects = [stand, *self._report.due(now_s, said, urgent=urgent)]
         self._wake_s = self._report.next_s
+        if stand.may_turn:
+            self._wake_s = min(self._wake_s, now_s + 0.5 * self._patience_s)
         return effects
+
+    def _may_turn(self, now_s: float) -> bool:
+        """Whether the body stands, a leader's orders are in force, and no operator holds the team or this robot."""
+        orders = self._standing.in_force(now_s)
+        return (
+            orders is not None
+            and self._inertia.stands(now_s)
+            and not any(
+                one.what in ("hold", "leave") and one.agent is None and one.robot in (None, self._name)
+                for one in orders.instructions
+            )
+        )
 
     def _obey(self, now_s: float, position: Point, place: Point) -> bool:
         """Adopt the orders as far as possible; return whether there is a plan of theirs to follow.

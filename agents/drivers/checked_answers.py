@@ -19,6 +19,9 @@ FARTHEST_M: Final = 1e7
 LONGEST_M: Final = 1e4
 """No range is longer; likewise."""
 
+OLDEST_S: Final = 10.0
+"""No range is older."""
+
 BLOCKED: Final = "the robot is blocked"
 """Begins the sentence about an obstacle."""
 
@@ -134,7 +137,7 @@ class RangeCheckpoint:
                 taken.append(checked)
             elif self._credits[checked.to] >= 1.0 - 1e-9:
                 self._credits[checked.to] -= 1.0
-                bound_m = checked.bound_m + self._speeds_m_s[checked.to] * passed_s
+                bound_m = checked.bound_m + self._speeds_m_s[checked.to] * max(passed_s, checked.age_s)
                 taken.append(Ranged(checked.anchor, checked.range_m, bound_m, checked.to if self._is_crew else ""))
         return taken[::-1], wrong
 
@@ -143,7 +146,7 @@ class RangeCheckpoint:
             return Wrong(f"ranges() returned a list with {_kind(answer)} instead of a Ranged")
         try:
             x, y = map(float, answer.anchor)
-            range_m, bound_m = float(answer.range_m), float(answer.bound_m)
+            range_m, bound_m, age_s = float(answer.range_m), float(answer.bound_m), float(answer.age_s)
         except (TypeError, ValueError):
             return Wrong(f"ranges() returned values that are not numbers: {str(answer)[:200]}")
         if answer.to == self._name:
@@ -157,9 +160,11 @@ class RangeCheckpoint:
             return Wrong(f"ranges() returned a range to {str(answer.to)[:32]!r}, which is not in the team")
         if not (0.0 <= range_m <= LONGEST_M and 0.0 <= bound_m <= LONGEST_M):
             return Wrong(f"ranges() returned a range of {range_m:g} m with an error bound of {bound_m:g} m")
+        if not 0.0 <= age_s <= OLDEST_S:
+            return Wrong(f"ranges() returned a range with an age of {age_s:g} s")
         if not math.dist((x, y), place) <= BESIDE_M:
             return Wrong(f"ranges() returned a range measured at ({x:.1f}, {y:.1f}) m, far from the robot")
-        return Ranged((x, y), range_m, bound_m, to)
+        return Ranged((x, y), range_m, bound_m, to, age_s)
 
 
 def _kind(answer: Any) -> str:

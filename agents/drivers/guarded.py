@@ -8,6 +8,7 @@ is over:
 the driver                                                  the robot counts as
 ==========================================================  ===================================================
 hangs, cannot be built, or does not say where the body is   *lost*: others keep clear of wherever it may be
+says too large an error                                     lost; it stops at once, and may turn on the spot
 says a place that cannot be, or jumps                       lost, until its place has been steady for a while
 fails to drive or stop, or says that the body is blocked    stuck, if it does not get on
 says ranges that cannot be                                  having no radio
@@ -23,7 +24,7 @@ from collections.abc import Callable, Sequence
 from concurrent.futures import Future, wait
 from dataclasses import dataclass, fields
 from time import monotonic
-from typing import Any, Final, cast
+from typing import Any, Final, TypeAlias, cast
 
 from agents.driver import Battery, ClockedDriver, Driver, Ranged, patience_s
 from agents.drivers.call_thread import CallThread
@@ -31,6 +32,7 @@ from agents.drivers.checked_answers import BLOCKED, RangeCheckpoint, Wrong, chec
 from agents.drivers.checked_battery import checked_battery
 from agents.drivers.checked_scans import checked_scan
 from agents.drivers.loading import follows_clock
+from agents.drivers.localising_turn import LocalisingTurn
 from agents.drivers.pose_checkpoint import PoseCheckpoint
 from agents.drivers.scanned import Scanned
 from agents.drivers.troubles import Troubles
@@ -54,6 +56,8 @@ FIRST_S: Final = 2.0
 BATTERY_S: Final = 10.0
 """A reading of the battery counts for so long."""
 
+_Command: TypeAlias = tuple[tuple[Point, ...], float, float, float]
+
 
 @dataclass(frozen=True, slots=True)
 class _Look:
@@ -65,6 +69,7 @@ class _Look:
     link_qualities: Any
     laser_scan: Any
     battery: Any
+    caveat: Any
 
 
 class GuardedDriver:
@@ -111,10 +116,14 @@ class GuardedDriver:
         self._look: Future[_Look | None] | None = None
         self._looked_s = self._now_s = -math.inf
         self._began_s = math.inf
-        self._command: tuple[tuple[Point, ...], float, float, float] | None = None
-        """Way, speed, duration, and when it was given by this machine's clock; None: stand."""
+        self._command: _Command | None = None
+        """Way, speed, duration, and when it was given by this machine's clock; None: stand. Without a
+        way: turn on the spot."""
         self._obeys: Future[None] | None = None
         self._troubles = Troubles(name)
+        self._turn = LocalisingTurn(mission, name, self._troubles)
+        self._refusal = ""
+        """Why the driver did not turn when it was last asked to."""
 
     def live_virtually(self) -> None:
         """Wait for every call, as virtual time stands still meanwhile. A driver that hangs is not asked again."""
@@ -169,7 +178,26 @@ class GuardedDriver:
     def follow(self, way: Sequence[Point], speed_m_s: float, for_s: float) -> None:
         """Pass on a command; without a way or a speed, to stand."""
         speed_m_s *= self.pace
-        self._command = (tuple(way), speed_m_s, for_s, monotonic()) if way and speed_m_s > 0.0 else None
+        self._turning_s(0.0)
+        drives = way and speed_m_s > 0.0 and not self._turn.is_unsure
+        self._pass_on((tuple(way), speed_m_s, for_s, monotonic()) if drives else None)
+
+    def may_turn(self, for_s: float) -> None:
+        """Stand, or turn on the spot for at most so long if that may improve the pose."""
+        for_s = self._turning_s(for_s)
+        self._pass_on(((), 0.0, for_s, monotonic()) if for_s > 0.0 else None)
+
+    def _turning_s(self, for_s: float) -> float:
+        if not hasattr(self._driver, "turn_to_localise"):
+            return 0.0
+        if self._refusal:
+            self._turn.give_up(f"{self._name} cannot turn to improve its pose, because {self._refusal}")
+            self._refusal = ""
+        charging = self.battery is not None and self.battery.charging
+        return self._turn.grant(for_s, charging=charging, blocked=self.is_blocked)
+
+    def _pass_on(self, command: _Command | None) -> None:
+        self._command = command
         if self._obeys is None:
             self._obeys = self._thread.call(self._obey)
             if self._virtual and self._look is None:
@@ -196,13 +224,13 @@ class GuardedDriver:
             self._clocked.advance(now_s)
         return _Look(*(self._try(method.name) for method in fields(_Look)))
 
-    def _try(self, method: str) -> Any:
+    def _try(self, method: str, *arguments: float) -> Any:
         ask = getattr(self._driver, method, None)
         if ask is None:  # not every robot has a radio, or can say what is in its way
             return "" if method == "blocked" else ()
         self._does = method
         try:
-            return ask()
+            return ask(*arguments)
         except Exception as problem:
             return Wrong(f"{method}() raised {said(problem)}")
 
@@ -215,10 +243,14 @@ class GuardedDriver:
             way, speed_m_s, for_s, given_s = command
             if not self._virtual:
                 for_s -= monotonic() - given_s
-            if for_s > 0.0:
+            if for_s > 0.0 and way:
                 self._does = "drive"
                 self._driver.drive(way, speed_m_s, for_s)
                 return
+            if for_s > 0.0:
+                if not (refusal := _sentence(self._try("turn_to_localise", for_s))):
+                    return
+                self._refusal = refusal
         self._does = "stop"
         self._driver.stop()
 
@@ -236,7 +268,9 @@ class GuardedDriver:
         if seen is None:
             self._lose(self._failed)
             return
-        self._take_pose(seen.pose, at_s)
+        self._turn.see(seen.pose, seen.laser_scan, now_s)
+        if not self._turn.settles:
+            self._take_pose(seen.pose, at_s)
         if not self.lost:
             ranges, wrong = self._ranges.check(seen.ranges, self.place, at_s)
             self._measured += ranges
@@ -248,6 +282,7 @@ class GuardedDriver:
         self.link_qualities, wrong = checked_qualities(seen.link_qualities, self._others)
         self._troubles.judge("links", f"{wrong}; the answer is ignored" if wrong else "", now_s)
         self._take_battery(seen.battery)
+        self._troubles.judge("caveat", _sentence(seen.caveat), now_s)
 
     def _take_battery(self, answer: Any) -> None:
         battery = checked_battery(answer)
@@ -286,3 +321,8 @@ class GuardedDriver:
             self._troubles.judge("pose", why, now_s)
             if self.lost:
                 self._troubles.judge("place", f"{self._name} counts as lost until it reports a pose", now_s)
+
+
+def _sentence(answer: Any) -> str:
+    """A driver's text in one short line; empty if the answer is no text."""
+    return " ".join(answer.split())[:200] if isinstance(answer, str) else ""

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import math
 from collections import deque
+from collections.abc import Iterable
 from typing import Any, Final, TypeAlias
 
 from agents.driver import Pose
@@ -30,7 +31,7 @@ Place: TypeAlias = tuple[float, float, float]
 
 
 class BodyPlace:
-    """See the module.
+    """The latest pose of a body, and those of the last seconds.
 
     Args:
         frame: that of the map.
@@ -58,19 +59,19 @@ class BodyPlace:
         Raises:
             ValueError: it has no numbers; or it alone says where the body is, and its frame is not that of the map.
         """
-        place = _place(message)
+        place = place_of(message)
         if not self._localisation:
             self._check(message, self._odometry)
-            self._take(place, _error_m(message), message, now_s)
+            self.take(place, error_of(message), stamp_of(message), now_s)
             return
         gone_m = 0.0
         if self._driven:
             _, before, gone_m = self._driven[-1]
             gone_m += math.dist(before[:2], place[:2])
-        self._driven.append((_stamp_s(message), place, gone_m))
+        self._driven.append((stamp_of(message), place, gone_m))
         if self._origin is not None:
             origin, error_m, since_m = self._origin
-            self._take(_from(origin, place), error_m + DRIFT * (gone_m - since_m), message, now_s)
+            self.take(composed(origin, place), error_m + DRIFT * (gone_m - since_m), stamp_of(message), now_s)
 
     def hear_localisation(self, message: Any, now_s: float) -> None:
         """Take in a ``geometry_msgs/PoseWithCovarianceStamped``.
@@ -83,16 +84,16 @@ class BodyPlace:
             ValueError: it has no numbers, or its frame is not that of the map.
         """
         self._check(message, self._localisation)
-        place, error_m = _place(message), _error_m(message)
+        place, error_m = place_of(message), error_of(message)
         if not self._odometry:
-            self._take(place, error_m, message, now_s)
+            self.take(place, error_m, stamp_of(message), now_s)
         elif self._driven:
-            stamp_s = _stamp_s(message)
+            stamp_s = stamp_of(message)
             nearest = min(range(len(self._driven)), key=lambda index: abs(self._driven[index][0] - stamp_s))
             at_s, then, since_m = self._driven[nearest]
             if abs(at_s - stamp_s) <= FITS_S:
                 between_m = since_m - self._driven[max(0, nearest - 1)][2]
-                self._origin = _from(place, _back(then)), error_m + 0.5 * between_m, since_m
+                self._origin = composed(place, inverted(then)), error_m + 0.5 * between_m, since_m
 
     def pose(self, now_s: float, within_s: float) -> Pose:
         """Where the body is.
@@ -117,19 +118,18 @@ class BodyPlace:
             message: with a header.
             mount: the sensor's place on the body.
         """
-        stamp_s = _stamp_s(message)
-        nearest = sorted(self._recent, key=lambda one: abs(one[0] - stamp_s))[:2]
-        if not nearest or abs(nearest[0][0] - stamp_s) > FITS_S:
-            return None
-        (at_s, place), (other_s, other) = nearest[0], nearest[-1]
-        # A robot that turns would otherwise smear far walls. Beyond the last pose, this goes on for one period at most.
-        share = max((stamp_s - at_s) / (other_s - at_s), -1.0) if other_s != at_s else 0.0
-        u, v, turn = _from(_back(place), other)
-        return Pose(*_from(_from(place, (share * u, share * v, share * turn)), mount))
+        place = place_at(self._recent, stamp_of(message))
+        return None if place is None else Pose(*composed(place, mount))
 
-    def _take(self, place: Place, error_m: float, message: Any, now_s: float) -> None:
+    def take(self, place: Place, error_m: float, stamp_s: float, now_s: float) -> None:
+        """Take in a place in the map and its error, which are of ``stamp_s`` and have arrived at ``now_s``."""
         self._pose, self._heard_s = Pose(*place, error_m=error_m), now_s
-        self._recent.append((_stamp_s(message), place))
+        self._recent.append((stamp_s, place))
+
+    @property
+    def has_pose(self) -> bool:
+        """Whether there has been a pose, fresh or not."""
+        return self._pose is not None
 
     def _check(self, message: Any, topic: str) -> None:
         frame = message.header.frame_id
@@ -140,8 +140,20 @@ class BodyPlace:
             )
 
 
-def _place(message: Any) -> Place:
-    """Raises ValueError if there is none."""
+def place_at(track: Iterable[tuple[float, Place]], stamp_s: float) -> Place | None:
+    """The place at a stamp, interpolated in a track of stamps and places; None if none is within :data:`FITS_S`."""
+    nearest = sorted(track, key=lambda one: abs(one[0] - stamp_s))[:2]
+    if not nearest or abs(nearest[0][0] - stamp_s) > FITS_S:
+        return None
+    (at_s, place), (other_s, other) = nearest[0], nearest[-1]
+    # A robot that turns would otherwise smear far walls. Beyond the last pose, this goes on for one period at most.
+    share = max((stamp_s - at_s) / (other_s - at_s), -1.0) if other_s != at_s else 0.0
+    u, v, turn = composed(inverted(place), other)
+    return composed(place, (share * u, share * v, share * turn))
+
+
+def place_of(message: Any) -> Place:
+    """The place in a message with a ``PoseWithCovariance``. Raises ValueError if it is not finite."""
     pose = message.pose.pose
     x, y, z, w = pose.orientation.x, pose.orientation.y, pose.orientation.z, pose.orientation.w
     place = pose.position.x, pose.position.y, math.atan2(2.0 * (w * z + x * y), 1.0 - 2.0 * (y * y + z * z))
@@ -150,25 +162,26 @@ def _place(message: Any) -> Place:
     return place
 
 
-def _error_m(message: Any) -> float:
-    """Of a place, by its covariance; NaN if that cannot be."""
+def error_of(message: Any) -> float:
+    """The error in metres of the place in such a message, by its covariance; NaN if that cannot be."""
     xx, xy, yy = (message.pose.covariance[index] for index in (0, 1, 7))
     largest = 0.5 * (xx + yy) + math.hypot(0.5 * (xx - yy), xy)
     return SIGMAS * math.sqrt(largest) if largest >= 0.0 else math.nan
 
 
-def _stamp_s(message: Any) -> float:
+def stamp_of(message: Any) -> float:
+    """The stamp of a message with a header, in seconds."""
     return float(message.header.stamp.sec + 1e-9 * message.header.stamp.nanosec)
 
 
-def _from(origin: Place, place: Place) -> Place:
+def composed(origin: Place, place: Place) -> Place:
     """A place that is given in the frame of another one."""
     (x, y, heading), (u, v, turn) = origin, place
     cos, sin = math.cos(heading), math.sin(heading)
     return x + cos * u - sin * v, y + sin * u + cos * v, math.remainder(heading + turn, math.tau)
 
 
-def _back(place: Place) -> Place:
+def inverted(place: Place) -> Place:
     """The origin, in the frame of a place."""
     x, y, heading = place
     cos, sin = math.cos(heading), math.sin(heading)

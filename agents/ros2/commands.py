@@ -85,6 +85,10 @@ class VelocityCommands:
         """Publish a velocity of zero."""
         self._publish(REST)
 
+    def turn(self, turning_rad_s: float) -> None:
+        """Publish a counter-clockwise turn on the spot, no faster than the robot's limit."""
+        self._publish(Wheels(0.0, min(turning_rad_s, self._limits.turning_rad_s)))
+
     def unheard(self) -> str:
         """Why no node receives the velocities; empty if a node does."""
         return self._twists.unheard()

@@ -77,7 +77,7 @@ class Ros2Options:
     interface: str = LOOPBACK
     zenoh_router: str = ""
     scan: str = ""
-    scanner_at: tuple[float, float, float] | None = (0.0, 0.0, 0.0)
+    scanner_at: tuple[float, float, float] | None = None
     battery: str = ""
     battery_full: float = 1.0
     namespace: str | None = None

@@ -2,27 +2,37 @@
 
 from __future__ import annotations
 
+import math
 import threading
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from typing import Any, Final
 
-from agents.driver import Battery, Driver, Pose, Scan
+from agents.driver import Battery, Driver, Pose, Ranged, Scan
 from agents.drivers.limits import WheelLimits
 from agents.ros2.battery_state import battery_of
-from agents.ros2.body_place import BodyPlace
+from agents.ros2.body_place import Place
 from agents.ros2.commands import TICK_S, Commands, VelocityCommands, WayCommands
 from agents.ros2.laser import scan_of
+from agents.ros2.locating import locator
+from agents.ros2.locating.locator import Locator
 from agents.ros2.options import Ros2Options
-from agents.ros2.transport import Receiver, open_node
-from agents.ros2.twists import CommandHeader
+from agents.ros2.ranging.radio import RangeRadio
+from agents.ros2.ranging.topics import range_topics
+from agents.ros2.transport import open_node
 from protocol.messages import Point
 
-SILENT_S: Final = 0.5
+SILENT_S: Final = locator.SILENT_S
 """Older poses say nothing about where the body is now."""
 
 DISCOVERY_S: Final = 3.0
 """Time for discovery, before it counts as a fault that no node subscribes to the commands."""
+
+TURNING_RAD_S: Final = 0.5
+"""A robot turns at this rate to localise: slowly enough for a scanner with 5 Hz."""
+
+STRAYS_M: Final = 0.05
+"""A robot that moves farther than this while it turns on the spot stops."""
 
 TOPICS: Final = Ros2Options.TOPICS
 """Kinds of commands, and their default topics."""
@@ -40,25 +50,19 @@ class Ros2Driver(Driver):
 
     def __init__(self, name: str, *values: Any, **named: Any) -> None:
         options = Ros2Options(name, *values, **named)
-        odometry, localisation = options.resolve(options.odometry), options.resolve(options.localisation)
-        self._place = BodyPlace(options.frame, odometry, localisation)
-        self._header, self._header_topic = CommandHeader(), odometry or localisation
         self._lock = threading.Lock()
         self._way: tuple[Point, ...] = ()
         self._speed_m_s, self._until_s = 0.0, 0.0
-        self._wrong: dict[str, str] = {}
-        """What is wrong with the last message of a topic, received or published."""
+        self._turned_from: Place | None = None
+        """Where by its odometry the robot began to turn on the spot; None: it does not turn."""
+        self._unsent = ""
+        """Why the last command could not be published."""
+        self._may_turn, self._battery_full = options.turn_to_localise, options.battery_full
         self._node = node = open_node(options.domain, options.interface, options.zenoh_router, f"sightline_{name}")
         self._discovered_s = time.monotonic() + DISCOVERY_S
-        self._heard = [
-            (topic, node.subscription(topic, kind), hear)
-            for topic, kind, hear in (
-                (odometry, "nav_msgs/Odometry", self._place.hear_odometry),
-                (localisation, "geometry_msgs/PoseWithCovarianceStamped", self._place.hear_localisation),
-            )
-            if topic
-        ]
-        self._scan_topic, self._mount = options.resolve(options.scan), options.scanner_at
+        self._locator = Locator(node, options)
+        self._radio = RangeRadio(node, range_topics(options.ranges, options.resolve))
+        self._scan_topic = options.resolve(options.scan)
         self._scans = node.subscription(self._scan_topic, "sensor_msgs/LaserScan") if options.scan else None
         self._battery_topic = charges = options.resolve(options.battery)
         self._batteries = node.subscription(charges, "sensor_msgs/BatteryState") if charges else None
@@ -68,7 +72,8 @@ class Ros2Driver(Driver):
             self._commands = WayCommands(node, topic, options.frame, f"{topic}/speed")
         else:
             limits = WheelLimits(options.acceleration_m_s2, options.turning_rad_s, 4.0 * options.turning_rad_s)
-            self._commands = VelocityCommands(node, topic, options.stamped, options.latency_s, limits, self._header)
+            header = self._locator.header
+            self._commands = VelocityCommands(node, topic, options.stamped, options.latency_s, limits, header)
         self._ended = threading.Event()
         threading.Thread(target=self._live, name=f"ROS 2 of {name}", daemon=True).start()
 
@@ -76,25 +81,41 @@ class Ros2Driver(Driver):
         """Where the body is by what was last heard.
 
         Raises:
-            LookupError: nothing has been heard for half a second.
+            LookupError: there is no fresh pose, or the simulator is paused.
             ValueError: poses are in another frame than the map, or none.
         """
         with self._lock:
-            if self._wrong:
-                raise ValueError("; ".join(self._wrong.values()))
-            return self._place.pose(time.monotonic(), SILENT_S)
+            if self._unsent:
+                raise ValueError(self._unsent)
+            return self._locator.pose(time.monotonic())
 
     def drive(self, way: Sequence[Point], speed_m_s: float, valid_for_s: float) -> None:
         """Follow the way, in the thread of this driver."""
         with self._lock:
-            here = self._place.pose(time.monotonic(), SILENT_S)
-            self._way, self._speed_m_s = ((here.x_m, here.y_m), *way), speed_m_s
+            here = self._locator.pose(time.monotonic())
+            self._way, self._speed_m_s, self._turned_from = ((here.x_m, here.y_m), *way), speed_m_s, None
             self._until_s = time.monotonic() + valid_for_s
+
+    def turn_to_localise(self, valid_for_s: float) -> str:
+        """Turn on the spot for so long, in the thread of this driver. Returns why not, or nothing."""
+        with self._lock:
+            odometry = self._locator.odometry
+            if not self._may_turn:
+                return "turn_to_localise = false"
+            if not isinstance(self._commands, VelocityCommands):
+                return 'command = "path" sends no velocities'
+            if odometry is None:
+                return "it has no odometry apart from its pose"
+            self._way, self._turned_from = (), self._turned_from or odometry
+            if self._has_strayed():
+                return f"it moved more than {STRAYS_M} m while it turned"
+            self._until_s = time.monotonic() + valid_for_s
+            return ""
 
     def stop(self) -> None:
         """Have the robot stand."""
         with self._lock:
-            self._way = ()
+            self._way, self._turned_from = (), None
             if not self._ended.is_set():
                 self._commands.stand()
 
@@ -102,11 +123,39 @@ class Ros2Driver(Driver):
         """The latest scan, if it is new.
 
         Raises:
-            ValueError: the message is no scan, or its stamp fits no pose.
+            ValueError: the message is no scan, its stamp fits no pose, or the place of the scanner is unknown.
         """
         with self._lock:
             said = None if self._scans is None or self._ended.is_set() else self._scans.take()
-            return None if said is None else scan_of(said, self._place, self._mount, self._scan_topic)
+            if said is None:
+                return None
+            mount, is_upside_down = self._locator.scanner(said.header.frame_id)
+            scan = scan_of(said, self._locator.place, mount, self._scan_topic)
+        if not is_upside_down:
+            return scan
+        last_rad = scan.first_rad + scan.step_rad * (len(scan.ranges_m) - 1)
+        return Scan(scan.pose, -last_rad, scan.step_rad, scan.ranges_m[::-1])
+
+    def ranges(self) -> Sequence[Ranged]:
+        """The ranges that are new.
+
+        Raises:
+            ValueError: some cannot be used.
+        """
+        with self._lock:
+            stamp_s = 1e-9 * self._locator.header.stamp_ns(time.monotonic())
+            return () if self._ended.is_set() else self._radio.take(self._locator.place.sensor_pose, stamp_s)
+
+    @staticmethod
+    def range_targets(name: str, *values: Any, **named: Any) -> set[str]:
+        """The names of those to whom a driver with these options measures ranges."""
+        options = Ros2Options(name, *values, **named)
+        return {to for topic in range_topics(options.ranges, options.resolve) for to in topic.targets}
+
+    def caveat(self) -> str:
+        """What is wrong with the simulator's clock; empty if nothing is."""
+        with self._lock:
+            return self._locator.clock.caveat(time.monotonic())
 
     def battery(self) -> Battery | None:
         """The latest state of the battery, if it is new.
@@ -116,7 +165,7 @@ class Ros2Driver(Driver):
         """
         with self._lock:
             said = None if self._batteries is None or self._ended.is_set() else self._batteries.take()
-            return None if said is None else battery_of(said, self._battery_topic)
+            return None if said is None else battery_of(said, self._battery_topic, self._battery_full)
 
     def blocked(self) -> str:
         """Why no node receives the commands, with a remedy; empty if a node does."""
@@ -137,36 +186,29 @@ class Ros2Driver(Driver):
             with self._lock:
                 if self._ended.is_set():
                     return
-                for topic, subscription, hear in self._heard:
-                    self._try(topic, self._hear, topic, subscription, hear)
-                self._try("commands", self._tick, time.monotonic())
+                try:
+                    self._tick(time.monotonic())
+                    self._unsent = ""
+                except Exception as problem:  # this thread lives on, and the peer is told when it asks for the pose
+                    self._unsent, self._way, self._until_s = str(problem) or type(problem).__name__, (), 0.0
 
-    def _try(self, topic: str, function: Callable[..., bool], *arguments: Any) -> None:
-        """Note what is wrong, and when it is over. The peer is told when it asks for the pose."""
+    def _tick(self, now_s: float) -> None:
+        """Listen, and say how to move: not at all without a fresh pose."""
+        self._locator.listen(now_s)
         try:
-            if function(*arguments):
-                self._wrong.pop(topic, None)
-        except Exception as problem:  # whatever others say, this thread lives on
-            self._wrong[topic], self._way = str(problem) or type(problem).__name__, ()
-
-    def _hear(self, topic: str, subscription: Receiver, hear: Callable[[Any, float], None]) -> bool:
-        """Take in the latest message; returns whether there was one."""
-        said = subscription.take()
-        if said is not None:
-            if topic == self._header_topic:
-                self._header.follow(said, time.monotonic())
-            hear(said, time.monotonic())
-        return said is not None
-
-    def _tick(self, now_s: float) -> bool:
-        """Say how to move: not at all without a fresh pose. Returns that it was said."""
-        if self._way and now_s < self._until_s:
-            try:
-                pose = self._place.pose(now_s, SILENT_S)
-            except LookupError:
-                self._way = ()
-            else:
+            pose = self._locator.pose(now_s)
+        except (LookupError, ValueError):
+            self._until_s = 0.0
+        else:
+            if now_s < self._until_s and self._way:
                 self._commands.tick(pose, self._way, self._speed_m_s)
-                return True
+                return
+            if now_s < self._until_s and isinstance(self._commands, VelocityCommands) and not self._has_strayed():
+                self._commands.turn(TURNING_RAD_S)
+                return
         self._commands.stand()
-        return True
+
+    def _has_strayed(self) -> bool:
+        """Whether the robot is not on the spot where it began to turn, or was not told to turn."""
+        began, odometry = self._turned_from, self._locator.odometry
+        return began is None or odometry is None or math.dist(began[:2], odometry[:2]) > STRAYS_M

@@ -20,10 +20,10 @@ class Publisher(Protocol):
 
 
 class Receiver(Protocol):
-    """Keeps the latest message of one topic."""
+    """Keeps the latest messages of one topic."""
 
     def take(self) -> Any:
-        """The latest message, if it is new; else None. Never waits."""
+        """The oldest message that is kept and has not been taken; else None. Never waits."""
 
 
 class Node(Protocol):
@@ -35,8 +35,11 @@ class Node(Protocol):
     def publisher(self, topic: str, kind: str, *, latched: bool = False) -> Publisher:
         """Create a publisher. A latched one (transient-local) keeps its last message for later subscriptions."""
 
-    def subscription(self, topic: str, kind: str, *, latched: bool = False) -> Receiver:
-        """Create a subscription. A latched one is for latched publishers, and also gets the message that they keep."""
+    def subscription(self, topic: str, kind: str, *, latched: bool = False, depth: int = 1) -> Receiver:
+        """Create a subscription that keeps ``depth`` messages.
+
+        A latched one is for latched publishers, and also gets the messages that they keep.
+        """
 
     def subscribed_types(self, topic: str) -> set[str]:
         """The message types with which nodes subscribe to a topic now."""

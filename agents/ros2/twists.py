@@ -23,20 +23,35 @@ class CommandHeader:
     ros2_control's ``diff_drive_controller`` drops a command whose stamp is older than its timeout, and replaces only a
     stamp of exactly zero. Nav2's velocity smoother may add some milliseconds to a stamp, so a zero does not survive it.
     The time of this machine would fail if the clocks differ, and in a simulator. So the stamp is that of the odometry
-    plus the time since the odometry arrived.
+    plus the time since the odometry arrived. With ``use_sim_time``, it is the time of ``/clock``.
     """
 
     def __init__(self) -> None:
         self._stamp_ns, self._received_s, self._frame = 0, 0.0, BASE_FRAME
+        self._clock_ns: int | None = None
 
     def follow(self, pose: Any, now_s: float) -> None:
         """Take in a ``nav_msgs/Odometry`` or another stamped pose, which arrived at ``now_s`` (monotonic clock)."""
         self._stamp_ns, self._received_s = pose.header.stamp.sec * _NS + pose.header.stamp.nanosec, now_s
         self._frame = getattr(pose, "child_frame_id", "") or BASE_FRAME
 
+    def follow_stamp(self, stamp_s: float, frame: str, now_s: float) -> None:
+        """Take in the stamp and the base frame of a robot that has only transforms."""
+        self._stamp_ns, self._received_s, self._frame = round(stamp_s * _NS), now_s, frame
+
+    def follow_clock(self, message: Any) -> None:
+        """Take in a ``rosgraph_msgs/Clock``. From then on, only such messages move the time."""
+        self._clock_ns = message.clock.sec * _NS + message.clock.nanosec
+
+    def stamp_ns(self, now_s: float) -> int:
+        """The robot's time in nanoseconds; zero while it is unknown."""
+        if self._clock_ns is not None:
+            return self._clock_ns
+        return self._stamp_ns and self._stamp_ns + round((now_s - self._received_s) * _NS)
+
     def at(self, now_s: float) -> dict[str, Any]:
         """The fields of a ``std_msgs/Header``. The stamp is zero while the robot's time is unknown."""
-        stamp_ns = self._stamp_ns and self._stamp_ns + round((now_s - self._received_s) * _NS)
+        stamp_ns = self.stamp_ns(now_s)
         return {"stamp": {"sec": stamp_ns // _NS, "nanosec": stamp_ns % _NS}, "frame_id": self._frame}
 
 

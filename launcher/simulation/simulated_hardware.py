@@ -171,6 +171,11 @@ class TrueGuardedBody(TrueWayBody):
         """What has gone wrong, and what is over, since the last call."""
         return self._guarded.mishaps()
 
+    def may_turn(self, for_s: float) -> None:
+        """Stand, or turn on the spot for some seconds of the mind's clock."""
+        self.until_s = -math.inf
+        self._guarded.may_turn(min(for_s, for_s / self._clock.rate))
+
 
 def true_body(body: PeerBody, time: VirtualTime, clock: SimulatedClock) -> TrueBody:
     """Let a body move by true time."""

@@ -143,7 +143,7 @@ def test_what_cannot_be_is_refused_with_a_remedy() -> None:
     with pytest.raises(ValueError, match="command = 'joy' is not one of twist, twist_stamped"):
         Ros2Driver("robot2", command="joy")
     with pytest.raises(ValueError, match="neither odometry nor localisation has a topic"):
-        Ros2Driver("robot2", odometry="")
+        Ros2Driver("robot2", odometry="", tf="")
     with pytest.raises(NoRosDomain, match=r"cannot be joined at 192\.0\.2\.1; give the address of an interface"):
         Ros2Node(domain=DOMAIN + 100, interface="192.0.2.1")
 

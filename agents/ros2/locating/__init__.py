@@ -1,0 +1,1 @@
+"""Where a ROS 2 robot is, how well that is known, and what time it is there."""

@@ -1,0 +1,102 @@
+"""How wrong a pose from tf can be, by the estimates that the localiser publishes now and then.
+
+Odometry carries an estimate forward. With σ and σ_θ as its deviations of position and heading, d as the distance from
+where it was made, and s as the distance driven since, the carried estimate is wrong by at most
+
+    e = 3 √(σ² + (σ_θ d)²) + DRIFT s.
+
+So a pose at the distance r from the carried estimate is wrong by at most e + r. The latest estimate gives such a bound,
+and so do those that it has replaced a moment ago. The smallest bound counts. A robot thus drives through a moment of
+larger covariance as long as the localiser still agrees with the odometry.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from dataclasses import dataclass
+from typing import Any, Final
+
+from agents.ros2.body_place import (
+    DRIFT,
+    KEPT,
+    SIGMAS,
+    Place,
+    composed,
+    error_of,
+    inverted,
+    place_at,
+    place_of,
+    stamp_of,
+)
+
+MOMENT_S: Final = 3.0
+"""An estimate counts for so long after the next one has arrived."""
+
+
+@dataclass(slots=True)
+class _Estimate:
+    origin: Place
+    """Where it puts the odometry's frame in the map."""
+    at: Place
+    """Where it was made, in the odometry's frame."""
+    driven_m: float
+    error_m: float
+    error_rad: float
+    until_s: float = math.inf
+
+
+class ErrorBound:
+    """Follows a robot's odometry and its localiser's estimates, and bounds the error of its pose."""
+
+    def __init__(self) -> None:
+        self._track: deque[tuple[float, Place]] = deque(maxlen=KEPT)
+        """Stamps, and places in the odometry's frame."""
+        self._driven_m = 0.0
+        self._estimates: deque[_Estimate] = deque(maxlen=KEPT)
+        self._new: tuple[float, Place, float, float] | None = None
+        """Stamp, place and errors of an estimate that waits for the next pose."""
+
+    def hear(self, message: Any) -> None:
+        """Take in a ``geometry_msgs/PoseWithCovarianceStamped`` in the map's frame, however old it is.
+
+        Raises:
+            ValueError: its pose or its covariance cannot be.
+        """
+        error_m, variance_rad2 = error_of(message), message.pose.covariance[35]
+        if not (0.0 <= error_m < math.inf and 0.0 <= variance_rad2 < math.inf):
+            raise ValueError("the localiser's covariance is negative or not finite; give the localiser a new pose")
+        self._new = stamp_of(message), place_of(message), error_m, SIGMAS * math.sqrt(variance_rad2)
+
+    def follow(self, place: Place, odometry: Place, stamp_s: float, now_s: float) -> float | None:
+        """Take in the next pose, and return the bound of its error in metres; None: there is no estimate.
+
+        Args:
+            place: of the robot in the map.
+            odometry: its place in the odometry's frame.
+            stamp_s: of both.
+            now_s: the present time.
+        """
+        if self._track:
+            self._driven_m += math.dist(self._track[-1][1][:2], odometry[:2])
+        self._track.append((stamp_s, odometry))
+        if self._new is not None:
+            if self._estimates:
+                self._estimates[-1].until_s = now_s + MOMENT_S
+            self._estimates.append(self._placed(*self._new, composed(place, inverted(odometry))))
+            self._new = None
+        return min((self._bound_m(one, place) for one in self._estimates if now_s < one.until_s), default=None)
+
+    def _placed(self, stamp_s: float, place: Place, error_m: float, error_rad: float, origin: Place) -> _Estimate:
+        """An estimate in the odometry's frame, which tf has at ``origin``."""
+        at = place_at(self._track, stamp_s)
+        if at is None:  # a latched estimate from before the track: the localiser has corrected nothing since
+            at = composed(inverted(origin), place)
+        since_m = math.dist(at[:2], self._track[-1][1][:2])
+        return _Estimate(composed(place, inverted(at)), at, self._driven_m - since_m, error_m, error_rad)
+
+    def _bound_m(self, estimate: _Estimate, place: Place) -> float:
+        odometry = self._track[-1][1]
+        turned_m = estimate.error_rad * math.dist(estimate.at[:2], odometry[:2])
+        carried_m = math.hypot(estimate.error_m, turned_m) + DRIFT * (self._driven_m - estimate.driven_m)
+        return carried_m + math.dist(composed(estimate.origin, odometry)[:2], place[:2])

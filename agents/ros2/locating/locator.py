@@ -1,0 +1,189 @@
+"""Listens to all that tells where a ROS 2 robot is, and chooses the source of its pose. It publishes nothing.
+
+=================================================  =============================================================
+the robot has                                      its pose comes from
+=================================================  =============================================================
+odometry in the map's frame                        that odometry
+a ``localisation`` other than the usual two        that topic, carried forward by the odometry; until then, tf
+transforms from the map to its base                tf, with the covariance of ``amcl_pose`` or ``pose``
+no such transforms, and any ``localisation``       that topic, carried forward by the odometry
+=================================================  =============================================================
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any, Final
+
+from agents.driver import Pose
+from agents.ros2.body_place import BodyPlace, Place, place_of
+from agents.ros2.locating import robot_clock
+from agents.ros2.locating.robot_clock import RobotClock
+from agents.ros2.locating.tf_place import TfPlace
+from agents.ros2.options import Ros2Options
+from agents.ros2.transport import Node, Receiver
+from agents.ros2.twists import CommandHeader
+
+SILENT_S: Final = 0.5
+"""Older poses say nothing about where the body is now."""
+
+ESTIMATES: Final = ("amcl_pose", "pose")
+"""Where AMCL and slam_toolbox publish their poses with a covariance."""
+
+TF_DEPTH: Final = 100
+"""Many nodes publish on one topic of transforms. So many of their messages are kept, as in tf2."""
+
+ESTIMATE: Final = "geometry_msgs/PoseWithCovarianceStamped"
+CENTRE: Final = (0.0, 0.0, 0.0)
+
+
+class Locator:
+    """The pose and the clock of one robot. Arguments ``real_s`` are of this machine's monotonic clock."""
+
+    def __init__(self, node: Node, options: Ros2Options) -> None:
+        self.clock, self.header = RobotClock(options.use_sim_time), CommandHeader()
+        self.covariance_topic = ""
+        """Where a covariance has been heard; empty: nowhere, so the scenario's ``pose_error_m`` is assumed."""
+        self._node, self._options, self._tf = node, options, TfPlace(options)
+        self.trees = self._tf.trees
+        """What has been heard on each topic of transforms."""
+        self._odometry, self._localisation = options.resolve(options.odometry), options.resolve(options.localisation)
+        self._topics = BodyPlace(options.frame, self._odometry, self._localisation)
+        self._last_odometry: Any = None
+        self._real_s = 0.0
+        self._wrong: dict[int | None, str] = {}
+        """What is wrong with the last message of an input, by its number; None: with the chain of transforms."""
+        self._inputs: list[tuple[Receiver, int, Callable[[Any], None]]] = []
+        if options.use_sim_time:
+            self._subscribe(robot_clock.TOPIC, "rosgraph_msgs/Clock", self._hear_clock)
+        self._subscribe(self._odometry, "nav_msgs/Odometry", self._hear_odometry)
+        self._subscribe(self._localisation, ESTIMATE, self._hear_localisation)
+        for topic in self.trees:
+            self._subscribe(topic, "tf2_msgs/TFMessage", partial(self._hear_tf, topic), depth=TF_DEPTH)
+            hear_static = partial(self.trees[topic].hear, heard_s=None)
+            self._subscribe(f"{topic}_static", "tf2_msgs/TFMessage", hear_static, latched=True, depth=TF_DEPTH)
+        for topic in () if not self.trees else [self._localisation] if self._localisation else ESTIMATES:
+            hear = partial(self._hear_estimate, options.resolve(topic))
+            # A latched subscription matches only latched publishers, such as AMCL. slam_toolbox is not one.
+            self._subscribe(options.resolve(topic), ESTIMATE, hear, latched=True)
+            if not self._localisation:
+                self._subscribe(options.resolve(topic), ESTIMATE, hear)
+
+    def listen(self, real_s: float) -> None:
+        """Take in what has arrived. Call it about 20 times a second."""
+        self._real_s = real_s
+        for number, (subscription, depth, hear) in enumerate(self._inputs):
+            for _ in range(depth):
+                try:
+                    if (message := subscription.take()) is None:
+                        break
+                    hear(message)
+                    self._wrong.pop(number, None)
+                except Exception as problem:  # whatever others say, the listening goes on
+                    self._wrong[number] = str(problem) or type(problem).__name__
+        try:
+            self._tf.update(self._now_s)
+            self._wrong.pop(None, None)
+        except ValueError as problem:
+            self._wrong[None] = str(problem)
+        if self._uses_tf and self._last_odometry is None and (link := self._tf.odometry) is not None:
+            self.header.follow_stamp(link.stamp_s, self.base_frame, real_s)
+
+    def pose(self, real_s: float) -> Pose:
+        """Where the robot is.
+
+        Raises:
+            LookupError: there is no fresh pose; the text says why.
+            ValueError: a message is wrong.
+        """
+        if self._wrong:
+            raise ValueError("; ".join(dict.fromkeys(self._wrong.values())))
+        self.clock.check(real_s)
+        now_s = self.clock.now_s(real_s)
+        if not self._uses_tf and (self._topics.has_pose or self._localisation or not self.trees):
+            return self._topics.pose(now_s, SILENT_S)
+        if self._odometry and self._last_odometry is None and not any(tree.links for tree in self.trees.values()):
+            remedy = "start the robot, or check namespace and domain"
+            raise LookupError(f"nothing arrives on {self._odometry} or {self._tf.topic}; {remedy}")
+        return self._tf.pose(now_s, SILENT_S)
+
+    @property
+    def place(self) -> BodyPlace:
+        """The poses of the last seconds."""
+        return self._tf.place if self._uses_tf else self._topics
+
+    @property
+    def source(self) -> str:
+        """The topic that gives the pose, or is expected to."""
+        return self._tf.topic if self._uses_tf else self._localisation or self._odometry or self._tf.topic
+
+    @property
+    def base_frame(self) -> str:
+        """The robot's frame in tf; empty if it has not been found."""
+        return self._tf.base_frame
+
+    @property
+    def odometry(self) -> Place | None:
+        """The robot's place by its odometry alone; None: there is none apart from the pose."""
+        if self._uses_tf and (link := self._tf.odometry) is not None and link.transform is not None:
+            return link.transform.on_floor()
+        return place_of(self._last_odometry) if self._localisation and self._last_odometry is not None else None
+
+    def scanner(self, frame: str) -> tuple[Place, bool]:
+        """The place on the robot of the scanner with this frame, and whether it is upside down.
+
+        Raises:
+            ValueError: the scanner is tilted; or tf gives the robot's pose, but not the scanner's.
+        """
+        if self._options.scanner_at is not None:
+            return self._options.scanner_at, False
+        found = self._tf.scanner(frame)
+        if found is None and self._uses_tf:
+            remedy = "start robot_state_publisher, or set scanner_at"
+            raise ValueError(f"no transform leads from '{self.base_frame}' to the scans' frame '{frame}'; {remedy}")
+        return found or (CENTRE, False)
+
+    @property
+    def _uses_tf(self) -> bool:
+        is_usual = self._localisation.rpartition("/")[2] in ESTIMATES
+        return self._tf.is_linked and (is_usual or not self._topics.has_pose)
+
+    @property
+    def _now_s(self) -> float:
+        return self.clock.now_s(self._real_s)
+
+    def _subscribe(
+        self, topic: str, kind: str, hear: Callable[[Any], None], *, latched: bool = False, depth: int = 1
+    ) -> None:
+        if topic:
+            self._inputs.append((self._node.subscription(topic, kind, latched=latched, depth=depth), depth, hear))
+
+    def _is_in_map(self, message: Any) -> bool:
+        return bool(message.header.frame_id.strip("/") == self._options.frame.strip("/"))
+
+    def _hear_clock(self, message: Any) -> None:
+        self.header.follow_clock(message)
+        if self.clock.hear(message.clock.sec + 1e-9 * message.clock.nanosec, self._real_s):
+            self._tf.reset()
+            self._topics = BodyPlace(self._options.frame, self._odometry, self._localisation)
+
+    def _hear_odometry(self, message: Any) -> None:
+        self.header.follow(message, self._real_s)
+        if self._localisation or not self.trees or self._is_in_map(message):
+            self._topics.hear_odometry(message, self._now_s)
+        self._last_odometry, self._tf.odometry_child = message, message.child_frame_id.lstrip("/")
+
+    def _hear_localisation(self, message: Any) -> None:
+        if not self._odometry and not self._uses_tf:
+            self.header.follow(message, self._real_s)
+        self._topics.hear_localisation(message, self._now_s)
+        self._hear_estimate(self._localisation, message)
+
+    def _hear_estimate(self, topic: str, message: Any) -> None:
+        if self._is_in_map(message):  # `pose` is a common name, also for poses in other frames
+            self._tf.hear_estimate(message)
+            self.covariance_topic = topic
+
+    def _hear_tf(self, topic: str, message: Any) -> None:
+        self.trees[topic].hear(message, self._now_s)

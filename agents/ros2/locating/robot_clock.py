@@ -1,0 +1,75 @@
+"""The time by which a robot's messages age: real time, or that of a simulator's ``/clock``.
+
+The team's leases, orders and speeds always go by real time. So a simulator has to run at about that pace.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from typing import Final
+
+TOPIC: Final = "/clock"
+
+PAUSED_S: Final = 1.0
+"""A clock that stands for so long in real time is paused, or its link is broken."""
+
+PACE_OVER_S: Final = 5.0
+"""The pace is measured over so much real time. A reset is reported for as long."""
+
+SLOWEST: Final = 0.8
+FASTEST: Final = 1.1
+"""A pace outside of these shares of real time is reported."""
+
+
+class RobotClock:
+    """A clock that never runs backwards. Arguments ``real_s`` are of this machine's monotonic clock.
+
+    Args:
+        simulated: whether it follows ``/clock``; otherwise it shows real time.
+    """
+
+    def __init__(self, simulated: bool) -> None:
+        self._simulated, self._now_s, self._said_s = simulated, 0.0, math.nan
+        self._moves: deque[tuple[float, float]] = deque()
+        """Real time and own time of the latest steps since the last pause."""
+        self._reset_s = -math.inf
+
+    def hear(self, time_s: float, real_s: float) -> bool:
+        """Take in the time of a ``rosgraph_msgs/Clock``; returns whether the simulator has been reset."""
+        step_s, self._said_s = time_s - self._said_s, time_s
+        if step_s < 0.0:
+            self._reset_s = real_s
+        elif step_s > 0.0:
+            self._now_s += step_s
+        if step_s != 0.0:
+            if self._moves and real_s - self._moves[-1][0] > PAUSED_S:
+                self._moves.clear()
+            self._moves.append((real_s, self._now_s))
+            while len(self._moves) > 1 and real_s - self._moves[1][0] >= PACE_OVER_S:
+                self._moves.popleft()
+        return step_s < 0.0
+
+    def now_s(self, real_s: float) -> float:
+        """The robot's time, from an arbitrary beginning."""
+        return self._now_s if self._simulated else real_s
+
+    def check(self, real_s: float) -> None:
+        """Raise LookupError if the simulator's clock does not run."""
+        if self._simulated and not self._moves:
+            raise LookupError(f"nothing arrives on {TOPIC}; start the simulator, or remove use_sim_time")
+        if self._simulated and real_s - self._moves[-1][0] > PAUSED_S:
+            raise LookupError(f"the time on {TOPIC} stands still; resume the simulator")
+
+    def caveat(self, real_s: float) -> str:
+        """What is wrong with a simulator that runs, with a remedy; empty if nothing is."""
+        if real_s < self._reset_s + PACE_OVER_S:
+            return "the simulator was reset, but the mission was not; give the localiser the robot's pose"
+        if not self._moves or self._moves[-1][0] - self._moves[0][0] < PACE_OVER_S:
+            return ""
+        (began_s, first_s), (ended_s, last_s) = self._moves[0], self._moves[-1]
+        pace = (last_s - first_s) / (ended_s - began_s)
+        if SLOWEST <= pace <= FASTEST:
+            return ""
+        risk = "the robot may count as stuck" if pace < SLOWEST else "the robot is faster than the team allows for"
+        return f"the simulator runs at {pace:.2f} times real time, so {risk}; set its real-time factor to 1"

@@ -1,0 +1,123 @@
+"""The latest transforms of a tf tree, and the chains between its frames.
+
+Unlike tf2's buffer, this one keeps no history. A localiser's correction then counts as soon as it arrives. AMCL stamps
+it a second ahead, so tf2 would blend it in over that second. Whether a link is fresh goes by its arrival.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Any, Final, NamedTuple
+
+from agents.ros2.body_place import Place, stamp_of
+
+UNIT_WITHIN: Final = 0.01
+"""tf2 refuses a quaternion whose squared length differs from 1 by more than this."""
+
+
+class Transform(NamedTuple):
+    """The pose of a frame in another frame."""
+
+    translation: tuple[float, float, float] = (0.0, 0.0, 0.0)
+    """Metres."""
+    rotation: tuple[float, float, float, float] = (0.0, 0.0, 0.0, 1.0)
+    """A unit quaternion: x, y, z, w."""
+
+    def __matmul__(self, inner: Transform) -> Transform:
+        """``a_to_b @ b_to_c`` is the pose of c in a."""
+        (x, y, z, w), (i, j, k, r) = self.rotation, inner.rotation
+        (a, b, c), (u, v, h) = self.translation, self.rotated(inner.translation)
+        rotation = (
+            w * i + x * r + y * k - z * j,
+            w * j - x * k + y * r + z * i,
+            w * k + x * j - y * i + z * r,
+            w * r - x * i - y * j - z * k,
+        )
+        return Transform((a + u, b + v, c + h), rotation)
+
+    def inverse(self) -> Transform:
+        """The pose of the other frame in this one."""
+        (a, b, c), (x, y, z, w) = self.translation, self.rotation
+        return Transform(rotation=(-x, -y, -z, w)) @ Transform((-a, -b, -c))
+
+    def rotated(self, vector: tuple[float, float, float]) -> tuple[float, float, float]:
+        """A direction of this frame, in the other one."""
+        (x, y, z, w), (a, b, c) = self.rotation, vector
+        u, v, h = 2.0 * (y * c - z * b), 2.0 * (z * a - x * c), 2.0 * (x * b - y * a)
+        return a + w * u + y * h - z * v, b + w * v + z * u - x * h, c + w * h + x * v - y * u
+
+    def on_floor(self) -> Place:
+        """The origin and the heading of the x axis, seen from above."""
+        x, y, _ = self.rotated((1.0, 0.0, 0.0))
+        return self.translation[0], self.translation[1], math.atan2(y, x)
+
+
+class FrameLink(NamedTuple):
+    """The latest transform from a parent frame to a child frame."""
+
+    parent: str
+    transform: Transform | None
+    """None: it was not finite, or its rotation was no unit quaternion."""
+    stamp_s: float
+    heard_s: float | None
+    """When it arrived; None: it is static."""
+
+
+class TransformTree:
+    """What one pair of topics, such as ``/tf`` and ``/tf_static``, has said. Frames have no leading slash."""
+
+    def __init__(self) -> None:
+        self.links: dict[str, FrameLink] = {}
+        """By their child frames."""
+
+    def hear(self, message: Any, heard_s: float | None) -> None:
+        """Take in a ``tf2_msgs/TFMessage`` that has arrived at a time; None: it is static."""
+        for one in message.transforms:
+            link = FrameLink(one.header.frame_id.lstrip("/"), _checked(one.transform), stamp_of(one), heard_s)
+            self.links[one.child_frame_id.lstrip("/")] = link
+
+    def forget_motion(self) -> None:
+        """Keep only the static links, which nobody publishes again."""
+        self.links = {child: link for child, link in self.links.items() if link.heard_s is None}
+
+    def chain(self, frame: str) -> list[str]:
+        """A frame and its ancestors, up to the root. A loop ends before it closes."""
+        frames = [frame]
+        while (link := self.links.get(frames[-1])) is not None and link.parent not in frames:
+            frames.append(link.parent)
+        return frames
+
+    def between(self, outer: str, inner: str) -> tuple[list[str], list[str]] | None:
+        """The child frames of the links from each of two frames up to their common ancestor; None: they have none."""
+        outers, inners = self.chain(outer), self.chain(inner)
+        common = next((frame for frame in inners if frame in outers), None)
+        return None if common is None else (outers[: outers.index(common)], inners[: inners.index(common)])
+
+    def lookup(self, outer: str, inner: str) -> Transform | None:
+        """The pose of the frame ``inner`` in the frame ``outer``; None if nothing connects them.
+
+        Raises:
+            ValueError: a transform between them is invalid.
+        """
+        branches = self.between(outer, inner)
+        return None if branches is None else self._product(branches[0]).inverse() @ self._product(branches[1])
+
+    def _product(self, children: list[str]) -> Transform:
+        product = Transform()
+        for child in children:
+            link = self.links[child]
+            if link.transform is None:
+                raise ValueError(
+                    f"the transform from '{link.parent}' to '{child}' is not finite, or its rotation is no unit "
+                    "quaternion; fix the node that publishes it"
+                )
+            product = link.transform @ product
+        return product
+
+
+def _checked(message: Any) -> Transform | None:
+    moved, turned = message.translation, message.rotation
+    translation, length = (moved.x, moved.y, moved.z), math.hypot(turned.x, turned.y, turned.z, turned.w)
+    if not (all(map(math.isfinite, translation)) and abs(length * length - 1.0) <= UNIT_WITHIN):
+        return None
+    return Transform(translation, (turned.x / length, turned.y / length, turned.z / length, turned.w / length))
