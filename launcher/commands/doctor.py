@@ -19,7 +19,7 @@ def doctor(
     scenario: Annotated[str | None, typer.Argument(help=SCENARIOS)] = None,
     wait_s: Annotated[
         float,
-        typer.Option("--wait", help="Seconds to wait for other hosts, or for the robot of --stop-test; 0 to 600."),
+        typer.Option("--wait", help="Seconds to wait for other hosts, and for ROS 2 robots; 0 to 600."),
     ] = 10.0,
     stop_test: Annotated[
         str | None,
@@ -49,7 +49,7 @@ def doctor(
 
 
 def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
-    """The scenario, and what it needs of machine and network. What cannot be run at all ends the command."""
+    """The scenario, and what it needs of machine, network and robots. What cannot run at all ends the command."""
     from launcher.hosts.finding import Finding
     from launcher.scenario_file.keys import key_folder
     from launcher.starter.first_scenario import is_bare_map
@@ -64,6 +64,7 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
         yield Finding("keys", fault, remedy)
         keys_fit = False
     from launcher.hosts.network_checks import check_network
+    from launcher.hosts.robot_checks import check_robots
     from launcher.live.admission import check_network_table, on_network
     from launcher.scenario_file.preparation import prepare
 
@@ -78,6 +79,7 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
         yield from check_network(mission, preparation.environment, wait_s)
     else:
         yield Finding("ports", f"{len(mission.processes)} are free on this machine")
+    yield from check_robots(preparation, wait_s)
 
 
 def _tell_all(findings: Iterable[Finding]) -> int:

@@ -1,4 +1,4 @@
-"""Looks at a ROS 2 robot of a scenario: does its base stop by itself when commands stay away?"""
+"""Looks at the ROS 2 robots of a scenario: are they fit for it, and does a base stop when commands stay away?"""
 
 from __future__ import annotations
 
@@ -7,13 +7,59 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 
-from agents.drivers.loading import BUILT_IN
 from agents.ros2.options import Ros2Options
 from agents.ros2.stopping import SILENCE_S, SPEED_M_S, Inconclusive, try_stopping
 from agents.ros2.transport import NoRosDomain, open_node
 from launcher.hosts.finding import Finding
+from launcher.hosts.ros2.findings import judge
+from launcher.hosts.ros2.listening import survey_robots
+from launcher.hosts.ros2.survey import Expected, wrong
 from launcher.scenario_file.drivers import checked_drivers
+from launcher.scenario_file.preparation import Preparation
+from launcher.scenario_file.robot_tables import ROS_2
 from launcher.scenario_file.scenario import BASE, ScenarioFault, read_scenario
+
+
+def check_robots(preparation: Preparation, wait_s: float) -> Iterator[Finding]:
+    """Listen to the ROS 2 robots whose peers run on this machine. Nothing is published, so nothing moves.
+
+    Args:
+        preparation: of the scenario.
+        wait_s: longest wait for the robots to appear.
+    """
+    hosts, robots = preparation.scenario.network.hosts, []
+    for name, choice in preparation.mission.drivers.items():
+        if choice.driver not in ROS_2 or name == BASE:
+            continue
+        if name in hosts and not _is_here(hosts[name]):
+            yield Finding(name, f"has its peer on {hosts[name]}; run this command there to check it", careful=True)
+        else:
+            robots.append(Ros2Options(name, **choice.options))
+    for options, survey in zip(robots, survey_robots(robots, wait_s), strict=True):
+        if isinstance(survey, str):
+            yield wrong(options.name, survey)
+        else:
+            yield from judge(_expected(preparation, options, robots), survey)
+    if robots:
+        text = "whether a base stops without commands is not known; test each once with --stop-test ROBOT"
+        yield Finding("robots", text, careful=True)
+
+
+def _expected(preparation: Preparation, options: Ros2Options, robots: list[Ros2Options]) -> Expected:
+    scenario, graph = preparation.scenario, (options.domain, options.zenoh_router)
+    own = scenario.by_robot[options.name]
+    is_silent = any(not (one.simulated or one.is_announcing) for one in scenario.persons.values())
+    return Expected(
+        options=options,
+        start=preparation.mission.entry(options.name).start,
+        radius_m=own.robots.radius_m,
+        margin_m=own.margin_m,
+        pose_error_m=own.robots.pose_bound_m,
+        floor=None if scenario.map is None else preparation.environment,
+        scanner=own.robots.scanner,
+        must_range=is_silent and own.robots.ranges,
+        teammates=[one for one in robots if one is not options and (one.domain, one.zenoh_router) == graph],
+    )
 
 
 def check_stopping(file: Path, robot: str, wait_s: float) -> Iterator[Finding]:
@@ -50,7 +96,7 @@ def check_stopping(file: Path, robot: str, wait_s: float) -> Iterator[Finding]:
 def _options_of(file: Path, robot: str) -> Ros2Options:
     scenario = read_scenario(file)
     drivers = checked_drivers(file, scenario)
-    robots = [name for name, choice in drivers.items() if choice.driver in ("ros2", BUILT_IN["ros2"]) and name != BASE]
+    robots = [name for name, choice in drivers.items() if choice.driver in ROS_2 and name != BASE]
     if robot not in robots:
         remedy = f"name {' or '.join(robots)}" if robots else 'give a robot driver = "ros2"'
         raise ScenarioFault(f"{file}: --stop-test {robot} names no ROS 2 robot; {remedy}")
