@@ -9,13 +9,12 @@ from dataclasses import dataclass, field
 from statistics import median
 from typing import Any, Final, cast
 
-from agents.ros2.locating.locator import Locator
-
 from agents.driver import Pose, Scan
 from agents.ros2.battery_state import battery_of
 from agents.ros2.commands import TICK_S
 from agents.ros2.graph import Endpoint, GraphNode
 from agents.ros2.laser import scan_of
+from agents.ros2.locating.locator import Locator
 from agents.ros2.options import Ros2Options
 from agents.ros2.ranging.readings import NewRanges
 from agents.ros2.ranging.topics import range_topics
@@ -189,8 +188,9 @@ class _Listener:
 
     def _use_scan(self, message: Any) -> None:
         if isinstance(self._pose, Pose):
-            mount, _ = self._locator.scanner(message.header.frame_id)
-            self._scan = scan_of(message, self._locator.place, mount, self._options.resolve(self._options.scan))
+            mount, is_upside_down = self._locator.scanner(message.header.frame_id)
+            scan = scan_of(message, self._locator.place, mount, self._options.resolve(self._options.scan))
+            self._scan = Scan(scan.pose, -scan.first_rad, -scan.step_rad, scan.ranges_m) if is_upside_down else scan
 
     def _use_command(self, message: Any) -> None:
         twist = getattr(message, "twist", message)

@@ -6,10 +6,9 @@ import math
 from collections.abc import Iterator
 from typing import Final
 
+from agents.driver import Pose
 from agents.ros2.locating.locator import ESTIMATE, ESTIMATES
 from agents.ros2.locating.robot_clock import TOPIC as CLOCK
-
-from agents.driver import Pose
 from launcher.hosts.finding import Finding
 from launcher.hosts.ros2.survey import Expected, Survey, wrong
 from protocol.messages import Point
@@ -67,7 +66,7 @@ def _judge_error(expected: Expected, survey: Survey, pose: Pose) -> Finding:
         door_m = 2.0 * (expected.radius_m + expected.margin_m)
         return Finding(name, f"{error}, within {bound}; its margins need doors wider than {door_m:.2f} m")
     remedy = "drive it by hand until its localiser converges, or raise pose_error_m"
-    if expected.options.turn_to_localise and survey.covariance_topic:
+    if expected.options.turn_to_localise and expected.options.command != "path" and survey.covariance_topic:
         text = f"{error}, above {bound}, so it will first TURN on the spot; if that does not help, {remedy}"
         return Finding(name, text, careful=True)
     return Finding(name, f"{error}, above {bound}, so it would be lost", remedy)

@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Set
 from typing import Final, NamedTuple
 
-from agents.ros2.locating.locator import ESTIMATE
-
 from agents.ros2.battery_state import battery_of
 from agents.ros2.body_place import FITS_S
 from agents.ros2.graph import Endpoint
+from agents.ros2.locating.locator import ESTIMATE
 from agents.ros2.ranging.topics import range_topics
 from agents.ros2.twists import TWIST, TWIST_STAMPED
 from launcher.hosts.finding import Finding
