@@ -13,7 +13,7 @@ from agents.ros2.transport import NoRosDomain, open_node
 from launcher.hosts.finding import Finding
 from launcher.hosts.ros2.findings import judge
 from launcher.hosts.ros2.listening import survey_robots
-from launcher.hosts.ros2.survey import Expected, wrong
+from launcher.hosts.ros2.survey import RobotSetup, wrong
 from launcher.scenario_file.drivers import checked_drivers
 from launcher.scenario_file.preparation import Preparation
 from launcher.scenario_file.robot_tables import ROS_2
@@ -39,17 +39,17 @@ def check_robots(preparation: Preparation, wait_s: float) -> Iterator[Finding]:
         if isinstance(survey, str):
             yield wrong(options.name, survey)
         else:
-            yield from judge(_expected(preparation, options, robots), survey)
+            yield from judge(_setup_of(preparation, options, robots), survey)
     if robots:
         text = "whether a base stops without commands is not known; test each once with --stop-test ROBOT"
         yield Finding("robots", text, careful=True)
 
 
-def _expected(preparation: Preparation, options: Ros2Options, robots: list[Ros2Options]) -> Expected:
+def _setup_of(preparation: Preparation, options: Ros2Options, robots: list[Ros2Options]) -> RobotSetup:
     scenario, graph = preparation.scenario, (options.domain, options.zenoh_router)
     own = scenario.by_robot[options.name]
     is_silent = any(not (one.simulated or one.is_announcing) for one in scenario.persons.values())
-    return Expected(
+    return RobotSetup(
         options=options,
         start=preparation.mission.entry(options.name).start,
         radius_m=own.robots.radius_m,

@@ -8,41 +8,41 @@ from agents.ros2.transport import LOOPBACK
 from launcher.hosts.finding import Finding
 from launcher.hosts.ros2.map_findings import judge_grid, judge_scan_fit
 from launcher.hosts.ros2.pose_findings import judge_clock, judge_pose
-from launcher.hosts.ros2.survey import ODOMETRY, Expected, Survey, listed
+from launcher.hosts.ros2.survey import ODOMETRY, RobotSetup, RobotSurvey, listed
 from launcher.hosts.ros2.topic_findings import judge_commands, judge_inputs
 
 
-def judge(expected: Expected, survey: Survey) -> Iterator[Finding]:
+def judge(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """What was found and what is missing, each fault with its remedy."""
-    if fault := _find_twin(expected) or _find_silence(expected, survey) or _find_namespace(expected, survey):
+    if fault := _find_twin(setup) or _find_silence(setup, survey) or _find_namespace(setup, survey):
         yield fault
         return
     topics = {one.topic for one in survey.endpoints}
-    yield Finding(expected.options.name, f"{_describe_graph(expected, survey)} has {len(topics)} topics")
+    yield Finding(setup.options.name, f"{_describe_graph(setup, survey)} has {len(topics)} topics")
     for check in (judge_inputs, judge_clock, judge_pose, judge_grid, judge_scan_fit, judge_commands):
-        yield from check(expected, survey)
+        yield from check(setup, survey)
 
 
-def _describe_graph(expected: Expected, survey: Survey) -> str:
-    options = expected.options
+def _describe_graph(setup: RobotSetup, survey: RobotSurvey) -> str:
+    options = setup.options
     way = f"at the zenoh router {options.zenoh_router}" if options.zenoh_router else f"on {options.interface}"
     return f"ROS domain {survey.domain} {way}"
 
 
-def _find_twin(expected: Expected) -> Finding | None:
-    options = expected.options
-    twins = {other.name for other in expected.teammates if other.commands_to == options.commands_to}
+def _find_twin(setup: RobotSetup) -> Finding | None:
+    options = setup.options
+    twins = {other.name for other in setup.teammates if other.commands_to == options.commands_to}
     if not twins:
         return None
     fault = f"shares {options.commands_to} with {listed(twins)}, so each would obey the other's commands"
     return Finding(options.name, fault, "give each robot its own namespace or domain")
 
 
-def _find_silence(expected: Expected, survey: Survey) -> Finding | None:
-    options = expected.options
+def _find_silence(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
+    options = setup.options
     if any(one.publishes for one in survey.endpoints):
         return None
-    fault = f"no node publishes in {_describe_graph(expected, survey)}"
+    fault = f"no node publishes in {_describe_graph(setup, survey)}"
     if survey.other_domains:
         domains = " or ".join(map(str, sorted(survey.other_domains)))
         return Finding(
@@ -59,13 +59,13 @@ def _find_silence(expected: Expected, survey: Survey) -> Finding | None:
     return Finding(options.name, fault, remedy)
 
 
-def _find_namespace(expected: Expected, survey: Survey) -> Finding | None:
+def _find_namespace(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
     """The odometry is missing in the robot's namespace, and is in one that no teammate has."""
-    options = expected.options
+    options = setup.options
     wanted, ending = options.resolve(options.odometry), f"/{options.odometry}"
     if not wanted or survey.publishers(wanted):
         return None
-    taken = {other.resolve(other.odometry) for other in expected.teammates}
+    taken = {other.resolve(other.odometry) for other in setup.teammates}
     odometries = {one.topic for one in survey.endpoints if one.publishes and one.kind == ODOMETRY} - taken
     found = {topic for topic in odometries if topic.endswith(ending)}
     # /platform/odom beside /cmd_vel is another topic, and no namespace.

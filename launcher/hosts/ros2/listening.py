@@ -20,7 +20,7 @@ from agents.ros2.ranging.readings import NewRanges
 from agents.ros2.ranging.topics import range_topics
 from agents.ros2.transport import NoRosDomain, Receiver, domain_number, open_node
 from agents.ros2.twists import TWIST, TWIST_STAMPED
-from launcher.hosts.ros2.survey import BATTERY, GRID, ODOMETRY, SCAN, Heard, Survey
+from launcher.hosts.ros2.survey import BATTERY, GRID, ODOMETRY, SCAN, RobotSurvey, Traffic
 
 LISTENS_S: Final = 3.0
 """Long enough for a latched pose to arrive, and for 15 scans of a TurtleBot 3."""
@@ -35,7 +35,7 @@ KEPT: Final = 200
 """Messages of a topic between two looks, so that a slow machine does not make a robot seem slow."""
 
 
-def survey_robots(robots: Sequence[Ros2Options], wait_s: float) -> list[Survey | str]:
+def survey_robots(robots: Sequence[Ros2Options], wait_s: float) -> list[RobotSurvey | str]:
     """The survey of each robot, or why its domain cannot be joined.
 
     Args:
@@ -87,9 +87,9 @@ class _Topic:
     last: Any = None
     fault: str = ""
 
-    def heard(self) -> Heard:
+    def heard(self) -> Traffic:
         later = [at_s for at_s in self.arrivals_s if at_s > self.arrivals_s[0]]
-        return Heard(
+        return Traffic(
             rate_hz=len(later) / (later[-1] - self.arrivals_s[0]) if later else None,
             last=self.last,
             lag_s=median(self.lags_s) if self.lags_s else None,
@@ -138,7 +138,7 @@ class _Listener:
         for name, topic in self._topics:
             self._drain(name, topic, now_s)
 
-    def survey(self) -> Survey:
+    def survey(self) -> RobotSurvey:
         """All that has been heard. The map is read only now, since a large one takes seconds."""
         locator = self._locator
         heard = {name: topic.heard() for name, topic in sorted(self._topics, key=lambda one: len(one[1].arrivals_s))}
@@ -147,7 +147,7 @@ class _Listener:
             self._drain(self._grid_topic, grid, time.monotonic())
             heard[self._grid_topic] = grid.heard()
         tree = locator.trees.get(locator.source)
-        return Survey(
+        return RobotSurvey(
             domain=domain_number(self._options.domain),
             endpoints=self._node.endpoints(),
             other_domains=self._node.other_domains(),

@@ -12,7 +12,7 @@ from scipy import ndimage
 
 from agents.driver import Pose
 from launcher.hosts.finding import Finding
-from launcher.hosts.ros2.survey import Expected, Heard, Survey, wrong
+from launcher.hosts.ros2.survey import RobotSetup, RobotSurvey, Traffic, wrong
 from planning.arrays import Floats
 from planning.environment import Environment
 
@@ -34,12 +34,12 @@ FREE_BELOW: Final = 25
 """A cell with a smaller occupancy is free, as with Nav2's default ``free_thresh``."""
 
 
-def judge_grid(expected: Expected, survey: Survey) -> Iterator[Finding]:
+def judge_grid(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """Whether the robot's map has the walls of the scenario's map at the same positions."""
-    name, topic, floor = expected.options.name, survey.grid_topic, expected.floor
+    name, topic, floor = setup.options.name, survey.grid_topic, setup.floor
     if floor is None:
         return
-    heard = survey.heard.get(topic, Heard())
+    heard = survey.heard.get(topic, Traffic())
     if heard.fault:
         yield wrong(name, heard.fault)
     elif heard.last is None:
@@ -53,22 +53,22 @@ def judge_grid(expected: Expected, survey: Survey) -> Iterator[Finding]:
         yield from _compare(name, topic, heard.last, floor)
 
 
-def judge_scan_fit(expected: Expected, survey: Survey) -> Iterator[Finding]:
+def judge_scan_fit(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """Whether the scan lies on the walls. That shows a wrong initial pose, of which the covariance knows nothing."""
-    scan, floor = survey.scan, expected.floor
+    scan, floor = survey.scan, setup.floor
     if scan is None or floor is None or not isinstance(survey.pose, Pose):
         return
-    name, ranges_m = expected.options.name, np.asarray(scan.ranges_m, dtype=float)
+    name, ranges_m = setup.options.name, np.asarray(scan.ranges_m, dtype=float)
     angles_rad = (scan.pose.heading_rad or 0.0) + scan.first_rad + scan.step_rad * np.arange(len(ranges_m))
     near = ranges_m <= SCAN_M
     hits = complex(scan.pose.x_m, scan.pose.y_m) + ranges_m[near] * np.exp(1j * angles_rad[near])
     if not len(hits):
         return
-    if own := int((np.abs(hits - complex(survey.pose.x_m, survey.pose.y_m)) < expected.radius_m).sum()):
+    if own := int((np.abs(hits - complex(survey.pose.x_m, survey.pose.y_m)) < setup.radius_m).sum()):
         fault = f"{own} rays of its scanner end within its own radius, so it would stop for itself"
         yield Finding(name, fault, "take these rays out with laser_filters, and name the filtered topic as scan")
     off_m = shapely.distance(floor.polygon.boundary, shapely.points(hits.real, hits.imag))
-    share = float(np.mean(off_m <= max(NEAR_M, expected.pose_error_m)))
+    share = float(np.mean(off_m <= max(NEAR_M, setup.pose_error_m)))
     text = f"{100.0 * share:.0f} % of its scan within {SCAN_M:g} m lies on the scenario's walls"
     if share < ON_WALLS:
         text = f"only {text}; unless furniture hides them, give its localiser the right pose"

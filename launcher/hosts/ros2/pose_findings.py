@@ -10,16 +10,16 @@ from agents.driver import Pose
 from agents.ros2.locating.locator import ESTIMATE, ESTIMATES
 from agents.ros2.locating.robot_clock import TOPIC as CLOCK
 from launcher.hosts.finding import Finding
-from launcher.hosts.ros2.survey import Expected, Survey, wrong
+from launcher.hosts.ros2.survey import RobotSetup, RobotSurvey, wrong
 from protocol.messages import Point
 
 SAME_CLOCK_S: Final = 1.0
 
 
-def judge_clock(expected: Expected, survey: Survey) -> Iterator[Finding]:
+def judge_clock(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """Whether the robot's time is that of a simulator, of this machine, or another."""
-    name, ahead_s = expected.options.name, survey.clock_ahead_s
-    if expected.options.use_sim_time:
+    name, ahead_s = setup.options.name, survey.clock_ahead_s
+    if setup.options.use_sim_time:
         if survey.publishers(CLOCK):  # otherwise the pose says what is missing
             yield Finding(name, f"takes its time from {CLOCK}")
     elif ahead_s is not None and abs(ahead_s) > SAME_CLOCK_S:
@@ -32,22 +32,22 @@ def judge_clock(expected: Expected, survey: Survey) -> Iterator[Finding]:
             yield Finding(name, text, careful=True)
 
 
-def judge_pose(expected: Expected, survey: Survey) -> Iterator[Finding]:
+def judge_pose(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """The source of the pose, its error beside the scenario's bound, and its position."""
-    name, pose = expected.options.name, survey.pose
-    yield from _judge_latching(expected, survey)
+    name, pose = setup.options.name, survey.pose
+    yield from _judge_latching(setup, survey)
     if not isinstance(pose, Pose):
         yield wrong(name, f"has no pose, because {pose}")
         return
     frames = f" ({' > '.join(survey.frames)})" if survey.frames else ""
     yield Finding(name, f"is at {_spell((pose.x_m, pose.y_m))} by {survey.pose_topic}{frames}")
-    yield _judge_error(expected, survey, pose)
-    yield from _judge_position(expected, pose)
+    yield _judge_error(setup, survey, pose)
+    yield from _judge_position(setup, pose)
 
 
-def _judge_latching(expected: Expected, survey: Survey) -> Iterator[Finding]:
+def _judge_latching(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """Messages that are published once reach a peer that starts later only if they are latched."""
-    options = expected.options
+    options = setup.options
     for topic in (f"{survey.pose_topic}_static", options.resolve(options.localisation or ESTIMATES[0])):
         unlatched = [one for one in survey.publishers(topic) if not (one.reliable and one.latched)]
         # A localiser that repeats its pose needs no latch.
@@ -57,28 +57,28 @@ def _judge_latching(expected: Expected, survey: Survey) -> Iterator[Finding]:
             yield Finding(options.name, fault, "make that publisher reliable and transient-local")
 
 
-def _judge_error(expected: Expected, survey: Survey, pose: Pose) -> Finding:
-    name, bound = expected.options.name, f"pose_error_m = {expected.pose_error_m:g}"
+def _judge_error(setup: RobotSetup, survey: RobotSurvey, pose: Pose) -> Finding:
+    name, bound = setup.options.name, f"pose_error_m = {setup.pose_error_m:g}"
     if pose.error_m == 0.0:
         return Finding(name, f"reports no covariance, so nothing checks {bound}", careful=True)
     error = f"its pose is good to {pose.error_m:.2f} m by {survey.covariance_topic or survey.pose_topic}"
-    if pose.error_m <= expected.pose_error_m:
-        door_m = 2.0 * (expected.radius_m + expected.margin_m)
+    if pose.error_m <= setup.pose_error_m:
+        door_m = 2.0 * (setup.radius_m + setup.margin_m)
         return Finding(name, f"{error}, within {bound}; its margins need doors wider than {door_m:.2f} m")
     remedy = "drive it by hand until its localiser converges, or raise pose_error_m"
-    if expected.options.turn_to_localise and expected.options.command != "path" and survey.covariance_topic:
+    if setup.options.turn_to_localise and setup.options.command != "path" and survey.covariance_topic:
         text = f"{error}, above {bound}, so it will first TURN on the spot; if that does not help, {remedy}"
         return Finding(name, text, careful=True)
     return Finding(name, f"{error}, above {bound}, so it would be lost", remedy)
 
 
-def _judge_position(expected: Expected, pose: Pose) -> Iterator[Finding]:
-    name, here = expected.options.name, (pose.x_m, pose.y_m)
-    if expected.floor is not None and not expected.floor.contains([here])[0]:
+def _judge_position(setup: RobotSetup, pose: Pose) -> Iterator[Finding]:
+    name, here = setup.options.name, (pose.x_m, pose.y_m)
+    if setup.floor is not None and not setup.floor.contains([here])[0]:
         remedy = "give its localiser the right pose, and name the robot's own map in the scenario"
         yield Finding(name, f"{_spell(here)} is inside a wall or outside the scenario's map", remedy)
-    elif (off_m := math.dist(here, expected.start)) > expected.radius_m + expected.margin_m:
-        fault = f"is {off_m:.2f} m from its start {_spell(expected.start)}"
+    elif (off_m := math.dist(here, setup.start)) > setup.radius_m + setup.margin_m:
+        fault = f"is {off_m:.2f} m from its start {_spell(setup.start)}"
         yield Finding(name, fault, f"drive it there, or write {_spell(here)} into robots.starts")
 
 

@@ -23,7 +23,7 @@ MOST_NAMED: Final = 4
 
 
 @dataclass(frozen=True, kw_only=True)
-class Expected:
+class RobotSetup:
     """What the scenario says of one robot. Lengths are in metres, and positions in the frame of the map."""
 
     options: Ros2Options
@@ -41,7 +41,7 @@ class Expected:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Heard:
+class Traffic:
     """The messages of one topic."""
 
     rate_hz: float | None = None
@@ -56,13 +56,13 @@ class Heard:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Survey:
+class RobotSurvey:
     """What one robot has published."""
 
     domain: int
     endpoints: Sequence[Endpoint] = ()
     other_domains: Set[int] = frozenset()
-    heard: Mapping[str, Heard] = field(default_factory=dict)
+    heard: Mapping[str, Traffic] = field(default_factory=dict)
     pose: Pose | str = ""
     """As the driver would report it; or why there is none, and after a semicolon what to do."""
     pose_topic: str = ""

@@ -12,7 +12,7 @@ from agents.ros2.locating.locator import ESTIMATE
 from agents.ros2.ranging.topics import range_topics
 from agents.ros2.twists import TWIST, TWIST_STAMPED
 from launcher.hosts.finding import Finding
-from launcher.hosts.ros2.survey import BATTERY, ODOMETRY, SCAN, Expected, Heard, Survey, listed, wrong
+from launcher.hosts.ros2.survey import BATTERY, ODOMETRY, SCAN, RobotSetup, RobotSurvey, Traffic, listed, wrong
 
 ODOMETRY_HZ: Final = 8.0
 """The driver steers by the odometry 20 times a second. This lets a nominal 10 Hz pass."""
@@ -31,9 +31,9 @@ class _Input(NamedTuple):
     """Zero: the topic may be silent for some seconds."""
 
 
-def judge_inputs(expected: Expected, survey: Survey) -> Iterator[Finding]:
+def judge_inputs(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """One finding for each topic that the options name, and one for each sensor that the team needs and lacks."""
-    options, name = expected.options, expected.options.name
+    options, name = setup.options, setup.options.name
     ranges = range_topics(options.ranges, options.resolve)
     for one in (
         _Input("odometry", options.resolve(options.odometry), ODOMETRY, ODOMETRY_HZ),
@@ -43,19 +43,19 @@ def judge_inputs(expected: Expected, survey: Survey) -> Iterator[Finding]:
         *(_Input("ranges", topic.topic, topic.kind) for topic in ranges),
     ):
         if one.topic:
-            yield _find_publisher(name, one, survey) or _judge_messages(expected, one, survey)
-    if expected.scanner and not options.scan:
+            yield _find_publisher(name, one, survey) or _judge_messages(setup, one, survey)
+    if setup.scanner and not options.scan:
         remedy = f"{_offer(survey, 'scan', {SCAN}) or 'name the topic of its scans as scan'}, or set scanner = false"
         yield Finding(name, "has scanner = true and no topic of scans, so it would never drive", remedy)
-    if expected.must_range and not ranges:
+    if setup.must_range and not ranges:
         remedy = _offer(survey, "ranges", {"sensor_msgs/Range"}) or "name the topic of its ranging radio as ranges"
         fault = "gives no ranges, although the person is real and announces nothing"
         yield Finding(name, fault, f"{remedy}, or set ranges = false for this robot")
 
 
-def judge_commands(expected: Expected, survey: Survey) -> Iterator[Finding]:
+def judge_commands(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """Whether a node takes the commands, and whether another node gives some."""
-    options, name, topic = expected.options, expected.options.name, expected.options.commands_to
+    options, name, topic = setup.options, setup.options.name, setup.options.commands_to
     by_type = {None: {TWIST, TWIST_STAMPED}, True: {TWIST_STAMPED}, False: {TWIST}}
     kinds = {PATH} if options.command == "path" else by_type[options.stamped]
     subscriptions = survey.subscriptions(topic)
@@ -77,23 +77,23 @@ def judge_commands(expected: Expected, survey: Survey) -> Iterator[Finding]:
     if survey.commanded:
         remedy = "end that teleoperation, Nav2 goal or mission, or put twist_mux between the two and the base"
         yield Finding(name, f"is being driven on {topic}, which {others} publishes", remedy)
-    elif survey.heard.get(topic, Heard()).last is not None:
+    elif survey.heard.get(topic, Traffic()).last is not None:
         text = f"gets zero velocities on {topic} from {others}; a watchdog may do that, any other node brakes the robot"
         yield Finding(name, text, careful=True)
     elif survey.publishers(topic):
         yield Finding(name, f"{others} can also publish on {topic}; give Nav2 no goal during a mission", careful=True)
 
 
-def _offer(survey: Survey, option: str, kinds: Set[str], *, publishes: bool = True) -> str:
+def _offer(survey: RobotSurvey, option: str, kinds: Set[str], *, publishes: bool = True) -> str:
     """A remedy that names the topics of these types; empty if there are none."""
     topics = {one.topic for one in survey.endpoints if one.publishes == publishes and one.kind in kinds}
     return f"set the option {option} to {'one of ' * (len(topics) > 1)}{listed(topics)}" if topics else ""
 
 
-def _find_publisher(name: str, wanted: _Input, survey: Survey) -> Finding | None:
+def _find_publisher(name: str, wanted: _Input, survey: RobotSurvey) -> Finding | None:
     """The fault of a topic that no node publishes with the right type."""
     kinds = {one.kind for one in survey.publishers(wanted.topic)}
-    has_arrived = survey.heard.get(wanted.topic, Heard()).last is not None  # as a Range does in several versions
+    has_arrived = survey.heard.get(wanted.topic, Traffic()).last is not None  # as a Range does in several versions
     if wanted.kind in kinds or has_arrived:
         return None
     offer = _offer(survey, wanted.option, {wanted.kind})
@@ -106,8 +106,8 @@ def _find_publisher(name: str, wanted: _Input, survey: Survey) -> Finding | None
     return Finding(name, f"no node publishes {wanted.topic} ({wanted.kind})", f"start that node, or {offer or without}")
 
 
-def _judge_messages(expected: Expected, wanted: _Input, survey: Survey) -> Finding:
-    name, topic, heard = expected.options.name, wanted.topic, survey.heard.get(wanted.topic, Heard())
+def _judge_messages(setup: RobotSetup, wanted: _Input, survey: RobotSurvey) -> Finding:
+    name, topic, heard = setup.options.name, wanted.topic, survey.heard.get(wanted.topic, Traffic())
     text = f"{topic}: {wanted.kind}, {_describe_qos(survey.publishers(topic))}"
     if wanted.option == "scan" and heard.lag_s is not None and heard.fault and abs(heard.lag_s) > FITS_S:
         side = "behind" if heard.lag_s > 0.0 else "ahead of"
@@ -131,7 +131,7 @@ def _judge_messages(expected: Expected, wanted: _Input, survey: Survey) -> Findi
         return Finding(name, f"the stamps on {topic} stand still", remedy)
     text += f", {heard.rate_hz:.0f} Hz" if heard.rate_hz and heard.rate_hz >= 1.0 else ""
     if wanted.option == "battery":
-        text += f", {100.0 * battery_of(heard.last, topic, expected.options.battery_full).charge:.0f} % charged"
+        text += f", {100.0 * battery_of(heard.last, topic, setup.options.battery_full).charge:.0f} % charged"
     if wanted.option == "ranges":
         if not (ranges_m := survey.ranges_m.get(topic)):
             return Finding(name, f"{text}, but no tag has answered with a new range", careful=True)

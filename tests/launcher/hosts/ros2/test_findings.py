@@ -14,7 +14,7 @@ from agents.ros2.graph import Endpoint
 from agents.ros2.messages import message
 from agents.ros2.options import Ros2Options
 from launcher.hosts.ros2.findings import judge
-from launcher.hosts.ros2.survey import Expected, Heard, Survey
+from launcher.hosts.ros2.survey import RobotSetup, RobotSurvey, Traffic
 from tests.launcher.hosts.ros2.stock_robot import RAYS, grid_of, ranges_from
 from tests.launcher.starter.test_places import floor_of, offices
 
@@ -30,7 +30,11 @@ STOCK = {
     )
 }
 SEEN = Scan(HERE, 0.0, math.tau / RAYS, ranges_from(FLOOR, 1.5 - 1j, 0.0))
-HEARD = {"/odom": Heard(rate_hz=20, last=1), "/scan": Heard(rate_hz=5, last=1), "/map": Heard(last=grid_of(FLOOR))}
+HEARD = {
+    "/odom": Traffic(rate_hz=20, last=1),
+    "/scan": Traffic(rate_hz=5, last=1),
+    "/map": Traffic(last=grid_of(FLOOR)),
+}
 
 
 def findings(
@@ -38,17 +42,19 @@ def findings(
     scenario: dict[str, Any] | None = None,
     without: str = "",
     more: tuple[Endpoint, ...] = (),
-    heard: dict[str, Heard] | None = None,
+    heard: dict[str, Traffic] | None = None,
     **survey: Any,
 ) -> list[str]:
     """All lines that are not good, for a stock robot with these differences."""
     given = Ros2Options("robot1", **{"namespace": "", "scan": "scan"} | (options or {}))
     sizes = {"radius_m": 0.105, "margin_m": 0.2, "pose_error_m": 0.3}
-    expected = Expected(options=given, start=(1.5, -1.0), **sizes, floor=FLOOR, scanner=True)
+    setup = RobotSetup(options=given, start=(1.5, -1.0), **sizes, floor=FLOOR, scanner=True)
     endpoints = [*(one for topic, one in STOCK.items() if topic != without), *more]
-    sound = Survey(domain=0, endpoints=endpoints, heard=HEARD | (heard or {}), pose=HERE, scan=SEEN, grid_topic="/map")
+    sound = RobotSurvey(
+        domain=0, endpoints=endpoints, heard=HEARD | (heard or {}), pose=HERE, scan=SEEN, grid_topic="/map"
+    )
     found = judge(
-        replace(expected, **scenario or {}),
+        replace(setup, **scenario or {}),
         replace(sound, **{"pose_topic": "/tf", "covariance_topic": "/amcl_pose", "clock_ahead_s": 0.1} | survey),
     )
     return [f"{one.grade} {one.text}: {one.remedy}" for one in found if one.grade != "good"]
@@ -72,25 +78,25 @@ FAULTS: list[tuple[dict[str, Any], str]] = [
     ({"endpoints": [Endpoint("/j100_0001/odom", ODOMETRY, True)]}, 'wrong ... namespace = "/j100_0001"'),
     ({"scenario": {"teammates": [Ros2Options("robot2", namespace="")]}}, "wrong shares /cmd_vel with robot2"),
     (
-        {"without": "/odom", "more": (Endpoint("/wheel/odom", ODOMETRY, True),), "heard": {"/odom": Heard()}},
+        {"without": "/odom", "more": (Endpoint("/wheel/odom", ODOMETRY, True),), "heard": {"/odom": Traffic()}},
         "wrong no node publishes /odom ... set the option odometry to /wheel/odom",
     ),
     (
         {
             "without": "/scan",
             "more": (Endpoint("/scan", "sensor_msgs/PointCloud2", True),),
-            "heard": {"/scan": Heard()},
+            "heard": {"/scan": Traffic()},
         },
         "wrong /scan has the type sensor_msgs/PointCloud2, not sensor_msgs/LaserScan",
     ),
-    ({"heard": {"/odom": Heard()}}, "wrong /odom has a publisher, but no message arrives"),
-    ({"heard": {"/odom": Heard(rate_hz=2.0, last=1)}}, "wrong /odom arrives at 2.0 Hz"),
-    ({"heard": {"/odom": Heard(rate_hz=20, last=1, stamps_advance=False)}}, "wrong the stamps on /odom stand still"),
+    ({"heard": {"/odom": Traffic()}}, "wrong /odom has a publisher, but no message arrives"),
+    ({"heard": {"/odom": Traffic(rate_hz=2.0, last=1)}}, "wrong /odom arrives at 2.0 Hz"),
+    ({"heard": {"/odom": Traffic(rate_hz=20, last=1, stamps_advance=False)}}, "wrong the stamps on /odom stand still"),
     ({"options": {"scan": ""}}, "wrong has scanner = true ... set the option scan to /scan"),
     ({"options": {"battery": "battery_state"}}, 'wrong no node publishes /battery_state ... battery = ""'),
     ({"scenario": {"must_range": True}, "more": (RANGE,)}, "wrong gives no ranges ... set the option ranges to /uwb"),
     (
-        {"options": {"ranges": "uwb"}, "more": (RANGE,), "heard": {"/uwb": Heard(last=1)}},
+        {"options": {"ranges": "uwb"}, "more": (RANGE,), "heard": {"/uwb": Traffic(last=1)}},
         "note ... no tag has answered",
     ),
     ({"without": "/cmd_vel"}, "wrong no node subscribes to /cmd_vel: start the robot's base"),
@@ -99,7 +105,7 @@ FAULTS: list[tuple[dict[str, Any], str]] = [
     ({"options": {"command": "path"}}, "wrong no node subscribes to /way ... ros2_follow_path.py"),
     ({"without": "/cmd_vel", "more": (STOCK["/cmd_vel"]._replace(latched=True),)}, "wrong ... transient-local"),
     ({"more": (NAV2,)}, "note /collision_monitor can also publish on /cmd_vel"),
-    ({"more": (NAV2,), "heard": {"/cmd_vel": Heard(last=1)}}, "note gets zero velocities"),
+    ({"more": (NAV2,), "heard": {"/cmd_vel": Traffic(last=1)}}, "note gets zero velocities"),
     ({"more": (NAV2,), "commanded": True}, "wrong is being driven on /cmd_vel, which /collision_monitor publishes"),
     ({"more": (STOCK["/tf_static"]._replace(latched=False),)}, "wrong /tf_static is volatile"),
     ({"more": (STOCK["/tf_static"]._replace(reliable=False),)}, "wrong /tf_static is best effort"),
@@ -113,14 +119,14 @@ FAULTS: list[tuple[dict[str, Any], str]] = [
     ({"pose": replace(HERE, y_m=0.1), "scan": None}, "wrong [1.50, 0.10] is inside a wall"),
     ({"scan": replace(SEEN, pose=replace(HERE, x_m=3.0, y_m=3.0))}, "note only ... give its localiser the right pose"),
     ({"scan": replace(SEEN, ranges_m=[0.08, 0.08, *SEEN.ranges_m[2:]])}, "wrong 2 rays ... laser_filters"),
-    ({"heard": {"/map": Heard()}}, "note no latched map has arrived on /map"),
-    ({"heard": {"/map": Heard(last=grid_of(FLOOR, yaw_rad=0.3))}}, "wrong ... a yaw of 0.300 rad"),
-    ({"heard": {"/map": Heard(last=grid_of(FLOOR, shift=2 - 1j))}}, "wrong ... shifted by [2.00, -1.00] m"),
+    ({"heard": {"/map": Traffic()}}, "note no latched map has arrived on /map"),
+    ({"heard": {"/map": Traffic(last=grid_of(FLOOR, yaw_rad=0.3))}}, "wrong ... a yaw of 0.300 rad"),
+    ({"heard": {"/map": Traffic(last=grid_of(FLOOR, shift=2 - 1j))}}, "wrong ... shifted by [2.00, -1.00] m"),
     (
-        {"heard": {"/map": Heard(last=grid_of(floor_of(shapely.box(0, -2, 9, 3))))}},
+        {"heard": {"/map": Traffic(last=grid_of(floor_of(shapely.box(0, -2, 9, 3))))}},
         "wrong /map has ... % of the scenario's walls",
     ),
-    ({"heard": {"/map": Heard(last=message("nav_msgs/OccupancyGrid"))}}, "wrong the map on /map has no free cell"),
+    ({"heard": {"/map": Traffic(last=message("nav_msgs/OccupancyGrid"))}}, "wrong the map on /map has no free cell"),
 ]
 
 
