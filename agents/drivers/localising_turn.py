@@ -20,6 +20,9 @@ from agents.mission import Mission
 TURNS_S: Final = 20.0
 """The longest time that a robot turns: a full turn and a half at 0.5 rad/s."""
 
+SHORTEST_S: Final = 0.01
+"""Less time than this is none: rounding would never use it up."""
+
 REGAINED: Final = 0.25
 """A robot regains so many seconds of turning with each second in which it knows its position."""
 
@@ -78,7 +81,7 @@ class LocalisingTurn:
         self._error_m = estimate.error_m
         self.is_unsure = isinstance(checked_pose(estimate, self._bound_m), Wrong)
         self._good_s = math.inf if self.is_unsure else min(self._good_s, now_s)
-        if has_turned and not self.is_unsure and self._left_s > 0.0:
+        if has_turned and not self.is_unsure and self._left_s >= SHORTEST_S:
             self.settles = self._error_m > WELL_BELOW * self._bound_m and now_s < self._good_s + SETTLES_S
         if not (self.is_unsure or self.settles):
             self._left_s, self._failure = min(TURNS_S, self._left_s + REGAINED * passed_s), None
@@ -104,7 +107,7 @@ class LocalisingTurn:
         self._turns_until_s = -math.inf
         if not (self.is_unsure or self.settles):
             return 0.0
-        if self._left_s <= 0.0:
+        if self._left_s < SHORTEST_S:
             self.give_up(f"turning on the spot has left an error of {self._error_m:.2f} m")
         if self._failure is not None:
             remedy = "give its localiser the pose anew, drive it a little by hand, or raise robots.pose_error_m"

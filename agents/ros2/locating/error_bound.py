@@ -31,7 +31,10 @@ from agents.ros2.body_place import (
 )
 
 MOMENT_S: Final = 3.0
-"""An estimate counts for so long after the next one has arrived."""
+"""After the next estimate has arrived, an estimate counts until the robot has moved for so long."""
+
+STILL: Final = 1e-3
+"""A robot whose odometry changes by less from pose to pose stands; metres and radians."""
 
 
 @dataclass(slots=True)
@@ -44,6 +47,7 @@ class _Estimate:
     error_m: float
     error_rad: float
     until_s: float = math.inf
+    """In the time that the robot has spent moving."""
 
 
 class ErrorBound:
@@ -52,7 +56,7 @@ class ErrorBound:
     def __init__(self) -> None:
         self._track: deque[tuple[float, Place]] = deque(maxlen=KEPT)
         """Stamps, and places in the odometry's frame."""
-        self._driven_m = 0.0
+        self._driven_m = self._moved_s = 0.0
         self._estimates: deque[_Estimate] = deque(maxlen=KEPT)
         self._new: tuple[float, Place, float, float] | None = None
         """Stamp, place and errors of an estimate that waits for the next pose."""
@@ -68,24 +72,27 @@ class ErrorBound:
             raise ValueError("the localiser's covariance is negative or not finite; give the localiser a new pose")
         self._new = stamp_of(message), place_of(message), error_m, SIGMAS * math.sqrt(variance_rad2)
 
-    def follow(self, place: Place, odometry: Place, stamp_s: float, now_s: float) -> float | None:
+    def follow(self, place: Place, odometry: Place, stamp_s: float) -> float | None:
         """Take in the next pose, and return the bound of its error in metres; None: there is no estimate.
 
         Args:
             place: of the robot in the map.
             odometry: its place in the odometry's frame.
             stamp_s: of both.
-            now_s: the present time.
         """
         if self._track:
-            self._driven_m += math.dist(self._track[-1][1][:2], odometry[:2])
+            before_s, before = self._track[-1]
+            self._driven_m += math.dist(before[:2], odometry[:2])
+            self._moved_s += abs(stamp_s - before_s) if math.dist(before, odometry) > STILL else 0.0
         self._track.append((stamp_s, odometry))
         if self._new is not None:
             if self._estimates:
-                self._estimates[-1].until_s = now_s + MOMENT_S
+                self._estimates[-1].until_s = self._moved_s + MOMENT_S
             self._estimates.append(self._placed(*self._new, composed(place, inverted(odometry))))
             self._new = None
-        return min((self._bound_m(one, place) for one in self._estimates if now_s < one.until_s), default=None)
+        while self._estimates and self._estimates[0].until_s <= self._moved_s:
+            self._estimates.popleft()
+        return min((self._bound_m(one, place) for one in self._estimates), default=None)
 
     def _placed(self, stamp_s: float, place: Place, error_m: float, error_rad: float, origin: Place) -> _Estimate:
         """An estimate in the odometry's frame, which tf has at ``origin``."""

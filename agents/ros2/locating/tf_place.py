@@ -76,7 +76,7 @@ class TfPlace:
         assert link.heard_s is not None
         self.odometry, self._linked_s = link._replace(transform=in_odometry), min(self._linked_s, now_s)
         place = in_map.on_floor()
-        error_m = self._bound.follow(place, (in_odometry or in_map).on_floor(), link.stamp_s, now_s)
+        error_m = self._bound.follow(place, (in_odometry or in_map).on_floor(), link.stamp_s)
         if error_m is not None or not (self._needs_estimate or now_s < self._linked_s + ESTIMATE_WITHIN_S):
             self.place.take(place, error_m or 0.0, link.stamp_s, link.heard_s)
 
@@ -98,7 +98,8 @@ class TfPlace:
                 remedy = "check the localiser and its scans" if number else "check the robot's base and the network"
                 raise LookupError(f"no transform from '{link.parent}' to '{child}' arrives on {self.topic}; {remedy}")
         if not self.place.has_pose:
-            raise LookupError("the localiser has not published a covariance yet; give it the robot's pose")
+            topic = self._options.resolve(self._options.localisation or "amcl_pose")
+            raise LookupError(f"no covariance has arrived on {topic}; give the localiser the robot's pose")
         return self.place.pose(now_s, within_s)
 
     def scanner(self, frame: str) -> tuple[Place, bool] | None:

@@ -3,12 +3,41 @@
 from __future__ import annotations
 
 import math
+import runpy
+from collections import defaultdict, deque
 from collections.abc import Callable
 from types import SimpleNamespace
 from typing import Any
 
 from agents.ros2.messages import message
 from agents.ros2.twists import TWIST
+from tests.places import ROOT
+
+EXAMPLE = SimpleNamespace(**runpy.run_path(str(ROOT / "examples" / "ros2_robot.py")))
+"""The example robot, with its ``Base`` and its ``Amcl``."""
+
+
+class Domain:
+    """Stands for all nodes of a domain. A latched subscription matches only latched publishers, as in DDS."""
+
+    def __init__(self) -> None:
+        self._queues: dict[tuple[str, str], list[tuple[bool, deque[Any]]]] = defaultdict(list)
+        self._kept: dict[tuple[str, str], list[deque[Any]]] = defaultdict(list)
+
+    def publisher(self, topic: str, kind: str, *, latched: bool = False) -> Any:
+        kept: deque[Any] = deque(maxlen=int(latched))
+        self._kept[topic, kind].append(kept)
+
+        def write(message: Any) -> None:
+            for queue in (kept, *(queue for wants, queue in self._queues[topic, kind] if latched or not wants)):
+                queue.append(message)
+
+        return SimpleNamespace(write=write)
+
+    def subscription(self, topic: str, kind: str, *, latched: bool = False, depth: int = 1) -> Any:
+        queue = deque((message for kept in self._kept[topic, kind] for message in kept if latched), maxlen=depth)
+        self._queues[topic, kind].append((latched, queue))
+        return SimpleNamespace(take=lambda: queue.popleft() if queue else None)
 
 
 class FakeNode:

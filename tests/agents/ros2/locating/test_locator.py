@@ -1,0 +1,161 @@
+"""The pose of a stand-in for a TurtleBot with AMCL, against where that stand-in truly is."""
+
+import math
+
+import pytest
+
+from agents.ros2.locating.locator import Locator
+from agents.ros2.messages import message
+from agents.ros2.options import Ros2Options
+from tests.agents.ros2.locating.test_transforms import said
+from tests.agents.ros2.stand_ins import EXAMPLE, Domain
+
+TF = "tf2_msgs/TFMessage"
+
+
+class Trial:
+    """A robot that has stood at (3, 4) for a minute when its peer starts."""
+
+    def __init__(self, topics="/robot2", prefix="", moved=None, **options):
+        self.domain = domain = Domain()
+        publisher = domain.publisher
+        domain.publisher = lambda topic, *rest, **named: publisher((moved or {}).get(topic, topic), *rest, **named)
+        self.base = EXAMPLE.Base(domain, topics, 3 + 4j, math.inf)
+        self.amcl = EXAMPLE.Amcl(domain, topics, self.base, 0.05, prefix)
+        self.commands = domain.publisher(f"{topics}/cmd_vel", "geometry_msgs/Twist")
+        self.clock = domain.publisher("/clock", "rosgraph_msgs/Clock")
+        self.amcl.publish()
+        self.base.move(60.0)
+        self.options, self.real_s = Ros2Options("robot2", zenoh_router="tcp/127.0.0.1:7447", **options), 1000.0
+        self.locator = Locator(domain, self.options)
+
+    def run(self, for_s, speed_m_s=0.0, turning_rad_s=0.0, pace=1.0):
+        self.commands.write(message("geometry_msgs/Twist", linear={"x": speed_m_s}, angular={"z": turning_rad_s}))
+        for _ in range(round(for_s / 0.05)):
+            self.real_s += 0.05
+            self.base.move(0.05 * pace)
+            self.clock.write(message("rosgraph_msgs/Clock", clock=EXAMPLE.stamp(self.base.now_s)))
+            self.amcl.publish()
+            self.locator.listen(self.real_s)
+        return self.locator.pose(self.real_s)
+
+    def off_m(self, pose):
+        return abs(complex(pose.x_m, pose.y_m) - self.base.at)
+
+
+SHARED = {"/robot2/tf": "/tf", "/robot2/tf_static": "/tf_static"}
+
+
+@pytest.mark.parametrize(
+    "robot",
+    [
+        {},
+        {"localisation": "amcl_pose"},
+        {"odometry": ""},
+        {"topics": "", "namespace": ""},
+        {"prefix": "/robot2/", "moved": SHARED},
+        {"moved": SHARED, "tf": "/tf"},
+        {"use_sim_time": True},
+    ],
+)
+def test_a_standing_robot_is_located_by_its_first_transforms(robot) -> None:
+    trial = Trial(**robot)
+    pose = trial.run(0.05)
+    assert (trial.off_m(pose), pose.error_m) == pytest.approx((0.05, 0.15))
+    mount, is_upside_down = trial.locator.scanner(f"{robot.get('prefix', '')}base_scan")
+    assert (*mount, is_upside_down) == pytest.approx((-0.032, 0.0, 0.0, False))
+    assert 1e-9 * trial.locator.header.stamp_ns(trial.real_s) == pytest.approx(trial.base.now_s)
+
+
+@pytest.mark.parametrize(
+    ("robot", "why"),
+    [
+        ({"moved": SHARED}, "if the frames on /tf are this robot's, set tf = '/tf'"),
+        ({"topics": "/other"}, "nothing arrives on /robot2/odom or /robot2/tf; .* namespace"),
+        ({"frame": "world"}, "end at 'map', not 'world'; set frame = 'map'"),
+        ({"base_frame": "chassis"}, "has no frame 'chassis'"),
+        ({"localisation": "mocap"}, "no covariance has arrived on /robot2/mocap"),
+        ({"use_sim_time": True, "moved": {"/clock": "/other"}}, "nothing arrives on /clock"),
+    ],
+)
+def test_what_is_missing_is_named(robot, why) -> None:
+    with pytest.raises(LookupError, match=why):
+        Trial(**robot).run(2.0)
+
+
+def test_a_localiser_that_has_no_pose_or_has_died_is_named() -> None:
+    trial = Trial()
+    trial.amcl.SCAN_S = math.inf
+    with pytest.raises(LookupError, match="end at 'odom', not 'map'; start the localiser and give it"):
+        trial.run(0.5)
+    trial.amcl.SCAN_S = 0.2
+    trial.run(0.5)
+    trial.amcl.SCAN_S = math.inf
+    with pytest.raises(LookupError, match="no transform from 'map' to 'odom' arrives on /robot2/tf"):
+        trial.run(2.1)
+
+
+def test_a_pose_without_a_covariance_comes_only_when_none_is_to_be_expected() -> None:
+    trial = Trial(moved={"/robot2/amcl_pose": "/other"})
+    with pytest.raises(LookupError, match="no covariance has arrived"):
+        trial.run(1.0)
+    assert (trial.run(1.0).error_m, trial.locator.covariance_topic) == (0.0, "")
+    estimate = {"pose": EXAMPLE.pose(trial.base.at, 0.0), "covariance": [0.01] + 35 * [0.0]}
+    slam_toolbox = trial.domain.publisher("/robot2/pose", EXAMPLE.POSE)
+    slam_toolbox.write(message(EXAMPLE.POSE, header={"frame_id": "map"}, pose=estimate))
+    assert trial.run(0.05).error_m == pytest.approx(0.3, abs=0.01)
+
+
+def test_a_robot_drives_through_a_moment_of_larger_covariance_but_not_through_a_wrong_estimate() -> None:
+    trial = Trial()
+    trial.run(2.0, 0.22, 0.3)
+    trial.amcl.estimate(0.09)  # three deviations are 0.27 m
+    for _ in range(100):
+        pose = trial.run(0.05, 0.22, 0.3)
+        assert trial.off_m(pose) <= pose.error_m <= 0.25
+    trial.amcl.estimate(0.5)
+    pose = trial.run(0.25)
+    assert trial.off_m(pose) == pytest.approx(0.5)
+    assert pose.error_m >= 0.5
+
+
+def test_an_earlier_estimate_counts_while_the_robot_stands_but_not_for_long_while_it_moves() -> None:
+    trial = Trial()
+    trial.run(1.0)
+    trial.amcl.converged_m = 0.1
+    trial.amcl.estimate(0.1)
+    assert trial.run(10.0).error_m == pytest.approx(0.15 + 0.05)
+    assert trial.run(3.5, 0.0, 0.5).error_m == pytest.approx(0.3)
+
+
+def test_a_scanner_may_be_upside_down_but_not_tilted() -> None:
+    trial = Trial()
+    static = trial.domain.publisher("/robot2/tf_static", TF, latched=True)
+    static.write(said("base_link", "below", (0.2, 0.0, 0.1), (math.sqrt(0.5), math.sqrt(0.5), 0.0, 0.0)))
+    static.write(said("base_link", "tilted", rotation=(0.0, math.sin(math.pi / 12), 0.0, math.cos(math.pi / 12))))
+    trial.run(0.05)
+    assert trial.locator.scanner("below") == (pytest.approx((0.2, 0.0, 0.5 * math.pi)), True)
+    with pytest.raises(ValueError, match="'tilted' is tilted by 30°"):
+        trial.locator.scanner("tilted")
+    with pytest.raises(ValueError, match="to the scans' frame 'laser'; start robot_state_publisher"):
+        trial.locator.scanner("laser")
+
+
+def test_a_simulator_that_is_slow_paused_or_reset_is_named() -> None:
+    trial = Trial(use_sim_time=True)
+    clock = trial.locator.clock
+    trial.run(6.0)
+    assert not clock.caveat(trial.real_s)
+    trial.run(6.0, pace=0.05)  # in real time, AMCL would have been silent for too long
+    assert "runs at 0.05 times real time" in clock.caveat(trial.real_s)
+    with pytest.raises(LookupError, match="stands still; resume the simulator"):
+        trial.run(3.0, pace=0.0)
+    assert 1e-9 * trial.locator.header.stamp_ns(trial.real_s + 9.0) == pytest.approx(trial.base.now_s)
+    trial.run(0.05)
+    assert not clock.caveat(trial.real_s)
+    trial.base.now_s = 0.0
+    with pytest.raises(LookupError, match="no covariance has arrived"):
+        trial.run(2.0)
+    assert "was reset" in clock.caveat(trial.real_s)
+    trial.amcl.estimate(0.05)
+    assert trial.run(0.05).error_m == pytest.approx(0.15)

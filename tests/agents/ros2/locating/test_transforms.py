@@ -1,0 +1,46 @@
+"""Chains of transforms, against scipy's rotations as 4 x 4 matrices."""
+
+import math
+
+import numpy as np
+import pytest
+from scipy.spatial.transform import Rotation
+
+from agents.ros2.locating.transforms import TransformTree
+from agents.ros2.messages import message
+
+
+def said(parent, child, translation=(0.0, 0.0, 0.0), rotation=(0.0, 0.0, 0.0, 1.0)):
+    moved = {
+        "translation": dict(zip("xyz", translation, strict=True)),
+        "rotation": dict(zip("xyzw", rotation, strict=True)),
+    }
+    one = {"header": {"frame_id": parent}, "child_frame_id": child, "transform": moved}
+    return message("tf2_msgs/TFMessage", transforms=[one])
+
+
+def test_any_frame_is_found_in_any_other() -> None:
+    chance, tree, in_root = np.random.default_rng(7), TransformTree(), [np.eye(4)]
+    for child in range(1, 12):
+        parent, rotation, matrix = chance.integers(child), Rotation.from_quat(chance.normal(size=4)), np.eye(4)
+        matrix[:3, :3], matrix[:3, 3] = rotation.as_matrix(), chance.normal(size=3)
+        in_root.append(in_root[parent] @ matrix)
+        slash, heard_s = "/" * (child % 2), None if child % 3 else 5.0
+        tree.hear(said(f"{slash}f{parent}", f"{slash}f{child}", matrix[:3, 3], 1.004 * rotation.as_quat()), heard_s)
+    for outer, inner in np.ndindex(12, 12):
+        expected, found = np.linalg.inv(in_root[outer]) @ in_root[inner], tree.lookup(f"f{outer}", f"f{inner}")
+        assert found.translation == pytest.approx(expected[:3, 3])
+        assert Rotation.from_quat(found.rotation).as_matrix() == pytest.approx(expected[:3, :3])
+        yaw_rad = Rotation.from_matrix(expected[:3, :3]).as_euler("ZYX")[0]
+        assert found.on_floor() == pytest.approx((*expected[:2, 3], yaw_rad))
+
+
+@pytest.mark.parametrize("wrong", [{"rotation": (0.0,) * 4}, {"translation": (math.nan, 0.0, 0.0)}])
+def test_loops_and_invalid_transforms_harm_only_their_own_chains(wrong) -> None:
+    tree = TransformTree()
+    for one in (said("a", "b"), said("b", "a"), said("map", "base"), said("base", "camera", **wrong)):
+        tree.hear(one, 0.0)
+    assert tree.lookup("map", "a") is None
+    assert tree.lookup("map", "base").on_floor() == (0.0, 0.0, 0.0)
+    with pytest.raises(ValueError, match="from 'base' to 'camera' is not finite, or"):
+        tree.lookup("map", "camera")
