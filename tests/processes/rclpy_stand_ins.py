@@ -4,18 +4,20 @@ python3 rclpy_stand_ins.py turtlebot3 --at 5,9.3 --ros-args -r __ns:=/robot2
 """
 
 import argparse
+import cmath
 import contextlib
 import math
 import sys
 import time
 
 import rclpy
-from geometry_msgs.msg import Twist, TwistStamped
+from geometry_msgs.msg import Point, PoseWithCovarianceStamped, TransformStamped, Twist, TwistStamped
 from nav_msgs.msg import Odometry
 from rclpy.action import ActionServer, CancelResponse
 from rclpy.callback_groups import ReentrantCallbackGroup
 from rclpy.executors import ExternalShutdownException
 from rclpy.node import Node
+from rclpy.qos import DurabilityPolicy, QoSProfile, qos_profile_sensor_data
 from rclpy.task import Future
 from rclpy.time import Time
 from rclpy.utilities import remove_ros_args
@@ -45,6 +47,9 @@ class Base(Node):
         pose.position.x, pose.position.y = self.x_m, self.y_m
         pose.orientation.z, pose.orientation.w = math.sin(self.heading_rad / 2), math.cos(self.heading_rad / 2)
         said.twist.twist.linear.x = speed_m_s
+        self.publish(said)
+
+    def publish(self, said):
         self.odometry.publish(said)
 
 
@@ -67,6 +72,64 @@ class TurtleBot3(Base):
 
 class HumbleTurtleBot3(TurtleBot3):
     kind = Twist
+
+
+class StockTurtleBot3(TurtleBot3):
+    """With its bringup, Nav2's AMCL, and a ranging radio. The person is wherever /person says.
+
+    The odometry's frame is turned against the map. AMCL has converged, and is off by one standard deviation.
+    """
+
+    SIGMA_M, TURNED_RAD = 0.05, 0.7
+
+    def __init__(self, x_m, y_m):
+        from sensor_msgs.msg import LaserScan, Range
+        from stock_senses import Senses
+        from tf2_msgs.msg import TFMessage
+
+        super().__init__(x_m, y_m)
+        self.start, self.updated, self.senses = complex(x_m, y_m), None, Senses()
+        latched = QoSProfile(depth=1, durability=DurabilityPolicy.TRANSIENT_LOCAL)
+        self.tf = self.create_publisher(TFMessage, "tf", 100)
+        self.statics = self.create_publisher(TFMessage, "tf_static", latched)
+        self.poses = self.create_publisher(PoseWithCovarianceStamped, "amcl_pose", latched)
+        self.scans = self.create_publisher(LaserScan, "scan", qos_profile_sensor_data)
+        self.ranges = self.create_publisher(Range, "uwb/range", qos_profile_sensor_data)
+        self.truth = self.create_publisher(Point, "truth", 1)
+        self.create_subscription(Point, "/person", lambda at: setattr(self.senses, "person", complex(at.x, at.y)), 1)
+        fixed = self.link("base_footprint", "base_link", 0j, 0.0), self.link("base_link", "base_scan", -0.032, 0.0)
+        self.statics.publish(TFMessage(transforms=fixed))
+        self.create_timer(0.2, self.sense)
+
+    def link(self, parent, child, at, heading_rad, ahead_s=0.0):
+        link = self.stamped(TransformStamped(child_frame_id=child), parent, ahead_s)
+        place(link.transform.translation, link.transform.rotation, at, heading_rad)
+        return link
+
+    def stamped(self, said, frame, ahead_s=0.0):
+        said.header.stamp, said.header.frame_id = Time(seconds=self.moved_s + ahead_s).to_msg(), frame
+        return said
+
+    def publish(self, said):
+        at = (complex(self.x_m, self.y_m) - self.start) * cmath.rect(1.0, -self.TURNED_RAD)
+        heading_rad, pose = self.heading_rad - self.TURNED_RAD, said.pose.pose
+        place(pose.position, pose.orientation, at, heading_rad)
+        self.odometry.publish(self.stamped(said, "odom"))
+        self.tf.publish(self.tf.msg_type(transforms=[self.link("odom", "base_footprint", at, heading_rad)]))
+        self.truth.publish(Point(x=self.x_m, y=self.y_m))
+
+    def sense(self):
+        at, heading_rad, off = complex(self.x_m, self.y_m), self.heading_rad, cmath.rect(self.SIGMA_M, 1.0)
+        self.scans.publish(self.stamped(self.scans.msg_type(**self.senses.scan(at, heading_rad)), "base_scan"))
+        for tag, values in self.senses.ranges(at).items():
+            self.ranges.publish(self.stamped(self.ranges.msg_type(**values), tag))
+        if self.updated is None or abs(at - self.updated[0]) > 0.25 or abs(heading_rad - self.updated[1]) > 0.2:
+            self.updated, said = (at, heading_rad), self.stamped(PoseWithCovarianceStamped(), "map")
+            place(said.pose.pose.position, said.pose.pose.orientation, at + off, heading_rad)
+            said.pose.covariance[[0, 7, 35]] = self.SIGMA_M**2, self.SIGMA_M**2, 0.25 * self.SIGMA_M**2
+            self.poses.publish(said)
+        post_dated = self.link("map", "odom", self.start + off, self.TURNED_RAD, ahead_s=1.0)
+        self.tf.publish(self.tf.msg_type(transforms=[post_dated]))
 
 
 class SmoothedDiffDrive(Base):
@@ -146,6 +209,11 @@ class ControllerServer(Base):
         return 0.0, 0.0
 
 
+def place(position, orientation, at, heading_rad):
+    position.x, position.y = at.real, at.imag
+    orientation.z, orientation.w = math.sin(heading_rad / 2), math.cos(heading_rad / 2)
+
+
 def seconds(command):
     return command.header.stamp.sec + 1e-9 * command.header.stamp.nanosec
 
@@ -153,6 +221,7 @@ def seconds(command):
 KINDS = {
     "turtlebot3": TurtleBot3,
     "turtlebot3_humble": HumbleTurtleBot3,
+    "stock_turtlebot3": StockTurtleBot3,
     "smoothed_diff_drive": SmoothedDiffDrive,
     "controller_server": ControllerServer,
 }

@@ -8,12 +8,15 @@ from typing import Any, Final, TypeAlias
 
 from agents.driver import Pose, Ranged
 from agents.ros2.messages import message
-from agents.ros2.ranging.readings import NewRange, NewRanges
+from agents.ros2.ranging.readings import NewRanges
 from agents.ros2.ranging.topics import RangeTopic
 from agents.ros2.transport import Node
 
 KEPT: Final = 64
 """Messages of one topic between two calls. A radio may publish one for each tag in a burst."""
+
+MOST_CALLS: Final = 15
+"""A problem is raised by the first call that has no ranges to return, and after so many calls at the latest."""
 
 SensorPose: TypeAlias = Callable[[Any, tuple[float, float, float]], Pose | None]
 """Says where a sensor with this place on the robot was at the stamp of a message; None if that is unknown."""
@@ -28,7 +31,8 @@ class RangeRadio:
     """
 
     def __init__(self, node: Node, topics: Sequence[RangeTopic]) -> None:
-        self._listeners = [_Listener(node, topic) for topic in topics]
+        self._listeners = [_Listener(node, topic, self._complain) for topic in topics]
+        self._problem, self._calls = "", 0
         self._taken_s = -math.inf
 
     def take(self, sensor_pose: SensorPose, now_s: float) -> list[Ranged]:
@@ -36,46 +40,54 @@ class RangeRadio:
 
         Args:
             sensor_pose: knows where the robot was.
-            now_s: the time by the clock of the robot's stamps.
+            now_s: the time by the clock of the robot's stamps; zero while that is unknown.
 
         Raises:
-            ValueError: there is no such range, and the last message of a topic could not be used.
+            ValueError: a message could not be used. The sentence has a remedy.
         """
+        if now_s <= 0.0:
+            for listener in self._listeners:
+                listener.messages()  # their age is unknown
+            return []
         after_s, self._taken_s = self._taken_s if self._taken_s <= now_s else -math.inf, now_s
         ranges = [one for listener in self._listeners for one in listener.take(sensor_pose, after_s, now_s)]
-        problems = [listener.problem for listener in self._listeners if listener.problem]
-        if problems and not ranges:
-            raise ValueError(problems[0])
+        self._calls += bool(self._problem)
+        if self._problem and (not ranges or self._calls >= MOST_CALLS):
+            problem, self._problem, self._calls = self._problem, "", 0
+            raise ValueError(problem)
         return ranges
+
+    def _complain(self, problem: str) -> None:
+        self._problem = self._problem or problem
 
 
 class _Listener:
     """Of one topic."""
 
-    def __init__(self, node: Node, topic: RangeTopic) -> None:
-        self.problem = ""
-        self._topic, self._readings = topic, NewRanges(topic)
+    def __init__(self, node: Node, topic: RangeTopic, complain: Callable[[str], None]) -> None:
+        self._topic, self._complain, self._new = topic, complain, NewRanges(topic, complain)
         self._subscription = node.subscription(topic.topic, topic.kind, depth=KEPT)
 
     def take(self, sensor_pose: SensorPose, after_s: float, now_s: float) -> Iterator[Ranged]:
-        for to, range_m, bound_m, stamp_s in self._newest(after_s, now_s):
+        newest = {one.to: one for said in self.messages() for one in self._new.read(said, after_s, now_s)}
+        for to, range_m, bound_m, stamp_s in newest.values():
             stamp = {"sec": int(stamp_s), "nanosec": int(stamp_s % 1.0 * 1e9)}
             pose = sensor_pose(message("sensor_msgs/Range", header={"stamp": stamp}), (*self._topic.at, 0.0))
             if pose is None:
-                self.problem = f"the ranges on {self._topic.topic} have no pose of their time; publish poses, too"
+                self._complain(f"the ranges on {self._topic.topic} have no pose of their time; publish poses, too")
             else:
                 yield Ranged((pose.x_m, pose.y_m), range_m, bound_m, to, max(now_s - stamp_s, 0.0))
 
-    def _newest(self, after_s: float, now_s: float) -> list[NewRange]:
-        newest: dict[str, NewRange] = {}
+    def messages(self) -> list[Any]:
+        """Take those that have come, oldest first."""
+        taken = []
         for _ in range(KEPT):
             try:
                 said = self._subscription.take()
             except Exception:  # Cyclone DDS raises whatever the wrong bytes lead to
-                self.problem = f"the messages on {self._topic.topic} do not fit the definition; copy it anew"
+                self._complain(f"the messages on {self._topic.topic} do not fit the definition; copy it anew")
                 continue
             if said is None:
                 break
-            newest.update((reading.to, reading) for reading in self._readings.read(said, after_s, now_s))
-            self.problem = self._readings.problem
-        return [*newest.values()]
+            taken.append(said)
+        return taken

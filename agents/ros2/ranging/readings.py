@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Sequence
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
 from agents.ros2.ranging.topics import RANGE, RangeTopic
 
 STALE_S: Final = 0.3
 """An older range is not used. The team's estimate allows for this age."""
+
+STALE_IN_A_ROW: Final = 3
+"""So many stale ranges to one target show a wrong clock, and not a delay on the way."""
 
 
 class NewRange(NamedTuple):
@@ -26,12 +30,15 @@ class NewRanges:
 
     A range with a stamp is new if the stamp is. Many drivers of radios give no stamps, and repeat their last value
     while a tag is silent. Such a range is new only if it differs from the one before, so the first one never is.
+
+    Args:
+        topic: whose messages it reads.
+        complain: is told why a message cannot be used, with a remedy.
     """
 
-    def __init__(self, topic: RangeTopic) -> None:
-        self.problem = ""
-        """What is wrong with the last message that was no repetition, with a remedy."""
-        self._topic = topic
+    def __init__(self, topic: RangeTopic, complain: Callable[[str], None]) -> None:
+        self._topic, self._complain = topic, complain
+        self._stale: Counter[str] = Counter()
         self._stamps_s: dict[str, float] = {}
         self._values: dict[str, float] = {}
         self._knows_a_tag = False
@@ -54,16 +61,16 @@ class NewRanges:
             return [(next(iter(topic.targets)), values[0])]
         tags = [*map(_tag, _at(message, topic.tag_path) if topic.tag_path else range(len(values)))]
         if len(tags) != len(values):
-            self.problem = f"{topic.topic} has {len(values)} ranges and {len(tags)} tags; name another tag_field"
+            self._complain(f"{topic.topic} has {len(values)} ranges and {len(tags)} tags; name another tag_field")
             return []
         known = [(topic.tags[tag], value) for tag, value in zip(tags, values, strict=True) if tag in topic.tags]
         self._knows_a_tag = self._knows_a_tag or bool(known)
         if tags and not self._knows_a_tag:
-            self.problem = f"{topic.topic} has only unknown tags, such as {tags[0][:40]!r}; name its carrier in tags"
+            self._complain(f"{topic.topic} has only unknown tags, such as {tags[0][:40]!r}; name its carrier in tags")
         return known
 
     def _differs(self, to: str, value: float) -> bool:
-        before, self._values[to], self.problem = self._values.get(to, value), value, ""
+        before, self._values[to] = self._values.get(to, value), value
         return value != before
 
     def _is_fresh(self, to: str, stamp_s: float, now_s: float) -> bool:
@@ -73,11 +80,10 @@ class NewRanges:
         if stamp_s <= now_s + STALE_S:
             self._stamps_s[to] = stamp_s
         is_fresh = abs(now_s - stamp_s) <= STALE_S
-        side = "behind" if stamp_s < now_s else "ahead of"
-        wrong = (
-            f"the stamps on {self._topic.topic} are more than {STALE_S} s {side} the poses; give both the same clock"
-        )
-        self.problem = "" if is_fresh else wrong
+        self._stale[to] = 0 if is_fresh else self._stale[to] + 1
+        if self._stale[to] >= STALE_IN_A_ROW:
+            off = f"more than {STALE_S} s {'behind' if stamp_s < now_s else 'ahead of'} the poses"
+            self._complain(f"the stamps on {self._topic.topic} are {off}; give both the same clock")
         return is_fresh
 
     def _metres(self, message: Any, value: float) -> tuple[float, float] | None:

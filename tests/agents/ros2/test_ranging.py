@@ -91,11 +91,23 @@ def test_stale_and_repeated_ranges_are_not_new() -> None:
     burst = ranged(10.0, 2.0, "anna"), ranged(10.0, 3.0, "base"), ranged(10.0, 4.0, "a stranger")
     assert radio.ranges(10.0, *burst) == {"anna": 2.0, "base": 3.0}
     assert radio.take(10.125, *burst, ranged(9.875, 5.0, "anna")) == radio.take(20.0, *burst) == []
+    assert radio.take(20.0, ranged(18.0, 2.0, "anna")) == [], "one late message is no fault"
     for stamp_s, side in ((19.0, "behind"), (3620.0, "ahead of")):
         with pytest.raises(ValueError, match=f"the stamps on /robot2/range are more than 0.3 s {side} the poses"):
-            radio.take(20.0, ranged(stamp_s, 2.0, "anna"))
+            radio.take(20.0, ranged(stamp_s, 2.0, "anna"), ranged(stamp_s + 0.5, 2.0, "anna"))
     assert radio.ranges(21.0, ranged(21.0, 2.0, "anna")) == {"anna": 2.0}
     assert radio.ranges(1.0, ranged(1.0, 2.5, "anna")) == {"anna": 2.5}, "a simulator has started again"
+
+
+def test_nothing_is_judged_before_the_time_of_the_robot_is_known() -> None:
+    radio = Radio("range")
+    assert radio.take(0.0, *(ranged(stamp_s, 2.0) for stamp_s in range(1, 9))) == radio.take(8.0) == []
+
+
+def test_good_ranges_to_one_target_do_not_hide_the_faults_of_another() -> None:
+    radio = Radio({"topic": "range", "tags": ["anna", "base"]})
+    with pytest.raises(ValueError, match="behind the poses"):
+        [radio.take(now_s, ranged(now_s - 5.0, 2.0, "anna"), ranged(now_s, 3.0, "base")) for now_s in range(10, 30)]
 
 
 def test_a_range_without_a_stamp_is_new_only_if_it_has_changed() -> None:

@@ -1,0 +1,198 @@
+"""A live mission with a TurtleBot 3 as it is sold, and a person whom only that robot ranges.
+
+The robot is played by examples/ros2_robot.py. If ``SIGHTLINE_ROS_PYTHON`` names a Python that has rclpy, sensor_msgs
+and tf2_msgs, a real node of rclpy plays it, too.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import runpy
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+import shapely
+
+pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
+
+from typer.testing import CliRunner
+
+from agents.mission import read_mission
+from agents.ros2.messages import message
+from agents.ros2.node import Ros2Node
+from launcher.cli import app
+from protocol.buses.bus import Received
+from protocol.buses.inbox import Inbox
+from protocol.buses.zenoh_bus import ZenohBus
+from protocol.messages import Envelope, decode
+from tests.places import ROOT
+from tests.processes.stock_senses import ROOMS, Senses
+
+pytestmark = pytest.mark.processes
+
+PYTHON = os.environ.get("SIGHTLINE_ROS_PYTHON", "")
+EXAMPLE = runpy.run_path(str(ROOT / "examples" / "ros2_robot.py"))
+POINT = "geometry_msgs/Point"
+START = 2 + 2j
+
+SCENARIO = """
+map = "rooms.json"
+duration_s = 300
+[base]
+position = [1.0, 1.0]
+[agent]
+start = [4.0, 2.0]
+simulated = false
+speed_m_s = 0.4
+[robots]
+starts = [[2.0, 2.0]]
+profile = "turtlebot3"
+driver = "ros2"
+options.ranges = { topic = "uwb/range", tags = { tag_7 = "agent", anchor_0 = "base" }, height_m = { agent = 1.0 } }
+"""
+
+
+class Floor:
+    """The truth: a person who walks to a goal at 0.35 m/s, and the robot. It lives in a thread of its own."""
+
+    def __init__(self, *, plays_robot: bool) -> None:
+        self.person = self.goal = 4 + 2j
+        self.robot, self.ended, self._node = START, threading.Event(), Ros2Node()
+        self.thread = threading.Thread(target=self._live, args=(self._play() if plays_robot else self._watch(),))
+
+    def _live(self, robot: Iterator[None]) -> None:
+        while not self.ended.wait(0.04):
+            way = self.goal - self.person
+            self.person = self.goal if abs(way) <= 0.014 else self.person + 0.014 * way / abs(way)
+            next(robot)
+
+    def _watch(self) -> Iterator[None]:
+        person, truth = self._node.publisher("/person", POINT), self._node.subscription("/truth", POINT)
+        while True:
+            person.write(message(POINT, x=self.person.real, y=self.person.imag))
+            if (at := truth.take()) is not None:
+                self.robot = complex(at.x, at.y)
+            yield
+
+    def _play(self) -> Iterator[None]:
+        base, senses = EXAMPLE["Base"](self._node, "", START, stamped=True), Senses()
+        amcl = EXAMPLE["Amcl"](self._node, "", base, 0.05)
+        scans = self._node.publisher("/scan", "sensor_msgs/LaserScan")
+        ranges = self._node.publisher("/uwb/range", "sensor_msgs/Range")
+        base.now_s = sensed_s = time.monotonic()
+        while True:
+            base.move(time.monotonic() - base.now_s)
+            amcl.publish()
+            self.robot, senses.person = base.at, self.person
+            if base.now_s >= sensed_s + 0.18:
+                sensed_s, scan = base.now_s, senses.scan(base.at, base.heading_rad)
+                scans.write(message("sensor_msgs/LaserScan", header=EXAMPLE["header"](sensed_s, "base_scan"), **scan))
+                for tag, values in senses.ranges(base.at).items():
+                    ranges.write(message("sensor_msgs/Range", header=EXAMPLE["header"](sensed_s, tag), **values))
+            yield
+
+
+class Team:
+    """A run, as a program outside it hears it."""
+
+    def __init__(self, file: Path) -> None:
+        self.file, self.latest, self._inbox = file, dict[tuple[str, str], Envelope](), Inbox[None]()
+        mission, kinds = read_mission(file), ("state", "estimate")
+        self.bus = ZenohBus.open(
+            mission.team, "test", None, mission.endpoints, self._inbox.put, operator=True, kinds=kinds
+        )
+
+    def said(self, peer: str, kind: str) -> Any:
+        for event in self._inbox.wait(0.0):
+            if isinstance(event, Received):
+                envelope = decode(event.payload)
+                self.latest[envelope.sender, envelope.kind] = envelope
+        return self.latest.get((peer, kind))
+
+    def holds(self, place: complex) -> bool | None:
+        """Whether the person may be there, by the base station's estimate; None if that rests on no fresh range."""
+        estimate = getattr(self.said("base", "estimate"), "body", None)
+        if estimate is None or estimate.age_s is None or estimate.age_s > 1.0:
+            return None
+        return (
+            sum(shapely.contains_xy(shapely.Polygon(ring), place.real, place.imag) for ring in estimate.outline) % 2
+            == 1
+        )
+
+    def locates_robot(self, place: complex, after: int = -1) -> bool:
+        """Whether a later incarnation of the robot's peer knows that it is there."""
+        state = self.said("robot1", "state")
+        is_sure = state is not None and state.incarnation > after and not state.body.lost
+        return is_sure and abs(complex(*state.body.position) - place) < 0.15
+
+    def order(self, *words: str) -> bool:
+        command = [sys.executable, ROOT / "examples" / "give_order.py", self.file, *words]
+        return subprocess.run(command, check=False).returncode == 0
+
+
+def wait_for(condition: Callable[[], Any]) -> None:
+    deadline_s = time.monotonic() + 45.0
+    while not condition():
+        assert time.monotonic() < deadline_s
+        time.sleep(0.05)
+
+
+def end(process: subprocess.Popen[bytes]) -> None:
+    process.terminate()
+    process.wait()
+
+
+@pytest.fixture(params=["example", pytest.param("rclpy", marks=pytest.mark.skipif(not PYTHON, reason="no rclpy"))])
+def mission(request: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[tuple[Floor, Team]]:
+    monkeypatch.setenv("ROS_DOMAIN_ID", str(120 + os.getpid() % 80))  # its topics have no namespace
+    monkeypatch.setenv("ROS_AUTOMATIC_DISCOVERY_RANGE", "LOCALHOST")
+    for name in ("CYCLONEDDS_URI", "ROS_STATIC_PEERS"):
+        monkeypatch.delenv(name, raising=False)
+    (tmp_path / "rooms.json").write_text(json.dumps({"name": "rooms", "units": "metres", "outer": ROOMS, "holes": []}))
+    (tmp_path / "trial.toml").write_text(SCENARIO)
+    with contextlib.ExitStack() as ends:
+        floor = Floor(plays_robot=request.param == "example")
+        floor.thread.start()
+        ends.callback(floor.thread.join)
+        ends.callback(floor.ended.set)
+        if request.param == "rclpy":
+            command = [PYTHON, "-E", Path(__file__).with_name("rclpy_stand_ins.py"), "stock_turtlebot3", "--at", "2,2"]
+            ends.callback(end, subprocess.Popen(command))
+        command = [Path(sys.executable).with_name("sightline"), "run", "trial.toml", "--name", "trial"]
+        ends.callback(end, subprocess.Popen(command, cwd=tmp_path, stdin=subprocess.DEVNULL))
+        file = tmp_path / "runs" / "trial" / "mission.json"
+        wait_for(lambda: file.exists() and file.stat().st_size)
+        team = Team(file)
+        ends.callback(team.bus.close)
+        yield floor, team
+
+
+def test_the_robot_ranges_the_person_and_drives_on_after_a_restart_of_its_peer(mission: tuple[Floor, Team]) -> None:
+    floor, team = mission
+    wait_for(lambda: team.locates_robot(floor.robot) and team.holds(floor.person))
+    wait_for(lambda: team.order("hold"))
+    wait_for(lambda: team.said("robot1", "state").body.velocity == (0.0, 0.0))
+
+    before = team.said("robot1", "state").incarnation
+    for action in ("kill", "start"):
+        wait_for(
+            lambda action=action: (
+                not CliRunner().invoke(app, ["fault", str(team.file.parent), action, "robot1"]).exit_code
+            )
+        )
+    left, floor.goal = floor.person, 5.6 + 2j
+    wait_for(lambda: team.locates_robot(floor.robot, before))  # AMCL says nothing new of a robot that stands
+    wait_for(lambda: team.holds(floor.goal) and team.holds(left) is False)
+
+    stood = floor.robot
+    wait_for(lambda: team.order("go_on"))
+    wait_for(lambda: team.order("go", "robot1", "3,2"))
+    wait_for(lambda: abs(floor.robot - stood) > 0.1)
