@@ -1,0 +1,125 @@
+"""A profile with ``driver = "ros2"``: the options that it gives, and whether its margins hold and pass a door."""
+
+from __future__ import annotations
+
+import cmath
+from collections import deque
+from pathlib import Path
+from typing import Any
+
+import pytest
+import shapely
+
+from agents.driver import Pose
+from agents.drivers.limits import WheelLimits
+from agents.drivers.profiles import PROFILES
+from agents.drivers.steering import rest
+from agents.ros2.battery_state import battery_of
+from agents.ros2.commands import VelocityCommands
+from agents.ros2.messages import message
+from agents.ros2.options import Ros2Options
+from launcher.api import simulate_scenario
+from launcher.scenario_file.drivers import checked_drivers
+from launcher.scenario_file.scenario import Scenario, parse_scenario
+from launcher.starter.kinds import KINDS
+from launcher.starter.scenario_text import write_scenario
+from tests.agents.ros2.stand_ins import FakeNode
+from tests.launcher.starter.test_places import floor_of
+from tests.launcher.starter.test_profiles import FILE, read
+
+
+def options_of(scenario: Scenario) -> list[Ros2Options]:
+    return [Ros2Options(name, **choice.options) for name, choice in checked_drivers(FILE, scenario).items()]
+
+
+def with_one_line(profile: str) -> Scenario:
+    text = write_scenario("room1", (5.0, 10.0), (8.0, 10.0), KINDS[profile], 1)
+    return parse_scenario(text.replace("[robots]\n", '[robots]\ndriver = "ros2"\n'), FILE)
+
+
+def test_one_line_connects_a_turtlebot_as_it_is_sold() -> None:
+    (options,) = options_of(with_one_line("turtlebot3"))
+    topics = [options.resolve(topic) for topic in (options.odometry, options.scan, options.battery)]
+    assert [*topics, options.commands_to] == ["/odom", "/scan", "/battery_state", "/cmd_vel"]
+    nearly_empty = message("sensor_msgs/BatteryState", percentage=1.0)
+    assert battery_of(nearly_empty, "/battery_state", options.battery_full).charge == 0.01
+
+
+def test_the_users_keys_go_first_and_robots_of_one_domain_have_namespaces() -> None:
+    scenario = read(
+        'profile = "turtlebot4"\ndriver = "ros2"\noptions = { turning_rad_s = 1.5 }\n'
+        "[robots.robot2]\nscanner = false\ndeceleration_m_s2 = 0.5\nlatency_s = 0.4\n"
+        '[robots.robot3]\nprofile = "jackal"\noptions = { domain = 7 }\n'
+    )
+    options = options_of(scenario)
+    assert [one.resolve(one.scan) for one in options] == ["/robot1/scan", "", "/sensors/lidar2d_0/scan"]
+    assert [(one.acceleration_m_s2, one.turning_rad_s) for one in options] == [(0.9, 1.5), (0.5, 1.5), (3.0, 1.5)]
+    assert [one.robots.latency_s for one in scenario.by_robot.values()] == [0.3, 0.4, 0.3]
+    one_of_three = read('profile = "turtlebot4"\n[robots.robot2]\ndriver = "ros2"\n')
+    assert [one.robots.scanner for one in one_of_three.by_robot.values()] == [False, True, False]
+
+
+@pytest.mark.parametrize("profile", PROFILES)
+@pytest.mark.parametrize("late_s", [0.05, 0.15])
+def test_the_driver_keeps_the_robot_within_its_tracking_error(profile: str, late_s: float) -> None:
+    """A base with these limits, which obeys after ``late_s``, drives through sharp and wide bends."""
+    scenario, node, step_s = with_one_line(profile), FakeNode("geometry_msgs/Twist"), 0.01
+    (options,) = options_of(scenario)
+    limits = WheelLimits(options.acceleration_m_s2, options.turning_rad_s, 4.0 * options.turning_rad_s)
+    commands = VelocityCommands(node, "/cmd_vel", False, options.latency_s, limits)
+    way = [(0.0, 0.0), (2.0, 0.0), (2.3, 0.1), (2.5, 0.4), (2.5, 2.0), (1.5, 2.0)]
+    path, trail, at, heading_rad, speed_m_s, turning_rad_s = shapely.LineString(way), [], 0j, 2.0, 0.0, 0.0
+    sent: deque[Any] = deque([message("geometry_msgs/Twist")] * round(late_s / step_s))
+    while abs(at - (1.5 + 2j)) > 0.05:
+        if len(trail) % 5 == 0:
+            way = rest(way, (at.real, at.imag))
+            commands.tick(Pose(at.real, at.imag, heading_rad), way, scenario.robots.speed_m_s)
+        sent.append(node.published[-1][2])
+        told, gain, turn_gain = sent.popleft(), step_s * limits.gain_m_s2, step_s * limits.turn_gain_rad_s2
+        speed_m_s += min(max(told.linear.x - speed_m_s, -gain), gain)
+        turning_rad_s += min(max(told.angular.z - turning_rad_s, -turn_gain), turn_gain)
+        heading_rad += step_s * turning_rad_s
+        at += cmath.rect(step_s * speed_m_s, heading_rad)
+        trail.append((at.real, at.imag))
+        assert len(trail) < 6000
+    assert shapely.distance(path, shapely.points(trail)).max() <= scenario.tracking_error_m
+
+
+DOORS = """
+map = "floor.json"
+duration_s = {duration_s}
+world.map = "floor.json"
+base.position = [0.6, 0.6]
+agent = {{ start = [2.4, 3.0], behaviour = "script", goals = [[4.4, 5.4]], speed_m_s = 0.3, start_after_s = 0 }}
+[robots]
+starts = [[2.4, 1.2], [1.4, 1.2]]
+profile = "{profile}"
+scanner = true
+pose_noise_m = 0.1
+"""
+
+
+def pass_door(folder: Path, profile: str, seed: int, duration_s: float = 25.0) -> tuple[float, Any]:
+    """How far a robot gets behind the first of two doors of 0.8 m, in metres, and the contacts with walls."""
+    rooms = [shapely.box(0.0, south, 5.0, south + 2.0) for south in (0.0, 2.2, 4.4)]
+    doors = [shapely.box(2.0, 1.9, 2.8, 2.3), shapely.box(0.4, 4.1, 1.2, 4.5)]
+    floor_of(shapely.union_all([*rooms, *doors])).save(folder / "floor.json")
+    (folder / "doors.toml").write_text(DOORS.format(profile=profile, duration_s=duration_s))
+    norths_m = []
+
+    def note(_: float, said: Any) -> None:
+        if said.sender.startswith("robot") and getattr(said.body, "position", None):
+            norths_m.append(said.body.position[1])
+
+    metrics = simulate_scenario(folder / "doors.toml", seed=seed, on_message=note)
+    return max(norths_m) - 2.2, metrics.wall_contacts
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+@pytest.mark.parametrize("profile", ["turtlebot3", "turtlebot4"])
+def test_a_turtlebot_passes_a_door_of_80_cm_with_the_margins_of_its_ros_profile(tmp_path: Path, profile: str) -> None:
+    simulated, real = read(f'profile = "{profile}"\nscanner = true'), with_one_line(profile)
+    assert (simulated.clear_radius_m, simulated.robots.pose_bound_m) == (real.clear_radius_m, real.robots.pose_bound_m)
+    behind_m, contacts = pass_door(tmp_path, profile, seed=1)
+    assert behind_m > real.robots.radius_m + real.robots.pose_bound_m
+    assert contacts == ()
