@@ -188,7 +188,7 @@ def _answer_roughly(named: str, environment: Environment, patience_s: float) -> 
         if _leave_out_points(environment, patience_s) is not None:
             return [("robots", f"not computed, as that takes long on this floor; for an answer, run: {command}")]
         with busy("Counting the robots ..."):
-            opened = start_scenario(named, environment, GENERIC, None, tell)
+            opened = start_scenario(named, environment, GENERIC, None)
             rough = ChainReach(opened).answer_roughly()
     except ScenarioFault as problem:
         return [("robots", f"not computed: {problem}")]

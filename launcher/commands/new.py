@@ -68,7 +68,7 @@ def _write(named: str, folder: Path, kind: OfferedKind, count: int | None) -> No
     from launcher.scenario_file.preparation import prepare
 
     with busy("Choosing positions ..."):
-        opened = start_scenario(named, floor, kind, count, lambda text: tell(text, err))
+        opened = start_scenario(named, floor, kind, count)
         preparation = prepare(opened.file, lambda text: tell(text, err), opened.read)
     files.write(opened, kind)
     for line in (*opened.chosen, *describe_reach(preparation)):

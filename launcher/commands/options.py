@@ -70,7 +70,7 @@ def open_and_tell(named: str, say: Callable[[str], None] = tell) -> OpenedScenar
     from launcher.starter.first_scenario import open_scenario
 
     with busy("Checking ..."):
-        opened = open_scenario(named, announce=lambda text: tell(text, err))
+        opened = open_scenario(named)
     for line in opened.chosen:
         say(line)
     if opened.chosen:

@@ -71,6 +71,7 @@ def size(
         search = _open(named, profile, aim, fixed)
         from launcher.sizing.assumptions import list_assumptions
         from launcher.sizing.report import write_report
+        from launcher.sizing.tours import compile_for_tours
 
         assumed = list_assumptions(search.opened, search.reach.floor)
         if as_lines:
@@ -79,6 +80,8 @@ def size(
             _tell_start(assumed, search.answer)
         if seconds is None:
             seconds = USUAL_S if fixed is None else math.inf
+        if seconds:
+            compile_for_tours(search.opened, lambda text: tell(text, err))
         with _interruptible() as is_cancelled:
             with contextlib.nullcontext(_print_line) if as_lines else _progress_bar() as show:
                 answer = search.run(seconds, show, is_cancelled)
@@ -105,18 +108,13 @@ def _read_teams(text: str) -> dict[int, int]:
 
 
 def _open(named: str, profile: str | None, aim: float, teams: dict[int, int] | None) -> SizeSearch:
-    from launcher.kernels import parts_for, warm_up
     from launcher.starter.first_scenario import is_bare_map, open_scenario
     from launcher.starter.kinds import GENERIC, KINDS
-
-    def announce(text: str) -> None:
-        tell(text, err)
 
     if profile is not None and not is_bare_map(named):
         raise ScenarioFault(f'--profile is for a bare map; in the scenario, write profile = "{profile}" under [robots]')
     with busy("Reading the floor ..."):
-        opened = open_scenario(named, KINDS[profile] if profile else GENERIC, None, announce)
-        warm_up(announce, parts_for(opened.scenario.planning.placements, announces=True, own_policy=True))
+        opened = open_scenario(named, KINDS[profile] if profile else GENERIC)
         from launcher.sizing.search import SizeSearch
 
         return SizeSearch(opened, aim / 100.0, teams)

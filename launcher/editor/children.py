@@ -25,8 +25,8 @@ class ChildProcess:
         self._errors = asyncio.ensure_future(process.stderr.read())
 
     @classmethod
-    async def start(cls, scratch: Path, module: str, *words: str) -> ChildProcess:
-        """Start a module with some arguments. Its temporary files go into the folder ``scratch``."""
+    async def start(cls, scratch: Path, module: str, *words: str, within: Path | None = None) -> ChildProcess:
+        """Start a module with some arguments, ``within`` a folder. Its temporary files go into ``scratch``."""
         # Without a display the child opens no browser of its own.
         variables = {key: value for key, value in os.environ.items() if key not in ("DISPLAY", "WAYLAND_DISPLAY")}
         variables |= {"TMPDIR": str(scratch), "OPENBLAS_NUM_THREADS": "1", "PYTHONUNBUFFERED": "1", "TERM": "dumb"}
@@ -35,7 +35,7 @@ class ChildProcess:
         try:
             process = await asyncio.create_subprocess_exec(
                 sys.executable, "-P", "-m", module, *words, stdin=pipe, stdout=pipe, stderr=pipe, env=variables,
-                pass_fds=(held,), start_new_session=True, limit=_LONGEST_LINE,
+                pass_fds=(held,), start_new_session=True, limit=_LONGEST_LINE, cwd=within,
             )  # fmt: skip
             # When the pipe's other end closes, even by SIGKILL, the kernel ends the child and all its forks by SIGIO.
             with contextlib.suppress(ProcessLookupError):

@@ -194,6 +194,8 @@ class WorkFrame(Struct, frozen=True, kw_only=True, tag_field="kind", tag="work")
 
     busy: str = ""
     """What the user is waiting for."""
+    compiling: bool = False
+    """Whether the kernels of missions are being compiled, as they are once after an installation."""
     folder: str
     name: str = ""
     """Under which the draft was saved last."""

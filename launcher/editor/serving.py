@@ -81,6 +81,7 @@ class EditorServer:
     async def run(self, door: Door, listener: socket.socket, ended: asyncio.Event) -> None:
         """Serve on a bound socket until an event is set, and then end all child processes."""
         self._start(self._begin())
+        self._start(self._session.compile_kernels())
         try:
             async with open_site(door, listener, FOLDERS, self._accompany, most_bytes=MOST_BYTES, made=self._made):
                 await ended.wait()

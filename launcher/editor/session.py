@@ -77,6 +77,11 @@ class EditorSession:
             if self._named.file:
                 self._show(await self._ask(WorkerTask(draft=self._named, is_new=True)))
 
+    async def compile_kernels(self) -> None:
+        """Get ready for the trials, and let the page say so while that lasts."""
+        await self._trials.compile_kernels(lambda: self._tell(compiling=True))
+        self._tell(compiling=False)
+
     async def take(self, request: EditorRequest) -> None:
         """Carry out a request, after those that came before it.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
 from pathlib import Path
 
 import msgspec
@@ -21,6 +21,19 @@ class ScenarioTrials:
         self._mission: ChildProcess | None = None
         self._search: ChildProcess | None = None
 
+    async def compile_kernels(self, on_begin: Callable[[], None]) -> None:
+        """Compile the kernels of missions while the user edits. ``on_begin`` is called if there are any to compile.
+
+        A failure is left to the trials, which compile what is missing and report their own faults.
+        """
+        child = await ChildProcess.start(self._scratch, "launcher.kernels")
+        try:
+            if await child.output.readline():
+                on_begin()
+                await child.output.read()
+        finally:
+            await child.end()
+
     async def watch(self, scenario: Path) -> str:
         """Start a simulated mission instead of the last one, and return the address of its console.
 
@@ -29,7 +42,7 @@ class ScenarioTrials:
         """
         if self._mission is not None:
             await self._mission.end()
-        self._mission = child = await self._start("simulate", str(scenario), "--console")
+        self._mission = child = await self._start("simulate", scenario, "--console")
         async for line in child.output:
             if address := re.fullmatch(rb"Console +(http://\S+)\s*", line):
                 return address[1].decode()
@@ -42,7 +55,7 @@ class ScenarioTrials:
             EditRefused: the command has refused the scenario.
         """
         options = "--json-lines", "--time", str(time_s), "--report", str(report)
-        self._search = child = await self._start("size", str(scenario), *options)
+        self._search = child = await self._start("size", scenario, *options)
         try:
             async for text in child.output:
                 yield (line := msgspec.json.decode(text, type=SizingLine))
@@ -62,5 +75,7 @@ class ScenarioTrials:
         for child in filter(None, (self._mission, self._search)):
             await child.end()
 
-    async def _start(self, *words: str) -> ChildProcess:
-        return await ChildProcess.start(self._scratch, "launcher.cli", *words)
+    async def _start(self, command: str, scenario: Path, *options: str) -> ChildProcess:
+        """The report repeats the command for a colleague, so the command names no folder of this machine."""
+        words = command, scenario.name, *options
+        return await ChildProcess.start(self._scratch, "launcher.cli", *words, within=scenario.parent)

@@ -11,9 +11,10 @@ import shapely
 from msgspec import structs
 
 from agents.mission import Mission, Scripted
+from launcher.kernels import warm_up
 from launcher.review.report import Metrics, measure
-from launcher.scenario_file.drivers import check_virtual
-from launcher.scenario_file.preparation import Preparation, prepare
+from launcher.scenario_file.drivers import check_virtual, checked_policy
+from launcher.scenario_file.preparation import Preparation, kernel_parts, make_mission, prepare
 from launcher.simulation.simulation import SimulatedTeam, simulate
 from launcher.sizing.answer import LostContact, TourResult
 from launcher.sizing.routes import PAUSE_S, TourRoute
@@ -34,6 +35,16 @@ PATIENCE: Final = 1.5
 
 HEEDING_PATIENCE: Final = 4.0
 """The same for a person who heeds the advice. On unexplored floor, that halves the pace."""
+
+
+def compile_for_tours(opened: OpenedScenario, announce: Callable[[str], None]) -> None:
+    """Compile the kernels that tours need. After an installation, that would take most of a search's time.
+
+    Raises:
+        ScenarioFault: the scenario's policy cannot be loaded.
+    """
+    mission = make_mission(opened.scenario, (), None, {}, checked_policy(opened.file, opened.scenario))
+    warm_up(announce, kernel_parts(mission))
 
 
 def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:

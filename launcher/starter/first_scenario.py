@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import contextlib
 import math
-from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -52,9 +51,7 @@ class OpenedScenario:
         return self.scenario, self.ground
 
 
-def open_scenario(
-    named: str, kind: OfferedKind = GENERIC, count: int | None = None, announce: Callable[[str], None] = lambda _: None
-) -> OpenedScenario:
+def open_scenario(named: str, kind: OfferedKind = GENERIC, count: int | None = None) -> OpenedScenario:
     """Read a scenario, or make one under field conditions for a bare map. A name of both means the scenario.
 
     Args:
@@ -62,14 +59,13 @@ def open_scenario(
         kind: of the robots on a bare map.
         count: of these robots. None: six as under field conditions, fewer if the floor has no room for six, and more
             if its longest chain needs more.
-        announce: is told if kernels have to be compiled first.
 
     Raises:
         ScenarioFault: there is no such file, the scenario is faulty, or the map has no room.
         ValueError: the map cannot be read.
     """
     if is_bare_map(named):
-        return start_scenario(named, read_bare_map(named), kind, count, announce)
+        return start_scenario(named, read_bare_map(named), kind, count)
     file = find_scenario(named)
     return OpenedScenario(file, *read_with_map(file))
 
@@ -99,12 +95,9 @@ def read_bare_map(named: str) -> Environment:
     return floor
 
 
-def start_scenario(
-    named: str, floor: Environment, kind: OfferedKind, count: int | None, announce: Callable[[str], None]
-) -> OpenedScenario:
+def start_scenario(named: str, floor: Environment, kind: OfferedKind, count: int | None) -> OpenedScenario:
     """The first scenario on a floor whose map is ``named``. The other arguments are those of :func:`open_scenario`."""
     from agents.wording import describe_position
-    from launcher.kernels import parts_for, warm_up
     from launcher.scenario_file.preparation import count_relays
 
     def make(number: int | None) -> tuple[str, Scenario]:
@@ -112,7 +105,6 @@ def start_scenario(
         text = write_scenario(named, base, start, kind, number)
         return text, parse_scenario(text, split_level(Path(named))[0])
 
-    warm_up(announce, parts_for("points", announces=False, own_policy=True))
     (text, scenario), why = make(count), ""
     if count is None and FIELD_COUNT == scenario.robot_count < (needed := count_relays(scenario, floor)):
         with contextlib.suppress(ScenarioFault):  # without room for more, the check warns that these are too few

@@ -70,9 +70,9 @@ export function sentence(text) {
   return /[.!?]$/.test(whole) ? whole : `${whole}.`;
 }
 
-/** Names in a sentence: "anna, ben and carl". @param {string[]} names */
-export function listed(names) {
-  const short = names.map((name) => shortened(name, 18));
+/** Names in a sentence: "anna, ben and carl". @param {string[]} names @param {number} most characters of each */
+export function listed(names, most = 18) {
+  const short = names.map((name) => shortened(name, most));
   return short.length > 1 ? `${short.slice(0, -1).join(", ")} and ${short.at(-1)}` : short.join("");
 }
 

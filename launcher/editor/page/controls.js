@@ -160,18 +160,20 @@ function showTeam(editor, team) {
 }
 
 /** @param {Work} work @param {Team | null} team */
-function showWork({ busy, folder, saved, in_the_way, mission, sizing, sizing_fault, report }, team) {
+function showWork({ busy, compiling, folder, saved, in_the_way, mission, sizing, sizing_fault, report }, team) {
   part("busy").hidden = !busy;
   setText(part("busy"), `${busy} …`);
+  const once = "Sightline is compiling its simulation, once after an installation. Trials wait for that: a minute or two.";
+  setText(part("compiling"), compiling ? once : "");
   setText(
     part("saved"),
-    saved.length ? `Saved in ${folder}: ${listed(saved)}.` : `Not saved yet. It goes to ${folder}.`,
+    saved.length ? `Saved in ${folder}: ${listed(saved, Infinity)}.` : `Not saved yet. It goes to ${folder}.`,
   );
   part("in-the-way").hidden = !in_the_way.length;
   const are = in_the_way.length > 1 ? "are there already, or were" : "is there already, or was";
   setText(
     part("in-the-way-text"),
-    in_the_way.length ? `${listed(in_the_way)} ${are} edited. Choose another name, or:` : "",
+    in_the_way.length ? `${listed(in_the_way, Infinity)} ${are} edited. Choose another name, or:` : "",
   );
   for (const id of ["save", "watch", "size-team"]) field(id).disabled = Boolean(busy || !team || team.fault);
   field("size-team").disabled ||= sizing?.finished === false;
@@ -181,7 +183,7 @@ function showWork({ busy, folder, saved, in_the_way, mission, sizing, sizing_fau
   part("sizing").hidden = !sizing;
   if (!sizing) return;
   part("searching").hidden = sizing.finished;
-  part("finish").hidden = !sizing.headline;
+  part("finish").hidden = !sizing.progress; // before the first tour begins, there is no search to end
   part("progress").setAttribute("value", String(sizing.progress));
   setText(part("headline"), sizing.headline || "Looking at the floor …");
   showLines("remarks", sizing.remarks);

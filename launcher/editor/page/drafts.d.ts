@@ -63,6 +63,7 @@ export interface Sizing {
 export interface Work {
   kind: "work";
   busy: string;
+  compiling: boolean;
   folder: string;
   name: string;
   saved: string[];

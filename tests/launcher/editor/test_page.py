@@ -23,6 +23,7 @@ from tests.planning.map_files.printed_plans import SHEET_M, Style, draw, floor_o
 pytestmark = pytest.mark.processes
 
 MARKUP = "<img src=x onerror=alert(1)>"
+SITE = "town_hall_ground_floor"
 
 
 @contextlib.contextmanager
@@ -69,7 +70,7 @@ def test_a_picture_becomes_a_running_mission_by_clicks(page: Page, tmp_path: Pat
 
     picture = tmp_path / f"{MARKUP}.png"
     draw(Style(escape_signs=True), 0.04).save(picture)
-    (tmp_path / "site.toml").write_text("# somebody else's\n")
+    (tmp_path / f"{SITE}.toml").write_text("# somebody else's\n")
     with running(tmp_path) as command:
         assert command.stdout is not None
         address = command.stdout.readline().split()[-1]
@@ -116,13 +117,14 @@ def test_a_picture_becomes_a_running_mission_by_clicks(page: Page, tmp_path: Pat
 
         page.reload()
         shows("#title", "Save it and try it")
-        page.fill("#name", "site")
+        page.fill("#name", SITE)
         page.click("#save")
-        shows("#in-the-way", "site.toml is there already")
-        assert (tmp_path / "site.toml").read_text() == "# somebody else's\n"
+        shows("#in-the-way", f"{SITE}.toml is there already")
+        assert (tmp_path / f"{SITE}.toml").read_text() == "# somebody else's\n"
         page.click("#replace")
-        shows("#saved", "site.toml, site.json and site.plan.webp")
-        scenario, floor = tomllib.loads((tmp_path / "site.toml").read_text()), Environment.load(tmp_path / "site.json")
+        shows("#saved", f"{SITE}.toml, {SITE}.json and {SITE}.plan.webp")
+        scenario = tomllib.loads((tmp_path / f"{SITE}.toml").read_text())
+        floor = Environment.load(tmp_path / f"{SITE}.json")
         assert scenario["base"]["position"] == pytest.approx([5, 6], abs=0.2)
         assert scenario["agent"]["start"] == pytest.approx([9, 10], abs=0.2)
         assert floor.area == pytest.approx(floor_of(Style()).area, rel=0.05)
@@ -134,6 +136,7 @@ def test_a_picture_becomes_a_running_mission_by_clicks(page: Page, tmp_path: Pat
         expect(page.locator("#report")).to_be_visible(timeout=PATIENCE_MS)
         report = page.request.get(f"{address}report.html")
         assert "default-src 'none'" in report.headers["content-security-policy"] and MARKUP not in report.text()
+        assert f"sightline size {SITE}.toml" in report.text() and str(tmp_path) not in report.text()
 
         with page.expect_popup() as opening:
             page.click("#watch")

@@ -96,6 +96,23 @@ def test_a_cancelled_search_keeps_its_answer_and_leaves_no_process() -> None:
     assert not multiprocessing.active_children()
 
 
+def test_the_rough_answer_waits_for_no_compilation_of_missions(monkeypatch: pytest.MonkeyPatch) -> None:
+    class Compiles(BaseException):
+        pass
+
+    def compile_parts(*_: object) -> None:
+        raise Compiles
+
+    monkeypatch.setattr("launcher.kernels._is_complete", lambda _: False)
+    monkeypatch.setattr("launcher.kernels._take", lambda *_: None)
+    monkeypatch.setattr("launcher.kernels._compile", compile_parts)
+    for words in (["map", FLOOR], ["size", FLOOR, "--time", "0"]):
+        assert "Rough answer" in sightline(*words).stdout
+    monkeypatch.setattr(SizeSearch, "run", lambda *_: pytest.fail("the time for tours runs before the compilation"))
+    with pytest.raises(Compiles):
+        sightline("size", "<i>.toml")
+
+
 def test_map_gives_the_rough_answer_of_size_and_keeps_the_counts_for_those_who_ask() -> None:
     rough = json.loads(sightline("size", FLOOR, "--time", "0", "--json").stdout)
     plain = sightline("map", FLOOR).stdout

@@ -29,7 +29,7 @@ def offices(door_m: float, corridor_m: float = 2.0, rooms: int = 3) -> Environme
 
 
 def start_on(floor: Environment, kind: OfferedKind = GENERIC, count: int | None = None) -> OpenedScenario:
-    return start_scenario("floor.json", floor, kind, count, lambda _: None)
+    return start_scenario("floor.json", floor, kind, count)
 
 
 def assert_sound(opened: OpenedScenario) -> None:
