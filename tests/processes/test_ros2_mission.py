@@ -118,14 +118,15 @@ class Team:
         return self.latest.get((peer, kind))
 
     def holds(self, place: complex) -> bool | None:
-        """Whether the person may be there, by the base station's estimate; None if that rests on no fresh range."""
-        estimate = getattr(self.said("base", "estimate"), "body", None)
+        """Whether the person may be there, by the leader's estimate; None if that rests on no fresh range."""
+        said = [one for peer in ("base", "robot1") if (one := self.said(peer, "estimate"))]
+        estimate = max(said, key=lambda one: one.sent_at_s).body if said else None
         if estimate is None or estimate.age_s is None or estimate.age_s > 1.0:
             return None
-        return (
-            sum(shapely.contains_xy(shapely.Polygon(ring), place.real, place.imag) for ring in estimate.outline) % 2
-            == 1
-        )
+        rings = [
+            ring for ring in estimate.outline if shapely.contains_xy(shapely.Polygon(ring), place.real, place.imag)
+        ]
+        return len(rings) % 2 == 1
 
     def locates_robot(self, place: complex, after: int = -1) -> bool:
         """Whether a later incarnation of the robot's peer knows that it is there."""
@@ -146,7 +147,7 @@ def wait_for(condition: Callable[[], Any]) -> None:
 
 
 def end(process: subprocess.Popen[bytes]) -> None:
-    process.terminate()
+    process.kill()  # the peers end with their launcher
     process.wait()
 
 
@@ -188,7 +189,7 @@ def test_the_robot_ranges_the_person_and_drives_on_after_a_restart_of_its_peer(m
                 not CliRunner().invoke(app, ["fault", str(team.file.parent), action, "robot1"]).exit_code
             )
         )
-    left, floor.goal = floor.person, 5.6 + 2j
+    left, floor.goal = floor.person, 5.4 + 2j
     wait_for(lambda: team.locates_robot(floor.robot, before))  # AMCL says nothing new of a robot that stands
     wait_for(lambda: team.holds(floor.goal) and team.holds(left) is False)
 
