@@ -14,6 +14,9 @@ from typing import Final
 _LONGEST_LINE: Final = 1 << 26
 """Bytes. A line may hold a map of the greatest size."""
 
+_NICER: Final = 5
+"""Gives a process a third of the share of others. More would starve it on a busy machine."""
+
 
 class ChildProcess:
     """A Python module that runs in a process group of its own, and talks in lines. See :meth:`start`."""
@@ -44,6 +47,11 @@ class ChildProcess:
         finally:
             os.close(held)
         return cls(process, lifeline)
+
+    def give_way(self) -> None:
+        """Let other processes go first, also before the forks that the child makes from now on."""
+        with contextlib.suppress(OSError):
+            os.setpriority(os.PRIO_PGRP, self._process.pid, os.getpriority(os.PRIO_PROCESS, 0) + _NICER)
 
     def interrupt(self) -> None:
         """Ask the child to finish."""

@@ -11,6 +11,7 @@ from launcher.editor.reading import read_draft
 from launcher.editor.survey import name_rooms
 from launcher.editor.team_choice import complete_team, kind_of
 from launcher.starter.kinds import GENERIC
+from launcher.starter.map_origin import to_save
 from launcher.starter.scenario_text import write_scenario
 from planning.environment import Environment
 from planning.environment.original_plan import OriginalPlan
@@ -33,7 +34,7 @@ def make_files(draft: PlanDraft, name: str, picture: Path) -> dict[str, bytes]:
     if reading.bounds is not None and is_plan(Path(draft.file)):
         plan = OriginalPlan(picture, reading.bounds)  # the original may take long to open again
     files = {f"{name}.toml": _scenario_text(draft, floor, f"{name}.json")}
-    named = Environment(floor.outer, floor.holes, name, source=floor.source, unwalled=floor.unwalled)
+    named = to_save(floor, name)
     with tempfile.TemporaryDirectory() as folder:
         named.with_rooms(name_rooms(floor, draft.names)).with_plan(plan).save(Path(folder) / f"{name}.json")
         return files | {file.name: file.read_bytes() for file in sorted(Path(folder).iterdir())}

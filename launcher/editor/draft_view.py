@@ -13,6 +13,7 @@ from launcher.editor.messages import DraftView, FloorView, Rings, RoomView
 from launcher.editor.reading import PlanPicture, read_draft
 from launcher.editor.survey import FloorSurvey, draw_space, name_rooms, survey_draft
 from launcher.editor.team_choice import complete_team
+from launcher.starter.map_origin import assumptions_of
 from planning.map_files.text_file import is_plan
 
 
@@ -26,7 +27,6 @@ def view_draft(draft: PlanDraft, *, with_team: bool) -> DraftView:
     reading, file = read_draft(draft), Path(draft.file)
     survey = survey_draft(draft, reading)
     shapes = draw_space(reading, draft.strokes).shapes
-    said = reading.floor.assumptions if reading.floor else ()
     return DraftView(
         file=file.name,
         is_picture=is_plan(file),
@@ -38,7 +38,7 @@ def view_draft(draft: PlanDraft, *, with_team: bool) -> DraftView:
         needs_scale=reading.needs_scale,
         ruler=draft.ruler,
         refusal=reading.refusal,
-        assumptions=[line for line in said if "--picture" not in line],  # the page is that picture
+        assumptions=assumptions_of(reading.floor) if reading.floor else [],
         floor=_view_floor(survey) if survey else None,
         strokes=[(stroke.tool, _rings(shape)) for stroke, shape in zip(draft.strokes, shapes, strict=True)],
         rooms=_view_rooms(draft, survey) if survey else [],

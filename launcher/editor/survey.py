@@ -12,6 +12,7 @@ from shapely.geometry.base import BaseGeometry
 from launcher.editor.draft import PlanDraft, RoomName, Stroke
 from launcher.editor.reading import PlanReading
 from launcher.editor.strokes import shape_of, with_stroke
+from launcher.starter.map_origin import describe_origin
 from planning.environment import Environment
 from planning.environment.named_rooms import Room, plain_name, room_at
 from planning.environment.room_outlines import RoomOutlines
@@ -109,5 +110,5 @@ def _part_of(space: DrawnSpace, base: Point | None, read: Environment | None) ->
         unwalled = Environment(around.outer, around.holes)
     if read is None:
         return Environment(part.outer, part.holes, source="drawn by hand")
-    source = f"{read.source.removesuffix(_CORRECTED)}{_CORRECTED}".removeprefix(", ")
+    source = f"{describe_origin(read).removesuffix(_CORRECTED)}{_CORRECTED}".removeprefix(", ")
     return Environment(part.outer, part.holes, read.name, source=source, unwalled=unwalled).with_rooms(read.rooms)

@@ -27,6 +27,7 @@ class ScenarioTrials:
         A failure is left to the trials, which compile what is missing and report their own faults.
         """
         child = await ChildProcess.start(self._scratch, "launcher.kernels")
+        child.give_way()
         try:
             if await child.output.readline():
                 on_begin()

@@ -11,6 +11,7 @@ import numpy as np
 
 from launcher.pages.map_sheet import MapSheet
 from launcher.pages.moment_picture import draw_peer
+from launcher.starter.map_origin import assumptions_of
 
 if TYPE_CHECKING:
     from launcher.scenario_file.scenario import Scenario
@@ -67,10 +68,12 @@ class FloorPicture:
         )
 
 
-def describe_extent(environment: Environment) -> str:
-    """The size of a floor in a few words."""
+def describe_floor(environment: Environment) -> list[str]:
+    """The size of a floor, what its reader has assumed, and where it is from, each without a full stop."""
     x0, y0, x1, y1 = environment.bounds
-    return f"{x1 - x0:.1f} × {y1 - y0:.1f} m, with {environment.area:,.0f} m² of floor"
+    extent = f"{x1 - x0:.1f} × {y1 - y0:.1f} m, with {environment.area:,.0f} m² of floor"
+    source = [f"source: {environment.source.rstrip('.')}"] if environment.source else []
+    return [extent, *assumptions_of(environment), *source]
 
 
 def starts_of(scenario: Scenario) -> dict[str, Point]:

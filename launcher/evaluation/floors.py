@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import os
+from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -24,6 +25,7 @@ from launcher.scenario_file.scenario import (
 from launcher.scenario_file.starts import explores
 from launcher.scenario_file.true_floor import read_true_floor
 from launcher.starter.first_scenario import MAP_SUFFIXES, place_team, read_bare_map
+from planning.map_files.text_file import split_level
 from planning.map_files.zipped_file import find_units
 
 if TYPE_CHECKING:
@@ -104,7 +106,17 @@ def read_floors(named: Sequence[str]) -> dict[str, list[Floor]]:
                 remedy = f"if it is neither map nor scenario, move it out of {one}, or name the maps one by one"
                 raise ScenarioFault(f"{str(problem).rstrip('.')}; {remedy}") from problem
             groups.setdefault(f"{Path(one)}/" if is_folder else OTHERS, []).append(floor)
-    return groups
+    counts = Counter(floor.name for own in groups.values() for floor in own)
+    return {
+        group: [_with_options(floor) if counts[floor.name] > 1 else floor for floor in own]
+        for group, own in groups.items()
+    }
+
+
+def _with_options(floor: Floor) -> Floor:
+    """The levels or pages of one file differ only in what follows the ``#``."""
+    options = split_level(Path(floor.named))[1]
+    return replace(floor, name=f"{floor.name}#{options}") if options else floor
 
 
 def _list_folder(folder: Path) -> list[str]:
@@ -145,4 +157,4 @@ def read_floor(named: str) -> Floor:
         ground = Ground(file, environment)
     truth = read_true_floor(file, scenario) if explores(scenario, ground) else None
     needed = max(1, count_relays(scenario, (truth or ground).environment))
-    return Floor(Path(named).stem, named, kind, file, scenario, ground, needed)
+    return Floor(split_level(Path(named))[0].stem, named, kind, file, scenario, ground, needed)

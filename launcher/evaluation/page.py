@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Final
 
 from launcher.evaluation.axes import read_walk
 from launcher.evaluation.charts import MissionRow, draw_curves, draw_missions
-from launcher.evaluation.floor_picture import FLOOR_STYLE, FloorPicture, describe_extent
+from launcher.evaluation.floor_picture import FLOOR_STYLE, FloorPicture, describe_floor
 from launcher.evaluation.hidden_agent import describe_searches
 from launcher.evaluation.losses import show_worst, tabulate_losses
 from launcher.evaluation.summary import (
@@ -138,7 +138,7 @@ class ReportPage:
         yield "<div class='cards large'>" if len(floors) > 1 else "<div>"
         for name, floor in floors.items():
             picture = FloorPicture(floor, 480.0 if len(floors) > 1 else 960.0).draw(name, self._starts.get(name, {}))
-            text = "; ".join([describe_extent(floor), *floor.assumptions])
+            text = "; ".join(describe_floor(floor))
             yield f"<figure>{picture}<figcaption><b>{escape(name)}</b>: {escape(text)}.</figcaption></figure>"
         yield "</div><p class='note'>B: the base station. A or a square: a person's start, unless hidden.</p></section>"
 

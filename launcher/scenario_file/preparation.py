@@ -394,7 +394,7 @@ def _noise_m(told: Ranging) -> float:
 
 def _check_yaw(environment: Environment, drivers: dict[str, DriverChoice]) -> tuple[str, ...]:
     """Warn if robots that run ROS 2 have the grid in another frame than the team."""
-    is_turned = any(assumption.startswith(TURNED) for assumption in environment.assumptions)
+    is_turned = any(TURNED in said for said in (*environment.assumptions, environment.source))  # a saved map's source
     if not is_turned or not any("ros2" in choice.driver for choice in drivers.values()):
         return ()
     return (

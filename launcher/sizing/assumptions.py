@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from launcher.evaluation.floor_picture import describe_extent
+from launcher.evaluation.floor_picture import describe_floor
 from launcher.scenario_file.world_table import TrueWorld
 from launcher.sizing.routes import PAUSE_S
 from launcher.wording import counted, text_of
@@ -22,7 +22,7 @@ def list_assumptions(opened: OpenedScenario, floor: Environment) -> dict[str, li
     base = f"The base station stands at {text_of(scenario.base.position)}"
     chosen = ". Sightline chose that position for its long view; another position may need more robots"
     return {
-        "floor": [f"{describe_extent(floor)}.", *map(_as_sentence, floor.assumptions), *_world(scenario)],
+        "floor": [*map(_as_sentence, describe_floor(floor)), *_world(scenario)],
         "base": [f"{base}{chosen * (opened.text is not None)}. The robots start around it."],
         "robots": list(_robots(scenario)),
         "person": list(_persons(scenario)),

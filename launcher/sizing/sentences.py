@@ -202,7 +202,8 @@ def _more_time(answer: SizeAnswer) -> str:
     if answer.tour_cost_s is not None:
         wanted_s = max(wanted_s, TOURS_TO_ANSWER * answer.tour_cost_s)
         takes = f"A tour takes about {answer.tour_cost_s:.0f} s on this machine. "
-    return f"{takes}Try --time {60 * max(2, round(wanted_s / 60.0))}."
+    minutes = max(2, round(wanted_s / 60.0))
+    return f"{takes}Try {minutes} minutes (--time {60 * minutes})."
 
 
 def describe_weak_place(place: WeakPlace) -> str:

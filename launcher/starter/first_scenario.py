@@ -24,6 +24,9 @@ if TYPE_CHECKING:
 MAP_SUFFIXES: Final = (".json", ".geojson", ".wkt", ".yaml", ".yml", ".dxf", ".zip")
 """Of map files, besides pictures."""
 
+_MISTAKEN_SUFFIXES: Final = (".pgm", ".ppm", ".pbm", ".pnm", ".dwg", ".svg", ".shp", ".gpkg", ".osm", ".ifc", ".kml")
+"""Of files that are meant as maps. The reader of maps says what to do with them."""
+
 SPARE_ROOM: Final = 12
 """Where it can, a first scenario has room for so many robots, so that the user can raise their number."""
 
@@ -78,7 +81,8 @@ def is_bare_map(named: str) -> bool:
         file = split_level(Path(named))[0]
         if file.is_dir():
             return bool(find_map(named, Path()))
-        return is_plan(file) or file.suffix.lower() in MAP_SUFFIXES or (named in maps.names() and not file.exists())
+        is_named_so = is_plan(file) or file.suffix.lower() in (*MAP_SUFFIXES, *_MISTAKEN_SUFFIXES)
+        return is_named_so or (named in maps.names() and not file.exists())
     return False
 
 

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from launcher.scenario_file.scenario import ScenarioFault, find_map
+from launcher.starter.map_origin import to_save
 from launcher.starter.scenario_text import write_scenario
 from planning.map_files.text_file import split_level
 
@@ -53,10 +54,10 @@ class NewFiles:
         Raises:
             OSError: the folder cannot be written to.
         """
-        scenario, folder = opened.scenario, self.scenario_file.parent
+        scenario, floor, folder = opened.scenario, opened.ground.environment, self.scenario_file.parent
         folder.mkdir(parents=True, exist_ok=True)
         if not self.is_original:
-            opened.ground.environment.save(self.map_file)
+            to_save(floor, floor.name).save(self.map_file)
         map_name = str(self.map_file.relative_to(folder))
         with self.scenario_file.open("x", encoding="utf-8") as file:
             file.write(

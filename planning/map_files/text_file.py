@@ -26,6 +26,9 @@ MOST_CORNERS: Final = 20_000
 MOST_POINTS: Final = 200_000
 """Of a file with polygons, all levels together: ten maps of the greatest size."""
 
+COMPARE_WITH_PLAN: Final = "`sightline map` with --picture draws this floor over the plan: compare them"
+"""Is among the assumptions of each picture of a plan."""
+
 _MARKS: Final = (
     (codecs.BOM_UTF8, "utf-8"),
     (codecs.BOM_UTF32_LE, "utf-32-le"),  # begins as the mark of UTF-16 does, so it is looked for first

@@ -21,7 +21,7 @@ from planning.map_files.names.pdf_labels import read_pdf_labels
 from planning.map_files.outer_walls import describe_openings, enclose
 from planning.map_files.pictures.sheet import in_cells, open_page, open_picture
 from planning.map_files.space_parts import NoSpace, find_part
-from planning.map_files.text_file import UnreadableMap, check_corners
+from planning.map_files.text_file import COMPARE_WITH_PLAN, UnreadableMap, check_corners
 from planning.map_files.wall_lines import close_gaps, widen
 
 if TYPE_CHECKING:
@@ -176,7 +176,7 @@ def _describe(walls: PrintedWalls, cell_m: float, area_m2: float, share: float) 
         kind += f" of {walls.thinnest_m:.2g} m and wider"
     said = [
         f"walls: {kind}; doors are open; left out: text, symbols and thin lines, such as furniture and stairs",
-        "`sightline map` with --picture draws this floor over the plan: compare them",
+        COMPARE_WITH_PLAN,
     ]
     if walls.has_frame:
         said.append("left out: a frame around the plan; if that is the outer wall, add frame=none behind #")

@@ -129,6 +129,7 @@ def test_a_picture_becomes_a_running_mission_by_clicks(page: Page, tmp_path: Pat
         assert scenario["agent"]["start"] == pytest.approx([9, 10], abs=0.2)
         assert floor.area == pytest.approx(floor_of(Style()).area, rel=0.05)
         assert [room.name for room in floor.rooms] == [MARKUP]
+        assert "m per pixel" in floor.source
 
         page.click("#size-team")
         shows("#headline", re.compile(r"\d+ robots?"))

@@ -127,6 +127,17 @@ def write_hall(file: Path, east: int = 8) -> None:
     file.write_text(json.dumps({"outer": [[0, 0], [east, 0], [east, 6], [0, 6]], "holes": []}))
 
 
+def test_a_map_is_named_after_its_file_and_levels_of_one_file_are_told_apart(tmp_path: Path) -> None:
+    square = {
+        "type": "Polygon",
+        "coordinates": [[[1000, 1000], [1009, 1000], [1009, 1009], [1000, 1009], [1000, 1000]]],
+    }
+    features = [{"type": "Feature", "properties": {"level": name}, "geometry": square} for name in ("0.5", "2")]
+    (file := tmp_path / "house.geojson").write_text(json.dumps({"type": "FeatureCollection", "features": features}))
+    for levels, names in ((["0.5"], ["house"]), (["0.5", "2"], ["house#0.5", "house#2"])):
+        assert [floor.name for floor in read_floors([f"{file}#{level}" for level in levels])["others"]] == names
+
+
 def test_folders_as_people_have_them(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     for name in ("p/floors/hall.json", "q/floors/yard.json", "others/shed.json", "barn.json"):

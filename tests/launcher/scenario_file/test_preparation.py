@@ -19,6 +19,8 @@ from launcher.scenario_file import ground, preparation, scenario
 from launcher.scenario_file.preparation import prepare
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.simulation import simulate
+from launcher.starter.map_origin import to_save
+from planning.environment import Environment
 from tests.launcher.simulation.test_simulation import digest
 from tests.planning.map_files.grids import write_grid
 
@@ -78,8 +80,10 @@ def test_a_grid_with_a_yaw_is_a_warning_with_robots_of_ros(tmp_path: Path, drive
     write_grid(tmp_path, np.pad(np.full((80, 80), 254, dtype=np.uint8), 2), resolution=0.1, origin=[0, 0, 0.1])
     file = tmp_path / "turned.toml"
     places = "base = { position = [2.0, 2.0] }\nagent = { start = [5.0, 5.0] }"
-    file.write_text(f'map = "grid.yaml"\n{places}\nrobots = {{ count = 2{driver} }}')
-    assert any("Nav2 ignores" in warning for warning in prepare(file, lambda _: None).warnings) == bool(driver)
+    to_save(Environment.load(tmp_path / "grid.yaml"), "saved").save(tmp_path / "saved.json")  # as `sightline new` does
+    for name in ("grid.yaml", "saved.json"):
+        file.write_text(f'map = "{name}"\n{places}\nrobots = {{ count = 2{driver} }}')
+        assert any("Nav2 ignores" in warning for warning in prepare(file, lambda _: None).warnings) == bool(driver)
 
 
 def test_a_check_says_what_it_takes_for_granted_and_unexplored_space_hides_no_sight(tmp_path: Path) -> None:

@@ -36,6 +36,10 @@ def test_a_picture_becomes_a_scenario_whatever_its_name() -> None:
     assert ["sightline", "simulate", f"./{name}.toml", "--console"] in commands
     Path(f"{name}.png").unlink()
     assert "is sound: 2 robots" in sightline("check", f"./{name}.toml").stdout
+    assumed = " ".join(
+        json.loads(sightline("size", f"./{name}.toml", "--time", "0", "--json").stdout)["assumed"]["floor"]
+    )
+    assert "0.025 m per pixel" in assumed and "furniture and stairs" in assumed and "--picture" not in assumed
 
 
 def test_no_file_is_overwritten() -> None:
@@ -56,6 +60,13 @@ def test_a_bare_map_is_simulated_and_the_choices_stay_out_of_the_json() -> None:
     (mission,) = json.loads(done.stdout)["missions"]
     assert (mission["robots"], mission["failures"]) == (6, [])
     assert "Chosen: 6 robots" in done.stderr
+
+
+def test_a_file_that_is_meant_as_a_map_gets_the_advice_for_maps() -> None:
+    Path("floor.pgm").write_bytes(b"P5 1 1 255 \xfe")
+    Path("floor.dwg").write_bytes(b"AC1027\0\0")
+    assert "name the .yaml file of its grid" in refusal("check", "floor.pgm")
+    assert "save it as DXF" in refusal("simulate", "floor.dwg")
 
 
 def test_a_name_of_both_means_the_scenario() -> None:

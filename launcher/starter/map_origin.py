@@ -1,0 +1,29 @@
+"""Keeps what the reader of a plan has assumed, for those who later see only the saved map or a report."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from planning.map_files.text_file import COMPARE_WITH_PLAN
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
+
+
+def assumptions_of(floor: Environment) -> list[str]:
+    """The reader's assumptions without its advice to draw the floor, for pages that show the floor."""
+    return [line for line in floor.assumptions if line != COMPARE_WITH_PLAN]
+
+
+def describe_origin(floor: Environment) -> str:
+    """The ``source`` of a floor that is saved as a new map. A map file has no other field for assumptions."""
+    assumed = "; ".join(assumptions_of(floor))
+    return f"{floor.source or floor.name} (as read: {assumed})".lstrip() if assumed else floor.source
+
+
+def to_save(floor: Environment, name: str) -> Environment:
+    """A floor under a name, with its origin, rooms and plan."""
+    from planning.environment import Environment  # slow to import
+
+    saved = Environment(floor.outer, floor.holes, name, source=describe_origin(floor), unwalled=floor.unwalled)
+    return saved.with_rooms(floor.rooms).with_plan(floor.plan)
