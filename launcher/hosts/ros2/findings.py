@@ -25,7 +25,8 @@ def judge(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
 
 def _describe_graph(setup: RobotSetup, survey: RobotSurvey) -> str:
     options = setup.options
-    way = f"at the zenoh router {options.zenoh_router}" if options.zenoh_router else f"on {options.interface}"
+    dds = "by CYCLONEDDS_URI" if survey.has_own_dds_configuration else f"on {options.interface}"
+    way = f"at the zenoh router {options.zenoh_router}" if options.zenoh_router else dds
     return f"ROS domain {survey.domain} {way}"
 
 
@@ -51,6 +52,8 @@ def _find_silence(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
     remedy = "start the robot, and set the option domain to its ROS_DOMAIN_ID"
     if options.zenoh_router:
         remedy += "; its nodes need RMW_IMPLEMENTATION=rmw_zenoh_cpp and this router"
+    elif survey.has_own_dds_configuration:
+        remedy += "; that variable has to name the interface to the robot"
     elif options.interface == LOOPBACK:
         remedy += "; if it is another machine, set interface to this machine's address on the robot's network"
         remedy += ", or zenoh_router for rmw_zenoh"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import time
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack, closing
@@ -17,13 +18,13 @@ from agents.ros2.laser import scan_of
 from agents.ros2.locating.locator import Locator
 from agents.ros2.options import Ros2Options
 from agents.ros2.ranging.readings import NewRanges
-from agents.ros2.ranging.topics import range_topics
+from agents.ros2.ranging.topics import RangeTopic, range_topics
 from agents.ros2.transport import NoRosDomain, Receiver, domain_number, open_node
 from agents.ros2.twists import TWIST, TWIST_STAMPED
 from launcher.hosts.ros2.survey import BATTERY, GRID, ODOMETRY, SCAN, RobotSurvey, Traffic
 
-LISTENS_S: Final = 3.0
-"""Long enough for a latched pose to arrive, and for 15 scans of a TurtleBot 3."""
+LISTENS_S: Final = 6.0
+"""Latched messages of Fast DDS take up to 3.5 s to arrive, and the pace of a simulator is measured over 5 s."""
 
 SETTLES_S: Final = 1.0
 """After a robot has appeared, the rest of its nodes get this time to be discovered."""
@@ -111,13 +112,14 @@ class _Listener:
         self._robot_s = self._before_s = 0.0
         """The robot's time at this look and at the one before; zero while it is unknown."""
         self._ahead_s: float | None = None
+        self._clock_fault = ""
         resolve, published = options.resolve, {(one.topic, one.kind) for one in node.endpoints() if one.publishes}
         self._subscribe(resolve(options.odometry), ODOMETRY, lambda _: None)
         self._subscribe(resolve(options.scan), SCAN, self._use_scan)
         battery = resolve(options.battery)
         self._subscribe(battery, BATTERY, lambda message: battery_of(message, battery, options.battery_full))
         for topic in range_topics(options.ranges, resolve):
-            self._subscribe(topic.topic, topic.kind, self._range_user(topic.topic, NewRanges(topic)))
+            self._subscribe(topic.topic, topic.kind, self._range_user(topic))
         for kind in (TWIST, TWIST_STAMPED):  # other types would make a running driver publish them
             if (options.commands_to, kind) in published:
                 self._subscribe(options.commands_to, kind, self._use_command)
@@ -132,6 +134,7 @@ class _Listener:
             self._pose = self._locator.pose(now_s)
         except (LookupError, ValueError) as problem:
             self._pose = str(problem)
+        self._clock_fault = self._locator.clock.caveat(now_s)
         stamp = self._locator.header.at(now_s)["stamp"]
         self._before_s, self._robot_s = self._robot_s, stamp["sec"] + 1e-9 * stamp["nanosec"]
         self._ahead_s = self._robot_s - time.time() if self._robot_s else None
@@ -149,6 +152,7 @@ class _Listener:
         tree = locator.trees.get(locator.source)
         return RobotSurvey(
             domain=domain_number(self._options.domain),
+            has_own_dds_configuration=bool(os.environ.get("CYCLONEDDS_URI")),
             endpoints=self._node.endpoints(),
             other_domains=self._node.other_domains(),
             heard=heard,
@@ -157,6 +161,7 @@ class _Listener:
             frames=tree.chain(locator.base_frame)[::-1] if tree and locator.base_frame else (),
             covariance_topic=locator.covariance_topic,
             clock_ahead_s=self._ahead_s,
+            clock_fault=self._clock_fault,
             scan=self._scan,
             ranges_m=self._ranges_m,
             commanded=self._commanded,
@@ -196,12 +201,16 @@ class _Listener:
         twist = getattr(message, "twist", message)
         self._commanded = self._commanded or bool(twist.linear.x or twist.linear.y or twist.angular.z)
 
-    def _range_user(self, topic: str, readings: NewRanges) -> Callable[[Any], None]:
+    def _range_user(self, topic: RangeTopic) -> Callable[[Any], None]:
+        complaints: list[str] = []
+        readings = NewRanges(topic, complaints.append)
+
         def use(message: Any) -> None:
+            complaints.clear()
             if self._before_s:
                 new = readings.read(message, self._before_s, self._robot_s)
-                self._ranges_m.setdefault(topic, {}).update((one.to, one.range_m) for one in new)
-            if readings.problem:
-                raise ValueError(readings.problem)
+                self._ranges_m.setdefault(topic.topic, {}).update((one.to, one.range_m) for one in new)
+            if complaints:
+                raise ValueError(complaints[0])
 
         return use

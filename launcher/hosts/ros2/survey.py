@@ -60,6 +60,8 @@ class RobotSurvey:
     """What one robot has published."""
 
     domain: int
+    has_own_dds_configuration: bool = False
+    """Whether ``CYCLONEDDS_URI`` counts in place of the option ``interface``."""
     endpoints: Sequence[Endpoint] = ()
     other_domains: Set[int] = frozenset()
     heard: Mapping[str, Traffic] = field(default_factory=dict)
@@ -71,6 +73,8 @@ class RobotSurvey:
     covariance_topic: str = ""
     clock_ahead_s: float | None = None
     """The robot's time minus that of this machine."""
+    clock_fault: str = ""
+    """What is wrong with the pace of a simulator, and after a semicolon what to do."""
     scan: Scan | None = None
     ranges_m: Mapping[str, Mapping[str, float]] = field(default_factory=dict)
     """Topic → target → the last range that the driver would use."""

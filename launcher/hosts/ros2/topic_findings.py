@@ -29,6 +29,8 @@ class _Input(NamedTuple):
     kind: str
     least_hz: float = 0.0
     """Zero: the topic may be silent for some seconds."""
+    targets: Set[str] = frozenset()
+    """To whom it gives ranges."""
 
 
 def judge_inputs(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
@@ -40,7 +42,7 @@ def judge_inputs(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
         _Input("localisation", options.resolve(options.localisation), ESTIMATE),
         _Input("scan", options.resolve(options.scan), SCAN, SCAN_HZ),
         _Input("battery", options.resolve(options.battery), BATTERY),
-        *(_Input("ranges", topic.topic, topic.kind) for topic in ranges),
+        *(_Input("ranges", topic.topic, topic.kind, targets=topic.targets.keys()) for topic in ranges),
     ):
         if one.topic:
             yield _find_publisher(name, one, survey) or _judge_messages(setup, one, survey)
@@ -132,10 +134,12 @@ def _judge_messages(setup: RobotSetup, wanted: _Input, survey: RobotSurvey) -> F
     text += f", {heard.rate_hz:.0f} Hz" if heard.rate_hz and heard.rate_hz >= 1.0 else ""
     if wanted.option == "battery":
         text += f", {100.0 * battery_of(heard.last, topic, setup.options.battery_full).charge:.0f} % charged"
-    if wanted.option == "ranges":
-        if not (ranges_m := survey.ranges_m.get(topic)):
-            return Finding(name, f"{text}, but no tag has answered with a new range", careful=True)
-        text += "".join(f", {range_m:.2f} m to {to}" for to, range_m in sorted(ranges_m.items()))
+    ranges_m = survey.ranges_m.get(topic, {})
+    text += "".join(f", {range_m:.2f} m to {to}" for to, range_m in sorted(ranges_m.items()))
+    if silent := wanted.targets - ranges_m.keys():
+        return Finding(
+            name, f"{text}, but no new range to {listed(silent)}; is that tag on and in sight?", careful=True
+        )
     return Finding(name, text)
 
 

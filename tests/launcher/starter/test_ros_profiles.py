@@ -95,11 +95,12 @@ agent = {{ start = [2.4, 3.0], behaviour = "script", goals = [[4.4, 5.4]], speed
 starts = [[2.4, 1.2], [1.4, 1.2]]
 profile = "{profile}"
 scanner = true
-pose_noise_m = 0.1
+pose_noise_m = 0.02
+pose_jump_m = 0.2
 """
 
 
-def pass_door(folder: Path, profile: str, seed: int, duration_s: float = 40.0) -> tuple[float, Any]:
+def pass_door(folder: Path, profile: str, seed: int, duration_s: float = 30.0) -> tuple[float, Any]:
     """How far a robot gets behind the first of two doors of 0.8 m, in metres, and the contacts with walls."""
     rooms = [shapely.box(0.0, south, 5.0, south + 2.0) for south in (0.0, 2.2, 4.4)]
     doors = [shapely.box(2.0, 1.9, 2.8, 2.3), shapely.box(0.4, 4.1, 1.2, 4.5)]

@@ -1,4 +1,4 @@
-"""A stand-in for a TurtleBot 3 with Nav2, as it is sold: the example's base and AMCL, with scans, battery and map."""
+"""A stand-in for a TurtleBot 3 with Nav2, as it is sold: the example's base and AMCL, with scans, ranges and more."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from typing import Any
 import numpy as np
 
 from agents.ros2.messages import message
+from agents.ros2.ranging.topics import RANGE
 from agents.ros2.transport import Node
 from planning.environment import Environment
 from tests.places import ROOT
@@ -60,6 +61,7 @@ class StockRobot:
         self._floor, self._late_s = floor, scanner_late_s
         self._scans = node.publisher(f"{namespace}/scan", "sensor_msgs/LaserScan")
         self._batteries = node.publisher(f"{namespace}/battery_state", "sensor_msgs/BatteryState")
+        self._ranges = node.publisher(f"{namespace}/uwb", RANGE)  # within one process, DDS wants the same fields
         self._maps = node.publisher(f"{namespace}/map", "nav_msgs/OccupancyGrid", latched=True)
         self._maps.write(grid_of(floor))
 
@@ -74,6 +76,7 @@ class StockRobot:
             header = EXAMPLE["header"](base.now_s - self._late_s, "base_scan")
             limits = {"angle_increment": math.tau / RAYS, "range_min": 0.12, "range_max": 8.0}
             self._scans.write(message("sensor_msgs/LaserScan", header=header, **limits, ranges=ranges, intensities=[]))
+            self._ranges.write(message(RANGE, header=EXAMPLE["header"](base.now_s, "tag"), range=4.0))
             self._batteries.write(
                 message("sensor_msgs/BatteryState", percentage=83.0, cell_voltage=[], cell_temperature=[])
             )

@@ -13,6 +13,7 @@ import pytest
 from agents.ros2.messages import message
 from agents.ros2.transport import open_node
 from launcher.hosts.robot_checks import check_robots
+from launcher.hosts.ros2 import listening
 from launcher.scenario_file.ground import Ground
 from launcher.scenario_file.preparation import prepare
 from launcher.scenario_file.scenario import parse_scenario
@@ -32,12 +33,13 @@ agent.start = [5.5, -1.0]
 starts = [[1.5, -1.0], [2.5, -1.0], [3.5, -1.0], [4.5, -1.0]]
 profile = "turtlebot3"
 driver = "ros2"
-options = {{ domain = {domain}, zenoh_router = "{router}" }}
+options = {{ domain = {domain}, zenoh_router = "{router}", ranges = "uwb" }}
 """
 
 
 @pytest.fixture(params=["DDS", "rmw_zenoh"])
 def router(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
+    monkeypatch.setattr(listening, "LISTENS_S", 3.0)
     monkeypatch.delenv("CYCLONEDDS_URI", raising=False)
     if request.param == "DDS":
         yield ""
@@ -81,6 +83,7 @@ def test_each_robot_is_told_its_own_fault_and_none_is_commanded(router: str) -> 
     sound = "\n".join(one.text for one in found if one.what == "robot1")
     for said in (
         "83 % charged",
+        "4.00 m to agent",
         "map > odom > base_footprint",
         "good to 0.18 m",
         "/robot1/map has 100 %",
