@@ -14,10 +14,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
-from typing import Any, Final
+from typing import Any, Final, cast
 
 from agents.driver import Pose
 from agents.ros2.body_place import BodyPlace, Place, place_of
+from agents.ros2.graph import GraphNode
 from agents.ros2.locating import robot_clock
 from agents.ros2.locating.robot_clock import RobotClock
 from agents.ros2.locating.tf_place import TfPlace
@@ -45,7 +46,7 @@ class Locator:
         self.clock, self.header = RobotClock(options.use_sim_time), CommandHeader()
         self.covariance_topic = ""
         """Where a covariance has been heard; empty: nowhere, so the scenario's ``pose_error_m`` is assumed."""
-        self._node, self._options, self._tf = node, options, TfPlace(options)
+        self._node, self._options, self._tf = node, options, TfPlace(options, self._keeps_estimate)
         self.trees = self._tf.trees
         """What has been heard on each topic of transforms."""
         self._odometry, self._localisation = options.resolve(options.odometry), options.resolve(options.localisation)
@@ -140,8 +141,8 @@ class Locator:
             return self._options.scanner_at, False
         found = self._tf.scanner(frame)
         if found is None and self._uses_tf:
-            remedy = "start robot_state_publisher, or set scanner_at"
-            raise ValueError(f"no transform leads from '{self.base_frame}' to the scans' frame '{frame}'; {remedy}")
+            remedy = "if none comes, start robot_state_publisher, or set scanner_at"
+            raise ValueError(f"no transform leads from '{self.base_frame}' to the scans' frame '{frame}' yet; {remedy}")
         return found or (CENTRE, False)
 
     @property
@@ -158,6 +159,11 @@ class Locator:
     ) -> None:
         if topic:
             self._inputs.append((self._node.subscription(topic, kind, latched=latched, depth=depth), depth, hear))
+
+    def _keeps_estimate(self) -> bool:
+        latched = {(self._options.resolve(topic), ESTIMATE) for topic in ESTIMATES}
+        endpoints = cast(GraphNode, self._node).endpoints()
+        return any(one.publishes and one.latched and (one.topic, one.kind) in latched for one in endpoints)
 
     def _is_in_map(self, message: Any) -> bool:
         return bool(message.header.frame_id.strip("/") == self._options.frame.strip("/"))

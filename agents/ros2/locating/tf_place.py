@@ -7,6 +7,7 @@ frames. A plain ``base_link`` on the shared ``/tf`` may be another robot, so it 
 from __future__ import annotations
 
 import math
+from collections.abc import Callable
 from typing import Any, Final
 
 from agents.driver import Pose
@@ -22,16 +23,21 @@ LOCALISER_SILENT_S: Final = 2.0
 """A localiser repeats its transform with each scan. After so long without one, it has failed."""
 
 ESTIMATE_WITHIN_S: Final = 1.5
-"""A latched estimate arrives within this time after the first transforms, if there is one."""
+"""A localiser's publisher of estimates is discovered within this time after its first transforms, if there is one."""
 
 LEVEL: Final = math.cos(math.radians(10.0))
 """A scanner that is tilted more than this sees the floor or the ceiling."""
 
 
 class TfPlace:
-    """Turns transforms and the localiser's estimates into poses. Times are of the robot's clock, in seconds."""
+    """Turns transforms and the localiser's estimates into poses. Times are of the robot's clock, in seconds.
 
-    def __init__(self, options: Ros2Options) -> None:
+    Args:
+        options: name topics and frames.
+        keeps_estimate: says whether a latched publisher of estimates exists. Its message can take seconds to arrive.
+    """
+
+    def __init__(self, options: Ros2Options, keeps_estimate: Callable[[], bool]) -> None:
         own = options.resolve("tf" if options.tf == "auto" else options.tf)
         topics = [own, SHARED] if options.tf == "auto" else [own]
         self.trees = {topic: TransformTree() for topic in topics if topic}
@@ -46,7 +52,9 @@ class TfPlace:
         self.odometry: FrameLink | None = None
         """The base in the odometry's frame."""
         self._options, self._own, self._map = options, own, options.frame.lstrip("/")
-        self._needs_estimate, self._linked_s = bool(options.localisation), math.inf
+        self._needs_estimate: bool | None = True if options.localisation else None
+        """Whether a pose counts only with a covariance; None: that is not known yet."""
+        self._keeps_estimate, self._linked_s = keeps_estimate, math.inf
 
     def hear_estimate(self, message: Any) -> None:
         """As :meth:`ErrorBound.hear`."""
@@ -77,7 +85,9 @@ class TfPlace:
         self.odometry, self._linked_s = link._replace(transform=in_odometry), min(self._linked_s, now_s)
         place = in_map.on_floor()
         error_m = self._bound.follow(place, (in_odometry or in_map).on_floor(), link.stamp_s)
-        if error_m is not None or not (self._needs_estimate or now_s < self._linked_s + ESTIMATE_WITHIN_S):
+        if self._needs_estimate is None and now_s >= self._linked_s + ESTIMATE_WITHIN_S:
+            self._needs_estimate = self._keeps_estimate()
+        if error_m is not None or self._needs_estimate is False:
             self.place.take(place, error_m or 0.0, link.stamp_s, link.heard_s)
 
     def pose(self, now_s: float, within_s: float) -> Pose:
@@ -99,7 +109,7 @@ class TfPlace:
                 raise LookupError(f"no transform from '{link.parent}' to '{child}' arrives on {self.topic}; {remedy}")
         if not self.place.has_pose:
             topic = self._options.resolve(self._options.localisation or "amcl_pose")
-            raise LookupError(f"no covariance has arrived on {topic}; give the localiser the robot's pose")
+            raise LookupError(f"no covariance has arrived on {topic} yet; if none does, give the localiser the pose")
         return self.place.pose(now_s, within_s)
 
     def scanner(self, frame: str) -> tuple[Place, bool] | None:

@@ -9,6 +9,7 @@ from collections.abc import Callable
 from types import SimpleNamespace
 from typing import Any
 
+from agents.ros2.graph import Endpoint
 from agents.ros2.messages import message
 from agents.ros2.twists import TWIST
 from tests.places import ROOT
@@ -38,6 +39,9 @@ class Domain:
         queue = deque((message for kept in self._kept[topic, kind] for message in kept if latched), maxlen=depth)
         self._queues[topic, kind].append((latched, queue))
         return SimpleNamespace(take=lambda: queue.popleft() if queue else None)
+
+    def endpoints(self) -> list[Endpoint]:
+        return [Endpoint(*key, True, latched=bool(kept.maxlen)) for key, all_ in self._kept.items() for kept in all_]
 
 
 class FakeNode:

@@ -106,6 +106,13 @@ def test_a_pose_without_a_covariance_comes_only_when_none_is_to_be_expected() ->
     assert trial.run(0.05).error_m == pytest.approx(0.3, abs=0.01)
 
 
+def test_a_latched_covariance_that_is_late_is_waited_for() -> None:
+    trial = Trial(moved={"/robot2/amcl_pose": "/other"})
+    Domain.publisher(trial.domain, "/robot2/amcl_pose", EXAMPLE.POSE, latched=True)
+    with pytest.raises(LookupError, match="no covariance has arrived on /robot2/amcl_pose yet"):
+        trial.run(5.0)
+
+
 def test_a_robot_drives_through_a_moment_of_larger_covariance_but_not_through_a_wrong_estimate() -> None:
     trial = Trial()
     trial.run(2.0, 0.22, 0.3)
@@ -137,7 +144,7 @@ def test_a_scanner_may_be_upside_down_but_not_tilted() -> None:
     assert trial.locator.scanner("below") == (pytest.approx((0.2, 0.0, 0.5 * math.pi)), True)
     with pytest.raises(ValueError, match="'tilted' is tilted by 30°"):
         trial.locator.scanner("tilted")
-    with pytest.raises(ValueError, match="to the scans' frame 'laser'; start robot_state_publisher"):
+    with pytest.raises(ValueError, match=r"to the scans' frame 'laser' yet; .* robot_state_publisher"):
         trial.locator.scanner("laser")
 
 
