@@ -163,7 +163,7 @@ function showTeam(editor, team) {
 function showWork({ busy, compiling, folder, saved, in_the_way, mission, sizing, sizing_fault, report }, team) {
   part("busy").hidden = !busy;
   setText(part("busy"), `${busy} …`);
-  const once = "Sightline is compiling its simulation, once after an installation. Trials wait for that: a minute or two.";
+  const once = "Sightline compiles its simulation once after an installation. Trials wait a minute or two for that.";
   setText(part("compiling"), compiling ? once : "");
   setText(
     part("saved"),
