@@ -120,7 +120,7 @@ def drive_once(router: Any, robot: Ros2Driver, x_m: float, hashed: str = "") -> 
 
 @pytest.mark.parametrize("hashed", ["", HUMBLE], ids=["jazzy", "humble"])
 def test_a_robot_is_driven_as_the_design_says(router: Any, endpoint: str, hashed: str) -> None:
-    with contextlib.closing(Ros2Driver("robot2", domain=7, zenoh_router=endpoint)) as robot:
+    with contextlib.closing(Ros2Driver("robot2", domain=7, zenoh_router=endpoint, tf="")) as robot:
         began_ns = time.time_ns()
         samples = drive_once(router, robot, 3.0, hashed)
         command = ROS.deserialize_cdr(samples[0].payload.to_bytes(), STAMPED)
