@@ -207,8 +207,9 @@ def _draw(environment: Environment, cells: Sequence[Floats] | None, picture: Pat
     """Draw a floor over its original plan, or else with the polygons of its cells."""
     from launcher.offline.picture import draw_map
     from launcher.offline.plan_picture import draw_over_plan
+    from planning.map_files.text_file import is_plan
 
-    if environment.plan is None:
+    if environment.plan is None or (cells is not None and not is_plan(environment.plan.file)):
         draw_map(environment, cells, picture, title)
     else:
         draw_over_plan(environment, environment.plan, picture)

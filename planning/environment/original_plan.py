@@ -14,8 +14,10 @@ class OriginalPlan:
     """
 
     file: Path
-    """An image or a PDF."""
+    """An image, a PDF, a DXF plan, or the YAML file of an occupancy grid."""
     bounds: tuple[float, float, float, float]
     """(x_min, y_min, x_max, y_max) of the whole picture: metres, map frame."""
     page: int | None = None
     """Of a PDF, from 1; None: its only one."""
+    unit_m: float = 1.0
+    """Of a DXF plan: the metres in a unit of the drawing."""

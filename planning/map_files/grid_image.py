@@ -278,7 +278,7 @@ def _read_shades(grid: GridFile) -> _Shades:
             return _shades_of(image)
     except FileNotFoundError:
         raise BadGrid(
-            f"{grid.path}: the image '{grid.image}' does not exist: put it there, or correct the key 'image'"
+            f"{grid.path}: the image '{grid.image}' does not exist: supply it too, or correct the key 'image'"
         ) from None
     except (IsADirectoryError, PermissionError) as fault:
         raise BadGrid(

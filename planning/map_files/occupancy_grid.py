@@ -108,6 +108,7 @@ def load_occupancy_grid(
     cells = read_cells(grid)
     _check_corners(grid, cells.free, tolerance, containing)
     from planning.environment import Environment  # compiled code takes a second, and grids that are too large need none
+    from planning.environment.original_plan import OriginalPlan
     from planning.map_files.grid_outline import outline
 
     free = _without_specks(cells.free, grid.speck_area_m2 / grid.resolution_m**2)
@@ -138,6 +139,9 @@ def load_occupancy_grid(
             f"{share:.0%} of the free cells; the others are not connected to these, or lie in narrow gaps"
         )
     rings = [grid.to_map(ring) for ring in outline(floor.cells, floor.depth, tolerance)]
+    height, width = free.shape
+    corners = grid.to_map(np.array([(0, 0), (width, 0), (width, height), (0, height)]))
+    (west, south), (east, north) = corners.min(axis=0).tolist(), corners.max(axis=0).tolist()
     return Environment(
         rings[0],
         rings[1:],
@@ -145,7 +149,7 @@ def load_occupancy_grid(
         source=f"occupancy grid {path.name}, outline within {tolerance_m:g} m of its walls",
         assumptions=grid.assumptions,
         unwalled=_bound_unwalled(grid, cells, floor, rings, tolerance),
-    )
+    ).with_plan(OriginalPlan(path.absolute(), (west, south, east, north)))
 
 
 def _question(grid: GridFile, choices: Choices, floor: Bools, free: Bools) -> None:

@@ -11,7 +11,7 @@ from __future__ import annotations
 import logging
 import re
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from itertools import islice
 from pathlib import Path, PureWindowsPath
 from typing import Any, Final
@@ -21,6 +21,7 @@ import shapely
 
 from planning.arrays import Floats
 from planning.environment.environment import Environment
+from planning.environment.original_plan import OriginalPlan
 from planning.map_files.cad.door_swings import without_swings
 from planning.map_files.cad.dxf_layers import (
     choose_layers,
@@ -53,6 +54,9 @@ _WIDEST_GATE_M: Final = 7.0
 
 _EMPTY: Final = 1.15
 """A floor is an empty hall if its walls are at most so much longer than its convex hull."""
+
+_MOST_DRAWN: Final = 50_000
+"""Lines in the picture of a plan; they take a few seconds."""
 
 _LINE_M: Final = 0.01
 """How thick a line is taken to be."""
@@ -143,7 +147,24 @@ def read_dxf(path: Path, wanted: str | None, containing: Floats | None) -> Envir
     environment = Environment(
         part.outer, part.holes, path.stem, source=f"DXF plan {path.name}", assumptions=assumptions, cut_off=part.rest
     )
-    return with_lettered_rooms(environment, labels, are_names=are_names)
+    west, south, east, north = shapely.bounds(footprint).tolist()
+    plan = OriginalPlan(path.absolute(), (west - GAP_M, south - GAP_M, east + GAP_M, north + GAP_M), unit_m=unit_m)
+    return with_lettered_rooms(environment, labels, are_names=are_names).with_plan(plan)
+
+
+def read_visible_lines(path: Path, unit_m: float) -> Iterator[Floats]:
+    """The lines (n, 2) of all visible layers, in metres, for a picture. A damaged layer is left out.
+
+    Raises:
+        UnreadableMap: the file is gone or damaged.
+    """
+    drawn = _read_drawn(path, _open(path))
+    left = _MOST_DRAWN
+    for layer in sorted(drawn.layers, key=lambda layer: not is_named_after_walls(layer)):
+        with suppress(UnreadableMap), _damage_named(path):
+            for line in islice(drawn.on(layer, _ARC_M / unit_m), left):
+                left -= 1
+                yield unit_m * line
 
 
 def _choose(path: Path, drawn: DrawnLines, named: list[str]) -> list[str]:

@@ -5,7 +5,8 @@ from __future__ import annotations
 import io
 from typing import Final
 
-from PIL import Image
+import numpy as np
+from PIL import Image, ImageDraw
 
 from planning.environment.original_plan import OriginalPlan
 from planning.map_files.pictures.sheet import open_page, open_picture
@@ -15,6 +16,9 @@ LONGEST_SIDE: Final = 2400
 
 _MOST_COPIED_BYTES: Final = 2_000_000
 
+_OCCUPIED, _UNEXPLORED, _FREE = 0, 205, 255
+"""Greys of a grid, as ROS saves them."""
+
 
 def open_underlay(plan: OriginalPlan) -> Image.Image:
     """The plan in RGB. It fills ``plan.bounds``, with its first row at the top.
@@ -22,12 +26,59 @@ def open_underlay(plan: OriginalPlan) -> Image.Image:
     Raises:
         UnreadableMap: its file is gone or damaged.
     """
-    if plan.file.suffix.lower() == ".pdf":
+    suffix = plan.file.suffix.lower()
+    if suffix == ".dxf":
+        picture = _draw_dxf(plan)
+    elif suffix in {".yaml", ".yml"}:
+        picture = _draw_grid(plan)
+    elif suffix == ".pdf":
         picture, _ = open_page(plan.file, plan.page, f"{plan.file.name}#page=1")
     else:
         picture, _ = open_picture(plan.file)
     picture.thumbnail((LONGEST_SIDE, LONGEST_SIDE))
     return picture
+
+
+def _fit(plan: OriginalPlan) -> tuple[tuple[int, int], tuple[float, float]]:
+    """The width and height of a drawn plan in pixels, and those of a pixel in metres."""
+    west, south, east, north = plan.bounds
+    pixel_m = max(east - west, north - south) / LONGEST_SIDE
+    width, height = max(1, round((east - west) / pixel_m)), max(1, round((north - south) / pixel_m))
+    return (width, height), ((east - west) / width, (north - south) / height)
+
+
+def _draw_dxf(plan: OriginalPlan) -> Image.Image:
+    """The lines of all visible layers, so that those show which were not taken for walls."""
+    from planning.map_files.cad.dxf_file import read_visible_lines
+
+    size, (wide_m, high_m) = _fit(plan)
+    picture = Image.new("RGB", size, "white")
+    pen = ImageDraw.Draw(picture)
+    for line in read_visible_lines(plan.file, plan.unit_m):
+        pixels = (line - (plan.bounds[0], plan.bounds[3])) / (wide_m, -high_m)
+        if np.abs(pixels).max() < 100 * LONGEST_SIDE:  # Pillow walks along the whole line, in 32 bits
+            pen.line(pixels.ravel().tolist(), "black", 2)
+    return picture
+
+
+def _draw_grid(plan: OriginalPlan) -> Image.Image:
+    """The cells of a grid, turned by its yaw."""
+    from planning.map_files.grid_file import GridFile
+    from planning.map_files.grid_image import read_cells
+
+    grid = GridFile(plan.file)
+    cells = read_cells(grid)
+    greys = np.full(cells.free.shape, _OCCUPIED, np.uint8)
+    greys[cells.unexplored], greys[cells.free] = _UNEXPLORED, _FREE
+    size, (wide_m, high_m) = _fit(plan)
+    shrunk = max(1, int(wide_m / grid.resolution_m))  # else thin walls would fall between the samples
+    west, north = plan.bounds[0], plan.bounds[3]
+    corner, right, below = (
+        grid.to_lattice(point) / shrunk for point in ((west, north), (west + wide_m, north), (west, north - high_m))
+    )
+    affine = np.column_stack([right - corner, below - corner, corner]).ravel().tolist()
+    source = Image.fromarray(greys).reduce(shrunk)
+    return source.transform(size, Image.Transform.AFFINE, affine, fillcolor=_UNEXPLORED).convert("RGB")
 
 
 def underlay_as_webp(plan: OriginalPlan) -> bytes:
