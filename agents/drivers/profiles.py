@@ -33,6 +33,9 @@ ROS_LATENCY_S: Final = 0.3
 """Time until a ROS 2 robot obeys. No maker gives it. It is one period of the peer (0.1 s), one of the driver (0.05 s),
 and the 0.15 s that the driver assumes for link and base."""
 
+NAV2_TURNING_RAD_S2: Final = 3.2
+"""The default limit of Nav2's velocity smoother. A driver that counts on more overshoots each turn, and swings."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RobotProfile:
@@ -55,14 +58,20 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
         radius_m=0.105,
         speed_m_s=0.22,
         deceleration_m_s2=2.5,
-        ros2={"turning_rad_s": 2.84, "scan": "scan", "battery": "battery_state", "battery_full": 100.0},
+        ros2={
+            "turning_rad_s": 2.84,
+            "turning_rad_s2": NAV2_TURNING_RAD_S2,
+            "scan": "scan",
+            "battery": "battery_state",
+            "battery_full": 100.0,
+        },
     ),
     "turtlebot4": RobotProfile(
         model="TurtleBot 4",
         radius_m=0.175,
         speed_m_s=0.306,
         deceleration_m_s2=0.9,
-        ros2={"turning_rad_s": 1.9, "scan": "scan", "battery": "battery_state"},
+        ros2={"turning_rad_s": 1.9, "turning_rad_s2": NAV2_TURNING_RAD_S2, "scan": "scan", "battery": "battery_state"},
     ),
     "jackal": RobotProfile(
         model="Clearpath Jackal",

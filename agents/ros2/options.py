@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from importlib import import_module
 from typing import ClassVar, Final
 
+from agents.drivers.limits import WheelLimits
 from agents.plug_ins import EXTRAS
 from agents.ros2.ranging.topics import range_topics
 from agents.ros2.transport import LOOPBACK
@@ -51,6 +52,7 @@ class Ros2Options:
         use_sim_time: whether the robot's time is that of ``/clock``.
         turn_to_localise: whether the robot may turn on the spot while its pose is too uncertain to drive.
         ranges: topic of ``sensor_msgs/Range`` to the person, or tables for :func:`range_topics`; empty: none.
+        turning_rad_s2: how fast it changes its turning rate; None: it needs a quarter of a second for the greatest.
 
     Raises:
         ValueError: a value cannot be, or DDS is needed and not installed. The text has a remedy.
@@ -86,6 +88,7 @@ class Ros2Options:
     use_sim_time: bool = False
     turn_to_localise: bool = True
     ranges: str | Mapping[str, object] | Sequence[str | Mapping[str, object]] = ()
+    turning_rad_s2: float | None = None
 
     def __post_init__(self) -> None:
         topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf"
@@ -125,13 +128,19 @@ class Ros2Options:
         """Whether velocities are ``TwistStamped``; None if the subscribers decide."""
         return None if self.command == "auto" else self.command == "twist_stamped"
 
+    @property
+    def limits(self) -> WheelLimits:
+        """What the driver takes the base to be able to do."""
+        return WheelLimits(self.acceleration_m_s2, self.turning_rad_s, self.turning_rad_s2 or 4.0 * self.turning_rad_s)
+
     def _check_namespace(self) -> None:
         given = self.namespace
         if given not in (None, "", "/") and not (isinstance(given, str) and _TOPIC.fullmatch(given)):
             raise ValueError(f'namespace = {given!r} is invalid; write it as "/j100_0001", or "" for none')
 
     def _check_values(self) -> None:
-        for key in ("latency_s", "acceleration_m_s2", "turning_rad_s", "battery_full"):
+        optional = () if self.turning_rad_s2 is None else ("turning_rad_s2",)
+        for key in ("latency_s", "acceleration_m_s2", "turning_rad_s", "battery_full", *optional):
             value = getattr(self, key)
             is_number = isinstance(value, int | float) and 0.0 <= value < math.inf
             if not is_number or (value == 0.0 and key != "latency_s"):

@@ -9,7 +9,6 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from agents.driver import Battery, Driver, Pose, Ranged, Scan
-from agents.drivers.limits import WheelLimits
 from agents.ros2.battery_state import battery_of
 from agents.ros2.body_place import Place
 from agents.ros2.commands import TICK_S, Commands, VelocityCommands, WayCommands
@@ -71,8 +70,7 @@ class Ros2Driver(Driver):
         if options.command == "path":
             self._commands = WayCommands(node, topic, options.frame, f"{topic}/speed")
         else:
-            limits = WheelLimits(options.acceleration_m_s2, options.turning_rad_s, 4.0 * options.turning_rad_s)
-            header = self._locator.header
+            limits, header = options.limits, self._locator.header
             self._commands = VelocityCommands(node, topic, options.stamped, options.latency_s, limits, header)
         self._ended = threading.Event()
         threading.Thread(target=self._live, name=f"ROS 2 of {name}", daemon=True).start()

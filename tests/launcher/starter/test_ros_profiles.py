@@ -11,7 +11,6 @@ import pytest
 import shapely
 
 from agents.driver import Pose
-from agents.drivers.limits import WheelLimits
 from agents.drivers.profiles import PROFILES
 from agents.drivers.steering import rest
 from agents.ros2.battery_state import battery_of
@@ -65,17 +64,18 @@ def test_the_driver_keeps_the_robot_within_its_tracking_error(profile: str, late
     """A base with these limits, which obeys after ``late_s``, drives through sharp and wide bends."""
     scenario, node, step_s = with_one_line(profile), FakeNode("geometry_msgs/Twist"), 0.01
     (options,) = options_of(scenario)
-    limits = WheelLimits(options.acceleration_m_s2, options.turning_rad_s, 4.0 * options.turning_rad_s)
+    limits = options.limits
     commands = VelocityCommands(node, "/cmd_vel", False, options.latency_s, limits)
     way = [(0.0, 0.0), (2.0, 0.0), (2.3, 0.1), (2.5, 0.4), (2.5, 2.0), (1.5, 2.0)]
     path, trail, at, heading_rad, speed_m_s, turning_rad_s = shapely.LineString(way), [], 0j, 2.0, 0.0, 0.0
+    smoothed_rad_s2 = 8.0 if profile == "jackal" else 3.2  # Nav2's velocity smoother limits the TurtleBots
     sent: deque[Any] = deque([message("geometry_msgs/Twist")] * round(late_s / step_s))
     while abs(at - (1.5 + 2j)) > 0.05:
         if len(trail) % 5 == 0:
             way = rest(way, (at.real, at.imag))
             commands.tick(Pose(at.real, at.imag, heading_rad), way, scenario.robots.speed_m_s)
         sent.append(node.published[-1][2])
-        told, gain, turn_gain = sent.popleft(), step_s * limits.gain_m_s2, step_s * limits.turn_gain_rad_s2
+        told, gain, turn_gain = sent.popleft(), step_s * limits.gain_m_s2, step_s * smoothed_rad_s2
         speed_m_s += min(max(told.linear.x - speed_m_s, -gain), gain)
         turning_rad_s += min(max(told.angular.z - turning_rad_s, -turn_gain), turn_gain)
         heading_rad += step_s * turning_rad_s
@@ -83,6 +83,7 @@ def test_the_driver_keeps_the_robot_within_its_tracking_error(profile: str, late
         trail.append((at.real, at.imag))
         assert len(trail) < 6000
     assert shapely.distance(path, shapely.points(trail)).max() <= scenario.tracking_error_m
+    assert step_s * len(trail) < path.length / scenario.robots.speed_m_s + 4.0, "it does not swing at the bends"
 
 
 DOORS = """
