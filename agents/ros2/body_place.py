@@ -20,6 +20,9 @@ SIGMAS: Final = 3.0
 DRIFT: Final = 0.05
 """Odometry is taken to be wrong by at most this share of the way."""
 
+ROUNDING: Final = 1e-9
+"""A variance this near to zero is zero. AMCL takes it as a difference of squares, which can be just below zero."""
+
 KEPT: Final = 100
 """So many places of the odometry are kept, to be compared with poses that come late."""
 
@@ -165,8 +168,14 @@ def place_of(message: Any) -> Place:
 def error_of(message: Any) -> float:
     """The error in metres of the place in such a message, by its covariance; NaN if that cannot be."""
     xx, xy, yy = (message.pose.covariance[index] for index in (0, 1, 7))
-    largest = 0.5 * (xx + yy) + math.hypot(0.5 * (xx - yy), xy)
-    return SIGMAS * math.sqrt(largest) if largest >= 0.0 else math.nan
+    return bound_of(0.5 * (xx + yy) + math.hypot(0.5 * (xx - yy), xy))
+
+
+def bound_of(variance: float) -> float:
+    """The greatest error that is assumed for a variance, in the unit of its root; NaN if it cannot be."""
+    if abs(variance) <= ROUNDING:
+        return 0.0
+    return SIGMAS * math.sqrt(variance) if variance > 0.0 else math.nan
 
 
 def stamp_of(message: Any) -> float:

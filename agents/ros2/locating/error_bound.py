@@ -20,8 +20,8 @@ from typing import Any, Final
 from agents.ros2.body_place import (
     DRIFT,
     KEPT,
-    SIGMAS,
     Place,
+    bound_of,
     composed,
     error_of,
     inverted,
@@ -67,10 +67,10 @@ class ErrorBound:
         Raises:
             ValueError: its pose or its covariance cannot be.
         """
-        error_m, variance_rad2 = error_of(message), message.pose.covariance[35]
-        if not (0.0 <= error_m < math.inf and 0.0 <= variance_rad2 < math.inf):
+        error_m, error_rad = error_of(message), bound_of(message.pose.covariance[35])
+        if not math.isfinite(error_m + error_rad):
             raise ValueError("the localiser's covariance is negative or not finite; give the localiser a new pose")
-        self._new = stamp_of(message), place_of(message), error_m, SIGMAS * math.sqrt(variance_rad2)
+        self._new = stamp_of(message), place_of(message), error_m, error_rad
 
     def follow(self, place: Place, odometry: Place, stamp_s: float) -> float | None:
         """Take in the next pose, and return the bound of its error in metres; None: there is no estimate.
@@ -86,7 +86,9 @@ class ErrorBound:
             self._moved_s += abs(stamp_s - before_s) if math.dist(before, odometry) > STILL else 0.0
         self._track.append((stamp_s, odometry))
         if self._new is not None:
-            if self._estimates:
+            if self._estimates and not self._estimates[-1].error_m:
+                self._estimates.pop()  # without a covariance it bounds nothing, so it must not outvote the new one
+            elif self._estimates:
                 self._estimates[-1].until_s = self._moved_s + MOMENT_S
             self._estimates.append(self._placed(*self._new, composed(place, inverted(odometry))))
             self._new = None

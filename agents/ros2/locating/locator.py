@@ -5,6 +5,7 @@ the robot has                                      its pose comes from
 =================================================  =============================================================
 odometry in the map's frame                        that odometry
 a ``localisation`` other than the usual two        that topic, carried forward by the odometry; until then, tf
+a ``localisation`` that does not correct tf        likewise
 transforms from the map to its base                tf, with the covariance of ``amcl_pose`` or ``pose``
 no such transforms, and any ``localisation``       that topic, carried forward by the odometry
 =================================================  =============================================================
@@ -53,13 +54,15 @@ class Locator:
         self._topics = BodyPlace(options.frame, self._odometry, self._localisation)
         self._last_odometry: Any = None
         self._real_s = 0.0
-        self._wrong: dict[int | None, str] = {}
-        """What is wrong with the last message of an input, by its number; None: with the chain of transforms."""
+        self._wrong: dict[int, str] = {}
+        """What is wrong with the last message of an input, by its number. The chain of transforms has the next one."""
         self._inputs: list[tuple[Receiver, int, Callable[[Any], None]]] = []
         if options.use_sim_time:
             self._subscribe(robot_clock.TOPIC, "rosgraph_msgs/Clock", self._hear_clock)
         self._subscribe(self._odometry, "nav_msgs/Odometry", self._hear_odometry)
         self._subscribe(self._localisation, ESTIMATE, self._hear_localisation)
+        self._first_of_tf = len(self._inputs)
+        """From this number on, the inputs serve only the pose from tf."""
         for topic in self.trees:
             self._subscribe(topic, "tf2_msgs/TFMessage", partial(self._hear_tf, topic), depth=TF_DEPTH)
             hear_static = partial(self.trees[topic].hear, heard_s=None)
@@ -68,8 +71,7 @@ class Locator:
             hear = partial(self._hear_estimate, options.resolve(topic))
             # A latched subscription matches only latched publishers, such as AMCL. slam_toolbox is not one.
             self._subscribe(options.resolve(topic), ESTIMATE, hear, latched=True)
-            if not self._localisation:
-                self._subscribe(options.resolve(topic), ESTIMATE, hear)
+            self._subscribe(options.resolve(topic), ESTIMATE, hear)
 
     def listen(self, real_s: float) -> None:
         """Take in what has arrived. Call it about 20 times a second."""
@@ -85,9 +87,9 @@ class Locator:
                     self._wrong[number] = str(problem) or type(problem).__name__
         try:
             self._tf.update(self._now_s)
-            self._wrong.pop(None, None)
+            self._wrong.pop(len(self._inputs), None)
         except ValueError as problem:
-            self._wrong[None] = str(problem)
+            self._wrong[len(self._inputs)] = str(problem)
         if self._uses_tf and self._last_odometry is None and (link := self._tf.odometry) is not None:
             self.header.follow_stamp(link.stamp_s, self.base_frame, real_s)
 
@@ -98,11 +100,12 @@ class Locator:
             LookupError: there is no fresh pose; the text says why.
             ValueError: a message is wrong.
         """
-        if self._wrong:
-            raise ValueError("; ".join(dict.fromkeys(self._wrong.values())))
+        by_topics = not self._uses_tf and (self._topics.has_pose or self._localisation or not self.trees)
+        if wrong := [why for number, why in self._wrong.items() if number < self._first_of_tf or not by_topics]:
+            raise ValueError("; ".join(dict.fromkeys(wrong)))
         self.clock.check(real_s)
         now_s = self.clock.now_s(real_s)
-        if not self._uses_tf and (self._topics.has_pose or self._localisation or not self.trees):
+        if by_topics:
             return self._topics.pose(now_s, SILENT_S)
         if self._odometry and self._last_odometry is None and not any(tree.links for tree in self.trees.values()):
             remedy = "start the robot, or check namespace and domain"
@@ -148,7 +151,7 @@ class Locator:
     @property
     def _uses_tf(self) -> bool:
         is_usual = self._localisation.rpartition("/")[2] in ESTIMATES
-        return self._tf.is_linked and (is_usual or not self._topics.has_pose)
+        return self._tf.is_linked and ((is_usual and self._tf.is_corrected) or not self._topics.has_pose)
 
     @property
     def _now_s(self) -> float:
@@ -184,7 +187,7 @@ class Locator:
         if not self._odometry and not self._uses_tf:
             self.header.follow(message, self._real_s)
         self._topics.hear_localisation(message, self._now_s)
-        self._hear_estimate(self._localisation, message)
+        self.covariance_topic = self._localisation
 
     def _hear_estimate(self, topic: str, message: Any) -> None:
         if self._is_in_map(message):  # `pose` is a common name, also for poses in other frames

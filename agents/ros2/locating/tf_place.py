@@ -48,6 +48,8 @@ class TfPlace:
         """The frame that the robot's odometry calls its base."""
         self.is_linked = False
         """Whether transforms lead from the map to the base."""
+        self.is_corrected = False
+        """Whether one of them is a localiser's correction of the odometry."""
         self.place, self._bound = BodyPlace(options.frame, own, ""), ErrorBound()
         self.odometry: FrameLink | None = None
         """The base in the odometry's frame."""
@@ -71,12 +73,12 @@ class TfPlace:
         """Take a pose from the trees, if the odometry has moved on. Raises ValueError if a transform is invalid."""
         self.topic, self.base_frame = self._find_base()
         moving = self._moving()
-        self.is_linked = bool(moving)
+        self.is_linked, self.is_corrected = bool(moving), len(moving) > 1
         if not moving:
             return
         tree = self.trees[self.topic]
         # The uppermost of several moving links is the localiser's. A single one is odometry in the map's frame.
-        frame, link = moving[-1] if len(moving) > 1 else self._map, tree.links[moving[0]]
+        frame, link = moving[-1] if self.is_corrected else self._map, tree.links[moving[0]]
         if self.odometry is not None and self.odometry[2:] == link[2:]:
             return
         in_map, in_odometry = tree.lookup(self._map, self.base_frame), tree.lookup(frame, self.base_frame)

@@ -61,7 +61,7 @@ def _judge_latching(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]
 
 def _judge_error(setup: RobotSetup, survey: RobotSurvey, pose: Pose) -> Finding:
     name, bound = setup.options.name, f"pose_error_m = {setup.pose_error_m:g}"
-    if pose.error_m == 0.0:
+    if round(pose.error_m, 2) == 0.0:  # to a covariance of zero, only the drift since is added
         return Finding(name, f"reports no covariance, so nothing checks {bound}", careful=True)
     error = f"its pose is good to {pose.error_m:.2f} m by {survey.covariance_topic or survey.pose_topic}"
     if pose.error_m <= setup.pose_error_m:

@@ -4,6 +4,7 @@ import math
 
 import pytest
 
+from agents.driver import Pose
 from agents.ros2.locating.locator import Locator
 from agents.ros2.messages import message
 from agents.ros2.options import Ros2Options
@@ -133,6 +134,42 @@ def test_an_earlier_estimate_counts_while_the_robot_stands_but_not_for_long_whil
     trial.amcl.estimate(0.1)
     assert trial.run(10.0).error_m == pytest.approx(0.15 + 0.05)
     assert trial.run(3.5, 0.0, 0.5).error_m == pytest.approx(0.3)
+
+
+def estimate_of(at, variance_m2, variance_rad2, stamp_s=60.0):
+    covariance = [variance_m2, *6 * [0.0], variance_m2, *27 * [0.0], variance_rad2]
+    pose = {"pose": EXAMPLE.pose(at, 0.0), "covariance": covariance}
+    return message(EXAMPLE.POSE, header=EXAMPLE.header(stamp_s, "map"), pose=pose)
+
+
+def test_an_initial_pose_without_a_covariance_locates_the_robot_but_vouches_for_no_later_estimate() -> None:
+    """With ``set_initial_pose``, all particles of AMCL are in one place. Rounding can make their variance negative."""
+    trial = Trial()
+    trial.run(0.05)
+    poses = trial.domain.publisher("/robot2/amcl_pose", EXAMPLE.POSE)
+    poses.write(estimate_of(trial.base.at + trial.amcl._off, -4e-15, -2e-16))
+    assert trial.run(0.05).error_m == pytest.approx(0.0, abs=1e-6)
+    trial.amcl.estimate(0.05)
+    assert trial.run(0.05).error_m == pytest.approx(0.15)
+    poses.write(estimate_of(trial.base.at, -1.0, 0.0))
+    with pytest.raises(ValueError, match="covariance is negative"):
+        trial.run(0.05)
+
+
+@pytest.mark.parametrize(("options", "frame"), [({}, "map"), ({"localisation": "pose"}, "odom")])
+@pytest.mark.parametrize("tf_x_m", [0.0, math.nan])
+def test_a_pose_from_topics_does_not_depend_on_tf(options, frame, tf_x_m) -> None:
+    """No localiser corrects this tf, and the estimate has no heading."""
+    domain = Domain()
+    locator = Locator(domain, Ros2Options("robot2", zenoh_router="tcp/127.0.0.1:7447", **options))
+    base = EXAMPLE.Base(domain, "/robot2", 3 + 4j)
+    domain.publisher("/robot2/tf_static", TF, latched=True).write(said("map", "odom"))
+    for real_s in (1.0, 1.05):
+        base.publish(frame, base.at, 0.0, "base_link")
+        domain.publisher("/robot2/pose", EXAMPLE.POSE).write(estimate_of(base.at, 0.0, math.inf, 0.0))
+        domain.publisher("/robot2/tf", TF).write(said("odom", "base_link", (tf_x_m, 0.0, 0.0)))
+        locator.listen(real_s)
+    assert locator.pose(1.05) == Pose(3.0, 4.0, 0.0)
 
 
 def test_a_scanner_may_be_upside_down_but_not_tilted() -> None:
