@@ -59,7 +59,8 @@ def checked_pose(answer: Any, error_m: float) -> Pose | Wrong:
         pose = Pose(float(answer.x_m), float(answer.y_m), heading_rad, float(answer.error_m))
     except (TypeError, ValueError):
         return Wrong(f"pose() returned values that are not numbers: {str(answer)[:200]}")
-    if not (max(abs(pose.x_m), abs(pose.y_m)) <= FARTHEST_M and pose.error_m >= 0.0) or math.isnan(heading_rad or 0.0):
+    is_place = abs(pose.x_m) <= FARTHEST_M and abs(pose.y_m) <= FARTHEST_M
+    if not (is_place and pose.error_m >= 0.0 and math.isfinite(heading_rad or 0.0)):
         return Wrong(f"pose() returned an impossible pose: {str(pose)[:200]}")
     if pose.error_m > error_m + 1e-9:
         return Wrong(f"the pose error of {pose.error_m:.2f} m exceeds robots.pose_error_m = {error_m:g}")

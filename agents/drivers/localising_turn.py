@@ -34,6 +34,10 @@ just below the bound would be lost again after a few centimetres, and each loss 
 NEW_ESTIMATE: Final = 1.5
 """An error that grows by this factor after the robot has given up comes from a new initial pose. It turns again."""
 
+ROOM_M: Final = 0.1
+"""A robot turns only with so much room around its disc. It may stray by some centimetres, and the scanner of a small
+robot is blind within the disc itself."""
+
 SCAN_S: Final = 1.0
 """A scan shows for so long that the robot has room."""
 
@@ -61,7 +65,7 @@ class LocalisingTurn:
         self.settles = False
         """Whether the pose is good enough, but the robot turns on to improve it."""
         self._name, self._troubles = name, troubles
-        self._bound_m, self._radius_m = mission.pose_error_m, mission.robot_radius_m
+        self._bound_m, self._clear_m = mission.pose_error_m, mission.robot_radius_m + ROOM_M
         self._error_m, self._now_s, self._left_s, self._good_s = math.inf, -math.inf, TURNS_S, math.inf
         self._turns_until_s = -math.inf
         self._has_scanner, self._scanned_s, self._has_room = mission.scanner, -math.inf, True
@@ -94,7 +98,7 @@ class LocalisingTurn:
         place = estimate.x_m, estimate.y_m
         if isinstance(scanned := checked_scan(scan, place), Scanned):
             self._scanned_s = now_s
-            self._has_room = not (np.hypot(*(scanned.hits - place).T) < self._radius_m).any()
+            self._has_room = not (np.hypot(*(scanned.hits - place).T) < self._clear_m).any()
 
     def grant(self, for_s: float, *, charging: bool, blocked: bool) -> float:
         """For how long the robot turns now; zero: it stands.
@@ -119,7 +123,7 @@ class LocalisingTurn:
             "while it charges; take it off its charger": charging,
             "while it is blocked": blocked,
             "while its scanner is silent": self._has_scanner and self._now_s > self._scanned_s + SCAN_S,
-            "while its scanner sees something within robots.radius_m; make room": not self._has_room,
+            f"while its scanner sees something within {self._clear_m:.2f} m; make room": not self._has_room,
         }
         if why := next((text for text, holds in hindrances.items() if holds), ""):
             self._troubles.judge("no turn", f"{self._name} does not turn to improve its pose {why}", self._now_s)

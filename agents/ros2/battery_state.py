@@ -10,6 +10,9 @@ from agents.driver import Battery
 ON_CHARGER: Final = (1, 4)
 """``POWER_SUPPLY_STATUS_CHARGING`` and ``POWER_SUPPLY_STATUS_FULL``."""
 
+UNKNOWN: Final = 0
+"""``POWER_SUPPLY_STATUS_UNKNOWN``, as from a TurtleBot 4 even on its dock. A positive current then means charging."""
+
 OVERFULL: Final = 1.2
 """A robot that derives its charge from the voltage reports a little more than 1 when it is full."""
 
@@ -31,4 +34,5 @@ def battery_of(message: Any, topic: str, full: float = 1.0) -> Battery:
     if not 0.0 <= charge <= OVERFULL:
         remedy = "publish it from 0 to 1, as BatteryState defines it, or set the option battery_full"
         raise ValueError(f"{topic} has a percentage of {charge * full:g}; {remedy}")
-    return Battery(min(charge, 1.0), charging=message.power_supply_status in ON_CHARGER)
+    status = message.power_supply_status
+    return Battery(min(charge, 1.0), charging=status in ON_CHARGER or (status == UNKNOWN and message.current > 0.0))

@@ -75,6 +75,7 @@ def test_a_battery_state_of_ros_is_read_as_its_definition_says():
 
     assert read(percentage=0.5, power_supply_status=2) == Battery(0.5)
     assert read(percentage=math.nan, charge=1.0, capacity=4.0, power_supply_status=1) == Battery(0.25, charging=True)
+    assert [read(current=amperes).charging for amperes in (0.9, -0.77, math.nan)] == [True, False, False]
     assert read(percentage=1.08).charge == 1.0
     with pytest.raises(ValueError, match="/battery has a percentage of 87; publish it from 0 to 1"):
         read(percentage=87.0)

@@ -8,9 +8,9 @@ import threading
 import pytest
 from msgspec import structs
 
-from agents.driver import FallibleDriver, Ranged
+from agents.driver import FallibleDriver, Pose, Ranged
 from agents.drivers import guarded
-from agents.drivers.checked_answers import RangeCheckpoint
+from agents.drivers.checked_answers import RangeCheckpoint, checked_pose
 from agents.drivers.guarded import GuardedDriver
 from agents.mission import Mission
 from agents.records import Mishap
@@ -58,6 +58,11 @@ def test_a_good_driver_begins_where_the_mission_says_and_follows_its_way(mission
     body.follow([(9.0, 2.0)], 1.0, 0.8)
     assert not watch(body, 4.0, 3.0)
     assert body.pose() == pytest.approx((1.5, 2.3))
+
+
+@pytest.mark.parametrize("pose", [Pose(1.0, math.nan), Pose(1.0, 2.0, math.inf)])
+def test_one_value_that_is_not_finite_makes_a_pose_impossible(pose: Pose) -> None:
+    assert "impossible pose" in str(checked_pose(pose, 0.1))
 
 
 @pytest.mark.parametrize(

@@ -99,7 +99,7 @@ def test_a_robot_gives_up_until_it_gets_a_new_initial_pose() -> None:
         ({"charging": True}, "while it charges"),
         ({"what": "blocked"}, "while it is blocked"),
         ({"scanner": True}, "while its scanner is silent"),
-        ({"nearest_m": 0.15}, "sees something within robots.radius_m"),
+        ({"nearest_m": 0.25}, "sees something within 0.30 m"),
         ({"refusal": "it has tracks"}, "cannot turn to improve its pose, because it has tracks; give"),
     ],
 )
