@@ -59,6 +59,7 @@ def _find_silence(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
         remedy += ", or zenoh_router for rmw_zenoh"
     else:
         remedy += "; the network has to pass multicast, and the robot must not be limited to localhost"
+        remedy += " or to a Discovery Server"
     return Finding(options.name, fault, remedy)
 
 
