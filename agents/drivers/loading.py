@@ -7,11 +7,12 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Final, TypeAlias
 
 from agents.driver import Driver
+from agents.drivers.profiles import ROS_2_DRIVER
 from agents.mission import DriverChoice
 from agents.plug_ins import Socket, UnfitPlugIn
 
 BUILT_IN: Final[Mapping[str, str]] = {
-    "ros2": "agents.ros2.ros2_driver:Ros2Driver",
+    "ros2": ROS_2_DRIVER,
     "zenoh": "agents.drivers.zenoh_driver:ZenohDriver",
 }
 """Drivers that come with Sightline, by their short names."""

@@ -25,6 +25,9 @@ from typing import Any, Final, Literal
 
 ProfileName = Literal["turtlebot3", "turtlebot4", "jackal"]
 
+ROS_2_DRIVER: Final = "agents.ros2.ros2_driver:Ros2Driver"
+"""The driver whose options the profiles give."""
+
 AMCL_ERROR_M: Final = 0.3
 """AMCL reports three standard deviations of about 0.2 m when it has converged. Until its next update, the error of the
 heading and the drift of the odometry add 0.05 m. The rest keeps a robot from being lost at each worse update."""

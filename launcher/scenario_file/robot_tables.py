@@ -9,8 +9,7 @@ import msgspec
 from msgspec import Meta
 
 from agents.drivers.limits import GAIN_M_S2, LATE_S, OFF_M
-from agents.drivers.loading import BUILT_IN
-from agents.drivers.profiles import PROFILES, ROS_LATENCY_S
+from agents.drivers.profiles import PROFILES, ROS_2_DRIVER, ROS_LATENCY_S
 from agents.drivers.profiles import ProfileName as ProfileName
 from agents.mission import CHARGE_S
 from launcher.wording import counted
@@ -28,7 +27,7 @@ ChargeShare = Annotated[float, Meta(gt=0, le=1)]
 MOST_ROBOTS = 40
 """Every peer is connected to every other. That works for about this many."""
 
-ROS_2 = ("ros2", BUILT_IN["ros2"])
+ROS_2 = ("ros2", ROS_2_DRIVER)
 """The names of the ROS 2 driver."""
 
 LEAST_PACE = 0.5

@@ -20,6 +20,7 @@ from agents.driver import Pose
 from agents.driving.path_follower import distance_off
 from agents.ros2.messages import message, message_type
 from agents.ros2.node import NoRosDomain, Ros2Node
+from agents.ros2.options import LAST_DOMAIN
 from agents.ros2.ros2_driver import Ros2Driver
 from tests.places import ROOT
 
@@ -145,7 +146,7 @@ def test_what_cannot_be_is_refused_with_a_remedy() -> None:
     with pytest.raises(ValueError, match="neither odometry nor localisation has a topic"):
         Ros2Driver("robot2", odometry="", tf="")
     with pytest.raises(NoRosDomain, match=r"cannot be joined at 192\.0\.2\.1; give the address of an interface"):
-        Ros2Node(domain=DOMAIN + 100, interface="192.0.2.1")
+        Ros2Node(domain=LAST_DOMAIN, interface="192.0.2.1")  # no other test has joined that domain
 
 
 def test_the_type_of_commands_follows_the_base_that_is_there() -> None:

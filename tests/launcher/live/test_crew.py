@@ -27,7 +27,7 @@ def status() -> Status:
 
 def test_the_table_has_each_person_and_each_battery(status: Status) -> None:
     assert describe(status, CREW, 20.0).startswith("NO CONTACT since 13.0 s")
-    assert list(draw(status, CREW, 20.0).columns[-1].cells)[1:] == [
+    assert [str(cell) for cell in draw(status, CREW, 20.0).columns[-1].cells][1:] == [
         "in contact, within 0.5 m of (6.0, 6.0)",
         "OUT OF CONTACT (given up), within 3.0 m of (8.5, 3.5)",
         "outside",

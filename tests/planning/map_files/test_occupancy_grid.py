@@ -212,7 +212,7 @@ def test_files_that_cannot_be_read_are_refused(tmp_path: Path) -> None:
     image.write_text("not an image", encoding="utf-8")
     refuses(file, "cannot be read", named=image)
     image.unlink()
-    refuses(file, "grid.png' does not exist: put it there")
+    refuses(file, "grid.png' does not exist: supply it too")
     image.mkdir()
     refuses(file, "cannot be read (Is a directory): correct the key 'image'", named=image)
 
