@@ -42,6 +42,8 @@ def new(
         if plan is None and (browser is False or resolution_m is not None):
             option = "--no-browser" if browser is False else "--resolution"
             raise ScenarioFault(f"{option} needs a floor plan; name it, as in: sightline new plan.png")
+        if plan is not None and plan.lower().endswith(".toml"):
+            raise ScenarioFault(f"{plan} is a scenario, not a floor plan; to edit its floor, name the file of its map")
         named, kind = plan and at_resolution(plan, resolution_m), KINDS[profile] if profile else GENERIC
         if named is not None and (browser is False or (browser is None and not _is_watched())):
             _write(named, folder, kind, robots)

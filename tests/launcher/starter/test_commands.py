@@ -48,6 +48,7 @@ def test_no_file_is_overwritten() -> None:
     assert "waits for the robots" in done.stdout and "Warning" not in done.stderr
     assert Path("hall.json").read_text() == HALL
     assert "hall.toml exists" in refusal("new", "hall.json", "--no-browser")
+    assert "is a scenario, not a floor plan" in refusal("new", "hall.toml", "--no-browser")
     Path("other").mkdir()
     Path("other/hall.json").write_text("mine")
     assert "other/hall.json exists" in refusal("new", "hall.json", "--no-browser", "--folder", "other")
