@@ -7,7 +7,7 @@ itself in the roster. The simulation builds the same roles from the same struct.
 from __future__ import annotations
 
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Annotated, Any, Final, Literal, TypeAlias
 
@@ -15,6 +15,7 @@ import msgspec
 
 from agents.bodies.manners import Manners
 from planning.radio.radio_model import RadioModel
+from planning.world.door_radii import DoorRadii
 from protocol.carrying.channels import ChannelKind
 from protocol.election.roster import Roster
 from protocol.messages import Name, Point, RoleName, TreeMethod
@@ -253,6 +254,7 @@ class RobotBuild(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
     charge: float = 1.0
     ranging_errors_m: tuple[float, float] | None = None
     """``bound_m`` and ``noise_m`` of its ranging radio; None: those of :attr:`Mission.ranging`."""
+    door_margin_m: float | None = None
 
     @property
     def margin_m(self) -> float:
@@ -374,6 +376,9 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     them (:meth:`with_fleet`), and :meth:`for_robot` gives those of one."""
     fleet_margin_m: float | None = None
     """The greatest margin in the fleet, where the fields above are about the whole fleet."""
+    door_margin_m: float | None = None
+    """A robot's margin towards walls in narrow doors (:mod:`planning.world.door_radii`); None: it needs its whole
+    margin. In a mixed fleet, ask the view of one robot."""
 
     def entry(self, name: str) -> RosterEntry:
         """Roster entry of a peer. Raises KeyError if there is none."""
@@ -395,6 +400,11 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         return margin_of(self.pose_error_m, self.tracking_error_m, scanner=self.scanner)
 
     @property
+    def steers_by_walls(self) -> bool:
+        """Whether a robot's margins rely on its scanner to correct its pose."""
+        return self.scanner and (self.pose_error_m > MATCHED_M or self.door_margin_m is not None)
+
+    @property
     def sight_margin_m(self) -> float:
         """How far planned links keep from walls: the greatest margin of the team, also in the view of one robot."""
         return max((one.margin_m for one in self.fleet.values()), default=self.margin_m)
@@ -408,6 +418,12 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     def clear_radius_m(self) -> float:
         """Radius that is kept clear about a robot's place on its way: its disc is in there, wherever in its margin."""
         return self.robot_radius_m + self.margin_m
+
+    @property
+    def door_radii(self) -> DoorRadii:
+        """How near to walls the paths of the team's robots may lead; the same in the view of one robot."""
+        robots: Iterable[RobotBuild | Mission] = self.fleet.values() or [self]
+        return DoorRadii.of((one.robot_radius_m, one.margin_m, one.door_margin_m) for one in robots)
 
     @property
     def robot_traits(self) -> RobotTraits:

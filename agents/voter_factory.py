@@ -17,7 +17,8 @@ from agents.crew.crew_tracker import CrewTracker
 from agents.crew.mayday_relay import MaydayRelay
 from agents.crew.person_senses import PersonSenses
 from agents.crew.right_of_way import CrewRightOfWay
-from agents.driving.scan_guard import ScanGuard
+from agents.driving.obstacles.door_pace import DoorPace
+from agents.driving.obstacles.scan_guard import ScanGuard
 from agents.leading.leadership import Leadership
 from agents.leading.request_maker import RequestMaker
 from agents.mapping.areas import STOPS_WHEELS, shapes_of
@@ -26,7 +27,7 @@ from agents.mapping.map_tables import Atlas, MapTables
 from agents.mapping.surveyor import Surveyor
 from agents.mapping.team_map import TeamMap
 from agents.mind import Part
-from agents.mission import MATCHED_M, Mission
+from agents.mission import Mission
 from agents.planner.planners import Planners, PresentPlanners
 from agents.policies.roadmap import Roadmap
 from agents.sensing.ranging import Ranger
@@ -139,20 +140,20 @@ class VoterFactory:
         body: Robot | BaseStation
         if mission.entry(name).role == "robot":
             own, ways = mission.for_robot(name), {person: one.right_of_way(is_led) for person, one in senses.items()}
-            guard = ScanGuard(
-                own, needs_scans=own.scanner and (own.pose_error_m > MATCHED_M or not has_plan(plan.world.free))
-            )
+            guard = ScanGuard(own, needs_scans=own.steers_by_walls or (own.scanner and not has_plan(plan.world.free)))
+            pace = None if own.door_margin_m is None else DoorPace(own, plan.world.drivable or plan.world.free)
             gives_way = CrewRightOfWay(ways, attendance) if mission.crew else ways[mission.tracked_agent.name]
             robot = body = Robot(
-                own, name, team_map.judge, team_map.precedences, allegiance, orders, reports, gives_way, now_s, guard
-            )
+                own, name, team_map.judge, team_map.precedences, allegiance, orders, reports, gives_way, now_s, guard,
+                pace,
+            )  # fmt: skip
             first, *others = senses.values()
             bodies = first.known_bodies([one.known_bodies([]) for one in others])
-            surveyor = Surveyor(own, name, plan, bodies, guard, robot, partial(map_maker.observe, name))
+            surveyor = Surveyor(own, name, plan, bodies, guard, robot, partial(map_maker.observe, name), pace)
             knowing += [surveyor, *([NodeDropper(name, orders)] if mission.nodes else [])]
             for tracker in (one.tracker for one in senses.values() if isinstance(one.tracker, RangedTracker)):
                 tracker.sightings.watch(robot)
-            team_map.users += [surveyor.use_map, partial(_show_robot, own, robot, guard)]
+            team_map.users += [surveyor.use_map, partial(_show_robot, own, robot, guard, pace)]
         else:
             robot, body = None, BaseStation(mission, links, orders, reports, now_s)
         tree = TeamTree(mission, self.roadmap.links, allegiance, orders, reports, robot, estimates)
@@ -200,7 +201,9 @@ class VoterFactory:
         return VoterParts([*knowing, body, *negotiating, *leading], rangers, meter, reports)
 
 
-def _show_robot(mission: Mission, robot: Robot, guard: ScanGuard, tables: MapTables) -> None:
+def _show_robot(mission: Mission, robot: Robot, guard: ScanGuard, pace: DoorPace | None, tables: MapTables) -> None:
     """Give another revision of the map to the parts that drive."""
     robot.use_map(tables.corrections.revision)
+    if pace is not None:
+        pace.use_map(tables.world.drivable or tables.world.free)
     guard.fence(shapes_of(tables.corrections.areas, {"closed", "blocked"} if mission.scanner else STOPS_WHEELS))

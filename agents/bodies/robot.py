@@ -27,9 +27,10 @@ from agents.driving.agent_source import GivesWay
 from agents.driving.certificate_judge import Judge
 from agents.driving.forgotten_robots import object_to_forgotten
 from agents.driving.inertia import Inertia
+from agents.driving.obstacles.door_pace import DoorPace
+from agents.driving.obstacles.scan_guard import ScanGuard
 from agents.driving.path_follower import STANDING, Leg
 from agents.driving.retreat import Terms
-from agents.driving.scan_guard import ScanGuard
 from agents.driving.stage_follower import StageFollower
 from agents.driving.stop_rule import StopRule
 from agents.driving.team_progress import Precedences
@@ -89,6 +90,7 @@ class Robot:
         right_of_way: of the agent.
         now_s: the present time.
         scan_guard: stops it for what its scanner sees; None: it has neither scanner nor corrections.
+        door_pace: slows it in narrow doors; None: it has no door margin.
     """
 
     hears = frozenset({"state"})
@@ -105,6 +107,7 @@ class Robot:
         right_of_way: GivesWay,
         now_s: float,
         scan_guard: ScanGuard | None = None,
+        door_pace: DoorPace | None = None,
     ) -> None:
         self.state: State | None = None
         """Its present state, as last reported or ready to be."""
@@ -114,6 +117,7 @@ class Robot:
         self._judge = judge
         self._allegiance, self._standing, self._others = allegiance, orders, others
         self._right_of_way, self._scan_guard, self._warned_s = right_of_way, scan_guard or ScanGuard(mission), -math.inf
+        self._door_pace = door_pace
         self._map_revision: MapRevision = (0, 0)
         self._starts = {robot.name: robot.start for robot in mission.robots if robot.name != name}
         tolerance = BodyTolerance.of(mission)
@@ -283,6 +287,8 @@ class Robot:
         A robot that a thing has stopped for long reports the leg that it wants. So the leader finds it stuck.
         """
         guard = self._scan_guard
+        if self._door_pace is not None:
+            leg = self._door_pace.grant(leg, position, self._follower.locate(position))
         self._leg = self._right_of_way.grant(leg, position, drives_s, now_s)
         safe = guard.grant(self._leg, position, now_s)
         if guard.is_patient(now_s) or safe != STANDING:

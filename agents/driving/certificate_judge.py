@@ -44,6 +44,7 @@ def certificate_judge(mission: Mission, environment: Environment | World) -> Jud
     sight, slack_m = world.sight(mission.sight_margin_m), SCANNED_SLACK_M * (mission.scanner and world.is_revised)
     if not all(one.scanner for one in mission.fleet.values()):
         slack_m = 0.0
+    door_radii_m = _door_radii_m(mission, world)
 
     @lru_cache(REMEMBERED)
     def judge(motion: OrderedMotion) -> str:
@@ -62,7 +63,9 @@ def certificate_judge(mission: Mission, environment: Environment | World) -> Jud
                 sight=sight,
                 touching=True,
                 max_link_m=planned_reach_m(mission),
-                wall_slack_m=slack_m,
+                wall_slack_m=[
+                    max(slack_m, way.radius_m - door_radii_m.get(way.member, way.radius_m)) for way in motion.ways
+                ],
             )
         except (InvalidMotion, InvalidSchedule) as problem:
             return str(problem)
@@ -89,6 +92,13 @@ def certified_precedences(mission: Mission, environment: Environment | World) ->
         return Precedence(to_schedule(motion), sight, joined[motion.connection], planned_reach_m(mission))
 
     return precedence
+
+
+def _door_radii_m(mission: Mission, world: World) -> dict[str, float]:
+    """How near to walls the path of each robot may lead, since it crawls there; empty without door margins."""
+    radii = (world.found and mission.door_radii.scanned) or mission.door_radii
+    robots = mission.robots if radii.sizes else ()
+    return {robot.name: radii.least_m(mission.for_robot(robot.name).clear_radius_m) for robot in robots}
 
 
 def _world_of(mission: Mission, environment: Environment | World) -> World:

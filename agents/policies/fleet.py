@@ -5,14 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
-from typing import Final, TypeAlias
+from typing import TypeAlias
 
 from agents.mission import Mission
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.wider_placements import widen
-
-SAME_M: Final = 1e-9
-"""Radii that differ by less differ by rounding."""
+from planning.world.door_radii import SAME_M
+from planning.world.world import World
 
 
 @dataclass(frozen=True)
@@ -37,7 +36,7 @@ def alike(mission: Mission, graph: PlacementGraph) -> Fleet:
     return dict.fromkeys((robot.name for robot in mission.robots), kind)
 
 
-def each_its_own(mission: Mission, graph: PlacementGraph) -> Fleet:
+def each_its_own(mission: Mission, graph: PlacementGraph, world: World) -> Fleet:
     """The robots of a mission as they are, given the graph of the smallest on the map of the team's lines of sight.
 
     Raises:
@@ -47,7 +46,9 @@ def each_its_own(mission: Mission, graph: PlacementGraph) -> Fleet:
     @cache
     def graph_for(clear_radius_m: float) -> PlacementGraph:
         more_m = clear_radius_m - mission.margin_m - graph.radius_m
-        return widen(graph, more_m, mission.base_station.start) if more_m > SAME_M else graph
+        if more_m <= SAME_M:
+            return graph
+        return widen(graph, more_m, mission.base_station.start, world.lanes(mission.door_radii, clear_radius_m))
 
     views = {robot.name: mission.for_robot(robot.name) for robot in mission.robots}
     return {

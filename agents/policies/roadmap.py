@@ -74,7 +74,9 @@ class Roadmap:
     @cached_property
     def fleet(self) -> Fleet:
         """The kind of each robot. Only Sightline's own policy tells robots apart."""
-        return (each_its_own if self._tells_apart else alike)(self.mission, self.graph)
+        if self._tells_apart:
+            return each_its_own(self.mission, self.graph, self.world)
+        return alike(self.mission, self.graph)
 
     @cached_property
     def destinations(self) -> GeodesicTable:
@@ -142,6 +144,7 @@ class Roadmap:
             drivable=world.drivable and world.sight(mission.margin_m, drivable=True),
             # The goals of other policies come from the planner of deployments, and have to lie in the same space.
             is_passing=world.is_revised and self._has_own_policy,
+            lanes=world.lanes(mission.door_radii, radius_m + mission.margin_m),
         )
 
     @property
@@ -192,4 +195,5 @@ class Roadmap:
             redundancy=mission.redundancy,
             spares_joined=mission.radio.model != "ideal",
             max_link_m=self.links.max_length_m,
+            lanes=self.world.lanes(mission.door_radii, mission.clear_radius_m),
         )

@@ -13,11 +13,13 @@ from agents.drivers.profiles import PROFILES, ROS_2_DRIVER, ROS_LATENCY_S
 from agents.drivers.profiles import ProfileName as ProfileName
 from agents.mission import CHARGE_S
 from launcher.wording import counted
+from planning.world.door_radii import DOOR_MARGIN_M
 from protocol.messages import Point
 
 Metres = Annotated[float, Meta(gt=0, le=100)]
 Speed = Annotated[float, Meta(gt=0, le=100)]
 Error = Annotated[float, Meta(ge=0, le=10)]
+DoorMargin = Annotated[float, Meta(ge=DOOR_MARGIN_M, le=10)]
 Slip = Annotated[float, Meta(ge=0, le=0.5)]
 Latency = Annotated[float, Meta(ge=0, le=2)]
 Deceleration = Annotated[float, Meta(ge=0.1, le=100)]
@@ -48,6 +50,7 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     pose_noise_m: Error | None = None
     pose_jump_m: Error | None = None
     tracking_error_m: Error | None = None
+    door_margin_m: DoorMargin | None = None
     body: Literal["disc", "differential"] | None = None
     slip: Slip | None = None
     scanner: bool | None = None
@@ -85,6 +88,9 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """Now and then, the simulated localisation corrects itself by so much."""
     tracking_error_m: Error | None = None
     """How far a body may be off its path, besides the pose error; if not given, what the built-in body needs."""
+    door_margin_m: DoorMargin | None = None
+    """What a robot with a scanner keeps from the jambs when it crawls through a door that is too narrow for its whole
+    margin; if not given, it passes no such door."""
     body: Literal["disc", "differential"] | None = None
     """Of robots without a driver. ``differential``: two driven wheels, which turn and gain speed slowly. If not given,
     ``disc``, or ``differential`` if others have drivers."""
@@ -115,6 +121,11 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     def number(self) -> int:
         """How many robots the team has."""
         return self.count if self.count is not None else len(self.starts)
+
+    @property
+    def scanned_door_margin_m(self) -> float | None:
+        """``door_margin_m`` for a robot with a scanner, and None for any other."""
+        return self.door_margin_m if self.scanner else None
 
     @property
     def pose_bound_m(self) -> float:
@@ -150,6 +161,7 @@ def _keys_of(name: object) -> dict[str, Any]:
         "body": "differential",
         "deceleration_m_s2": profile.deceleration_m_s2,
         "pose_error_m": profile.pose_error_m,
+        "door_margin_m": DOOR_MARGIN_M,
     }
 
 

@@ -42,6 +42,7 @@ from launcher.scenario_file.world_table import ThingTable, TrueWorld, misbuilt
 from launcher.wording import counted, misfit
 from planning.map_files.text_file import split_level
 from planning.map_files.zipped_file import find_units
+from planning.world.door_radii import DoorRadii
 from protocol.keys import AGENT, is_name
 from protocol.messages import Point
 
@@ -137,6 +138,12 @@ class Scenario(_Table, frozen=True, kw_only=True):
     def clear_radius_m(self) -> float:
         """Radius that is kept clear about a robot's place; in a mixed fleet, the greatest."""
         return max(one.robots.radius_m + one.margin_m for one in self.by_robot.values())
+
+    @property
+    def door_radii(self) -> DoorRadii:
+        """How near to walls the paths of the team's robots may lead."""
+        robots = self.by_robot.values()
+        return DoorRadii.of((one.robots.radius_m, one.margin_m, one.robots.scanned_door_margin_m) for one in robots)
 
     @property
     def margin_m(self) -> float:

@@ -90,7 +90,7 @@ def certify(
     sight: Environment | None = None,
     touching: bool = False,
     max_link_m: float = np.inf,
-    wall_slack_m: float = 0.0,
+    wall_slack_m: ArrayLike = 0.0,
 ) -> Certificate:
     """Check a schedule against the map, the robots' bodies and speeds, and the required links.
 
@@ -109,7 +109,7 @@ def certify(
             be from their ways, sight holds wherever they are (`planning.environment.certain_sight`).
         touching: whether discs may begin too near to walls or to each other if they move apart; see the module.
         max_link_m: a line of sight that is longer than this is no link.
-        wall_slack_m: discs may come so much nearer to walls than their radii, though not to each other.
+        wall_slack_m: one or (k,): discs may come so much nearer to walls than their radii, though not to each other.
 
     Raises:
         InvalidSchedule: a link does not have two members, there are fewer than two ends, or radii or speeds do not fit.
@@ -185,11 +185,14 @@ def _leaves_wall(path: TimedPath, contacts: Floats, walls: Floats, depth: float)
     return ends_s if leaves else -np.inf
 
 
-def _check_walls(schedule: Schedule, walls: Floats, depth: float, slack_m: float, *, touching: bool) -> list[Violation]:
+def _check_walls(
+    schedule: Schedule, walls: Floats, depth: float, slack_m: ArrayLike, *, touching: bool
+) -> list[Violation]:
     found = []
     starts = np.array([path.waypoints[0] for path in schedule.paths])
+    radii_m = schedule.radii_m - np.asarray(slack_m, dtype=np.float64)
     for member, path, radius, inside in zip(
-        schedule.members, schedule.paths, schedule.radii_m, inside_rings(starts, walls), strict=True
+        schedule.members, schedule.paths, radii_m, inside_rings(starts, walls), strict=True
     ):
         if not inside:
             x, y = path.waypoints[0]
@@ -199,7 +202,7 @@ def _check_walls(schedule: Schedule, walls: Floats, depth: float, slack_m: float
         unscheduled = touching and member in schedule.unscheduled
         if unscheduled and path.length_m == 0.0:
             continue  # it stands in everybody's way wherever it is
-        reach = 0.0 if unscheduled else max(float(radius) - slack_m, 0.0)
+        reach = 0.0 if unscheduled else max(float(radius), 0.0)
         # At the sharpest corners, walls recede by less than the depth; a centre must keep at least that distance.
         contacts = find_contacts(path.times_s, path.waypoints, walls, max(reach, 0.0625 * depth))
         if not len(contacts):

@@ -41,6 +41,8 @@ def inflate(
     radius_m: float,
     containing: Floats | None = None,
     pieces_per_quarter: int | None = None,
+    *,
+    lanes: shapely.Geometry | None = None,
 ) -> Environment:
     """One component of the free space that is at least ``radius_m`` from every wall.
 
@@ -53,6 +55,7 @@ def inflate(
         containing: (2,) metres: take the component that holds this point, else the nearest that the point sees; None:
             the largest.
         pieces_per_quarter: straight pieces in a quarter circle around a reflex vertex; None: as suits the map.
+        lanes: polygons that remain however near to walls they are (:mod:`planning.world.door_lanes`).
 
     Raises:
         NothingLeft: a disc of this radius fits nowhere, or nowhere in sight of the point.
@@ -73,6 +76,8 @@ def inflate(
             _grow_walls(environment, radius_m + margin * environment.tolerance_m, pieces_per_quarter)
         )
         left = environment.polygon.difference(grown)
+        if lanes is not None:
+            left = left.union(lanes.intersection(environment.polygon))
         component = _choose_component(environment, left, radius_m, containing)
         try:
             return Environment(

@@ -16,6 +16,7 @@ from functools import cached_property
 from typing import Any, get_args
 
 import numpy as np
+import shapely
 from numpy.typing import ArrayLike, NDArray
 from scipy.sparse import csr_array
 
@@ -66,6 +67,8 @@ class CompiledMap:
     """The part of the map in which robots can be, if some things stop wheels and no sight."""
     is_passing: bool = False
     """Whether the map is soon replaced. Then nothing is cached on disk, and corners are rounded in fewer pieces."""
+    lanes: shapely.Geometry | None = None
+    """Where the robots' centres can be besides, in narrow doors (`planning.world.door_lanes`)."""
 
     def __post_init__(self) -> None:
         if not isinstance(self.environment, Environment):
@@ -118,11 +121,11 @@ class CompiledMap:
         drawn = self.drivable or self.environment
         if self.radius_m == 0.0:
             return drawn
+        containing = None if self.containing is None else np.array(self.containing, dtype=np.float64)
         if self.is_passing:
-            containing = None if self.containing is None else np.array(self.containing)
-            return inflate(drawn, self.radius_m, containing, PIECES_PER_QUARTER)
+            return inflate(drawn, self.radius_m, containing, PIECES_PER_QUARTER, lanes=self.lanes)
         arrays = self._fetch(
-            "free", self._free_key, lambda: _pack_rings(drawn.inflated(self.radius_m, containing=self.containing))
+            "free", self._free_key, lambda: _pack_rings(inflate(drawn, self.radius_m, containing, lanes=self.lanes))
         )
         rings = np.split(arrays["vertices"], arrays["starts"][1:-1])
         return Environment(rings[0], rings[1:], drawn.name, source=drawn.source, validate=False)
@@ -141,8 +144,8 @@ class CompiledMap:
         """
 
         def compute() -> Arrays:
-            graph = PlacementGraph.from_cells(
-                self.cells, self.seen, self.environment, self.radius_m, weights=self.weights, containing=self.containing
+            graph = PlacementGraph.from_free_cells(
+                self.cells, self.seen, self.environment, self.free, self.radius_m, self.weights
             )
             kept = self.cells.areas[graph.cells] >= self.least_area_m2
             if not kept.any():
@@ -198,9 +201,8 @@ class CompiledMap:
 
     @cached_property
     def _free_key(self) -> str:
-        return digest(
-            *self.environment.rings, *(self.drivable.rings if self.drivable else ()), self.radius_m, self.containing
-        )
+        drivable, lanes = self.drivable.rings if self.drivable else (), () if self.lanes is None else (self.lanes.wkb,)
+        return digest(*self.environment.rings, *drivable, self.radius_m, self.containing, *lanes)
 
     def _fetch(self, part: str, key: str, compute: Callable[[], Mapping[str, NDArray[Any]]]) -> Arrays:
         return dict(compute()) if self.is_passing else fetch(part, key, compute, self.announce)

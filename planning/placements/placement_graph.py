@@ -114,6 +114,19 @@ class PlacementGraph:
         Complexity: O(N²) besides the inflation.
         """
         free = environment.inflated(radius_m, containing=containing)
+        return cls.from_free_cells(cells, seen, environment, free, radius_m, weights)
+
+    @classmethod
+    def from_free_cells(
+        cls,
+        cells: Cells,
+        seen: csr_array,
+        environment: Environment,
+        free: Environment,
+        radius_m: float,
+        weights: ArrayLike | None = None,
+    ) -> PlacementGraph:
+        """The same, for who knows already where the robots' centres can be: ``free``."""
         positions = reachable_positions(cells, free)
         kept = np.flatnonzero(~np.isnan(positions[:, 0]))
         if len(kept) == 0:

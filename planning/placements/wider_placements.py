@@ -11,6 +11,7 @@ from functools import cached_property
 from typing import Final
 
 import numpy as np
+import shapely
 from numpy.typing import ArrayLike
 
 from planning.arrays import Bools, Floats, Ints
@@ -52,20 +53,23 @@ class WiderPlacements(PlacementGraph):
         return lengths_m
 
 
-def widen(graph: PlacementGraph, more_m: float, containing: ArrayLike) -> WiderPlacements:
+def widen(
+    graph: PlacementGraph, more_m: float, containing: ArrayLike, lanes: shapely.Geometry | None = None
+) -> WiderPlacements:
     """The placements on points for robots whose radius is greater by ``more_m``. Their space lies within the graph's.
 
     Args:
         graph: N placements on points.
         more_m: metres, above 0.
         containing: (2,) metres, map frame: the robots are in the part of their space that is nearest to this point.
+        lanes: where they can be besides, in narrow doors.
 
     Raises:
         NothingLeft: there is no room for such a robot in sight of that point.
 
     Complexity: one inflation, and O(N) lines of sight for each placement that moves.
     """
-    geodesics = GeodesicMap(inflate(graph.free, more_m, graph.geodesics.nearest(containing)))
+    geodesics = GeodesicMap(inflate(graph.free, more_m, graph.geodesics.nearest(containing), lanes=lanes))
     positions = graph.positions.copy()
     is_reached = np.array(geodesics.environment.contains(positions))
     alike = is_reached.copy()

@@ -32,7 +32,8 @@ def corrected_world(
         drivable = part_at(shapely.difference(free.polygon, shapely.union_all(floor.low)), anchor, floor.plan.name)
     is_own = shapely.dwithin(free.polygon, shapely.points(floor.frontier.mean(axis=1)), SEAM_M)
     frontier = floor.frontier[is_own]
-    return World(free, anchor, revision, drivable, frontier, _guess(free, frontier, anchor) if len(frontier) else None)
+    guessed = _guess(free, frontier, anchor) if len(frontier) else None
+    return World(free, anchor, revision, drivable, frontier, guessed, floor.added)
 
 
 def _guess(free: Environment, frontier: Floats, anchor: tuple[float, float]) -> Environment:

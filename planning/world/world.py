@@ -7,11 +7,13 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 import numpy as np
+import shapely
 
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import certain_sight
 from planning.environment.inflation import NothingLeft
+from planning.world.door_radii import DoorRadii
 
 if TYPE_CHECKING:
     from planning.placements.compiled_map import CompiledMap
@@ -28,6 +30,7 @@ class World:
         drivable: the part of ``free`` without what stops only wheels; None if there is no such thing.
         frontier: (f, 2, 2) float: the borders of a revised floor beyond which nothing is known.
         guessed: ``free`` and some metres behind its frontier; None if it has none.
+        found: the pieces of floor that scanners have added to the plan.
     """
 
     free: Environment
@@ -36,6 +39,7 @@ class World:
     drivable: Environment | None = None
     frontier: Floats = field(default_factory=lambda: np.empty((0, 2, 2)))
     guessed: Environment | None = None
+    found: tuple[shapely.Geometry, ...] = ()
     _sights: dict[tuple[float, bool], Environment] = field(default_factory=dict, init=False, repr=False)
     _spaces: list[CompiledMap] = field(default_factory=list, init=False, repr=False)
 
@@ -67,6 +71,19 @@ class World:
         if key not in self._sights:
             self._sights[key] = certain_sight(floor, margin_m, self.anchor)
         return self._sights[key]
+
+    def lanes(self, radii: DoorRadii, clear_radius_m: float) -> shapely.Geometry | None:
+        """The lanes through narrow doors for a team's robots of one clear radius, metres; None if there are none."""
+        if not radii.sizes:
+            return None
+        from planning.world.door_lanes import door_lanes  # loads scipy, which a review does without
+
+        floor = self.drivable or self.free
+        lanes = door_lanes(floor, radii.lanes(clear_radius_m))
+        if self.found and radii.scanned and (tried := door_lanes(floor, radii.scanned.lanes(clear_radius_m))):
+            near = shapely.union_all(self.found).buffer(2.0 * clear_radius_m, quad_segs=2)
+            return shapely.union_all([lanes, tried.intersection(near)])
+        return lanes
 
     def space(self, radius_m: float, start: tuple[float, float]) -> CompiledMap:
         """Where the centre of a disc of this radius can go from a start (metres, map frame), with its shortest paths.

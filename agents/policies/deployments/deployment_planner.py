@@ -26,6 +26,7 @@ from functools import partial
 from typing import Final, Literal, TypeAlias
 
 import numpy as np
+import shapely
 from msgspec import structs
 
 from agents.policies.deployments import constants
@@ -94,6 +95,7 @@ class DeploymentPlanner:
         redundancy: 2: spares make a second way to the agent, which shares no relay with the chain.
         spares_joined: whether spares wait in sight of the chain, as radio ends at walls.
         max_link_m: greatest length of a link.
+        lanes: where robots can be in narrow doors (:mod:`planning.world.door_lanes`).
 
     Raises:
         NoChain: the base station is outside the map.
@@ -124,13 +126,14 @@ class DeploymentPlanner:
         redundancy: int = 1,
         spares_joined: bool = False,
         max_link_m: float = math.inf,
+        lanes: shapely.Geometry | None = None,
     ) -> None:
         if not environment.contains([base])[0]:
             raise NoChain(f"{describe_place(base)} is outside the map")
         self._environment, self._base, self._margin_m = environment, base, margin_m
         self._base_name, self._agent_name = base_name, agent_name
         self._robot_speed_m_s, self._agent_speed_m_s = robot_speed_m_s, agent_speed_m_s
-        compiled = CompiledMap(environment, decomposition, robot_radius_m, containing=base)
+        compiled = CompiledMap(environment, decomposition, robot_radius_m, containing=base, lanes=lanes)
         if placements == "cells":
             _check_number(compiled)
         self.graph = compiled.point_placements(spacing_m) if placements == "points" else compiled.cell_placements

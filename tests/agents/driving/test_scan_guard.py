@@ -6,8 +6,8 @@ import numpy as np
 import pytest
 
 from agents.composition import Casting
+from agents.driving.obstacles.scan_guard import ScanGuard
 from agents.driving.path_follower import STANDING, straight_to
-from agents.driving.scan_guard import ScanGuard
 from agents.mission import Scripted
 from launcher.review.report import measure
 from launcher.simulation import simulate

@@ -74,7 +74,13 @@ class ScanGuard:
         """Where a thing has stopped the robot, and when that was first."""
 
     def see(
-        self, hits: Floats, now_s: float, *, explained: Bools | None = None, strangers: Bools | None = None
+        self,
+        hits: Floats,
+        now_s: float,
+        *,
+        explained: Bools | None = None,
+        strangers: Bools | None = None,
+        barred_at: Point | None = None,
     ) -> None:
         """Take a scan.
 
@@ -83,6 +89,7 @@ class ScanGuard:
             now_s: the present time.
             explained: (n,): which of them the map has.
             strangers: (n,): which of them are where nothing was a moment ago, and no known body.
+            barred_at: the middle of a door that the scan shows to be too narrow. It stops the robot like a thing.
         """
         clear_m = np.full(len(hits), self._radius_m + 0.5 * SCATTER_M)
         if explained is not None:
@@ -90,6 +97,8 @@ class ScanGuard:
         if strangers is not None and np.count_nonzero(strangers) >= STRANGER_HITS:
             clear_m[strangers] = self._radius_m + STRANGER_M
         self._seen, self._scanned_s = np.column_stack([hits, clear_m]), now_s
+        if barred_at is not None:
+            self._seen = np.vstack([self._seen, (*barred_at, self._radius_m + SCATTER_M)])
 
     def fence(self, shapes: Sequence[BaseGeometry]) -> None:
         """Keep out of these shapes (metres, map frame), in place of the last ones."""

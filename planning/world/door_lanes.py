@@ -1,0 +1,90 @@
+"""Finds the lanes through the middle of doors and passages that are too narrow for a robot's whole margin.
+
+A lane is a thin strip along the medial axis of the floor, which is as far from the walls on both sides as can be. It
+begins and ends where the robot has room for its whole margin, so no lane leads into a corner or a niche. Shortest paths
+in the union of a robot's space and its lanes go straight through the middle of each such door.
+
+The medial axis is taken from the Voronoi diagram of points on the walls (Brandt and Algazi 1992).
+"""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import Final
+
+import numpy as np
+import shapely
+from scipy.spatial import Delaunay
+
+from planning.arrays import Bools, Floats, Ints
+from planning.environment import Environment
+
+HALF_WIDTH_M: Final = 0.005
+"""Of a lane."""
+
+SPACING: Final = 0.25
+"""Between the points on a wall, in door radii. The axis is then off by less than 1 % of that radius."""
+
+ROOMY: Final = 1.2
+"""A lane ends so many clear radii from the walls. Inflation takes up to 17 % more than the radius at corners."""
+
+
+@lru_cache(maxsize=16)
+def door_lanes(floor: Environment, radii_m: tuple[tuple[float, float], ...]) -> shapely.Geometry | None:
+    """The lanes of a floor, as polygons in metres in the map frame; None if it has none.
+
+    Args:
+        floor: the map as drawn.
+        radii_m: pairs of a door radius and a greater clear radius. Each point of their lanes is at least the door
+            radius from all walls, and the lanes join all that a disc of the door radius can get between.
+
+    Complexity: O(n log n) for the n points on the walls.
+    """
+    lanes = shapely.union_all([_lanes(floor, door_m, clear_m) for door_m, clear_m in radii_m])
+    return None if lanes.is_empty else lanes
+
+
+def _lanes(floor: Environment, door_m: float, clear_m: float) -> shapely.Geometry:
+    points = np.unique(shapely.get_coordinates(floor.polygon.boundary.segmentize(SPACING * door_m)), axis=0)
+    centres, clearances_m, edges, widths_m = _voronoi(points)
+    is_inside = np.zeros(len(centres), dtype=np.bool_)
+    is_inside[clearances_m >= door_m] = floor.contains(centres[clearances_m >= door_m])
+    narrow = edges[is_inside[edges].all(axis=1) & (door_m <= widths_m) & (widths_m < ROOMY * clear_m)]
+    narrow = _without_dead_ends(narrow, clearances_m >= ROOMY * clear_m)
+    if not len(narrow):
+        return shapely.Polygon()
+    axes = shapely.line_merge(shapely.multilinestrings(shapely.linestrings(centres[narrow])))
+    strips = axes.simplify(HALF_WIDTH_M).buffer(HALF_WIDTH_M, cap_style="square", join_style="mitre")
+    # The chords of the arcs around corners lie 0.12 % inside them.
+    return strips.intersection(floor.polygon.buffer(-1.002 * door_m, quad_segs=16))
+
+
+def _voronoi(points: Floats) -> tuple[Floats, Floats, Ints, Floats]:
+    """The finite part of the Voronoi diagram of points (n, 2).
+
+    Returns:
+        Its vertices (v, 2) and their distances from the nearest point (v,), NaN for those at infinity. Its edges
+        (e, 2) as pairs of vertices, and the least distance of each from a point (e,).
+    """
+    mesh = Delaunay(points - points.mean(axis=0))
+    corners = points[mesh.simplices]
+    a, b = corners[:, 1] - corners[:, 0], corners[:, 2] - corners[:, 0]
+    twice = 2.0 * (a[:, 0] * b[:, 1] - a[:, 1] * b[:, 0])
+    turned = (a * a).sum(axis=1)[:, None] * b - (b * b).sum(axis=1)[:, None] * a
+    arms = turned[:, ::-1] * (1.0, -1.0) / np.where(np.abs(twice) > 1e-12, twice, np.nan)[:, None]
+    centres = corners[:, 0] + arms
+    one, opposite = np.nonzero(mesh.neighbors > np.arange(len(centres))[:, None])
+    other = mesh.neighbors[one, opposite]
+    along, offset = centres[other] - centres[one], corners[one, (opposite + 1) % 3] - centres[one]
+    share = np.clip((offset * along).sum(axis=1) / np.maximum((along * along).sum(axis=1), 1e-24), 0.0, 1.0)
+    return centres, np.hypot(*arms.T), np.column_stack([one, other]), np.hypot(*(offset - share[:, None] * along).T)
+
+
+def _without_dead_ends(edges: Ints, is_roomy: Bools) -> Ints:
+    """The edges (e, 2) that remain when each branch is cut back that ends elsewhere than at a roomy vertex."""
+    while True:
+        is_end = (np.bincount(edges.ravel(), minlength=len(is_roomy)) == 1) & ~is_roomy
+        stays = ~is_end[edges].any(axis=1)
+        if stays.all():
+            return edges
+        edges = edges[stays]
