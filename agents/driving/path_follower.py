@@ -23,6 +23,10 @@ BESIDE_M = 0.3
 """A body with inertia cuts corners nearer than this. It has passed a waypoint that is farther away only if it is as far
 from the way to there, too: it drives on for a while when its mind hangs."""
 
+TIP_M = 0.05
+"""A body with inertia has passed the tip of a hairpin bend that is so near. Its steering turns back a little nearer
+than this. If the tip were still ahead then, the body would rock back and forth for good."""
+
 ASTRAY_M = 0.01
 """An exact body that is farther than this from its way has left it: the certificate does not cover its place."""
 
@@ -99,10 +103,15 @@ def passed(start: Point, ahead: Sequence[Point], position: Point, within_m: floa
             return count
         aside_m = distance_off(a, b, position)
         # Beside a way that leads back over itself it is as near to both parts, so it has to be at the turning point.
-        at_it = aside_m <= off_m + ARRIVED_M and _is_at(ahead[count:number], position, within_m)
+        turns_back = math.dist(position, a) <= TIP_M and _is_hairpin(ahead[number - 2] if number > 1 else start, a, b)
+        at_it = (turns_back or aside_m <= off_m + ARRIVED_M) and _is_at(ahead[count:number], position, within_m)
         if at_it or aside_m <= off_m - 0.5 * within_m:
             count, off_m = number, aside_m
     return len(ahead) if _is_at(ahead[count:], position, within_m) else count
+
+
+def _is_hairpin(before: Point, tip: Point, after: Point) -> bool:
+    return (tip[0] - before[0]) * (after[0] - tip[0]) + (tip[1] - before[1]) * (after[1] - tip[1]) < 0.0
 
 
 def _is_at(places: Sequence[Point], position: Point, within_m: float) -> bool:

@@ -155,7 +155,8 @@ class RightOfWay:
     def _shorten(self, leg: Leg, position: Point, longest_s: float, now_s: float) -> Leg:
         if self._is_free(leg, position, min(leg.lasts_s, longest_s) if self._stands_at_once else longest_s, now_s):
             return leg
-        step_s = min(leg.lasts_s, self._step_s)
+        # A body with inertia drives on past a waypoint. A step that ended there would soon be too short to be obeyed.
+        step_s = min(leg.lasts_s, self._step_s) if self._stands_at_once else self._step_s
         share = self._following_m_s(math.hypot(*leg.velocity), position, step_s, now_s) / math.hypot(*leg.velocity)
         faster = (one for one in SLOWER if one > share)
         share = next(

@@ -4,15 +4,21 @@ A robot says where it is and how fast it drives. One that waits for others says 
 a robot says that it drives, and hardly gets on, its body does not do what its mind wants. All others would wait for it
 for ever, by the rule of stages. So the leader sets it aside: it holds, the others are planned around it, and it is
 tried again after a rest, which gets longer each time that it fails.
+
+Only the time between two reports of driving counts against a robot, but all that it achieves counts for it. A robot
+reports the end of a stage as soon as it is within its tracking error of it, so a slow robot reports most of its advance
+as it stops. A robot that obeys late drives after it has reported a stop. A robot on wheels turns before it drives,
+and a late one overshoots and turns back. So a robot whose heading changes is judged only in the long run.
 """
 
 from __future__ import annotations
 
 import math
 from collections import deque
-from typing import Final
+from dataclasses import dataclass, field
+from typing import Final, NamedTuple
 
-from protocol.messages import State
+from protocol.messages import Point, State
 
 WINDOW_S: Final = 2.0
 """A robot is judged by its last driving of this duration."""
@@ -29,6 +35,10 @@ BRAKINGS: Final = 8.0
 TURNS_S: Final = 0.5
 """So long for each radian may a body need to turn to a new direction before it drives. That is forgiven once until the
 robot gets on: the direction to a place nearby changes with every error of the pose."""
+
+TURNED_S: Final = 1.0
+"""A radian by which a robot's heading has turned towards its path is worth so much driving. A robot that turns more
+slowly than :data:`STEADILY` of that rate is too slow. Swinging and spinning add up to nothing."""
 
 BENDS_RAD: Final = 0.5
 """Smaller changes of direction are driven as bends."""
@@ -49,8 +59,72 @@ LONGEST_REST_S: Final = 60.0
 """… up to this, as all have to stand before a robot can be tried again."""
 
 
+class _Piece(NamedTuple):
+    """What a robot did between two reports of driving, and since the piece before; all in seconds."""
+
+    took_s: float = 0.0
+    advanced_s: float = 0.0
+    """The time that its advance takes at the commanded speed."""
+    turned_s: float = 0.0
+    """What its turning towards its path is worth."""
+    heading_rad: float | None = None
+    """At the end."""
+
+
+@dataclass(slots=True)
+class _Driving:
+    """The recent driving of one robot."""
+
+    velocity: Point
+    """The last one that was not zero."""
+    pieces: deque[_Piece] = field(default_factory=lambda: deque(maxlen=REMEMBERED))
+    advanced_s: float = 0.0
+    turned_s: float = 0.0
+    """What it has achieved since the last piece."""
+    stood_s: float = 0.0
+    """For how long it has reported that it stands."""
+
+    def credit(self, before: State, state: State, forgiven_s: float) -> None:
+        """Note what the robot has achieved between two reports, in the direction of ``velocity``.
+
+        A time that is forgiven for turning does not count against it, so an advance counts only beyond that time.
+        """
+        (u, v), speed_m_s = self.velocity, math.hypot(*self.velocity)
+        dx, dy = state.position[0] - before.position[0], state.position[1] - before.position[1]
+        advanced_s = (dx * (u / speed_m_s) + dy * (v / speed_m_s)) / speed_m_s
+        self.advanced_s += max(advanced_s - forgiven_s, 0.0) if forgiven_s else advanced_s
+        if before.heading_rad is not None and state.heading_rad is not None:
+            was, now = (_apart_rad(one, math.atan2(v, u)) for one in (before.heading_rad, state.heading_rad))
+            self.turned_s += TURNED_S * (was - now)
+
+    def end_piece(self, took_s: float, heading_rad: float | None) -> None:
+        """Count a time of driving against what it has achieved."""
+        self.pieces.append(_Piece(took_s, self.advanced_s, self.turned_s, heading_rad))
+        self.advanced_s = self.turned_s = 0.0
+
+    def latest(self, least_s: float) -> tuple[float, float, float]:
+        """The sums of the three times over the fewest latest pieces that took so long, or over all."""
+        took_s = advanced_s = turned_s = 0.0
+        for piece in reversed(self.pieces):
+            took_s, advanced_s, turned_s = took_s + piece[0], advanced_s + piece[1], turned_s + piece[2]
+            if took_s >= least_s:
+                break
+        return took_s, advanced_s, turned_s
+
+    def has_turned(self, within_s: float) -> bool:
+        """Whether its heading has changed by more than a bend in its last driving of this duration."""
+        now_rad = self.pieces[-1].heading_rad
+        for took_s, _, _, heading_rad in reversed(self.pieces):
+            if within_s <= 0.0 or now_rad is None or heading_rad is None:
+                break
+            if _apart_rad(heading_rad, now_rad) > BENDS_RAD:
+                return True
+            within_s -= took_s
+        return False
+
+
 class Stragglers:
-    """See the module.
+    """Finds the robots that are stuck or very slow, and says how long they rest.
 
     Args:
         braking_s: longest time that a robot needs to stand. Such bodies turn first, and stop and go between stages.
@@ -59,8 +133,8 @@ class Stragglers:
     def __init__(self, braking_s: float = 0.0) -> None:
         self._window_s, self._least = WINDOW_S + braking_s, LEAST / (1.0 + 2.0 * braking_s)
         self._long_s = WINDOW_S + BRAKINGS * braking_s
-        self._driven: dict[str, deque[tuple[float, float]]] = {}
-        """Of each robot's last driving: seconds between two reports, and how many of them it would have needed."""
+        self._braking_s = braking_s
+        self._driven: dict[str, _Driving] = {}
         self._turns: dict[str, tuple[float, float]] = {}
         """The direction in which each robot drives, and the time for which it may still be turning there; negative if
         none is forgiven until it gets on."""
@@ -81,29 +155,39 @@ class Stragglers:
 
         Complexity: O(n) for n reports in the window.
         """
-        (u, v), speed_m_s = before.velocity, math.hypot(*before.velocity)
-        if min(speed_m_s, math.hypot(*state.velocity)) < STILL_M_S or passed_s > SILENT_S:
+        drives = [one.velocity for one in (before, state) if math.hypot(*one.velocity) >= STILL_M_S]
+        if passed_s > SILENT_S or not (drives or robot in self._driven):
             return ""
-        if self._may_turn(robot, math.atan2(v, u), passed_s):
+        driven = self._driven.get(robot) or self._driven.setdefault(robot, _Driving(drives[0]))
+        if drives:
+            driven.velocity, driven.stood_s = drives[0], 0.0
+        elif driven.stood_s < self._braking_s:
+            driven.stood_s += passed_s
+        else:
             return ""
-        dx, dy = state.position[0] - before.position[0], state.position[1] - before.position[1]
-        driven = self._driven.setdefault(robot, deque(maxlen=REMEMBERED))
-        driven.append((passed_s, (dx * (u / speed_m_s) + dy * (v / speed_m_s)) / speed_m_s))
+        u, v = driven.velocity
+        turns = len(drives) == 2 and self._may_turn(robot, math.atan2(v, u), passed_s)
+        driven.credit(before, state, passed_s if turns else 0.0)
+        if turns or len(drives) < 2:
+            return ""
+        driven.end_piece(passed_s, state.heading_rad)
         for judged_s, least in ((self._window_s, self._least), (self._long_s, STEADILY)):
-            window_s, needed_s = _add_latest(driven, judged_s)
-            if window_s < judged_s:
+            took_s, advanced_s, turned_s = driven.latest(judged_s)
+            if took_s < judged_s:
                 return ""
-            if needed_s < least * window_s:
-                metres = f"{max(needed_s, 0.0) * speed_m_s:.2f} m instead of {window_s * speed_m_s:.2f} m"
-                return f"{robot} is stuck or very slow: it advanced {metres} in {window_s:.1f} s"
-            self._turns[robot] = self._turns[robot][0], 0.0
+            if advanced_s + max(turned_s, 0.0) >= least * took_s:
+                self._turns[robot] = self._turns[robot][0], 0.0
+            elif least == STEADILY or not driven.has_turned(judged_s):
+                speed_m_s = math.hypot(u, v)
+                metres = f"{max(advanced_s, 0.0) * speed_m_s:.2f} m instead of {took_s * speed_m_s:.2f} m"
+                return f"{robot} is stuck or very slow: it advanced {metres} in {took_s:.1f} s"
         self._rests.pop(robot, None)
         return ""
 
     def _may_turn(self, robot: str, heading: float, passed_s: float) -> bool:
         """Whether a robot may have been turning in the time that has passed."""
         before, left_s = self._turns.get(robot, (heading, 0.0))
-        turn = abs(math.remainder(heading - before, math.tau))
+        turn = _apart_rad(heading, before)
         if left_s == 0.0 and turn > BENDS_RAD:
             left_s = TURNS_S * turn
         turns = left_s > 0.0
@@ -131,11 +215,5 @@ class Stragglers:
         self._rests.pop(robot, None)
 
 
-def _add_latest(driven: deque[tuple[float, float]], least_s: float) -> tuple[float, float]:
-    """The sums of both times over the fewest latest pieces that took so long, or over all."""
-    window_s = needed_s = 0.0
-    for took_s, due_s in reversed(driven):
-        window_s, needed_s = window_s + took_s, needed_s + due_s
-        if window_s >= least_s:
-            break
-    return window_s, needed_s
+def _apart_rad(one_rad: float, other_rad: float) -> float:
+    return abs(math.remainder(one_rad - other_rad, math.tau))

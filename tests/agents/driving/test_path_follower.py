@@ -10,6 +10,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from numpy.typing import NDArray
 
+from agents.drivers.steering import steer
 from agents.driving.path_follower import ARRIVED_M, STANDING, PathFollower, Unreachable, passed
 from protocol.messages import Point
 
@@ -110,6 +111,16 @@ def test_a_body_set_aside_by_a_jump_of_its_localisation_still_passes_waypoints(
 )
 def test_a_body_has_to_come_to_the_point_where_its_way_turns_back(position: tuple[float, float], count: int) -> None:
     assert passed((0.0, 0.0), [(1.0, 0.0), (0.3, 0.01)], position, 0.1) == count
+
+
+@pytest.mark.parametrize("bend_rad", [1.7, 2.2, 3.0])
+def test_a_body_has_passed_a_hairpin_bend_wherever_its_steering_turns_back(bend_rad: float) -> None:
+    """Otherwise it backs away from the bend, aims at it again, and rocks for good."""
+    way = [(1.0, 0.0), *((1.0 + gone_m * math.cos(bend_rad), gone_m * math.sin(bend_rad)) for gone_m in (0.08, 0.16))]
+    places = [(0.9 + 0.002 * step, 0.0) for step in range(50)]
+    turning = [here for here in places if steer([here, *way], here, 0.0, 0.22).turning_rad_s]
+    assert turning
+    assert all(passed((0.0, 0.0), way, here, 0.1) == 1 for here in turning)
 
 
 def test_a_body_does_not_skip_a_turning_point_whose_way_back_leads_by_where_it_is() -> None:

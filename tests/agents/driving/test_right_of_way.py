@@ -14,7 +14,7 @@ from msgspec import structs
 
 from agents.drivers import limits
 from agents.driving.agent_reach import AgentReach
-from agents.driving.path_follower import STANDING, Leg
+from agents.driving.path_follower import STANDING, Leg, straight_to
 from agents.driving.right_of_way import CREEP_M, RightOfWay
 from agents.driving.standoff import PATIENCE_S
 from agents.sensing.latest_ranges import Gap, Receding
@@ -346,6 +346,13 @@ def test_wheels_pass_a_door_post_so_slowly_that_they_stand_within_the_same_dista
     lost = Known(shapely.box(-9.0, -9.0, 9.0, 9.0), out_of_sight=True)
     speed_m_s = RightOfWay(mission, room, lost, lost).grant(Leg((1.5, 0.0), 2.0), HERE, 0.5, 9.0).velocity[0]
     assert speed_m_s / mission.ranging.rate_hz + limits.braking_m(speed_m_s) == pytest.approx(CREEP_M)
+
+
+@pytest.mark.parametrize("waypoint_m", [0.005, 0.05, 0.5])
+def test_a_slow_step_on_wheels_lasts_until_the_next_however_near_a_waypoint_is(waypoint_m: float) -> None:
+    rule = make(Known(HALL.polygon, out_of_sight=True), braking_s=0.4)
+    leg = straight_to((waypoint_m, 0.0), HERE, 1.4, (2.0, 0.0))
+    assert rule.grant(leg, HERE, 0.5, 9.0).at_most_s == 1.0 / make_mission().control_hz
 
 
 def test_a_corrected_map_hides_the_agent_but_does_not_hold_them_back() -> None:

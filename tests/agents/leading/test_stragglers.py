@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Callable
+from itertools import pairwise
 
 import numpy as np
 import pytest
@@ -14,8 +16,20 @@ STEP_S = 0.1
 SPEED_M_S = 1.2
 
 
-def report(position: Point, velocity: Point) -> State:
-    return State(position=position, velocity=velocity, mode="moving")
+SLOW_M_S, BRAKING_S = 0.22, 0.39
+"""Of a TurtleBot 3."""
+
+
+def report(position: Point, velocity: Point, heading_rad: float | None = None) -> State:
+    return State(position=position, velocity=velocity, mode="moving", heading_rad=heading_rad)
+
+
+def slow_robot_named_after_s(at: Callable[[float], tuple[float, bool, float]]) -> float:
+    """``at`` gives for a time the reported x, whether the robot is told to drive along x, and its heading."""
+    reports = [report((x, 0.0), (SLOW_M_S * drives, 0.0), rad) for x, drives, rad in map(at, STEP_S * np.arange(200))]
+    stragglers = Stragglers(BRAKING_S)
+    named = (step for step, pair in enumerate(pairwise(reports)) if stragglers.watch("robot1", *pair, STEP_S))
+    return STEP_S * next(named, math.inf)
 
 
 def named_after_s(pace: float, for_s: float = 20.0, noise_m: float = 0.0, braking_s: float = 0.0) -> float:
@@ -66,6 +80,48 @@ def test_a_body_may_turn_before_it_drives() -> None:
                 named_s = min(named_s, step * STEP_S)
             before = state
         assert named_s == math.inf if stuck_s == math.inf else stuck_s < named_s < stuck_s + 2.0 * WINDOW_S
+
+
+def test_a_robot_that_reports_its_advance_as_it_ends_each_stage_is_not_stuck() -> None:
+    """It drives at full speed. Within 0.12 m of the end of a stage of 0.16 m, it reports that end and stands."""
+
+    def at(time_s: float) -> tuple[float, bool, float]:
+        stage, gone_m = divmod(SLOW_M_S * time_s + 0.12, 0.16)
+        return 0.16 * stage + max(gone_m - 0.12, 0.0), gone_m > SLOW_M_S * STEP_S, 0.0
+
+    assert slow_robot_named_after_s(at) == math.inf
+
+
+@pytest.mark.parametrize("pace", [1.0, 0.0])
+def test_a_robot_that_obeys_short_steps_late_is_not_stuck(pace: float) -> None:
+    """It is told to drive for 0.3 s in every second, and does so 0.3 s later."""
+
+    def at(time_s: float) -> tuple[float, bool, float]:
+        steps, since_s = divmod(time_s + 1e-9, 1.0)
+        return pace * SLOW_M_S * (0.3 * steps + min(max(since_s - 0.3, 0.0), 0.3)), since_s < 0.3, 0.0
+
+    assert (slow_robot_named_after_s(at) == math.inf) == bool(pace)
+
+
+@pytest.mark.parametrize("turning_rad_s", [0.5, 1.0, 2.8])
+def test_a_robot_that_turns_round_first_is_stuck_only_if_it_then_stays(turning_rad_s: float) -> None:
+    turned_s = 0.3 + math.pi / turning_rad_s
+
+    def at(pace: float, time_s: float) -> tuple[float, bool, float]:
+        left_s = turned_s - time_s
+        return pace * SLOW_M_S * max(-left_s, 0.0), True, min(max(turning_rad_s * left_s, 0.0), math.pi)
+
+    assert slow_robot_named_after_s(lambda time_s: at(1.0, time_s)) == math.inf
+    assert turned_s < slow_robot_named_after_s(lambda time_s: at(0.0, time_s)) < turned_s + WINDOW_S + BRAKING_S
+
+
+def test_a_robot_may_swing_for_a_moment_but_not_swing_or_spin_for_good() -> None:
+    def swings(for_s: float, time_s: float) -> tuple[float, bool, float]:
+        return SLOW_M_S * max(time_s - for_s, 0.0), True, math.sin(math.pi * min(time_s, for_s))
+
+    assert slow_robot_named_after_s(lambda time_s: swings(3.0, time_s)) == math.inf
+    assert slow_robot_named_after_s(lambda time_s: swings(99.0, time_s)) < 6.0
+    assert slow_robot_named_after_s(lambda time_s: (0.0, True, 2.0 * time_s)) < 8.0
 
 
 def test_who_stands_or_is_not_heard_is_not_named() -> None:
