@@ -29,7 +29,7 @@ from agents.sensing.walked_region import WalkedRegion, can_walk
 from agents.sensing.walls_between import Reading, cut, hidden_ground, is_open_to, sees, sees_all
 from estimation.exact_sets.learning_set import freed, middle_of, middle_to_begin
 from estimation.exact_sets.tight_set import TightSet
-from estimation.measurements.common_error import CommonError
+from estimation.measurements.common_error import START_M, CommonError
 from estimation.measurements.learned_bounds import ENOUGH, AnchoredRange, LearnedBounds
 from estimation.measurements.range_log import TimedRange
 from planning.arrays import Floats
@@ -323,7 +323,8 @@ class SightedSet:
         judged = self.radios.common is not None and record.time_s >= self.radios.next_s
         middle = middle_of(self.tight) if judged else middle_to_begin(self.tight, self.radios)
         unseen = self._unseen and not followed  # else an outlier has left a false set, and no wall was passed
-        if self._learn(self.radios.ranged(radio, placed, contradicts, unseen, middle, bool(followed))):
+        located = common is None or (self.tight.started and float(self.tight.covariance.trace()) <= START_M**2)
+        if self._learn(self.radios.ranged(radio, placed, contradicts, unseen, middle, bool(followed), located=located)):
             read, hidden = self._read(radio, record.range_m, bounds_m)
             self.measure(record.anchor, *read, moved_m, None if stopped else hidden)
 

@@ -210,6 +210,7 @@ class CommonError:
         moved_m: float = 0.0,
         *,
         checked: bool = False,
+        learns: bool = True,
     ) -> CommonError | None:
         """The state after a range; None if the target is lost, so that the filter has to begin again. O(1).
 
@@ -222,6 +223,7 @@ class CommonError:
                 common error, and where the target is only if that is known worse.
             moved_m: how far the target may have gone while it was measured.
             checked: whether the radios that measure have been checked.
+            learns: whether the range may change the common error, too.
         """
         mean, covariance, along, distance_m, bend_m, spread = _predicted(self, time_s, anchor, speed_m_s)
         if checked and bend_m > BENT_M:
@@ -243,7 +245,7 @@ class CommonError:
         left_m = math.copysign(max(0.0, abs(off_m) - moved_m), off_m)
         # What lasts counts as noise for the common error alone: there it does not average out.
         lasting = (CHECKED_LASTS if checked else LASTS) * LASTING_M**2
-        gain[4:] = known[4:] / ((variance + lasting) * far)
+        gain[4:] = known[4:] / ((variance + lasting) * far) if learns else 0.0
         left = _SAME - np.outer(gain, along)
         noise = (self.scatter_m2 + variance * (far - 1.0)) * np.outer(gain, gain)
         noise[4:, 4:] += lasting * far * np.outer(gain[4:], gain[4:])

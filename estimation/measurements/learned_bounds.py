@@ -272,6 +272,7 @@ class LearnedBounds:
         middle: Middle | None = None,
         in_sight: bool | None = None,
         width_m: float | None = None,
+        located: bool = True,
     ) -> LearnedBounds:
         """Learn from a range to the target.
 
@@ -284,10 +285,12 @@ class LearnedBounds:
             in_sight: whether no wall can be between the radio and where ``common`` has the target; None: nobody has a
                 map. What may have come through a wall tells nothing of the common error.
             width_m: how far ranges may be off besides, if that is known (:mod:`estimation.measurements.own_errors`).
+            located: whether the set is so narrow that ``common`` cannot be following a mirror image of the target.
+                Radios that move make that image move as nobody can, which would pass for a common error.
         """
         last = (1 << WINDOW) - 1
         late_m = LATE_M if in_sight is False else 0.0
-        common = self._follow(placed, placed.range_m - self._usual_m(radio), middle, late_m)
+        common = self._follow(placed, placed.range_m - self._usual_m(radio), middle, late_m, located)
         after = replace(
             self,
             unseen=self.unseen or unseen,
@@ -315,7 +318,7 @@ class LearnedBounds:
         return self.common.doubts(placed.time_s, (placed.x, placed.y), range_m, self.speed_m_s)
 
     def _follow(
-        self, placed: AnchoredRange, range_m: float, middle: Middle | None, late_m: float
+        self, placed: AnchoredRange, range_m: float, middle: Middle | None, late_m: float, located: bool
     ) -> CommonError | None:
         common, anchor = self.common, (placed.x, placed.y)
         if common is not None and self.errors and self.contradictions % (1 << ENOUGH) and not common.surprises:
@@ -326,8 +329,16 @@ class LearnedBounds:
             begun = self._begin(placed.time_s, middle)
             if begun is not None:
                 return begun
+        learns = located or self.correction != _NONE  # a correction widens the set, and must be able to narrow again
         return common.follow(
-            placed.time_s, anchor, range_m, self.speed_m_s, late_m, placed.moved_m, checked=bool(self.errors)
+            placed.time_s,
+            anchor,
+            range_m,
+            self.speed_m_s,
+            late_m,
+            placed.moved_m,
+            checked=bool(self.errors),
+            learns=learns,
         )
 
     def _begin(self, time_s: float, middle: Middle) -> CommonError | None:

@@ -105,6 +105,26 @@ def test_a_false_set_behind_a_wall_does_not_prove_that_ranges_pass_it() -> None:
         assert held.radios.unseen == proves
 
 
+@pytest.mark.parametrize("seed", [1, 2])
+def test_robots_that_pass_the_mirror_image_of_the_agent_learn_no_bias_of_an_honest_tag(seed: int) -> None:
+    """Two robots with uncertain poses follow the agent side by side, and then fall into line for a door."""
+    hall, chance = Environment([(-9, -9), (19, -9), (19, 19), (-9, 19)]), np.random.default_rng(seed)
+    tracks = {  # x and y, every 4 s
+        "robot1.0": ([2.0, 2.3, 2.4, 2.4, 2.4, 2.8, 3.5, 4.3, 4.5], [2.0, 1.8, 1.6, 1.5, 1.5, 1.5, 1.6, 1.6, 1.6]),
+        "robot2.0": ([2.0, 2.4, 2.8, 3.0, 3.4, 3.9, 4.4, 4.9, 5.5], [3.2, 3.3, 3.4, 3.5, 3.3, 3.1, 2.7, 2.4, 2.0]),
+    }
+    held = SightedSet(AgentSight(hall, hall, 0.3, RangingModel(bound_m=0.2), 0.4))
+    for number, (peer, track) in enumerate([*tracks.items()] * 170):
+        time_s = 0.1 * number
+        anchor = complex(*(np.interp(time_s / 4.0, range(9), axis) for axis in track))
+        agent = np.interp(time_s, [10.0, 18.8, 25.0, 31.4], [4 + 2j, 6.2 + 2j, 6.9 + 3.4j, 8.5 + 3.4j])
+        range_m, checks = abs(agent - anchor) + chance.uniform(-0.1, 0.1), (Check(1.0, 1.0),) * (number < 2)
+        held.predict(0.04)
+        held.take(TimedRange(peer, number, time_s, (anchor.real, anchor.imag), range_m, 0.27, checks), 0.57)
+        assert held.radios.correction == Correction(), time_s
+    assert held.tight.contains((agent.real, agent.imag))
+
+
 def test_a_body_with_a_radio_of_its_own_is_judged_by_that_one() -> None:
     mission = make_mission(1)
     estimate = SharedEstimate(mission, "robot1", 0, LightCasting(mission).sight)
