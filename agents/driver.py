@@ -17,7 +17,7 @@ from typing import Final, Protocol, TypeAlias, runtime_checkable
 from agents.drivers.localisation import Localisation
 from agents.drivers.scanned import Scanned
 from agents.drivers.simulated_scanner import SimulatedScanner
-from agents.records import Mishap
+from agents.records import LogLine, Mishap
 from planning.environment import Environment
 from protocol.messages import Point
 
@@ -191,7 +191,7 @@ class FallibleDriver(WayDriver, Protocol):
     heading_rad: float | None
     """Of the last pose."""
 
-    def mishaps(self) -> Sequence[Mishap]:
+    def mishaps(self) -> Sequence[Mishap | LogLine]:
         """What has gone wrong, and what is over, since the last call."""
 
 

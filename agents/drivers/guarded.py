@@ -37,7 +37,7 @@ from agents.drivers.pose_checkpoint import PoseCheckpoint
 from agents.drivers.scanned import Scanned
 from agents.drivers.troubles import Troubles
 from agents.mission import Mission
-from agents.records import Mishap
+from agents.records import LogLine, Mishap
 from agents.wording import describe_place
 from protocol.messages import Point
 
@@ -53,10 +53,19 @@ VIRTUALLY_HANGS_S: Final = 10.0
 FIRST_S: Final = 2.0
 """A body has so long to find out where it is before that is worth a word."""
 
+ARRIVES_S: Final = 8.0
+"""The first pose of a driver that waits for messages may take so long before that is a fault. DDS needs up to 4 s."""
+
 BATTERY_S: Final = 10.0
 """A reading of the battery counts for so long."""
 
 _Command: TypeAlias = tuple[tuple[Point, ...], float, float, float]
+
+
+class _Missing(Wrong):
+    """A driver has raised a plain ``LookupError``: what it needs has not arrived."""
+
+    __slots__ = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -166,7 +175,7 @@ class GuardedDriver:
         scan, self._scan = self._scan, None
         return scan
 
-    def mishaps(self) -> Sequence[Mishap]:
+    def mishaps(self) -> Sequence[Mishap | LogLine]:
         """What went wrong since the last call, and what is over."""
         return self._troubles.take()
 
@@ -232,7 +241,7 @@ class GuardedDriver:
         try:
             return ask(*arguments)
         except Exception as problem:
-            return Wrong(f"{method}() raised {said(problem)}")
+            return (_Missing if type(problem) is LookupError else Wrong)(f"{method}() raised {said(problem)}")
 
     def _obey(self) -> None:
         """Pass on the latest command; in the driver's thread."""
@@ -317,10 +326,15 @@ class GuardedDriver:
         """Note why there is no pose now. The last one counts for a moment."""
         now_s = self._now_s
         self.lost = now_s - self._poses.known_s > self._patience_s
-        if self._poses.known_s > -math.inf or now_s >= self._began_s + FIRST_S:
-            self._troubles.judge("pose", why, now_s)
-            if self.lost:
-                self._troubles.judge("place", f"{self._name} counts as lost until it reports a pose", now_s)
+        waited_s = math.inf if self._poses.known_s > -math.inf else now_s - self._began_s
+        if waited_s < FIRST_S:
+            return
+        if isinstance(why, _Missing) and waited_s < ARRIVES_S:
+            self._troubles.inform(f"waiting for the first pose of {self._name}")
+            return
+        self._troubles.judge("pose", why, now_s)
+        if self.lost:
+            self._troubles.judge("place", f"{self._name} counts as lost until it reports a pose", now_s)
 
 
 def _sentence(answer: Any) -> str:

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
-from agents.records import Mishap
+from agents.records import LogLine, Mishap
 
 QUIET_S: Final = 2.0
 """Trouble is over when there has been no more of its kind for so long."""
@@ -38,7 +38,8 @@ class Troubles:
     def __init__(self, robot: str) -> None:
         self._robot = robot
         self._present: dict[str, _Trouble] = {}
-        self._mishaps: list[Mishap] = []
+        self._mishaps: list[Mishap | LogLine] = []
+        self._informed: set[str] = set()
 
     def judge(self, subject: str, wrong: str, now_s: float) -> None:
         """Note what is wrong with one of a driver's tasks; empty if nothing is."""
@@ -56,7 +57,13 @@ class Troubles:
             lasted_s = trouble.last_s - trouble.since_s
             self._note(f"over{f' after {lasted_s:.1f} s' if lasted_s else ''}: {trouble.what}", over=True)
 
-    def take(self) -> Sequence[Mishap]:
+    def inform(self, text: str) -> None:
+        """Say once what is no fault."""
+        if text not in self._informed:
+            self._informed.add(text)
+            self._mishaps.append(LogLine(level="info", text=f"driver of {self._robot}: {text}"))
+
+    def take(self) -> Sequence[Mishap | LogLine]:
         """What is new since the last call."""
         mishaps, self._mishaps = self._mishaps, []
         return mishaps

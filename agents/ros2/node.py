@@ -24,8 +24,8 @@ TYPES_BY_NAME: Final = (
 )
 """ROS describes its types to DDS in ways that Cyclone refuses, such as arrays. Their names say enough."""
 
-_domains: dict[int, Domain] = {}
-"""Those of this process, which has one configuration for each."""
+_domains: dict[int, tuple[Domain, str]] = {}
+"""Those of this process, each with its network interface. Cyclone allows one configuration for a domain."""
 
 
 class Subscription:
@@ -73,17 +73,23 @@ class Ros2Node:
             ``CYCLONEDDS_URI`` is set, that configuration counts instead.
 
     Raises:
-        NoRosDomain: there is no such interface, or the configuration is malformed.
+        NoRosDomain: there is no such interface, the configuration is malformed, or this process has joined the
+            domain at another interface.
     """
 
     def __init__(self, domain: int | None = None, interface: str = LOOPBACK) -> None:
         number = domain_number(domain)
+        theirs = os.environ.get("CYCLONEDDS_URI")
+        if number in _domains and not theirs and (joined := _domains[number][1]) != interface:
+            raise NoRosDomain(
+                f"ROS domain {number} cannot be joined at {interface}, because this process has joined it at {joined}; "
+                "give all robots of a domain one interface, or name both in CYCLONEDDS_URI"
+            )
         try:
             if number not in _domains:
-                _domains[number] = Domain(number, _configuration(interface))
+                _domains[number] = Domain(number, _configuration(interface)), interface
             self._participant = DomainParticipant(number)
         except DDSException as problem:
-            theirs = os.environ.get("CYCLONEDDS_URI")
             remedy = "fix CYCLONEDDS_URI" if theirs else "give the address of an interface that `ip address` shows"
             raise NoRosDomain(f"ROS domain {number} cannot be joined at {interface}; {remedy}") from problem
         self._readers = _Discovery(self._participant, publishes=False)

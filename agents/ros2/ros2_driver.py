@@ -151,9 +151,9 @@ class Ros2Driver(Driver):
         return {to for topic in range_topics(options.ranges, options.resolve) for to in topic.targets}
 
     def caveat(self) -> str:
-        """What is wrong with the simulator's clock; empty if nothing is."""
+        """What is wrong with the simulator's clock or a topic of the pose; empty if nothing is."""
         with self._lock:
-            return self._locator.clock.caveat(time.monotonic())
+            return self._locator.caveat(time.monotonic())
 
     def battery(self) -> Battery | None:
         """The latest state of the battery, if it is new.

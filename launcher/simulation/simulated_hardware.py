@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from agents.composition import PeerBody
     from agents.driver import Ranged
     from agents.drivers.scanned import Scanned
-    from agents.records import Mishap
+    from agents.records import LogLine, Mishap
     from protocol.buses.simulated_bus import VirtualTime
     from protocol.messages import Point
 
@@ -167,7 +167,7 @@ class TrueGuardedBody(TrueWayBody):
         """What the driver has last said of its battery."""
         return self._guarded.battery
 
-    def mishaps(self) -> Sequence[Mishap]:
+    def mishaps(self) -> Sequence[Mishap | LogLine]:
         """What has gone wrong, and what is over, since the last call."""
         return self._guarded.mishaps()
 

@@ -147,6 +147,9 @@ def test_what_cannot_be_is_refused_with_a_remedy() -> None:
         Ros2Driver("robot2", odometry="", tf="")
     with pytest.raises(NoRosDomain, match=r"cannot be joined at 192\.0\.2\.1; give the address of an interface"):
         Ros2Node(domain=LAST_DOMAIN, interface="192.0.2.1")  # no other test has joined that domain
+    Ros2Node()
+    with pytest.raises(NoRosDomain, match=r"at 127\.0\.0\.2, because this process has joined it at 127\.0\.0\.1; give"):
+        Ros2Node(interface="127.0.0.2")
 
 
 def test_the_type_of_commands_follows_the_base_that_is_there() -> None:

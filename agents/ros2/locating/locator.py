@@ -56,7 +56,9 @@ class Locator:
         self._real_s = 0.0
         self._wrong: dict[int, str] = {}
         """What is wrong with the last message of an input, by its number. The chain of transforms has the next one."""
-        self._inputs: list[tuple[Receiver, int, Callable[[Any], None]]] = []
+        self._unreadable: dict[str, str] = {}
+        """By topics, why their last message could not be decoded. It counts as missed: no other one may follow."""
+        self._inputs: list[tuple[str, Receiver, int, Callable[[Any], None]]] = []
         if options.use_sim_time:
             self._subscribe(robot_clock.TOPIC, "rosgraph_msgs/Clock", self._hear_clock)
         self._subscribe(self._odometry, "nav_msgs/Odometry", self._hear_odometry)
@@ -76,11 +78,17 @@ class Locator:
     def listen(self, real_s: float) -> None:
         """Take in what has arrived. Call it about 20 times a second."""
         self._real_s = real_s
-        for number, (subscription, depth, hear) in enumerate(self._inputs):
+        for number, (topic, subscription, depth, hear) in enumerate(self._inputs):
             for _ in range(depth):
                 try:
                     if (message := subscription.take()) is None:
                         break
+                except Exception as problem:  # a decoder raises whatever the wrong bytes lead to
+                    why = str(problem) or type(problem).__name__
+                    self._unreadable[topic] = f"a message on {topic} cannot be read; check its publisher ({why})"
+                    continue
+                self._unreadable.pop(topic, None)
+                try:
                     hear(message)
                     self._wrong.pop(number, None)
                 except Exception as problem:  # whatever others say, the listening goes on
@@ -98,8 +106,20 @@ class Locator:
 
         Raises:
             LookupError: there is no fresh pose; the text says why.
-            ValueError: a message is wrong.
+            ValueError: a message is wrong; or there is no fresh pose, and a message could not be read.
         """
+        try:
+            return self._pose(real_s)
+        except LookupError as missing:
+            if self._unreadable:
+                raise ValueError("; ".join([*self._unreadable.values(), str(missing)])) from missing
+            raise
+
+    def caveat(self, real_s: float) -> str:
+        """What is wrong with the clock or a topic, although the robot may have a pose; empty if nothing is."""
+        return self.clock.caveat(real_s) or next(iter(self._unreadable.values()), "")
+
+    def _pose(self, real_s: float) -> Pose:
         by_topics = not self._uses_tf and (self._topics.has_pose or self._localisation or not self.trees)
         if wrong := [why for number, why in self._wrong.items() if number < self._first_of_tf or not by_topics]:
             raise ValueError("; ".join(dict.fromkeys(wrong)))
@@ -161,7 +181,8 @@ class Locator:
         self, topic: str, kind: str, hear: Callable[[Any], None], *, latched: bool = False, depth: int = 1
     ) -> None:
         if topic:
-            self._inputs.append((self._node.subscription(topic, kind, latched=latched, depth=depth), depth, hear))
+            subscription = self._node.subscription(topic, kind, latched=latched, depth=depth)
+            self._inputs.append((topic, subscription, depth, hear))
 
     def _keeps_estimate(self) -> bool:
         latched = {(self._options.resolve(topic), ESTIMATE) for topic in ESTIMATES}

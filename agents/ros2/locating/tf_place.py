@@ -25,6 +25,9 @@ LOCALISER_SILENT_S: Final = 2.0
 ESTIMATE_WITHIN_S: Final = 1.5
 """A localiser's publisher of estimates is discovered within this time after its first transforms, if there is one."""
 
+STATICS_WITHIN_S: Final = 3.5
+"""Fast DDS offers a latched message to a new subscription with its next heartbeat, which comes every 3 s."""
+
 LEVEL: Final = math.cos(math.radians(10.0))
 """A scanner that is tilted more than this sees the floor or the ceiling."""
 
@@ -112,6 +115,8 @@ class TfPlace:
         if not self.place.has_pose:
             topic = self._options.resolve(self._options.localisation or "amcl_pose")
             raise LookupError(f"no covariance has arrived on {topic} yet; if none does, give the localiser the pose")
+        if self._awaits_scanner(now_s):
+            raise LookupError(f"the scanner's place has not arrived on {self.topic}_static yet")
         return self.place.pose(now_s, within_s)
 
     def scanner(self, frame: str) -> tuple[Place, bool] | None:
@@ -127,6 +132,12 @@ class TfPlace:
             tilt = math.degrees(math.acos(abs(upright)))
             raise ValueError(f"the scanner's frame '{frame}' is tilted by {tilt:.0f}°; name a level scanner as scan")
         return mount.on_floor(), upright < 0.0
+
+    def _awaits_scanner(self, now_s: float) -> bool:
+        """Whether the static transforms may be on their way. A robot that joined without them would be blind."""
+        if not self._options.scan or self._options.scanner_at is not None or now_s > self._linked_s + STATICS_WITHIN_S:
+            return False
+        return all(link.heard_s is not None for link in self.trees[self.topic].links.values())
 
     def _find_base(self) -> tuple[str, str]:
         namespace, named = self._options.prefix.lstrip("/"), self._options.base_frame.lstrip("/")

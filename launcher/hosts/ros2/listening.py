@@ -112,7 +112,7 @@ class _Listener:
         self._robot_s = self._before_s = 0.0
         """The robot's time at this look and at the one before; zero while it is unknown."""
         self._ahead_s: float | None = None
-        self._clock_fault = ""
+        self._caveat = ""
         resolve, published = options.resolve, {(one.topic, one.kind) for one in node.endpoints() if one.publishes}
         self._subscribe(resolve(options.odometry), ODOMETRY, lambda _: None)
         self._subscribe(resolve(options.scan), SCAN, self._use_scan)
@@ -134,7 +134,7 @@ class _Listener:
             self._pose = self._locator.pose(now_s)
         except (LookupError, ValueError) as problem:
             self._pose = str(problem)
-        self._clock_fault = self._locator.clock.caveat(now_s)
+        self._caveat = self._locator.caveat(now_s)
         stamp = self._locator.header.at(now_s)["stamp"]
         self._before_s, self._robot_s = self._robot_s, stamp["sec"] + 1e-9 * stamp["nanosec"]
         self._ahead_s = self._robot_s - time.time() if self._robot_s else None
@@ -161,7 +161,7 @@ class _Listener:
             frames=tree.chain(locator.base_frame)[::-1] if tree and locator.base_frame else (),
             covariance_topic=locator.covariance_topic,
             clock_ahead_s=self._ahead_s,
-            clock_fault=self._clock_fault,
+            caveat=self._caveat,
             scan=self._scan,
             ranges_m=self._ranges_m,
             commanded=self._commanded,

@@ -19,8 +19,8 @@ SAME_CLOCK_S: Final = 1.0
 def judge_clock(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """Whether the robot's time is that of a simulator, of this machine, or another."""
     name, ahead_s = setup.options.name, survey.clock_ahead_s
-    if survey.clock_fault:
-        yield wrong(name, survey.clock_fault)
+    if survey.caveat:
+        yield wrong(name, survey.caveat)
     elif setup.options.use_sim_time:
         if survey.publishers(CLOCK):  # otherwise the pose says what is missing
             yield Finding(name, f"takes its time from {CLOCK}")

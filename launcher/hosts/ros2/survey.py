@@ -73,8 +73,8 @@ class RobotSurvey:
     covariance_topic: str = ""
     clock_ahead_s: float | None = None
     """The robot's time minus that of this machine."""
-    clock_fault: str = ""
-    """What is wrong with the pace of a simulator, and after a semicolon what to do."""
+    caveat: str = ""
+    """What is wrong with the pace of a simulator or a topic of the pose, and after a semicolon what to do."""
     scan: Scan | None = None
     ranges_m: Mapping[str, Mapping[str, float]] = field(default_factory=dict)
     """Topic → target → the last range that the driver would use."""

@@ -112,6 +112,26 @@ def test_a_body_that_is_not_where_the_mission_has_it_begin_is_named(mission: Mis
     assert (body.pose(), body.lost) == ((5.0, 2.0), False)
 
 
+@pytest.mark.parametrize(
+    ("problem", "until_s", "fault_s"), [(LookupError, 5.0, None), (LookupError, 20.0, 8.0), (KeyError, 5.0, 2.0)]
+)
+def test_a_driver_may_wait_for_its_first_messages(mission: Mission, problem: type, until_s: float, fault_s) -> None:
+    class Listening(BadDriver):
+        def pose(self) -> Pose:
+            if body._now_s < until_s:
+                raise problem("nothing has arrived")
+            return Pose(1.0, 2.0)
+
+    body = GuardedDriver(mission, "robot1", lambda: Listening("robot1", ""))
+    body.live_virtually()
+    said = watch(body, 4.0)
+    assert body.lost
+    said += watch(body, 9.0, 4.1)
+    assert next((at_s for at_s, one in said if isinstance(one, Mishap)), None) == fault_s
+    lines = [(one.level, one.text) for _, one in said if not isinstance(one, Mishap)]
+    assert lines == [("info", "driver of robot1: waiting for the first pose of robot1")] * (problem is LookupError)
+
+
 def test_a_driver_that_cannot_be_built_is_tried_again(mission: Mission) -> None:
     builds = []
 

@@ -19,7 +19,10 @@ EXAMPLE = SimpleNamespace(**runpy.run_path(str(ROOT / "examples" / "ros2_robot.p
 
 
 class Domain:
-    """Stands for all nodes of a domain. A latched subscription matches only latched publishers, as in DDS."""
+    """Stands for all nodes of a domain. A latched subscription matches only latched publishers, as in DDS.
+
+    Bytes stand for a message that cannot be decoded.
+    """
 
     def __init__(self) -> None:
         self._queues: dict[tuple[str, str], list[tuple[bool, deque[Any]]]] = defaultdict(list)
@@ -38,7 +41,13 @@ class Domain:
     def subscription(self, topic: str, kind: str, *, latched: bool = False, depth: int = 1) -> Any:
         queue = deque((message for kept in self._kept[topic, kind] for message in kept if latched), maxlen=depth)
         self._queues[topic, kind].append((latched, queue))
-        return SimpleNamespace(take=lambda: queue.popleft() if queue else None)
+
+        def take() -> Any:
+            if isinstance(taken := queue.popleft() if queue else None, bytes):
+                raise IndexError("too few bytes")
+            return taken
+
+        return SimpleNamespace(take=take)
 
     def endpoints(self) -> list[Endpoint]:
         return [Endpoint(*key, True, latched=bool(kept.maxlen)) for key, all_ in self._kept.items() for kept in all_]

@@ -114,6 +114,31 @@ def test_a_latched_covariance_that_is_late_is_waited_for() -> None:
         trial.run(5.0)
 
 
+@pytest.mark.parametrize(
+    ("topic", "kind"), [("/robot2/tf_static", TF), ("/tf", TF), ("/robot2/amcl_pose", EXAMPLE.POSE)]
+)
+def test_an_unreadable_message_is_named_and_counts_as_missed(topic, kind) -> None:
+    trial = Trial()
+    trial.run(0.05)
+    trial.domain.publisher(topic, kind, latched=True).write(b"?")
+    assert trial.off_m(trial.run(1.0)) == pytest.approx(0.05)
+    assert f"a message on {topic} cannot be read" in trial.locator.caveat(trial.real_s)
+    trial.amcl.SCAN_S = math.inf
+    with pytest.raises(ValueError, match=f"on {topic} cannot be read.*no transform from 'map'"):
+        trial.run(2.1)
+
+
+@pytest.mark.parametrize("arrives", [True, False])
+def test_the_place_of_a_scanner_is_waited_for_but_not_for_long(arrives) -> None:
+    trial = Trial(moved={"/robot2/tf_static": "/late"}, scan="scan")
+    with pytest.raises(LookupError, match="the scanner's place has not arrived on /robot2/tf_static yet"):
+        trial.run(3.0)
+    if arrives:
+        statics = trial.domain.subscription("/late", TF, latched=True).take()
+        Domain.publisher(trial.domain, "/robot2/tf_static", TF, latched=True).write(statics)
+    assert trial.off_m(trial.run(0.05 if arrives else 1.0)) == pytest.approx(0.05)
+
+
 def test_a_robot_drives_through_a_moment_of_larger_covariance_but_not_through_a_wrong_estimate() -> None:
     trial = Trial()
     trial.run(2.0, 0.22, 0.3)

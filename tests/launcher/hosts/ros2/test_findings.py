@@ -73,7 +73,7 @@ FAULTS: list[tuple[dict[str, Any], str]] = [
     ({"endpoints": ()}, "wrong no node publishes in ROS domain 0 on 127.0.0.1: ... ROS_DOMAIN_ID ... set interface"),
     ({"endpoints": (), "options": {"interface": "127.0.0.2"}}, "wrong ... multicast"),
     ({"endpoints": (), "has_own_dds_configuration": True}, "wrong no node publishes in ROS domain 0 by CYCLONEDDS_URI"),
-    ({"clock_fault": "the simulator is slow; speed it up"}, "wrong the simulator is slow: speed it up"),
+    ({"caveat": "the simulator is slow; speed it up"}, "wrong the simulator is slow: speed it up"),
     ({"endpoints": (), "options": ROUTER}, "wrong ... rmw_zenoh_cpp"),
     ({"endpoints": (), "options": ROUTER, "other_domains": {30}}, "wrong ... set the option domain to 30"),
     ({"options": {"namespace": None}}, 'wrong no node publishes /robot1/odom, but there is /odom ... namespace = ""'),
