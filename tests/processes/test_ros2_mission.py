@@ -1,13 +1,15 @@
 """A live mission with a TurtleBot 3 as it is sold, and a person whom only that robot ranges.
 
-The robot is played by examples/ros2_robot.py. If ``SIGHTLINE_ROS_PYTHON`` names a Python that has rclpy, sensor_msgs
-and tf2_msgs, a real node of rclpy plays it, too.
+The robot is played by examples/ros2_robot.py, over rmw_zenoh, with a base that has a timeout. If
+``SIGHTLINE_ROS_PYTHON`` names a Python that has rclpy, sensor_msgs and tf2_msgs, a real node of rclpy plays it, too:
+over DDS, with the watchdog.
 """
 
 from __future__ import annotations
 
 import contextlib
 import json
+import math
 import os
 import runpy
 import subprocess
@@ -20,28 +22,27 @@ from typing import Any
 
 import pytest
 import shapely
-
-pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
-
 from typer.testing import CliRunner
 
 from agents.mission import read_mission
 from agents.ros2.messages import message
-from agents.ros2.node import Ros2Node
+from agents.ros2.transport import Node, open_node
 from launcher.cli import app
 from protocol.buses.bus import Received
 from protocol.buses.inbox import Inbox
 from protocol.buses.zenoh_bus import ZenohBus
+from protocol.buses.zenoh_settings import free_endpoints
 from protocol.messages import Envelope, decode
 from tests.places import ROOT
 from tests.processes.stock_senses import ROOMS, Senses
+from tests.processes.test_rmw_zenoh import open_router
 
 pytestmark = pytest.mark.processes
 
 PYTHON = os.environ.get("SIGHTLINE_ROS_PYTHON", "")
 EXAMPLE = runpy.run_path(str(ROOT / "examples" / "ros2_robot.py"))
 POINT = "geometry_msgs/Point"
-START = 2 + 2j
+START, GOAL = 2 + 2j, 0.8 + 3.2j
 
 SCENARIO = """
 map = "rooms.json"
@@ -63,16 +64,21 @@ options.ranges = { topic = "uwb/range", tags = { tag_7 = "agent", anchor_0 = "ba
 class Floor:
     """The truth: a person who walks to a goal at 0.35 m/s, and the robot. It lives in a thread of its own."""
 
-    def __init__(self, *, plays_robot: bool) -> None:
+    def __init__(self, node: Node, *, plays_robot: bool) -> None:
         self.person = self.goal = 4 + 2j
-        self.robot, self.ended, self._node = START, threading.Event(), Ros2Node()
+        self.robot, self.ended, self._node = START, threading.Event(), node
+        self.stood = self.drove = 0
+        """For how many steps in a row the robot has done so."""
         self.thread = threading.Thread(target=self._live, args=(self._play() if plays_robot else self._watch(),))
 
     def _live(self, robot: Iterator[None]) -> None:
         while not self.ended.wait(0.04):
             way = self.goal - self.person
             self.person = self.goal if abs(way) <= 0.014 else self.person + 0.014 * way / abs(way)
+            before = self.robot
             next(robot)
+            self.stood = self.stood + 1 if self.robot == before else 0
+            self.drove = self.drove + 1 if self.stood < 3 else 0
 
     def _watch(self) -> Iterator[None]:
         person, truth = self._node.publisher("/person", POINT), self._node.subscription("/truth", POINT)
@@ -138,6 +144,9 @@ class Team:
         command = [sys.executable, ROOT / "examples" / "give_order.py", self.file, *words]
         return subprocess.run(command, check=False).returncode == 0
 
+    def cause(self, fault: str) -> bool:
+        return not CliRunner().invoke(app, ["fault", str(self.file.parent), fault, "robot1"]).exit_code
+
 
 def wait_for(condition: Callable[[], Any]) -> None:
     deadline_s = time.monotonic() + 45.0
@@ -151,22 +160,26 @@ def end(process: subprocess.Popen[bytes]) -> None:
     process.wait()
 
 
-@pytest.fixture(params=["example", pytest.param("rclpy", marks=pytest.mark.skipif(not PYTHON, reason="no rclpy"))])
+@pytest.fixture(params=["rmw_zenoh", pytest.param("rclpy", marks=pytest.mark.skipif(not PYTHON, reason="no rclpy"))])
 def mission(request: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[tuple[Floor, Team]]:
     monkeypatch.setenv("ROS_DOMAIN_ID", str(120 + os.getpid() % 80))  # its topics have no namespace
     monkeypatch.setenv("ROS_AUTOMATIC_DISCOVERY_RANGE", "LOCALHOST")
     for name in ("CYCLONEDDS_URI", "ROS_STATIC_PEERS"):
         monkeypatch.delenv(name, raising=False)
     (tmp_path / "rooms.json").write_text(json.dumps({"name": "rooms", "units": "metres", "outer": ROOMS, "holes": []}))
-    (tmp_path / "trial.toml").write_text(SCENARIO)
+    router = free_endpoints(1)[0] if request.param == "rmw_zenoh" else ""
+    (tmp_path / "trial.toml").write_text(SCENARIO + f'options.zenoh_router = "{router}"' * bool(router))
     with contextlib.ExitStack() as ends:
-        floor = Floor(plays_robot=request.param == "example")
+        if router:
+            ends.enter_context(open_router(router))
+        floor = Floor(ends.enter_context(contextlib.closing(open_node(zenoh_router=router))), plays_robot=bool(router))
         floor.thread.start()
         ends.callback(floor.thread.join)
         ends.callback(floor.ended.set)
         if request.param == "rclpy":
             command = [PYTHON, "-E", Path(__file__).with_name("rclpy_stand_ins.py"), "stock_turtlebot3", "--at", "2,2"]
             ends.callback(end, subprocess.Popen(command))
+            ends.callback(end, subprocess.Popen([PYTHON, "-E", ROOT / "examples" / "ros2_watchdog.py"]))
         command = [Path(sys.executable).with_name("sightline"), "run", "trial.toml", "--name", "trial"]
         ends.callback(end, subprocess.Popen(command, cwd=tmp_path, stdin=subprocess.DEVNULL))
         file = tmp_path / "runs" / "trial" / "mission.json"
@@ -179,21 +192,16 @@ def mission(request: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> It
 def test_the_robot_ranges_the_person_and_drives_on_after_a_restart_of_its_peer(mission: tuple[Floor, Team]) -> None:
     floor, team = mission
     wait_for(lambda: team.locates_robot(floor.robot) and team.holds(floor.person))
-    wait_for(lambda: team.order("hold"))
-    wait_for(lambda: team.said("robot1", "state").body.velocity == (0.0, 0.0))
+    wait_for(lambda: team.order("go", "robot1", f"{GOAL.real},{GOAL.imag}"))
+    wait_for(lambda: math.dist(team.said("robot1", "state").body.target or (0, 0), (GOAL.real, GOAL.imag)) < 0.3)
+    ordered = floor.robot
+    wait_for(lambda: floor.drove > 10 and abs(floor.robot - GOAL) < abs(ordered - GOAL) - 0.1)
 
     before = team.said("robot1", "state").incarnation
-    for action in ("kill", "start"):
-        wait_for(
-            lambda action=action: (
-                not CliRunner().invoke(app, ["fault", str(team.file.parent), action, "robot1"]).exit_code
-            )
-        )
-    left, floor.goal = floor.person, 5.4 + 2j
+    wait_for(lambda: team.cause("kill"))
+    wait_for(lambda: floor.stood > 10)  # by its timeout, or the watchdog
+    stood, left, floor.goal = floor.robot, floor.person, 5.4 + 2j
+    wait_for(lambda: team.cause("start"))
     wait_for(lambda: team.locates_robot(floor.robot, before))  # AMCL says nothing new of a robot that stands
     wait_for(lambda: team.holds(floor.goal) and team.holds(left) is False)
-
-    stood = floor.robot
-    wait_for(lambda: team.order("go_on"))
-    wait_for(lambda: team.order("go", "robot1", "3,2"))
-    wait_for(lambda: abs(floor.robot - stood) > 0.1)
+    wait_for(lambda: abs(floor.robot - GOAL) < abs(stood - GOAL) - 0.1)
