@@ -47,7 +47,7 @@ class NewRanges:
         """The new ranges of a message that has arrived between two times of the robot's clock."""
         stamp_s = _stamp_s(message)
         for to, value in self._values_by_target(message):
-            is_new = self._is_fresh(to, stamp_s, now_s) if stamp_s else self._differs(to, value)
+            is_new = self._is_fresh(to, stamp_s, after_s, now_s) if stamp_s else self._differs(to, value)
             measured_s = stamp_s or after_s
             if is_new and now_s - measured_s <= STALE_S and (measured := self._metres(message, value)) is not None:
                 level = _horizontal(*measured, self._topic.targets[to])
@@ -73,18 +73,18 @@ class NewRanges:
         before, self._values[to] = self._values.get(to, value), value
         return value != before
 
-    def _is_fresh(self, to: str, stamp_s: float, now_s: float) -> bool:
+    def _is_fresh(self, to: str, stamp_s: float, after_s: float, now_s: float) -> bool:
         last_s = self._stamps_s.get(to, -math.inf)
         if stamp_s <= last_s <= now_s + STALE_S:  # a later last stamp shows that a simulator has started again
             return False
         if stamp_s <= now_s + STALE_S:
             self._stamps_s[to] = stamp_s
-        is_fresh = abs(now_s - stamp_s) <= STALE_S
-        self._stale[to] = 0 if is_fresh else self._stale[to] + 1
+        # A range that has only waited for a busy peer says nothing against the radio's clock.
+        self._stale[to] = 0 if after_s - STALE_S <= stamp_s <= now_s + STALE_S else self._stale[to] + 1
         if self._stale[to] >= STALE_IN_A_ROW:
             off = f"more than {STALE_S} s {'behind' if stamp_s < now_s else 'ahead of'} the poses"
             self._complain(f"the stamps on {self._topic.topic} are {off}; give both the same clock")
-        return is_fresh
+        return abs(now_s - stamp_s) <= STALE_S
 
     def _metres(self, message: Any, value: float) -> tuple[float, float] | None:
         """Range and bound; None if the tag has not answered. Radios say that by zero, or as REP 117 defines it."""

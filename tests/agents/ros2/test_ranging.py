@@ -99,6 +99,12 @@ def test_stale_and_repeated_ranges_are_not_new() -> None:
     assert radio.ranges(1.0, ranged(1.0, 2.5, "anna")) == {"anna": 2.5}, "a simulator has started again"
 
 
+def test_ranges_that_have_waited_for_a_busy_peer_are_dropped_without_blaming_the_clock() -> None:
+    radio = Radio("range")
+    for now_s in (10.0, 12.0):
+        assert radio.take(now_s, *(ranged(now_s - 0.25 * age, 2.0) for age in range(7, 1, -1))) == []
+
+
 def test_nothing_is_judged_before_the_time_of_the_robot_is_known() -> None:
     radio = Radio("range")
     assert radio.take(0.0, *(ranged(stamp_s, 2.0) for stamp_s in range(1, 9))) == radio.take(8.0) == []
