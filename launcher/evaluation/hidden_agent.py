@@ -14,6 +14,7 @@ from agents.bodies.tour import Tour
 from agents.mission import Accompanying
 from launcher.wording import counted
 from planning.placements.compiled_map import CompiledMap
+from planning.world.world import World
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -44,7 +45,8 @@ def hide_agent(ready: Preparation, seed: int) -> tuple[Mission, float]:
     drives = ready.casting.roadmap.graph.geodesics
     if not ready.environment.contains([*starts.values()]).all():  # the team's map has no way to there
         base = mission.base_station.start
-        drives = CompiledMap(ready.true_floor, radius_m=mission.clear_radius_m, containing=base).geodesics
+        lanes = World(ready.true_floor, base).lanes(mission.door_radii, mission.clear_radius_m)
+        drives = CompiledMap(ready.true_floor, radius_m=mission.clear_radius_m, containing=base, lanes=lanes).geodesics
     away_s = max(
         drives.length(drives.nearest(robot.start), drives.nearest(start))
         / mission.for_robot(robot.name).robot_speed_m_s

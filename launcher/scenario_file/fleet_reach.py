@@ -25,16 +25,18 @@ def describe_reach(preparation: Preparation) -> list[str]:
     for robot in mission.robots:
         own = mission.for_robot(robot.name)
         sizes.setdefault((own.robot_radius_m, own.margin_m), []).append(robot.name)
+    base, radii = mission.base_station.start, mission.door_radii
     lines, person_m = [], min(person.radius_m for person in mission.person_traits.values())
     for (radius_m, margin_m), names in sorted(sizes.items(), key=lambda size: sum(size[0])):
-        space = ground.room("robots.radius_m", radius_m + margin_m, mission.base_station.start, "base.position")
+        space = ground.room("robots.radius_m", radius_m + margin_m, base, "base.position", radii)
+        door_m = radii.least_m(radius_m + margin_m)
         share, doors = find_reach(ground.environment, space, radius_m + margin_m, person_m)
         if not (doors or mission.fleet):
             continue
         who = ", ".join(names) if len(sizes) > 1 else "The robots"
         size = f"radius {radius_m:g} m, margin {round(margin_m, 3):g} m"
         lines.append(f"{who} ({size}) can reach {math.floor(100.0 * share)} % of the floor.")
-        lines += [f"  {_describe_door(door, radius_m, margin_m)}" for door in doors[:MOST_DOORS]]
+        lines += [f"  {_describe_door(door, radius_m, door_m)}" for door in doors[:MOST_DOORS]]
         if len(doors) > MOST_DOORS:
             lines.append(f"  The floor has {counted(len(doors) - MOST_DOORS, 'more such door')}.")
     if len(sizes) > 1 and policy_of(mission).policy != OWN_POLICY:
@@ -42,12 +44,12 @@ def describe_reach(preparation: Preparation) -> list[str]:
     return lines
 
 
-def _describe_door(door: NarrowDoor, radius_m: float, margin_m: float) -> str:
+def _describe_door(door: NarrowDoor, radius_m: float, door_m: float) -> str:
     x, y = door.middle
     what = f"The door at [{x:.1f}, {y:.1f}] to {door.behind_m2:.0f} m² is {door.width_m:.2f} m wide"
     if door.width_m <= 2.0 * radius_m:
         return f"{what}. The radius is to blame: the body is {2.0 * radius_m:.2f} m wide."
     return (
-        f"{what}. The margin is to blame: the body fits, but needs {2.0 * (radius_m + margin_m):.2f} m with its pose "
+        f"{what}. The margin is to blame: the body fits, but needs {2.0 * door_m:.2f} m with its pose "
         "and tracking errors."
     )

@@ -15,6 +15,7 @@ from launcher.wording import text_of
 from planning.map_files.grid_file import BadGrid
 from planning.map_files.map_file import read_map
 from planning.map_files.text_file import split_level
+from planning.world.door_radii import NO_LANES, DoorRadii
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -30,7 +31,7 @@ class Ground:
     def __init__(self, file: Path, environment: Environment, which: str = "") -> None:
         self.file, self._which = file, which
         self.environment = environment
-        self._rooms: dict[tuple[float, Point], Environment] = {}
+        self._rooms: dict[tuple[float, Point, DoorRadii], Environment] = {}
 
     def check_inside(self, place: str, point: Point, radius_m: float = 0.0, length: str = "its radius") -> None:
         """Raise unless a disc at this place lies in free space; ``length`` says what its radius stands for."""
@@ -97,14 +98,22 @@ class Ground:
         size = f"the whole map is {x1 - x0:.2g} m by {y1 - y0:.2g} m"
         return f"{size}: make the radius smaller or, if the coordinates of the map are degrees, convert them to metres"
 
-    def check_walk(self, key: str, places: dict[str, Point], radius_m: float, origin: Point, origin_place: str) -> None:
+    def check_walk(
+        self,
+        key: str,
+        places: dict[str, Point],
+        radius_m: float,
+        origin: Point,
+        origin_place: str,
+        doors: DoorRadii = NO_LANES,
+    ) -> None:
         """Raise unless a disc fits at every place, and can go there from ``origin`` or from what this sees.
 
-        ``key`` names the radius in the file.
+        ``key`` names the radius in the file. A robot's disc goes through the ``doors`` of its team.
         """
         for place, point in places.items():
             self.check_inside(place, point, radius_m)
-        free = self.room(key, radius_m, origin, origin_place)
+        free = self.room(key, radius_m, origin, origin_place, doors)
         for place, point in places.items():
             if not free.contains([point])[0]:
                 raise ScenarioFault(
@@ -112,24 +121,29 @@ class Ground:
                     f"{text_of(origin)} with a radius of {radius_m:g} m; move it, or make {key} smaller"
                 )
 
-    def room(self, key: str, radius_m: float, origin: Point, origin_place: str) -> Environment:
+    def room(
+        self, key: str, radius_m: float, origin: Point, origin_place: str, doors: DoorRadii = NO_LANES
+    ) -> Environment:
         """The free space of a disc's centre: the part that holds ``origin``, or else the nearest part that this sees.
 
-        ``key`` names the radius in the file. Each space is computed once.
+        ``key`` names the radius in the file. A robot's space has the lanes for the ``doors`` of its team. Each
+        space is computed once.
         """
-        if (radius_m, origin) in self._rooms:
-            return self._rooms[radius_m, origin]
+        if (radius_m, origin, doors) in self._rooms:
+            return self._rooms[radius_m, origin, doors]
         from planning.environment.inflation import NothingLeft
         from planning.placements.compiled_map import CompiledMap  # takes a second, and maps that are refused none
+        from planning.world.world import World
 
+        lanes = World(self.environment, origin).lanes(doors, radius_m)
         try:
-            room = CompiledMap(self.environment, radius_m=radius_m, containing=origin).free
+            room = CompiledMap(self.environment, radius_m=radius_m, containing=origin, lanes=lanes).free
         except NothingLeft as problem:
             raise ScenarioFault(
                 f"{self.file}: {self._which}{key} = {radius_m:g} leaves no room at {origin_place} {text_of(origin)}; "
                 + (self._too_small(radius_m) or "make it smaller, or move to where there is more room")
             ) from problem
-        self._rooms[radius_m, origin] = room
+        self._rooms[radius_m, origin, doors] = room
         return room
 
     def check_apart(self, discs: Sequence[tuple[str, Point, float]]) -> None:

@@ -32,6 +32,8 @@ MOST_ROBOTS = 40
 ROS_2 = ("ros2", ROS_2_DRIVER)
 """The names of the ROS 2 driver."""
 
+_NO_SCANNER = "{table}.door_margin_m is given, and only a scanner finds the jambs; add scanner = true, or remove it"
+
 LEAST_PACE = 0.5
 """Robots with less than this share of a person's speed cannot follow a person who does not wait."""
 
@@ -235,6 +237,8 @@ def misfitting(robots: Robots, own: Mapping[str, OwnTable], tracking_error_m: fl
         )
     if len(robots.starts) > MOST_ROBOTS:
         return f"robots.starts has {len(robots.starts)} positions; a team has at most {MOST_ROBOTS} robots"
+    if _is_given(robots, "door_margin_m") and not (robots.scanner or any(one.scanner for one in own.values())):
+        return _NO_SCANNER.format(table="robots")
     return _misbounded("robots", robots, tracking_error_m) or _misdriven(robots, own, drivers_of(robots, own))
 
 
@@ -254,6 +258,8 @@ def misfitting_robot(name: str, own: OwnTable, robots: Robots, tracking_error_m:
                 "has a driver; it is for built-in bodies" if has_driver else "has no driver; built-in bodies need none"
             )
             return f"{table}.{key} is given and {name} {why}, remove it"
+    if _is_given(own, "door_margin_m") and not robots.scanner:
+        return _NO_SCANNER.format(table=table)
     if own.range_bound_m is not None and not robots.ranges:
         return f"{table}.range_bound_m is given and {name} has no ranging radio; remove it, or set ranges = true"
     return _misbounded(table, robots, tracking_error_m)

@@ -146,6 +146,11 @@ class Scenario(_Table, frozen=True, kw_only=True):
         return DoorRadii.of((one.robots.radius_m, one.margin_m, one.robots.scanned_door_margin_m) for one in robots)
 
     @property
+    def door_width_m(self) -> float:
+        """All robots pass doors that are wider than this."""
+        return 2.0 * self.door_radii.least_m(self.clear_radius_m)
+
+    @property
     def margin_m(self) -> float:
         """How far a robot's body may be from its path; in a mixed fleet, ask the scenario of one robot."""
         return margin_of(self.robots.pose_bound_m, self.tracking_error_m, scanner=self.robots.scanner)

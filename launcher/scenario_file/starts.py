@@ -63,7 +63,7 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
             floor.check_walk(f"{table}.radius_m", walk, person.radius_m, person.start, f"{table}.start")
     sizes = _sizes(scenario)
     for (place, start), (key, radius_m) in zip(named("robots.starts", robots.starts).items(), sizes, strict=False):
-        drawn.check_walk(key, {place: start}, radius_m, base, "base.position")
+        drawn.check_walk(key, {place: start}, radius_m, base, "base.position", scenario.door_radii)
     starts = robots.starts or _automatic_starts(drawn, scenario)
     if truth is not None:
         _check_bodies(truth, scenario, starts)

@@ -50,7 +50,7 @@ def _robots(scenario: Scenario) -> Iterator[str]:
     yield (
         f"They drive at up to {robots.speed_m_s:g} m/s, with a radius of {robots.radius_m:g} m, {body}"
         f"{', laser scanners' * robots.scanner} and {pose}. They need doors wider than "
-        f"{2.0 * scenario.clear_radius_m:.2f} m."
+        f"{scenario.door_width_m:.2f} m."
     )
     for name, table in scenario.own.items():
         if table.differences:

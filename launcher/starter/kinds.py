@@ -11,6 +11,7 @@ import msgspec
 from agents.drivers.profiles import PROFILES
 from launcher.scenario_file.robot_tables import Robots, is_outpaced, with_profile
 from launcher.scenario_file.scenario import Agent, Base, Scenario
+from planning.world.door_radii import DoorRadii
 
 WALKING_M_S: Final = 1.3
 """The person's speed under field conditions."""
@@ -55,8 +56,18 @@ class OfferedKind:
 
     @property
     def clear_radius_m(self) -> float:
-        """Radius and margin. It passes doors that are more than twice as wide."""
+        """Radius and margin."""
         return self._scenario.clear_radius_m
+
+    @property
+    def door_radii(self) -> DoorRadii:
+        """How near to walls the paths of a team of this kind may lead."""
+        return self._scenario.door_radii
+
+    @property
+    def door_width_m(self) -> float:
+        """It passes doors that are wider than this."""
+        return self._scenario.door_width_m
 
     @property
     def is_slow(self) -> bool:
@@ -66,7 +77,7 @@ class OfferedKind:
     @property
     def label(self) -> str:
         """A line for a list of choices."""
-        return f"{self.model}: {self.speed_m_s:.2g} m/s, needs doors wider than {2.0 * self.clear_radius_m:.2f} m"
+        return f"{self.model}: {self.speed_m_s:.2g} m/s, needs doors wider than {self.door_width_m:.2f} m"
 
 
 GENERIC: Final = OfferedKind(

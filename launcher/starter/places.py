@@ -22,6 +22,7 @@ from planning.environment.inflation import NothingLeft
 from planning.environment.narrow_doors import find_reach
 from planning.environment.visible_region import visible_region
 from planning.placements.compiled_map import CompiledMap
+from planning.world.world import World
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -203,11 +204,12 @@ def describe_doors(floor: Environment, base: Point, kind: OfferedKind) -> str:
     Raises:
         NothingLeft: :func:`judge_base` refuses this position.
     """
-    free = CompiledMap(floor, radius_m=kind.clear_radius_m, containing=base).free
+    lanes = World(floor, base).lanes(kind.door_radii, kind.clear_radius_m)
+    free = CompiledMap(floor, radius_m=kind.clear_radius_m, containing=base, lanes=lanes).free
     share, doors = find_reach(floor, free, kind.clear_radius_m, PERSON_RADIUS_M)
     if not doors:
         return ""
     return (
         f"These robots reach {int(100.0 * share)} % of the floor. They need doors wider than "
-        f"{2.0 * kind.clear_radius_m:.2f} m, and the door to the largest part of the rest has {doors[0].width_m:.2f} m."
+        f"{kind.door_width_m:.2f} m, and the door to the largest part of the rest has {doors[0].width_m:.2f} m."
     )

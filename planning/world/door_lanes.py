@@ -25,6 +25,8 @@ HALF_WIDTH_M: Final = 0.005
 SPACING: Final = 0.25
 """Between the points on a wall, in door radii. The axis is then off by less than 1 % of that radius."""
 
+JITTER_M: Final = 1e-4
+
 ROOMY: Final = 1.2
 """A lane ends so many clear radii from the walls. Inflation takes up to 17 % more than the radius at corners."""
 
@@ -46,6 +48,8 @@ def door_lanes(floor: Environment, radii_m: tuple[tuple[float, float], ...]) -> 
 
 def _lanes(floor: Environment, door_m: float, clear_m: float) -> shapely.Geometry:
     points = np.unique(shapely.get_coordinates(floor.polygon.boundary.segmentize(SPACING * door_m)), axis=0)
+    # Many points on one line take Qhull quadratic time.
+    points += np.random.default_rng(0).uniform(-JITTER_M, JITTER_M, points.shape)
     centres, clearances_m, edges, widths_m = _voronoi(points)
     is_inside = np.zeros(len(centres), dtype=np.bool_)
     is_inside[clearances_m >= door_m] = floor.contains(centres[clearances_m >= door_m])

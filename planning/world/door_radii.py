@@ -66,3 +66,7 @@ class DoorRadii:
         wider = (clear_m for clear_m, _ in self.sizes if clear_m > clear_radius_m + SAME_M)
         pairs = ((self.least_m(clear_m), clear_m) for clear_m in dict.fromkeys((clear_radius_m, *wider)))
         return tuple((door_m, clear_m) for door_m, clear_m in pairs if door_m < clear_m - SAME_M)
+
+
+NO_LANES: Final = DoorRadii()
+"""Of a team without door margins, and of persons."""
