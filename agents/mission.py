@@ -227,11 +227,14 @@ CHARGE_S: Final = 1800.0
 """Time that an empty battery takes to charge, unless the scenario gives it."""
 
 
-def margin_of(pose_error_m: float, tracking_error_m: float, *, scanner: bool) -> float:
-    """How far a robot's body may be from its way, metres. A scanner corrects its pose where walls are near."""
+def margin_of(pose_error_m: float, tracking_error_m: float, *, scanner: bool, pose_noise_m: float = 0.0) -> float:
+    """How far a robot's body may be from its way, metres.
+
+    A scanner corrects the drift and the jumps of its pose where walls are near, but not the noise between two scans.
+    """
     if not scanner:
         return pose_error_m + tracking_error_m
-    return max(min(pose_error_m, MATCHED_M) + tracking_error_m, SCANNED_M)
+    return max(min(pose_error_m, max(MATCHED_M, 3.0 * pose_noise_m)) + tracking_error_m, SCANNED_M)
 
 
 class RobotBuild(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -259,7 +262,7 @@ class RobotBuild(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
     @property
     def margin_m(self) -> float:
         """How far its body may be from its path."""
-        return margin_of(self.pose_error_m, self.tracking_error_m, scanner=self.scanner)
+        return margin_of(self.pose_error_m, self.tracking_error_m, scanner=self.scanner, pose_noise_m=self.pose_noise_m)
 
 
 _GREATEST: Final = (
@@ -397,7 +400,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         """How far a robot's body may be from its way."""
         if self.fleet_margin_m is not None:
             return self.fleet_margin_m
-        return margin_of(self.pose_error_m, self.tracking_error_m, scanner=self.scanner)
+        return margin_of(self.pose_error_m, self.tracking_error_m, scanner=self.scanner, pose_noise_m=self.pose_noise_m)
 
     @property
     def steers_by_walls(self) -> bool:

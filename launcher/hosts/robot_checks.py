@@ -54,6 +54,7 @@ def _setup_of(preparation: Preparation, options: Ros2Options, robots: list[Ros2O
         start=preparation.mission.entry(options.name).start,
         radius_m=own.robots.radius_m,
         margin_m=own.margin_m,
+        door_width_m=2.0 * scenario.door_radii.least_m(own.clear_radius_m),
         pose_error_m=own.robots.pose_bound_m,
         floor=None if scenario.map is None else preparation.environment,
         scanner=own.robots.scanner,

@@ -322,7 +322,7 @@ def _build_of(scenario: Scenario) -> RobotBuild:
         battery_s=robots.battery_s,
         charge_s=robots.charge_s,
         charge=robots.charge,
-        door_margin_m=robots.scanned_door_margin_m,
+        door_margin_m=scenario.door_margin_m,
     )
 
 

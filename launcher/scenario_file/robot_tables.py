@@ -11,7 +11,7 @@ from msgspec import Meta
 from agents.drivers.limits import GAIN_M_S2, LATE_S, OFF_M
 from agents.drivers.profiles import PROFILES, ROS_2_DRIVER, ROS_LATENCY_S
 from agents.drivers.profiles import ProfileName as ProfileName
-from agents.mission import CHARGE_S
+from agents.mission import CHARGE_S, MATCHED_M
 from launcher.wording import counted
 from planning.world.door_radii import DOOR_MARGIN_M
 from protocol.messages import Point
@@ -92,7 +92,7 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """How far a body may be off its path, besides the pose error; if not given, what the built-in body needs."""
     door_margin_m: DoorMargin | None = None
     """What a robot with a scanner keeps from the jambs when it crawls through a door that is too narrow for its whole
-    margin; if not given, it passes no such door."""
+    margin (:func:`door_margin`)."""
     body: Literal["disc", "differential"] | None = None
     """Of robots without a driver. ``differential``: two driven wheels, which turn and gain speed slowly. If not given,
     ``disc``, or ``differential`` if others have drivers."""
@@ -123,11 +123,6 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     def number(self) -> int:
         """How many robots the team has."""
         return self.count if self.count is not None else len(self.starts)
-
-    @property
-    def scanned_door_margin_m(self) -> float | None:
-        """``door_margin_m`` for a robot with a scanner, and None for any other."""
-        return self.door_margin_m if self.scanner else None
 
     @property
     def pose_bound_m(self) -> float:
@@ -163,7 +158,6 @@ def _keys_of(name: object) -> dict[str, Any]:
         "body": "differential",
         "deceleration_m_s2": profile.deceleration_m_s2,
         "pose_error_m": profile.pose_error_m,
-        "door_margin_m": DOOR_MARGIN_M,
     }
 
 
@@ -226,6 +220,22 @@ def braking(robots: Robots, *, inert: bool) -> tuple[float, float]:
     return late_s + brakes_s, robots.speed_m_s * (late_s + 0.5 * brakes_s)
 
 
+def door_margin(robots: Robots, margin_m: float) -> float | None:
+    """A robot's margin in narrow doors, metres; None without a scanner, or with neither that key nor a profile.
+
+    A profile gives the least. What its robot's errors add to the usual margin, they add to this one, too.
+
+    Args:
+        robots: the table.
+        margin_m: the whole margin that follows from it.
+    """
+    if not robots.scanner:
+        return None
+    if robots.door_margin_m is not None or robots.profile is None:
+        return robots.door_margin_m
+    return DOOR_MARGIN_M + max(margin_m - (MATCHED_M + OFF_M), 0.0)
+
+
 def misfitting(robots: Robots, own: Mapping[str, OwnTable], tracking_error_m: float) -> str:
     """Say what contradicts itself in these tables, and what to do; empty if nothing does."""
     if robots.count is None and not robots.starts:
@@ -237,7 +247,7 @@ def misfitting(robots: Robots, own: Mapping[str, OwnTable], tracking_error_m: fl
         )
     if len(robots.starts) > MOST_ROBOTS:
         return f"robots.starts has {len(robots.starts)} positions; a team has at most {MOST_ROBOTS} robots"
-    if _is_given(robots, "door_margin_m") and not (robots.scanner or any(one.scanner for one in own.values())):
+    if robots.door_margin_m is not None and not (robots.scanner or any(one.scanner for one in own.values())):
         return _NO_SCANNER.format(table="robots")
     return _misbounded("robots", robots, tracking_error_m) or _misdriven(robots, own, drivers_of(robots, own))
 
@@ -258,7 +268,7 @@ def misfitting_robot(name: str, own: OwnTable, robots: Robots, tracking_error_m:
                 "has a driver; it is for built-in bodies" if has_driver else "has no driver; built-in bodies need none"
             )
             return f"{table}.{key} is given and {name} {why}, remove it"
-    if _is_given(own, "door_margin_m") and not robots.scanner:
+    if own.door_margin_m is not None and not robots.scanner:
         return _NO_SCANNER.format(table=table)
     if own.range_bound_m is not None and not robots.ranges:
         return f"{table}.range_bound_m is given and {name} has no ranging radio; remove it, or set ranges = true"

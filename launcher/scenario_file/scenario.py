@@ -32,6 +32,7 @@ from launcher.scenario_file.robot_tables import (
     Metres,
     OwnTable,
     Robots,
+    door_margin,
     drivers_of,
     misfitting,
     misfitting_robot,
@@ -143,7 +144,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
     def door_radii(self) -> DoorRadii:
         """How near to walls the paths of the team's robots may lead."""
         robots = self.by_robot.values()
-        return DoorRadii.of((one.robots.radius_m, one.margin_m, one.robots.scanned_door_margin_m) for one in robots)
+        return DoorRadii.of((one.robots.radius_m, one.margin_m, one.door_margin_m) for one in robots)
 
     @property
     def door_width_m(self) -> float:
@@ -153,7 +154,15 @@ class Scenario(_Table, frozen=True, kw_only=True):
     @property
     def margin_m(self) -> float:
         """How far a robot's body may be from its path; in a mixed fleet, ask the scenario of one robot."""
-        return margin_of(self.robots.pose_bound_m, self.tracking_error_m, scanner=self.robots.scanner)
+        robots = self.robots
+        return margin_of(
+            robots.pose_bound_m, self.tracking_error_m, scanner=robots.scanner, pose_noise_m=robots.pose_noise_m
+        )
+
+    @property
+    def door_margin_m(self) -> float | None:
+        """The margin in narrow doors; None: the robot needs its whole margin. In a mixed fleet, as above."""
+        return door_margin(self.robots, self.margin_m)
 
     @property
     def by_robot(self) -> dict[str, Scenario]:

@@ -18,7 +18,7 @@ RATIOS = ("simulation-cost", "live-cost", "demo", "growth", "start")
 """The tables of costs, which have aims."""
 
 TABLES = (
-    "contact", "thesis", "advice", "evidence", "building", "crews", "fleet", "batteries", "data", "takeover", "faults",
+    "contact", "thesis", "advice", "evidence", "building", "crews", "fleet", "doors", "batteries", "data", "takeover", "faults",
     "ranges", "speed", *RATIOS,
 )  # fmt: skip
 

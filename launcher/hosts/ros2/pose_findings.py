@@ -65,8 +65,7 @@ def _judge_error(setup: RobotSetup, survey: RobotSurvey, pose: Pose) -> Finding:
         return Finding(name, f"reports no covariance, so nothing checks {bound}", careful=True)
     error = f"its pose is good to {pose.error_m:.2f} m by {survey.covariance_topic or survey.pose_topic}"
     if pose.error_m <= setup.pose_error_m:
-        door_m = 2.0 * (setup.radius_m + setup.margin_m)
-        return Finding(name, f"{error}, within {bound}; its margins need doors wider than {door_m:.2f} m")
+        return Finding(name, f"{error}, within {bound}; its margins need doors wider than {setup.door_width_m:.2f} m")
     remedy = "drive it by hand until its localiser converges, or raise pose_error_m"
     if setup.options.turn_to_localise and setup.options.command != "path" and survey.covariance_topic:
         text = f"{error}, above {bound}, so it will first TURN on the spot; if that does not help, {remedy}"

@@ -30,6 +30,8 @@ class RobotSetup:
     start: Point
     radius_m: float
     margin_m: float
+    door_width_m: float
+    """It passes doors that are wider."""
     pose_error_m: float
     floor: Environment | None
     """None: the team has no plan."""

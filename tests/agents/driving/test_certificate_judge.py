@@ -120,3 +120,22 @@ def test_inexact_bodies_need_more_room_and_certain_sight(mission: Mission) -> No
     assert exact(asked(2.7, 0.2)) == "" and "closer than 0.5 m to a wall" in careful(asked(2.7, 0.5))
     behind = way("robot1", (8.0, 3.1), radius_m=0.5)
     assert exact(motion(BASE, behind)) == "" and "can be disconnected" in careful(motion(BASE, behind))
+
+
+@pytest.mark.parametrize(
+    ("door_margin_m", "gap_m", "holds"), [(0.1, 0.31, True), (0.1, 0.29, False), (None, 0.39, False)]
+)
+def test_only_a_robot_with_a_door_margin_may_come_nearer_to_a_wall(mission, corner, door_margin_m, gap_m, holds):
+    mission = structs.replace(
+        mission, scanner=True, pose_error_m=0.1, tracking_error_m=0.1, door_margin_m=door_margin_m
+    )
+    near = way("robot1", (2.0, 2.0), (gap_m, 2.0), stages=(0, 1, 1), radius_m=0.4)
+    fault = certificate_judge(mission, corner)(motion(BASE, near, connection="none"))
+    assert (fault == "") if holds else ("to a wall" in fault)
+
+
+def test_a_door_margin_lets_no_robot_come_nearer_to_another(mission, corner):
+    mission = structs.replace(mission, scanner=True, pose_error_m=0.1, tracking_error_m=0.1, door_margin_m=0.1)
+    one = way("robot1", (2.0, 2.0), (2.0, 3.25), stages=(0, 1, 1), radius_m=0.4)
+    other = way("robot2", (2.0, 4.0), radius_m=0.4)
+    assert "robot1 and robot2" in certificate_judge(mission, corner)(motion(BASE, one, other, connection="none"))

@@ -7,9 +7,11 @@ from pathlib import Path
 
 import pytest
 
+from agents.policies.roadmap import Roadmap
 from launcher.scenario_file.ground import Ground
 from launcher.scenario_file.preparation import make_mission, prepare
 from launcher.scenario_file.scenario import Scenario, ScenarioFault, parse_scenario
+from planning.world.world import World
 from tests.launcher.starter.test_places import offices
 from tests.places import ROOT
 
@@ -45,6 +47,9 @@ def test_a_profile_fits_robots_with_and_without_drivers() -> None:
         ('profile = "turtlebot"', "robots.profile is 'turtlebot'; did you mean 'turtlebot"),
         ('[robots.robot1]\nprofile = "husky"', "robots.robot1.profile is 'husky'; choose one of turtlebot3,"),
         ("profile = [1]", "robots.profile is a list"),
+        ("door_margin_m = 0.1", "robots.door_margin_m is given, and only a scanner finds the jambs"),
+        ("[robots.robot2]\ndoor_margin_m = 0.1", "robots.robot2.door_margin_m is given, and only a scanner"),
+        ("scanner = true\ndoor_margin_m = 0.05", "robots.door_margin_m is out of range; it must be at least 0.1"),
         ('profile = "jackal"\ndeceleration_m_s2 = 9', "no robot has a driver"),
     ],
 )
@@ -59,10 +64,25 @@ def test_robots_pass_the_doors_that_the_manual_names_and_no_narrower_ones() -> N
     assert len(rows) == 3
     for profile, *doors_m in rows:
         for scanner, door_m in zip(("true", "false"), map(float, doors_m), strict=True):
-            radius_m = read(f'profile = "{profile}"\nscanner = {scanner}').clear_radius_m
+            scenario = read(f'profile = "{profile}"\nscanner = {scanner}')
+            assert scenario.door_width_m == pytest.approx(door_m, abs=0.005)
+            mission = make_mission(scenario, ((2.0, -1.0), (3.0, -1.0), (4.0, -1.0)), None, {}, None)
             for more_m in (-0.01, 0.01):
-                free = offices(door_m + more_m, rooms=1).inflated(radius_m, containing=(1.0, -1.0))
+                free = Roadmap(mission, World(offices(door_m + more_m, rooms=1), (1.0, -1.0))).graph.free
                 assert free.contains([(3.0, 3.0)])[0] == (more_m > 0.0)
+
+
+@pytest.mark.parametrize(
+    ("keys", "door_m"),
+    [
+        ("tracking_error_m = 0.15", 2 * (0.334 + 0.1 + 0.05)),
+        ("pose_noise_m = 0.1", 2 * (0.334 + 0.1 + 0.2)),  # a scanner does not correct noise
+        ("tracking_error_m = 0.15\ndoor_margin_m = 0.12", 2 * (0.334 + 0.12)),
+        ("door_margin_m = 1", 2 * (0.334 + 0.2)),
+    ],
+)
+def test_larger_errors_than_those_of_the_profile_need_wider_doors(keys: str, door_m: float) -> None:
+    assert read(f'profile = "jackal"\nscanner = true\n{keys}').door_width_m == pytest.approx(door_m)
 
 
 def test_a_team_that_is_much_slower_than_the_person_is_warned_of() -> None:

@@ -1,10 +1,9 @@
-"""A profile with ``driver = "ros2"``: the options that it gives, and whether its margins hold and pass a door."""
+"""A profile with ``driver = "ros2"``: the options that it gives, and whether its margins hold."""
 
 from __future__ import annotations
 
 import cmath
 from collections import deque
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -13,17 +12,17 @@ import shapely
 from agents.driver import Pose
 from agents.drivers.profiles import PROFILES
 from agents.drivers.steering import rest
+from agents.driving.obstacles.door_pace import CRAWL_M_S
 from agents.ros2.battery_state import battery_of
 from agents.ros2.commands import VelocityCommands
 from agents.ros2.messages import message
 from agents.ros2.options import Ros2Options
-from launcher.api import simulate_scenario
 from launcher.scenario_file.drivers import checked_drivers
 from launcher.scenario_file.scenario import Scenario, parse_scenario
 from launcher.starter.kinds import KINDS
 from launcher.starter.scenario_text import write_scenario
+from planning.world.door_radii import DOOR_MARGIN_M
 from tests.agents.ros2.stand_ins import FakeNode
-from tests.launcher.starter.test_places import floor_of
 from tests.launcher.starter.test_profiles import FILE, read
 
 
@@ -58,10 +57,8 @@ def test_the_users_keys_go_first_and_robots_of_one_domain_have_namespaces() -> N
     assert [one.robots.scanner for one in one_of_three.by_robot.values()] == [False, True, False]
 
 
-@pytest.mark.parametrize("profile", PROFILES)
-@pytest.mark.parametrize("late_s", [0.05, 0.15])
-def test_the_driver_keeps_the_robot_within_its_tracking_error(profile: str, late_s: float) -> None:
-    """A base with these limits, which obeys after ``late_s``, drives through sharp and wide bends."""
+def drive_bends(profile: str, late_s: float, most_m_s: float) -> tuple[float, float]:
+    """How far a base with these limits, which obeys after ``late_s``, strays in bends, and how much time it loses."""
     scenario, node, step_s = with_one_line(profile), FakeNode("geometry_msgs/Twist"), 0.01
     (options,) = options_of(scenario)
     limits = options.limits
@@ -73,7 +70,7 @@ def test_the_driver_keeps_the_robot_within_its_tracking_error(profile: str, late
     while abs(at - (1.5 + 2j)) > 0.05:
         if len(trail) % 5 == 0:
             way = rest(way, (at.real, at.imag))
-            commands.tick(Pose(at.real, at.imag, heading_rad), way, scenario.robots.speed_m_s)
+            commands.tick(Pose(at.real, at.imag, heading_rad), way, most_m_s)
         sent.append(node.published[-1][2])
         told, gain, turn_gain = sent.popleft(), step_s * limits.gain_m_s2, step_s * smoothed_rad_s2
         speed_m_s += min(max(told.linear.x - speed_m_s, -gain), gain)
@@ -82,46 +79,20 @@ def test_the_driver_keeps_the_robot_within_its_tracking_error(profile: str, late
         at += cmath.rect(step_s * speed_m_s, heading_rad)
         trail.append((at.real, at.imag))
         assert len(trail) < 6000
-    assert shapely.distance(path, shapely.points(trail)).max() <= scenario.tracking_error_m
-    assert step_s * len(trail) < path.length / scenario.robots.speed_m_s + 4.0, "it does not swing at the bends"
+    return shapely.distance(path, shapely.points(trail)).max(), step_s * len(trail) - path.length / most_m_s
 
 
-DOORS = """
-map = "floor.json"
-duration_s = {duration_s}
-world.map = "floor.json"
-base.position = [0.6, 0.6]
-agent = {{ start = [2.4, 3.0], behaviour = "script", goals = [[4.4, 5.4]], speed_m_s = 0.3, start_after_s = 0 }}
-[robots]
-starts = [[2.4, 1.2], [1.4, 1.2]]
-profile = "{profile}"
-scanner = true
-pose_noise_m = 0.02
-pose_jump_m = 0.2
-"""
+@pytest.mark.parametrize("profile", PROFILES)
+@pytest.mark.parametrize("late_s", [0.05, 0.15])
+def test_the_driver_keeps_the_robot_within_its_tracking_error(profile: str, late_s: float) -> None:
+    scenario = with_one_line(profile)
+    off_m, lost_s = drive_bends(profile, late_s, scenario.robots.speed_m_s)
+    assert off_m <= scenario.tracking_error_m
+    assert lost_s < 4.0, "it does not swing at the bends"
 
 
-def pass_door(folder: Path, profile: str, seed: int, duration_s: float = 30.0) -> tuple[float, Any]:
-    """How far a robot gets behind the first of two doors of 0.8 m, in metres, and the contacts with walls."""
-    rooms = [shapely.box(0.0, south, 5.0, south + 2.0) for south in (0.0, 2.2, 4.4)]
-    doors = [shapely.box(2.0, 1.9, 2.8, 2.3), shapely.box(0.4, 4.1, 1.2, 4.5)]
-    floor_of(shapely.union_all([*rooms, *doors])).save(folder / "floor.json")
-    (folder / "doors.toml").write_text(DOORS.format(profile=profile, duration_s=duration_s))
-    norths_m = []
-
-    def note(_: float, said: Any) -> None:
-        if said.sender.startswith("robot") and getattr(said.body, "position", None):
-            norths_m.append(said.body.position[1])
-
-    metrics = simulate_scenario(folder / "doors.toml", seed=seed, on_message=note)
-    return max(norths_m) - 2.2, metrics.wall_contacts
-
-
-@pytest.mark.filterwarnings("ignore::UserWarning")
-@pytest.mark.parametrize("profile", ["turtlebot3", "turtlebot4"])
-def test_a_turtlebot_passes_a_door_of_80_cm_with_the_margins_of_its_ros_profile(tmp_path: Path, profile: str) -> None:
-    simulated, real = read(f'profile = "{profile}"\nscanner = true'), with_one_line(profile)
-    assert (simulated.clear_radius_m, simulated.robots.pose_bound_m) == (real.clear_radius_m, real.robots.pose_bound_m)
-    behind_m, contacts = pass_door(tmp_path, profile, seed=1)
-    assert behind_m > real.robots.radius_m + real.robots.pose_bound_m
-    assert contacts == ()
+@pytest.mark.parametrize("profile", PROFILES)
+@pytest.mark.parametrize("late_s", [0.05, 0.15, 0.2])
+def test_at_a_crawl_it_needs_half_of_its_door_margin(profile: str, late_s: float) -> None:
+    off_m, _ = drive_bends(profile, late_s, min(CRAWL_M_S, PROFILES[profile].speed_m_s))
+    assert off_m <= 0.5 * DOOR_MARGIN_M

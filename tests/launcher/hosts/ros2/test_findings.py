@@ -47,7 +47,7 @@ def findings(
 ) -> list[str]:
     """All lines that are not good, for a stock robot with these differences."""
     given = Ros2Options("robot1", **{"namespace": "", "scan": "scan"} | (options or {}))
-    sizes = {"radius_m": 0.105, "margin_m": 0.2, "pose_error_m": 0.3}
+    sizes = {"radius_m": 0.105, "margin_m": 0.2, "door_width_m": 0.48, "pose_error_m": 0.3}
     setup = RobotSetup(options=given, start=(1.5, -1.0), **sizes, floor=FLOOR, scanner=True)
     endpoints = [*(one for topic, one in STOCK.items() if topic != without), *more]
     sound = RobotSurvey(
