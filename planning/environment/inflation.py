@@ -15,6 +15,7 @@ import math
 import numpy as np
 import shapely
 from numpy.typing import NDArray
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.environment.environment import Environment
@@ -42,7 +43,7 @@ def inflate(
     containing: Floats | None = None,
     pieces_per_quarter: int | None = None,
     *,
-    lanes: shapely.Geometry | None = None,
+    lanes: BaseGeometry | None = None,
 ) -> Environment:
     """One component of the free space that is at least ``radius_m`` from every wall.
 

@@ -16,9 +16,9 @@ from functools import cached_property
 from typing import Any, get_args
 
 import numpy as np
-import shapely
 from numpy.typing import ArrayLike, NDArray
 from scipy.sparse import csr_array
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats, Int32s
 from planning.cells.decomposition import CellKind, Cells, Frame, decompose
@@ -67,7 +67,7 @@ class CompiledMap:
     """The part of the map in which robots can be, if some things stop wheels and no sight."""
     is_passing: bool = False
     """Whether the map is soon replaced. Then nothing is cached on disk, and corners are rounded in fewer pieces."""
-    lanes: shapely.Geometry | None = None
+    lanes: BaseGeometry | None = None
     """Where the robots' centres can be besides, in narrow doors (`planning.world.door_lanes`)."""
 
     def __post_init__(self) -> None:

@@ -11,8 +11,8 @@ from functools import cached_property
 from typing import Final
 
 import numpy as np
-import shapely
 from numpy.typing import ArrayLike
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.inflation import inflate
@@ -54,7 +54,7 @@ class WiderPlacements(PlacementGraph):
 
 
 def widen(
-    graph: PlacementGraph, more_m: float, containing: ArrayLike, lanes: shapely.Geometry | None = None
+    graph: PlacementGraph, more_m: float, containing: ArrayLike, lanes: BaseGeometry | None = None
 ) -> WiderPlacements:
     """The placements on points for robots whose radius is greater by ``more_m``. Their space lies within the graph's.
 

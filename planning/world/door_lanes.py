@@ -15,6 +15,7 @@ from typing import Final
 import numpy as np
 import shapely
 from scipy.spatial import Delaunay
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Bools, Floats, Ints
 from planning.environment import Environment
@@ -32,7 +33,7 @@ ROOMY: Final = 1.2
 
 
 @lru_cache(maxsize=16)
-def door_lanes(floor: Environment, radii_m: tuple[tuple[float, float], ...]) -> shapely.Geometry | None:
+def door_lanes(floor: Environment, radii_m: tuple[tuple[float, float], ...]) -> BaseGeometry | None:
     """The lanes of a floor, as polygons in metres in the map frame; None if it has none.
 
     Args:
@@ -46,7 +47,7 @@ def door_lanes(floor: Environment, radii_m: tuple[tuple[float, float], ...]) -> 
     return None if lanes.is_empty else lanes
 
 
-def _lanes(floor: Environment, door_m: float, clear_m: float) -> shapely.Geometry:
+def _lanes(floor: Environment, door_m: float, clear_m: float) -> BaseGeometry:
     points = np.unique(shapely.get_coordinates(floor.polygon.boundary.segmentize(SPACING * door_m)), axis=0)
     # Many points on one line take Qhull quadratic time.
     points += np.random.default_rng(0).uniform(-JITTER_M, JITTER_M, points.shape)
@@ -57,7 +58,7 @@ def _lanes(floor: Environment, door_m: float, clear_m: float) -> shapely.Geometr
     narrow = _without_dead_ends(narrow, clearances_m >= ROOMY * clear_m)
     if not len(narrow):
         return shapely.Polygon()
-    axes = shapely.line_merge(shapely.multilinestrings(shapely.linestrings(centres[narrow])))
+    axes = shapely.line_merge(shapely.MultiLineString(list(centres[narrow])))
     strips = axes.simplify(HALF_WIDTH_M).buffer(HALF_WIDTH_M, cap_style="square", join_style="mitre")
     # The chords of the arcs around corners lie 0.12 % inside them.
     return strips.intersection(floor.polygon.buffer(-1.002 * door_m, quad_segs=16))

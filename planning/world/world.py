@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.environment import Environment
@@ -39,7 +40,7 @@ class World:
     drivable: Environment | None = None
     frontier: Floats = field(default_factory=lambda: np.empty((0, 2, 2)))
     guessed: Environment | None = None
-    found: tuple[shapely.Geometry, ...] = ()
+    found: tuple[BaseGeometry, ...] = ()
     _sights: dict[tuple[float, bool], Environment] = field(default_factory=dict, init=False, repr=False)
     _spaces: list[CompiledMap] = field(default_factory=list, init=False, repr=False)
 
@@ -72,7 +73,7 @@ class World:
             self._sights[key] = certain_sight(floor, margin_m, self.anchor)
         return self._sights[key]
 
-    def lanes(self, radii: DoorRadii, clear_radius_m: float) -> shapely.Geometry | None:
+    def lanes(self, radii: DoorRadii, clear_radius_m: float) -> BaseGeometry | None:
         """The lanes through narrow doors for a team's robots of one clear radius, metres; None if there are none."""
         if not radii.sizes:
             return None

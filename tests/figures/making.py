@@ -18,8 +18,8 @@ RATIOS = ("simulation-cost", "live-cost", "demo", "growth", "start")
 """The tables of costs, which have aims."""
 
 TABLES = (
-    "contact", "thesis", "advice", "evidence", "building", "crews", "fleet", "doors", "batteries", "data", "takeover", "faults",
-    "ranges", "speed", *RATIOS,
+    "contact", "thesis", "advice", "evidence", "building", "crews", "fleet", "doors", "batteries", "data", "takeover",
+    "faults", "ranges", "speed", *RATIOS,
 )  # fmt: skip
 
 MODULES = {name: f"tests.figures.{name.replace('-', '_')}" for name in TABLES}

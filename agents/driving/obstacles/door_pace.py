@@ -71,7 +71,7 @@ class DoorPace:
 
     def use_map(self, floor: Environment) -> None:
         """Go by the walls of this floor."""
-        self._walls = shapely.STRtree(shapely.linestrings(floor.walls))
+        self._walls = shapely.STRtree(np.asarray(shapely.linestrings(floor.walls)))
 
     def grant(self, leg: Leg, position: Point, place: Point) -> Leg:
         """The leg, no faster than lets the robot crawl where its path is narrow.

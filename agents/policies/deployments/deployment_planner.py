@@ -26,8 +26,8 @@ from functools import partial
 from typing import Final, Literal, TypeAlias
 
 import numpy as np
-import shapely
 from msgspec import structs
+from shapely.geometry.base import BaseGeometry
 
 from agents.policies.deployments import constants
 from agents.policies.deployments.auction_lot import AuctionLot, Bids
@@ -126,7 +126,7 @@ class DeploymentPlanner:
         redundancy: int = 1,
         spares_joined: bool = False,
         max_link_m: float = math.inf,
-        lanes: shapely.Geometry | None = None,
+        lanes: BaseGeometry | None = None,
     ) -> None:
         if not environment.contains([base])[0]:
             raise NoChain(f"{describe_place(base)} is outside the map")
