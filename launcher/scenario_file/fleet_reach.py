@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Final
 from agents.policies.loading import OWN_POLICY, policy_of
 from launcher.wording import counted
 from planning.environment.narrow_doors import NarrowDoor, find_reach
+from planning.world.door_radii import OUTLINE_M
 
 if TYPE_CHECKING:
     from launcher.scenario_file.preparation import Preparation
@@ -36,7 +37,7 @@ def describe_reach(preparation: Preparation) -> list[str]:
         who = ", ".join(names) if len(sizes) > 1 else "The robots"
         size = f"radius {radius_m:g} m, margin {round(margin_m, 3):g} m"
         lines.append(f"{who} ({size}) can reach {math.floor(100.0 * share)} % of the floor.")
-        lines += [f"  {_describe_door(door, radius_m, door_m)}" for door in doors[:MOST_DOORS]]
+        lines += [f"  {_describe_door(door, radius_m, margin_m, door_m)}" for door in doors[:MOST_DOORS]]
         if len(doors) > MOST_DOORS:
             lines.append(f"  The floor has {counted(len(doors) - MOST_DOORS, 'more such door')}.")
     if len(sizes) > 1 and policy_of(mission).policy != OWN_POLICY:
@@ -44,12 +45,16 @@ def describe_reach(preparation: Preparation) -> list[str]:
     return lines
 
 
-def _describe_door(door: NarrowDoor, radius_m: float, door_m: float) -> str:
+def _describe_door(door: NarrowDoor, radius_m: float, margin_m: float, door_m: float) -> str:
     x, y = door.middle
     what = f"The door at [{x:.1f}, {y:.1f}] to {door.behind_m2:.0f} m² is {door.width_m:.2f} m wide"
     if door.width_m <= 2.0 * radius_m:
         return f"{what}. The radius is to blame: the body is {2.0 * radius_m:.2f} m wide."
-    return (
-        f"{what}. The margin is to blame: the body fits, but needs {2.0 * door_m:.2f} m with its pose "
-        "and tracking errors."
-    )
+    crawls = door_m < radius_m + margin_m
+    if crawls and door.width_m > 2.0 * door_m:
+        return f"{what}. A robot could crawl through, but the floor behind it has no room for the whole margin."
+    needs = f"the body fits, but needs {2.0 * door_m:.2f} m with its pose and tracking errors"
+    blame = f"{what}. The margin is to blame: {needs}."
+    if crawls and door.width_m > 2.0 * (door_m - OUTLINE_M):
+        return f"{blame} A grid shows doors too narrow: measure this one, and widen it on the map if it is wider."
+    return blame

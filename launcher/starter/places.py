@@ -209,7 +209,10 @@ def describe_doors(floor: Environment, base: Point, kind: OfferedKind) -> str:
     share, doors = find_reach(floor, free, kind.clear_radius_m, PERSON_RADIUS_M)
     if not doors:
         return ""
+    reach = f"These robots reach {int(100.0 * share)} % of the floor."
+    if kind.door_width_m < min(doors[0].width_m, 2.0 * kind.clear_radius_m):
+        return f"{reach} The largest part of the rest is too narrow for their whole margin."
     return (
-        f"These robots reach {int(100.0 * share)} % of the floor. They need doors wider than "
+        f"{reach} They need doors wider than "
         f"{kind.door_width_m:.2f} m, and the door to the largest part of the rest has {doors[0].width_m:.2f} m."
     )

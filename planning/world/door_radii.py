@@ -46,7 +46,9 @@ class DoorRadii:
         def sizes(less_m: float) -> tuple[tuple[float, float], ...]:
             found = set()
             for radius_m, margin_m, door_m in given:
-                door_radius_m = math.inf if door_m is None else max(radius_m + door_m - less_m, least_m)
+                door_radius_m = math.inf
+                if door_m is not None and door_m < margin_m:
+                    door_radius_m = max(radius_m + door_m - less_m, least_m)
                 found.add((radius_m + margin_m, min(radius_m + margin_m, door_radius_m)))
             return tuple(sorted(found))
 

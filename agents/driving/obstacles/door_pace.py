@@ -85,6 +85,8 @@ class DoorPace:
             return leg
         (x, y), (u, v) = position, leg.velocity
         way = leg.way or ((x + u * leg.lasts_s, y + v * leg.lasts_s),)
+        if math.dist(position, place) > math.dist(place, way[-1]):  # the leg leads back onto the path
+            place = position
         roomy_m = self._look((place, *way))
         if roomy_m == math.inf:
             return leg

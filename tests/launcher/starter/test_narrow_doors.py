@@ -8,6 +8,8 @@ import numpy as np
 import pytest
 import shapely
 
+from agents.driving.obstacles.door_pace import DoorPace
+from agents.driving.path_follower import straight_to
 from launcher.review.report import measure
 from launcher.scenario_file.fleet_reach import describe_reach
 from launcher.scenario_file.preparation import prepare
@@ -110,4 +112,15 @@ def test_a_jackal_passes_with_any_planner_and_beside_smaller_robots(tmp_path, mo
 
 def test_check_names_the_door_that_is_too_narrow_even_at_a_crawl(tmp_path):
     _, door = describe_reach(prepared(tmp_path, "jackal", rooms(0.85), goal=(2.45, 3.0)))
-    assert "is 0.85 m wide" in door and "needs 0.87 m" in door
+    assert "is 0.85 m wide" in door and "needs 0.87 m" in door and "widen it on the map" in door
+
+
+def test_check_does_not_blame_a_door_that_is_wide_enough_for_a_narrow_dead_end_behind_it(tmp_path):
+    _, door = describe_reach(prepared(tmp_path, "jackal", shapely.union(rooms(0.9), shapely.box(5.0, 0.5, 15.0, 1.5))))
+    assert "is 1.00 m wide. A robot could crawl through" in door
+
+
+def test_a_robot_that_was_pushed_into_a_door_crawls_back_to_its_path(tmp_path):
+    ready, in_door, on_path = prepared(tmp_path, "jackal", rooms(0.9)), (2.45, 2.25), (2.45, 1.6)
+    leg = DoorPace(ready.mission, ready.environment).grant(straight_to(on_path, in_door, 2.0), in_door, on_path)
+    assert leg.velocity == pytest.approx((0.0, -0.4))

@@ -92,3 +92,8 @@ def test_only_a_door_on_scanned_floor_is_tried_although_it_seems_a_little_too_na
     for found, is_tried in ((shapely.box(0, 3, 6, 6), True), (shapely.box(20, 3, 26, 6), False)):
         lanes = World(floor, (1.0, 1.0), (1, 1), found=(found,)).lanes(radii, CLEAR_M)
         assert inflate(floor, CLEAR_M, np.array([1.0, 1.0]), lanes=lanes).contains([(3.0, 5.0)])[0] == is_tried
+
+
+def test_a_door_margin_that_is_the_whole_margin_opens_no_door_on_scanned_floor_either():
+    world = World(environment_of(two_rooms(1.0)), (1.0, 1.0), (1, 1), found=(shapely.box(0, 3, 6, 6),))
+    assert world.lanes(DoorRadii.of([(0.334, 0.2, 0.2)]), CLEAR_M) is None
