@@ -7,6 +7,8 @@ READY := .venv/.ready
 DEVELOPED := .venv/.ready-to-develop
 # Nothing is compiled to bytecode beforehand: Python does so with what is imported.
 INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --no-compile
+# In a process per processor; more than a few would wait for one another's teams of processes.
+PYTEST := $(BIN)/python -m pytest --numprocesses logical --maxprocesses 4 --dist worksteal
 
 # The libraries that speeds are compared with are no dependencies: without them a line says so.
 INSTALL_REFERENCES := $(INSTALL) --no-deps --require-hashes --requirement tests/benchmarks/references.lock
@@ -19,14 +21,18 @@ PAGE_TOOLS := .venv/page
 # Whoever forbids Python to keep bytecode has each of dozens of processes compile all packages anew: 3 s of work.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: demo test lint lint-page bench figures takeover chaos chaos-short fuzz docs lock clean
+.PHONY: demo test test-long lint lint-page bench figures takeover chaos chaos-short fuzz docs lock clean
 
 demo: $(READY)
 	$(BIN)/sightline demo
 
-# In a process per processor; more than a few would wait for one another's teams of processes.
+# Every kind of test, one live team included: about five minutes on two cores, once the kernels are compiled.
 test: $(DEVELOPED)
-	$(BIN)/python -m pytest --numprocesses logical --maxprocesses 4 --dist worksteal
+	$(PYTEST) -m "not long"
+
+# All other tests: about ten minutes.
+test-long: $(DEVELOPED)
+	$(PYTEST) -m long
 
 lint: $(DEVELOPED)
 	$(BIN)/ruff check .
@@ -96,7 +102,7 @@ $(READY): requirements.lock pyproject.toml
 		file { print > (".venv/" file ".lock") }' requirements.lock
 	@$(INSTALL) --no-deps --require-hashes --requirement .venv/others.lock & others=$$!; \
 		$(INSTALL) --no-deps --require-hashes --requirement .venv/kernels.lock || { wait; exit 1; }; \
-		$(if $(filter demo test,$(or $(MAKECMDGOALS),demo)),$(BIN)/python -m launcher.kernels &) \
+		$(if $(filter demo test test-long,$(or $(MAKECMDGOALS),demo)),$(BIN)/python -m launcher.kernels &) \
 		wait $$others
 	@$(INSTALL) --no-deps --no-build-isolation --editable .
 	@touch $(READY)

@@ -326,6 +326,7 @@ def test_the_reference_of_faults_has_every_kind_and_key_with_its_default() -> No
 # --- Examples
 
 
+@pytest.mark.long
 def test_the_policy_of_the_manual_runs_as_it_is_printed(tmp_path: Path) -> None:
     page = (ROOT / "docs" / "policies.md").read_text(encoding="utf-8")
     blocks = {block[1]: block[2] for block in CODE.finditer(page)}

@@ -154,6 +154,7 @@ def test_what_was_offered_is_there(module: str) -> None:
         assert hasattr(import_module(module), name)
 
 
+@pytest.mark.long
 def test_a_former_name_works_as_the_first_import_of_a_program() -> None:
     program = (
         "from planning.compiled_map import CompiledMap; from planning import schedule; print(CompiledMap.__module__)"

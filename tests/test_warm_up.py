@@ -78,6 +78,7 @@ for law in LAWS:
 """
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("package", "use"), [("planning", PLANNING), ("estimation", ESTIMATION)])
 def test_real_use_compiles_nothing_after_the_warm_up(package: str, use: str) -> None:
     code = f"""{COUNT}
@@ -134,6 +135,7 @@ def take_one_processor(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "sched_getaffinity", lambda _: {0})
 
 
+@pytest.mark.long
 def test_the_steps_run_once_for_each_version_of_the_sources(sampled: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     said: list[str] = []
 
@@ -158,6 +160,7 @@ def test_the_steps_run_once_for_each_version_of_the_sources(sampled: Path, monke
     assert steps_run() == ""
 
 
+@pytest.mark.long
 def test_kernels_that_do_not_compile_are_not_taken_for_compiled(sampled: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     take_one_processor(monkeypatch)
     (sampled / "fault").touch()
@@ -222,6 +225,7 @@ simulate(structs.replace(MISSION, announces={announces}), BENDS, duration_s={dur
 """
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("announces", "duration_s"), [(False, 7.0), (True, 4.0)])
 def test_a_mission_needs_no_kernel_besides_those_of_its_parts(announces: bool, duration_s: float) -> None:
     """All peers would compile it at the same moment, and be silent meanwhile."""

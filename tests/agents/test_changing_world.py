@@ -93,6 +93,7 @@ def test_a_body_leaves_a_thing_that_appears_on_it_and_is_stopped_when_it_comes_b
     assert (contact.episodes, contact.first_s) == (1, pytest.approx(3.85, abs=0.06))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "body", [{}, {"body": "differential", "tracking_error_m": 0.1, "braking_s": 0.5, "braking_m": 0.3}]
 )
@@ -105,6 +106,7 @@ def test_a_low_thing_stops_a_robot_and_no_link(body):
     assert figures.wall_contacts == () and "first robot1" in dict(tell_figures(figures))["robots that hit a thing"]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("stops_sight", [True, False])
 def test_a_door_stops_ranges_radio_and_contact_while_it_is_shut(stops_sight):
     mission = make_mission((0.5, 1.5), (8.0, 1.5), [(1.5, 0.5)], announces=False, radio=RadioModel(model="sight"))

@@ -44,6 +44,7 @@ def reaches(start, wanted):
     return False
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("announces", [True, False])
 def test_no_part_of_a_voters_mind_can_reach_the_true_floor(announces):
     mission = structs.replace(MISSION, announces=announces, radio=RadioModel(model="path-loss"))
@@ -59,11 +60,13 @@ def test_no_part_of_a_voters_mind_can_reach_the_true_floor(announces):
     assert reaches(team.peers["agent"].role, SCREENED), "the search would find it"
 
 
+@pytest.mark.long
 def test_only_the_composition_imports_the_ground_truth():
     users = {file for file in sources("agents") for _, name, _ in imports(file) if "agents.ground_truth" in name}
     assert {file for file in users if not file.startswith("agents/ground_truth/")} == {"agents/composition.py"}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "body", [{}, {"body": "differential", "tracking_error_m": 0.1, "braking_s": 0.5, "braking_m": 0.3}]
 )

@@ -135,6 +135,7 @@ def test_the_tight_set_loses_the_trolley_only_to_ranges_that_break_their_bound(t
     assert rmse <= 0.18
 
 
+@pytest.mark.long
 def test_a_relaxed_tight_set_never_loses_the_trolley(trolley: Trolley) -> None:
     """Eight anchors take turns; one of them may be wrong each time round."""
     lost, rmse, area = trolley.follow(TightSet(Relaxation(tolerated=1, block=8)))

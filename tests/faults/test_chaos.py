@@ -63,7 +63,9 @@ def is_told_by_records(seed: int) -> bool:
 RECORDED = [seed for seed in range(1000, 1022) if is_told_by_records(seed)]
 
 
-@pytest.mark.parametrize("first", range(1000, 1060, MISSIONS))
+@pytest.mark.parametrize(
+    "first", [1000, *(pytest.param(first, marks=pytest.mark.long) for first in range(1000 + MISSIONS, 1060, MISSIONS))]
+)
 def test_no_rule_is_broken(first: int) -> None:
     """Small teams, whose missions cost little."""
     for seed in range(first, first + MISSIONS):
@@ -72,6 +74,7 @@ def test_no_rule_is_broken(first: int) -> None:
         assert broken is None, f"mission {seed}: {broken}\n{write_case(case)}\n{run_chaos(case).trace()}"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(6))
 def test_no_rule_is_broken_where_ranges_alone_tell_where_the_agent_is(seed: int) -> None:
     case = draw_ranged_case(seed, (2, 3), (12, 14))
@@ -79,6 +82,7 @@ def test_no_rule_is_broken_where_ranges_alone_tell_where_the_agent_is(seed: int)
     assert broken is None, f"mission {seed}: {broken}\n{write_case(case)}\n{run_chaos(case).trace()}"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", CHANGING)
 def test_no_rule_is_broken_while_things_come_and_go(seed: int) -> None:
     case = draw_changing_case(seed)
@@ -87,6 +91,7 @@ def test_no_rule_is_broken_while_things_come_and_go(seed: int) -> None:
     assert verdict.broken is None, f"mission {seed}: {verdict.broken}\n{write_case(case)}\n{verdict.trace()}"
 
 
+@pytest.mark.long
 def test_no_rule_is_broken_with_a_crew_and_robots_that_differ_and_have_batteries() -> None:
     case = draw_crew_case(5)
     assert (case.persons, case.mixed, case.batteries) == (2, True, True)
@@ -120,6 +125,7 @@ def test_the_rule_on_things_finds_a_robot_without_a_scanner_out() -> None:
         team.time.run_until(5.0)
 
 
+@pytest.mark.long
 def test_no_rule_is_broken_by_robots_that_are_not_exact() -> None:
     """On a map with walls: robots are cut off while they drive, and once they go back when nobody leads."""
     for seed in INEXACT:
@@ -128,6 +134,7 @@ def test_no_rule_is_broken_by_robots_that_are_not_exact() -> None:
         assert broken is None, f"mission {seed}: {broken}\n{write_case(case)}\n{run_chaos(case).trace()}"
 
 
+@pytest.mark.long
 def test_where_radio_ends_at_walls_no_rule_is_broken_and_lost_parts_come_back() -> None:
     """That they come back is a rule, too (:mod:`launcher.rules.recovery_rules`)."""
     for seed in WALLED:
@@ -166,6 +173,7 @@ def test_the_missions_are_hard() -> None:
     assert verdict.planned_after_s < 10.0
 
 
+@pytest.mark.long
 def test_in_some_missions_robots_go_back() -> None:
     """Where so many voters are dead that there is no majority; none of the rules is broken by that."""
     case = draw_case(RETREATING)
@@ -175,6 +183,7 @@ def test_in_some_missions_robots_go_back() -> None:
     assert verdict.went_back > 0
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "rule", "case"),
     [pytest.param(name, *found, id=name) for name, found in (*CASES.items(), *FURTHER.items())],
@@ -205,6 +214,7 @@ def test_cases_read_back_as_they_were_written() -> None:
             assert read_case(write_case(case)) == case
 
 
+@pytest.mark.long
 def test_a_failing_case_is_made_small(monkeypatch: pytest.MonkeyPatch) -> None:
     """Of many faults only the one is left that leads to harm, and only the robots that it takes."""
     MUTANTS["is_elected_by_a_minority"](monkeypatch)

@@ -19,6 +19,7 @@ HASTY = (8, 20)
 """In these missions the leader is cut off while robots drive, and misses the others before its lease ends."""
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", [8, 20, 59])
 def test_others_keep_clear_of_it_between_walls(seed: int) -> None:
     """Missions on a map each, in which it is not where it was last heard."""
@@ -49,6 +50,7 @@ def _frequent_signs_of_life(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(LatestReports, "behind", lambda _self, _robot: ())
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("_frequent_signs_of_life")
 def test_a_leader_that_is_cut_off_begins_nothing_that_the_next_one_does_not_know(
     monkeypatch: pytest.MonkeyPatch,

@@ -27,6 +27,7 @@ def measure(size, folder):
 """
 
 
+@pytest.mark.long
 def test_a_table_that_crashes_or_lacks_its_input_stays_and_the_others_are_written(tmp_path, monkeypatch, capsys):
     steps = {
         "crash": "os._exit(1)",
@@ -70,6 +71,7 @@ def test_every_table_can_be_imported(module):
     assert callable(import_module(module).measure)
 
 
+@pytest.mark.long
 def test_contact_and_timed_missions_are_those_that_a_user_simulates(tmp_path):
     file = tmp_path / "user.toml"
     file.write_text(field_conditions("office", *STARTS["office"]))

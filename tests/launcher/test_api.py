@@ -87,6 +87,7 @@ def test_a_true_floor_is_measured_and_travels_with_the_run(write, tmp_path):
         assert not believed.holes and (true and len(true.holes)) == holes
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("more", "box_at", "said"),
     [

@@ -70,6 +70,7 @@ def test_what_only_prints_loads_nothing_heavy() -> None:
     assert not {"numpy", "shapely", "numba", "rerun", "zenoh", "matplotlib"} & {*done.stdout.split()}
 
 
+@pytest.mark.long
 def test_a_map_that_is_too_large_is_refused_before_anything_is_compiled(tmp_path: Path) -> None:
     outer = [[i, i % 2] for i in range(MOST_CORNERS + 1)]
     (tmp_path / "map.json").write_text(json.dumps({"outer": outer}), encoding="utf-8")
@@ -256,6 +257,7 @@ def test_simulate_prints_figures_and_json_the_same_twice(scenario: Path, tmp_pat
     assert recording.stat().st_size > 0
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seeds", ["1", "2"])
 def test_simulate_ends_with_a_verdict_and_writes_the_page_of_its_first_mission(
     scenario: Path, tmp_path: Path, seeds: str
@@ -289,6 +291,7 @@ def test_the_demo_has_a_console_unless_told_otherwise(
     assert asked["console"] is shown
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("options", [[], ["--json"]])
 def test_robots_that_overlap_are_a_failure(scenario: Path, options: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
     collision = Overlap(peers=("robot1", "robot2"), episodes=2, seconds=0.4)

@@ -107,6 +107,7 @@ def write_package(root: Path) -> Path:
     return folder
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("place", ["NUMBA_CACHE_DIR", "a read-only install"])
 def test_a_kernel_is_compiled_again_when_one_changes_that_it_inlines(
     place: str, package: Path, tmp_path: Path, forks: Forks
@@ -136,6 +137,7 @@ def test_another_copy_of_the_same_sources_compiles_nothing(package: Path, tmp_pa
     assert forks.use(write_package(tmp_path / "clone"), tmp_path / "cache") == ["9.0"]
 
 
+@pytest.mark.long
 def test_a_damaged_kernel_is_compiled_again(package: Path, tmp_path: Path, forks: Forks) -> None:
     forks.use(package, tmp_path / "cache")
     files = sorted((tmp_path / "cache").rglob("*.kernel"))

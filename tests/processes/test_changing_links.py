@@ -20,6 +20,7 @@ pytestmark = pytest.mark.processes
 NAMES = ("base", "robot1", "robot2", "agent")
 
 
+@pytest.mark.long
 def test_links_that_come_and_go_leave_nobody_deaf(tmp_path: Path) -> None:
     chance = Random(1)
     with LinkedPeers(tmp_path, dict.fromkeys(NAMES, 0.05)) as peers:

@@ -128,6 +128,7 @@ def run(*arguments: str) -> tuple[int, str, str]:
     return process.returncode, output, complaints
 
 
+@pytest.mark.long
 def test_it_watches_and_says_whether_its_goal_is_accepted(team: tuple[list[str], Actor], tmp_path: Path) -> None:
     """Two visitors at a time, of which each takes the answer to its own goal."""
     endpoints, agent = team
@@ -151,6 +152,7 @@ def test_it_watches_and_says_whether_its_goal_is_accepted(team: tuple[list[str],
     assert sorted(goals.values()) == [(12.5, 4.0), (100.0, -4.0)], "each is sent under one correlation"
 
 
+@pytest.mark.long
 def test_without_a_team_it_says_so(tmp_path: Path) -> None:
     (endpoint,) = free_endpoints(1)
     status, output, _ = run("--team", TEAM, "--connect", endpoint, "--goal", "1,2", "--seconds", "0.7")

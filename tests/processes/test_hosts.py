@@ -99,6 +99,7 @@ def prepare_hosts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         shutil.move(tmp_path / "prepared" / peer, tmp_path / f"copied{host}")
 
 
+@pytest.mark.long
 def test_a_team_on_four_hosts_in_a_row_gets_over_a_cut(
     network: HostNetwork,
     start: Callable[..., subprocess.Popen[bytes]],

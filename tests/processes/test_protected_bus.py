@@ -174,6 +174,7 @@ def test_a_latecomer_is_told_a_map_that_was_said_long_ago(stack: ExitStack, tmp_
     wait_for(lambda: asks() == [(b"walls", "")], "the map")
 
 
+@pytest.mark.long
 def test_a_protected_team_hears_operators_and_an_example_that_knows_nothing_of_keys(
     stack: ExitStack, tmp_path: Path
 ) -> None:

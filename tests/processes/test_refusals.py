@@ -43,6 +43,7 @@ def twice_on_the_roster(mission: Mission) -> bytes:
     return msgspec.json.encode(structs.replace(mission, roster=(*mission.roster, mission.entry("robot1"))))
 
 
+@pytest.mark.long
 def test_each_says_why_in_one_sentence_and_ends(tmp_path: Path) -> None:
     endpoints = free_endpoints(4)
     mission = make_mission()

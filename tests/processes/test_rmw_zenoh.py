@@ -165,6 +165,7 @@ def test_a_battery_state_reaches_the_driver(router: Any, endpoint: str) -> None:
         assert wait_for(lambda: router.put(key, payload) or robot.battery()) == Battery(0.25, charging=True)
 
 
+@pytest.mark.long
 def test_the_driver_outlives_bad_bytes_and_a_restart_of_the_router(endpoint: str) -> None:
     with pytest.raises(NoRosDomain, match=f"no zenoh router answers at {endpoint}; start it"):
         Ros2Driver("robot2", domain=7, zenoh_router=endpoint)
@@ -185,6 +186,7 @@ def test_the_driver_outlives_bad_bytes_and_a_restart_of_the_router(endpoint: str
             wait_for(lambda: "another version of geometry_msgs/TwistStamped" in robot.blocked())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("hashed", ["", HUMBLE], ids=["jazzy", "humble"])
 def test_latched_topics_reach_those_who_come_late(router: Any, endpoint: str, hashed: str) -> None:
     theirs = zenoh.ext.declare_advanced_publisher(

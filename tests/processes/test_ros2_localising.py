@@ -46,6 +46,7 @@ def pose(robot: Ros2Driver) -> Pose | None:
     return None
 
 
+@pytest.mark.long
 def test_a_robot_converges_on_the_spot_and_is_located_after_a_restart(router: str) -> None:
     options = {"zenoh_router": router, "use_sim_time": True, "scan": "scan"}
     with closing(Ros2Driver("tb", **options)) as robot:

@@ -189,6 +189,7 @@ def mission(request: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> It
         yield floor, team
 
 
+@pytest.mark.long
 def test_the_robot_ranges_the_person_and_drives_on_after_a_restart_of_its_peer(mission: tuple[Floor, Team]) -> None:
     floor, team = mission
     wait_for(lambda: team.locates_robot(floor.robot) and team.holds(floor.person))

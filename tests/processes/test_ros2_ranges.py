@@ -53,6 +53,7 @@ def over_dds(_is_humble: bool) -> Iterator[tuple[Publish, dict[str, Any]]]:
     yield lambda topic, data: writers[topic].write(message_type(kinds[topic]).deserialize(data)), {"domain": DOMAIN}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("over", "is_humble"), [(over_dds, True), (over_zenoh, True), (over_zenoh, False)])
 def test_ranges_of_both_types_reach_the_driver(over: Any, is_humble: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("CYCLONEDDS_URI", raising=False)

@@ -152,6 +152,7 @@ def test_what_cannot_be_is_refused_with_a_remedy() -> None:
         Ros2Node(interface="127.0.0.2")
 
 
+@pytest.mark.long
 def test_the_type_of_commands_follows_the_base_that_is_there() -> None:
     with contextlib.closing(Ros2Driver("robot4")) as robot:
         node = Ros2Node()

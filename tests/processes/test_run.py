@@ -297,6 +297,7 @@ app(["run", "trial.toml", "--name", "trial"])
 """
 
 
+@pytest.mark.long
 def test_a_signal_during_the_start_stops_the_team_in_order(tmp_path: Path) -> None:
     (tmp_path / "rooms.json").write_text(ROOMS)
     (tmp_path / "trial.toml").write_text(SCENARIO)
@@ -310,6 +311,7 @@ def test_a_signal_during_the_start_stops_the_team_in_order(tmp_path: Path) -> No
     assert not processes_of(tmp_path)
 
 
+@pytest.mark.long
 def test_what_cannot_run_starts_nothing_and_a_killed_launcher_leaves_nothing(start: Callable[[], Run]) -> None:
     run = start()
     wait_for(lambda: len(processes_of(run.folder)) == 7, "four peers, and what serves them")
@@ -362,6 +364,7 @@ who = "leader"
 """
 
 
+@pytest.mark.long
 def test_setting_the_wall_clock_changes_no_run(tmp_path: Path) -> None:
     """Peers that start afterwards have the time of the others, and the review finds nothing broken."""
     (tmp_path / "rooms.json").write_text(ROOMS)

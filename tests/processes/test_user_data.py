@@ -59,6 +59,7 @@ def program_at(run, peer):
     return zenoh.open(config)
 
 
+@pytest.mark.long
 def test_texts_a_picture_and_tak(run, tmp_path):
     with program_at(run, "base") as base, program_at(run, "agent") as person:
         at_base, at_person = (
@@ -123,6 +124,7 @@ def read_events(listener):
     return {event.get("uid"): event for event in map(fromstring, re.findall(rb"<event .*?</event>", stream))}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("address", "says"), [("239.2.3.1", "write tcp://HOST:PORT"), ("tcp://127.0.0.1:{port}", "cannot connect")]
 )

@@ -288,6 +288,7 @@ def test_a_killed_peer_vanishes_and_is_found_again_when_it_is_back(stack: ExitSt
     assert again.wait(PATIENCE_S) == 0
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("dials", [True, False])
 def test_a_stopped_peer_vanishes_others_go_on_and_leaving_does_not_wait_for_it(stack: ExitStack, dials: bool) -> None:
     endpoints = sorted(free_endpoints(3), reverse=not dials)

@@ -17,6 +17,7 @@ from tests.places import ROOT
 PUBLISHED = ROOT / "docs" / "messages"
 
 
+@pytest.mark.long
 def test_the_committed_documents_are_those_of_the_code() -> None:
     committed = {file.name: file.read_text(encoding="utf-8") for file in PUBLISHED.iterdir()}
     assert committed == schemas.documents(), "run `make docs` and commit the result"
@@ -29,6 +30,7 @@ def test_every_kind_has_a_valid_example() -> None:
         assert decode(payload).kind == kind
 
 
+@pytest.mark.long
 def test_the_page_shows_messages_under_keys_that_are_theirs() -> None:
     page = schemas.documents()["README.md"]
     shown = re.findall(r"`(\S+)`\n\n```json\n(.*?)\n```", page, flags=re.DOTALL)
@@ -100,6 +102,7 @@ def test_examples_conform_to_the_published_schemas_and_damaged_ones_do_not(kind:
         assert not conforms({**content, "body": without}, whole, whole)
 
 
+@pytest.mark.long
 def test_every_field_that_is_on_the_wire_is_on_the_page() -> None:
     page = schemas.documents()["README.md"]
     for struct in (Envelope, *BODIES.values()):

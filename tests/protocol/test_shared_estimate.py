@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -24,6 +25,7 @@ def test_turns_are_within_their_time_and_differ_between_peers() -> None:
     assert all(10.0 <= due <= 10.0 + TURN_S for due in dues) and len(set(dues)) == 20
 
 
+@pytest.mark.long
 @settings(max_examples=200, deadline=None)
 @given(sets_of_records, sets_of_records, sets_of_records)
 def test_what_somebody_has_said_is_owed_no_more(to_x: list, to_y: list, overheard: list) -> None:  # type: ignore[type-arg]

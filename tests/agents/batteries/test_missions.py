@@ -80,6 +80,7 @@ def test_a_relay_is_relieved_at_its_post_and_charges(tmp_path, more):
     assert contact == 1.0 or more == KILL_LEADER
 
 
+@pytest.mark.long
 def test_without_relief_the_alarm_comes_first_and_the_robot_returns(tmp_path):
     heard, _ = run(tmp_path, 40.0, "starts = [[10.5, 1.5]]", 0.24)
     left_s = next(time_s for time_s, (x, _) in heard.track if x < 7.0)
@@ -89,6 +90,7 @@ def test_without_relief_the_alarm_comes_first_and_the_robot_returns(tmp_path):
     assert min(x for _, (x, _) in heard.track) < 5.5 < heard.track[-1][1][0]
 
 
+@pytest.mark.long
 def test_an_empty_robot_stands_and_is_reported(tmp_path):
     heard, _ = run(tmp_path, 12.0, THREE, 0.01)
     assert heard.duties[-1] == "empty"
@@ -96,6 +98,7 @@ def test_an_empty_robot_stands_and_is_reported(tmp_path):
     assert math.dist(heard.track[-1][1], (10.5, 1.5)) < 2.5
 
 
+@pytest.mark.long
 def test_a_robot_that_an_operator_has_sent_away_comes_home_in_time():
     trial = Trial(start_after_s=99.0, robot_speed_m_s=2.0, battery_s=100.0, charge_s=1e5, charge=0.24)
     assert trial.ask("a", what="go", robot="robot1", place=(1.5, 2.0)).accepted

@@ -135,6 +135,7 @@ def cast(name: str, leads: bool) -> Life:
     return Life(role, (1.0, 1.0))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "leads"), [("base", False), ("base", True), ("robot1", False), ("robot1", True), ("agent", False)]
 )

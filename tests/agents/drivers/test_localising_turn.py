@@ -110,6 +110,7 @@ def test_a_robot_that_must_not_turn_says_why(state, why) -> None:
     assert why in peer.log
 
 
+@pytest.mark.long
 def test_a_robot_turns_only_under_a_leader_and_without_a_hold_and_its_team_goes_on() -> None:
     driver = DriverChoice(driver=f"{__name__}:Unsure", options={"error_m": 0.0, "gain_m_s": 0.0})
     trial = Trial(drivers={"robot1": driver}, pose_error_m=0.05, tracking_error_m=0.05, braking_s=0.3)

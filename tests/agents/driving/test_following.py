@@ -47,6 +47,7 @@ def test_the_approach_is_that_of_somebody_who_turns_as_hard_as_people_can(away_m
     assert approach_m(away_m_s, 1.3, within_s) == pytest.approx(np.mean(nearer_m_s) * within_s, abs=1e-3)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("announces", [False, True])
 @pytest.mark.parametrize("person", ["simulated", "recorded"])
 @pytest.mark.parametrize("seed", range(3))

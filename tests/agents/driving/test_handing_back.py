@@ -95,6 +95,7 @@ def drive_at_random(seed):
     return taken
 
 
+@pytest.mark.long
 def test_whoever_hears_what_nobody_meets_and_each_leader_knows_where_robots_may_be():
     taken = [one for seed in range(4) for one in drive_at_random(seed)]
     assert 40 < sum(taken) < len(taken), "mostly it is taken back, but not where the other is released into its place"

@@ -124,6 +124,7 @@ class Team:
                 self.drive(robot, self.chance.choice([0.125, 0.75, 5.0]))
 
 
+@pytest.mark.long
 @given(lengths, st.integers(0, 2**32))
 def test_all_are_within_two_stages_whatever_becomes_of_messages(rows: Lengths, seed: int) -> None:
     team = Team([list(row) for row in rows], Random(seed))

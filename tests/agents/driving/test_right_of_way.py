@@ -102,6 +102,7 @@ def bumps(leg: Leg, for_s: float, agents: np.ndarray, age_s: float, speed_m_s: f
 speeds = st.floats(0.1, 1.5)
 
 
+@pytest.mark.long
 @settings(deadline=None, max_examples=300)
 @given(
     st.tuples(st.floats(-1.5, 1.5), st.floats(-1.5, 1.5)),

@@ -32,6 +32,7 @@ def run(true_floor, *, scanner, **settings):
     return trace, measure(trace, MAP)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("settings", [{}, WHEELS], ids=["disc", "wheels"])
 def test_a_robot_stops_before_a_cart_that_one_without_a_scanner_hits(settings):
     assert run(CART, scanner=False, **settings)[1].wall_contacts
@@ -41,6 +42,7 @@ def test_a_robot_stops_before_a_cart_that_one_without_a_scanner_hits(settings):
     assert any(corrections.areas for _, corrections in trace.corrections), "the leader learns of it"
 
 
+@pytest.mark.long
 def test_the_walls_of_the_map_slow_nobody_down():
     (blind, _), (seeing, metrics) = (run(None, scanner=scanner, **WHEELS) for scanner in (False, True))
     assert metrics.total_distance_m > 10.0

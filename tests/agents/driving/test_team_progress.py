@@ -59,6 +59,7 @@ def plan(chance: Random, connection: str) -> OrderedMotion | None:
     return None if certificate_judge(mission, environment)(ordered) else ordered
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("connection", ["team", "none"])
 def test_who_runs_ahead_meets_nobody_and_parts_no_network(connection: str) -> None:
     mission, environment, _ = team()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from random import Random
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -13,6 +14,7 @@ from tests.agents.driving.orphans import SILENCE_S, TERMS, Orphans, check_discs,
 from tests.agents.driving.staged_rows import end, follower, motion, said
 
 
+@pytest.mark.long
 @given(seed=st.integers(0, 2**32))
 @settings(max_examples=60)
 def test_who_goes_back_alone_meets_nobody(seed: int) -> None:

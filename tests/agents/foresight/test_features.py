@@ -33,6 +33,7 @@ EVERYTHING = {
 }
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("announces", [True, False])
 def test_all_features_together_keep_the_chain_with_the_same_planner(announces):
     mission = structs.replace(MISSION, announces=announces, **EVERYTHING)
@@ -58,6 +59,7 @@ def tunnel_walk(robots, announces, **radio):
     )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("announces", [True, False])
 def test_robots_spread_along_a_tunnel_that_is_longer_than_a_link(announces):
     trace = simulate(tunnel_walk(3, announces, max_link_m=10.0), TUNNEL, duration_s=19.0)
@@ -67,6 +69,7 @@ def test_robots_spread_along_a_tunnel_that_is_longer_than_a_link(announces):
     assert stops[-1][0] == pytest.approx(34.0) and max(math.dist(*pair) for pair in pairwise(stops)) <= 10.0
 
 
+@pytest.mark.long
 def test_a_link_that_is_too_long_is_broken_in_the_figures_and_the_team_says_so():
     trace = simulate(tunnel_walk(1, True, max_link_m=10.0), TUNNEL, duration_s=15.0)
     last = measure(trace, TUNNEL).chain_breaks[-1]
@@ -81,6 +84,7 @@ def test_a_link_that_a_fault_cuts_is_broken_in_the_figures():
     assert (broken.at_s, broken.lasted_s) == pytest.approx((1.0, 1.5), abs=0.1)
 
 
+@pytest.mark.long
 def test_the_chain_is_made_to_a_far_person_where_radio_ends_at_walls():
     starts = [robot.start for robot in MISSION.robots]
     mission = make_mission(BASE, GOAL, starts, radio=RadioModel(model="sight"))

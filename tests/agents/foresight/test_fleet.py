@@ -1,6 +1,7 @@
 """Missions of robots that differ, judged by where the bodies truly were."""
 
 import numpy as np
+import pytest
 
 from agents.mission import RobotBuild, Scripted
 from launcher.review.report import measure
@@ -16,6 +17,7 @@ FLOOR = Environment(
 """A corridor that turns left. A door of 0.9 m leads from its end into a room."""
 
 
+@pytest.mark.long
 def test_a_slow_and_wide_robot_holds_the_first_corner_while_small_ones_follow_through_the_door():
     small, wide = (RobotBuild(robot_radius_m=r, robot_speed_m_s=v) for r, v in ((0.2, 1.8), (0.5, 0.5)))
     walk = Scripted(goals=((13.0, 1.0),), start_after_s=1.0)
@@ -31,6 +33,7 @@ def test_a_slow_and_wide_robot_holds_the_first_corner_while_small_ones_follow_th
     assert np.hypot(*np.diff(slow.positions, axis=0).T).sum() <= 0.5 * 20.0
 
 
+@pytest.mark.long
 def test_the_chain_to_a_person_who_announces_nothing_ends_at_a_robot_that_ranges():
     floor = Environment([(0, 0), (12, 0), (12, 12), (20, 12), (20, 15), (9, 15), (9, 3), (0, 3)])
     walk = Scripted(goals=((10.5, 13.5), (18.0, 13.5)), start_after_s=3.0, pause_s=0.0)

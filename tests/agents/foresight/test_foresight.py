@@ -60,6 +60,7 @@ def test_a_plan_is_a_chain_or_its_beginning_and_leaves_room_for_everybody(seed):
         assert "on their way" in describe_plan(plan)
 
 
+@pytest.mark.long
 def test_a_silent_agent_as_fast_as_the_robots_is_held_round_two_corners_where_radio_ends_at_walls():
     mission = structs.replace(MISSION, announces=False, radio=RadioModel(model="sight"))
     figures = measure(simulate(mission, BENDS, duration_s=19.0), BENDS)
@@ -68,6 +69,7 @@ def test_a_silent_agent_as_fast_as_the_robots_is_held_round_two_corners_where_ra
     assert figures.since_first_deployment.team_connected == pytest.approx(1.0)
 
 
+@pytest.mark.long
 def test_robots_drive_on_although_plans_take_most_of_the_time():
     shares = []
     for later_s in (0.0, 0.17, 0.33):  # it matters where in a period the person sets off
@@ -87,6 +89,7 @@ def test_a_robot_waits_at_the_corner_before_the_agent_sets_out_and_then_all_stan
     assert np.ptp(robot.positions[robot.times_s > 9.0], axis=0).max() == 0.0
 
 
+@pytest.mark.long
 def test_nobody_drives_where_the_base_station_sees_everything():
     hall = Environment([(0, 0), (18, 0), (18, 10), (0, 10)])
     assert measure(simulate(MISSION, hall, duration_s=6.0), hall).total_distance_m == 0.0
@@ -101,6 +104,7 @@ def test_the_others_take_over_from_the_robot_in_front(fault):
     assert all(one.at_s + one.lasted_s < 21.0 for one in figures.chain_breaks)
 
 
+@pytest.mark.long
 def test_a_robot_at_a_quarter_of_its_speed_is_named_left_out_and_taken_in_again():
     slow = Timetable(faults=(Slow(at_s=2.0, for_s=5.0, who="robot1", pace=0.25),))
     trace = simulate(MISSION, BENDS, duration_s=12.0, faults=slow)
@@ -117,6 +121,7 @@ def test_nobody_tries_to_pass_an_agent_that_stands_where_there_is_no_room():
     assert (figures.plans, figures.warnings) == (1, 0)
 
 
+@pytest.mark.long
 def test_the_demo_finds_the_agent_follows_it_loses_its_leader_and_holds():
     ready = prepare(find_scenario("rescue"), lambda _: None)
     (kill,) = faults = ready.scenario.faults

@@ -90,6 +90,7 @@ def situations():
         yield dict(zip(ROBOTS, map(tuple, np.random.default_rng(seed).permutation(grid)[:3].tolist()), strict=True))
 
 
+@pytest.mark.long
 def test_it_keeps_robots_from_moves_that_cost_the_chain_later_unless_plans_come_rarely(monkeypatch):
     def plan_all(passed_s):
         for robots, first in zip(situations(), firsts, strict=True):

@@ -92,6 +92,7 @@ def test_who_has_turned_is_on_the_way_back_that_it_says() -> None:
     assert length(robots.places["robot1"]) == 0.5
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(40))
 def test_behind_it_all_is_kept_up_to_who_stands_in_its_way(seed: int) -> None:
     """Held against a walk along the way, millimetre by millimetre."""
@@ -120,6 +121,7 @@ def test_pieces_have_names_that_no_robot_has() -> None:
     assert places["robot1_2"].tolist() == [[9.0, 9.0]]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(40))
 def test_cutting_leaves_exactly_what_is_far_enough_from_all_who_stand(seed: int) -> None:
     """Held against a walk along the way, millimetre by millimetre."""

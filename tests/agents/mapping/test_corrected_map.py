@@ -23,6 +23,7 @@ def in_ring(*things, person=BEHIND_THE_CORE, robots=((3.0, 1.0), (1.0, 2.0)), **
     return MappedTeam(RING, BASE, person, robots, *things, **settings)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "settings",
     [{}, WHEELS, {"policy": PolicyChoice(policy="thesis")}, {"topology": "auction"}, {"placements": "cells"}],
@@ -36,6 +37,7 @@ def test_the_team_finds_a_shut_door_and_goes_round(settings):
     assert team.trace.motions[-1][1].motion.map_revision == team.tables().corrections.revision != (0, 0)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("settings", [{}, WHEELS], ids=["discs", "wheels"])
 def test_a_robot_without_a_scanner_tells_where_it_was_blocked(settings):
     team = in_ring(box(*DOOR), scanner=False, **{"robot_speed_m_s": 1.5, **settings}).until(22.0)
@@ -55,11 +57,13 @@ def test_a_leg_stops_wheels_and_no_sight():
     assert world.free.line_of_sight(BASE, (11.0, 1.0)) and not world.drivable.line_of_sight(BASE, (11.0, 1.0))
 
 
+@pytest.mark.long
 def test_teammates_the_person_and_passers_by_leave_no_ghosts():
     team = in_ring(person=(4.5, 1.0), behaviour=walks((11.0, 4.0), (3.0, 1.0)), announces=False, **WHEELS).until(14.0)
     assert team.figures.total_distance_m > 5.0 and not team.trace.corrections
 
 
+@pytest.mark.long
 def test_all_voters_get_the_same_map_through_loss_a_restart_and_a_change_of_leader():
     things = box(*DOOR), box(4.0, 0.1, 4.4, 0.6, from_s=6.0)
     team = in_ring(*things, person=(1.0, 3.5), loss=0.15).until(4.0)
@@ -72,6 +76,7 @@ def test_all_voters_get_the_same_map_through_loss_a_restart_and_a_change_of_lead
     assert team.shape("obstacle").buffer(0.1).contains(shapely.union(before, shapely.Point(4.0, 0.35)))
 
 
+@pytest.mark.long
 def test_an_operator_closes_and_opens_an_area_whoever_leads():
     team = in_ring(scanner=False, person=(1.0, 4.0)).until(1.0)
     corridor = (6.0, -1.0), (7.0, -1.0), (7.0, 3.0), (6.0, 3.0)
@@ -104,6 +109,7 @@ def test_an_area_that_cannot_be_closed_is_refused(area, says):
     assert not reply.accepted and says in reply.reason and not team.trace.corrections
 
 
+@pytest.mark.long
 def test_one_robots_wrong_scans_do_not_wall_the_team_in(monkeypatch):
     team = in_ring(person=(1.0, 4.0), robots=((3.0, 1.4), (2.0, 0.6), (0.5, 2.0)), robot_speed_m_s=0.01)
     honest = DiscDriver.scan
@@ -138,6 +144,7 @@ def through_the_wall(robots=((0.5, 1.4), (0.5, 2.8)), **settings):
 PASSES_WALLS = RangingModel(through_walls=True, simulated=SimulatedFaults(through_walls=True))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "radios",
     [{"ranging": RangingModel(needs_sight=True)}, {"ranging": PASSES_WALLS, "robots": ((3.0, 0.4), (3.0, 5.5))}],
@@ -162,6 +169,7 @@ def test_scanners_find_a_door_that_the_plan_lacks_before_the_person_takes_it():
     assert not team.until(8.0).figures.failures
 
 
+@pytest.mark.long
 def test_furniture_does_not_shrink_where_the_person_may_be():
     team = in_ring(box(*DOOR), box(4.0, 0.1, 4.8, 0.7), person=(4.5, 1.3), announces=False).until(3.0)
     sight = team.tables().agent_sight
@@ -169,6 +177,7 @@ def test_furniture_does_not_shrink_where_the_person_may_be():
     assert sight.room.contains([(6.03, 1.0), (4.4, 0.4)]).all()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("announces", [False, True])
 def test_a_team_without_a_plan_follows_the_person_round_two_corners(announces):
     robots = [(1.0, 2.0), (2.0, 0.6), (2.0, 1.4)]
@@ -183,6 +192,7 @@ def test_a_team_without_a_plan_follows_the_person_round_two_corners(announces):
     assert RING.polygon.buffer(0.1).contains(floor) and floor.area > 0.75 * RING.area
 
 
+@pytest.mark.long
 def test_a_policy_may_send_robots_to_a_person_in_unexplored_space():
     robots = [(1.0, 2.0), (2.0, 0.6)]
     team = MappedTeam(

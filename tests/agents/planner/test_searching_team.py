@@ -15,6 +15,7 @@ COMB = Environment([(0, 0), (9, 0), (9, 9), (0, 9), (0, 7), (7, 7), (7, 5.5), (0
                     (0, 2)])  # fmt: skip
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("radio", "parts"), [("ideal", True), ("sight", False)])
 def test_searchers_leave_the_chain_and_part_only_where_radio_passes_walls(radio, parts):
     mission = make_mission((0.5, 0.5), (0.5, 8.5), [(1.5, 0.5), (1.5, 1.3), (2.3, 0.9)])

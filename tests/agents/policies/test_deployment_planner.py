@@ -74,6 +74,7 @@ def _check(plan: Plan, environment: Environment, robots: Mapping[str, Point]) ->
     assert msgspec.json.decode(msgspec.json.encode(plan), type=Plan) == plan
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(12))
 def test_every_plan_is_a_chain_that_robots_can_stand_in(
     planner: DeploymentPlanner, office: Environment, seed: int
@@ -262,6 +263,7 @@ def test_an_agent_never_measured_is_looked_for(
     assert np.sum(_sight_of_last(plan, office, agent.aims[0].places)) > 10
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("spares", [0, 2])
 def test_the_chain_mostly_holds_while_the_agent_walks(
     planner: DeploymentPlanner, office: Environment, spares: int

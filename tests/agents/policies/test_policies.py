@@ -194,6 +194,7 @@ def test_the_example_of_the_manual_keeps_the_chain() -> None:
     assert metrics.since_first_deployment.chain_connected > 0.99
 
 
+@pytest.mark.long
 def test_no_policy_makes_robots_collide() -> None:
     metrics = run("tests.agents.policies.test_policies:Reckless", 8.0)
     assert metrics.total_distance_m > 10.0

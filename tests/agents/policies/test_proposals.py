@@ -61,6 +61,7 @@ def _links(kind: PlacementKind, stops: list[Point]) -> list[float]:
     return [float(graph.direct_weights(p, [q])[0]) for p, q in pairwise(stops)]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.parametrize("search", SEARCHES)
 @pytest.mark.parametrize("seed", range(4))
@@ -113,6 +114,7 @@ def test_the_fixed_search_pays_for_the_relays_that_it_keeps_alone() -> None:
     assert found > 0
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("search", SEARCHES)
 def test_no_chain_of_the_named_kind_costs_less_than_the_bound(search: Search) -> None:
     """And the proposal names the kind: in sight of the agent on all its way, or when it has arrived there."""

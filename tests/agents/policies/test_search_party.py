@@ -57,6 +57,7 @@ def worth(graph: PlacementGraph, hides: Floats, chances: Floats, starts: Floats,
     return float(soon @ chances)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(4))
 def test_what_two_see_together_is_near_the_most(
     graph: PlacementGraph, ways: ReachableWays, party: SearchParty, seed: int

@@ -24,6 +24,7 @@ def test_the_gap_has_the_radios_bound_but_no_pose_error(needs_sight, least_m):
     assert estimate.gaps(1.5) == ()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("outlier_m", "round_trip_s"), [(0.0, 0.0), (2.0, 0.0), (0.0, 0.25)])
 @pytest.mark.parametrize("walks_m_s", [0.0, 1.0])
 def test_neither_an_outlier_nor_a_late_answer_lets_a_robot_drive_into_the_agent(outlier_m, round_trip_s, walks_m_s):

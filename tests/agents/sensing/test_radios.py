@@ -105,6 +105,7 @@ def test_a_false_set_behind_a_wall_does_not_prove_that_ranges_pass_it() -> None:
         assert held.radios.unseen == proves
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", [1, 2])
 def test_robots_that_pass_the_mirror_image_of_the_agent_learn_no_bias_of_an_honest_tag(seed: int) -> None:
     """Two robots with uncertain poses follow the agent side by side, and then fall into line for a door."""
@@ -161,6 +162,7 @@ def test_what_is_known_of_radios_travels_exactly() -> None:
         assert checks_of(checks_to_wire((check,))) == (check,)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("radio", "said"),
     [

@@ -71,6 +71,7 @@ def sets(team: EstimateTeam) -> dict[str, object]:
     return {name: team.estimate(name).ranges.state_at(team.now_s).tight.snapshot() for name in VOTERS}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("hardship", "seed"), [*((hardship, 1) for hardship in HARDSHIPS), (WORST, 2)])
 def test_the_agent_is_inside_every_set_and_all_end_with_the_same(hardship: str, seed: int) -> None:
     team = EstimateTeam(seed, *HARDSHIPS[hardship], clock_bound_s=0.15)
@@ -94,6 +95,7 @@ def short_horizon(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(shared_estimate, "HORIZON_S", HORIZON_S)
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("short_horizon")
 def test_who_was_away_for_longer_than_ranges_are_kept_ends_with_the_same_set() -> None:
     """It has to be told the set that is left of them; the others' memory is bounded meanwhile."""

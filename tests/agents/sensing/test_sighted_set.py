@@ -34,6 +34,7 @@ def free_points(rng: np.random.Generator, count: int) -> np.ndarray:
     return points[ROOM.contains(points)][:count]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(3))
 def test_an_agent_that_walks_and_is_ranged_now_and_then_is_always_inside(seed: int) -> None:
     """Also while it is out of everybody's sight for long, and when it is seen again."""

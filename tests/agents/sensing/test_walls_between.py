@@ -21,6 +21,7 @@ ROOMS = Environment(
 HIDDEN = partial(hidden_ground, ROOMS, ROOMS, 0.0)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(4))
 def test_the_agent_is_inside_although_walls_make_ranges_longer(seed: int) -> None:
     rng, late_m, bound_m = np.random.default_rng(seed), 0.4, 0.2

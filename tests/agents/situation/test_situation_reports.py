@@ -75,6 +75,7 @@ def causes(report: AlarmReport) -> set[tuple[str, str | None]]:
     return {(alarm.cause, alarm.who) for alarm in report.alarms}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("announces", [True, False])
 def test_one_robot_cannot_follow_around_two_corners_and_all_is_told_as_it_is(announces: bool) -> None:
     mission = make_mission(
@@ -109,6 +110,7 @@ def test_the_alarm_for_an_agent_that_nobody_has_heard_says_that_robots_search() 
     assert alarm.remedy.endswith("robots are searching meanwhile")
 
 
+@pytest.mark.long
 def test_the_next_leader_tells_the_same_and_the_base_station_speaks_when_nobody_leads() -> None:
     mission = make_mission(BASE, (1.5, 9.0), [(0.7, 11.0), (2.3, 11.0), (1.5, 9.9)], seed=1)
     faults = [
@@ -140,6 +142,7 @@ def test_the_next_leader_tells_the_same_and_the_base_station_speaks_when_nobody_
     assert all(alarm.remedy for _, _, report, _ in alarms for alarm in report.alarms)
 
 
+@pytest.mark.long
 def test_who_stands_in_the_way_of_a_team_that_is_to_meet_elsewhere_is_told() -> None:
     """The corridor is too narrow for robot and agent, and the relay is needed round the corner."""
     corner = Environment([(0, 0), (6.8, 0), (6.8, 4), (6, 4), (6, 0.8), (0, 0.8)], name="corner")
@@ -169,6 +172,7 @@ def test_who_stands_in_the_way_of_a_team_that_is_to_meet_elsewhere_is_told() -> 
     assert alarm.remedy == "ask the person to make room"
 
 
+@pytest.mark.long
 def test_alarms_name_the_hold_that_keeps_robots_back_and_the_region_bounds_the_distance() -> None:
     mission = make_mission(
         BASE, (1.5, 9.0), [(0.7, 11.0)], agent_speed_m_s=2.0, seed=1, announces=False,

@@ -115,6 +115,7 @@ def all_laws(ellipsoid, tight, gaussian, position, limits):
     }
 
 
+@pytest.mark.long
 @settings(max_examples=25)
 @given(places, places, st.integers(1, 5))
 def test_every_law_is_a_pure_function_to_a_unit_vector(target, position, ranges):

@@ -78,6 +78,7 @@ def test_the_remainder_is_rigorous_and_not_idle(seed: int, dimension: int, degre
         assert approximation.remainder <= 2 * classical + 0.01 * a
 
 
+@pytest.mark.long
 @given(seed=SEEDS, dimension=st.integers(1, 2), degree=st.integers(1, 3))
 @settings(deadline=None, max_examples=20)
 def test_the_start_contains_the_lifted_box(seed: int, dimension: int, degree: int) -> None:

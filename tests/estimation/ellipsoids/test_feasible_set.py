@@ -91,6 +91,7 @@ def test_two_mirror_images() -> None:
     assert feasible.centroid[1] == pytest.approx(0.0, abs=1.0)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("scale", [1e-5, 1.0, 1e4])
 @pytest.mark.parametrize(("p", "q"), [(0.0, 0.0), (0.2, 0.1), (0.5, 0.0)])
 def test_random_normal_forms_against_a_grid(scale: float, p: float, q: float) -> None:

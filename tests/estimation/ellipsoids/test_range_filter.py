@@ -215,6 +215,7 @@ def test_a_snapshot_goes_on_exactly() -> None:
     assert f.snapshot() == g.snapshot()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("outliers", ["reject", "relaxed"])
 def test_five_per_cent_of_corrupt_ranges(outliers: str) -> None:
     lost = []

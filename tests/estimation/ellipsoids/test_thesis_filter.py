@@ -76,6 +76,7 @@ def test_a_range_shorter_than_its_bound_does_not_lose_the_target() -> None:
     assert not baseline.contains([0.62, 0.0])
 
 
+@pytest.mark.long
 def test_the_corrupt_range_of_figure_13() -> None:
     """k < 0 where the exact test proves the sets apart; |E| dips below zero; small weights; a set again in the end."""
     dips, small, recovered = 0, 0, 0

@@ -10,6 +10,7 @@ from estimation.exact_sets.learning_set import LearningSet
 ANCHORS = [(0.0, 0.0), (8.0, 0.0), (8.0, 6.0), (0.0, 6.0)]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("pause_s", [0.0, 14.0])
 @pytest.mark.parametrize("offset_m", [-0.4, 0.0, 0.4])
 def test_the_target_is_inside_from_the_first_ranges_on(pause_s: float, offset_m: float) -> None:

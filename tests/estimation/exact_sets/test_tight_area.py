@@ -104,6 +104,7 @@ def test_the_exact_area_is_that_of_finely_drawn_rings() -> None:
         assert exact_area(rings, target) == pytest.approx(shapely.intersection_all(drawn).area, rel=1e-4), kind
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", KINDS)
 def test_at_most_a_tenth_too_large(kind: str) -> None:
     ratios = []
@@ -131,6 +132,7 @@ def test_at_most_a_tenth_too_large(kind: str) -> None:
     assert max(ratios)[0] <= 1.1, max(ratios)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("step_m", [0.02, 0.1])
 def test_of_a_moving_target_too(step_m: float) -> None:
     """Against finely drawn sets, grown by discs and cut by rings."""

@@ -48,6 +48,7 @@ def test_five_hundred_updates(far_m: float, target_step_m: float) -> None:
         assert f.contains(step.target), (run, k)
 
 
+@pytest.mark.long
 def test_area_against_a_fine_grid() -> None:
     ratios = []
     for seed in range(12):
@@ -94,6 +95,7 @@ def padded(P: Floats) -> Floats:
     return room
 
 
+@pytest.mark.long
 def test_polygon_kernels_against_shapely() -> None:
     rng = np.random.default_rng(2)
     for seed in range(300):
@@ -222,6 +224,7 @@ def test_reports_and_refusals() -> None:
     assert not f.started
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("outliers", ["reject", "relaxed"])
 def test_five_per_cent_of_corrupt_ranges(outliers: str) -> None:
     lost = []

@@ -40,6 +40,7 @@ def follow(
     return common
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("offset_m", "scale"), [(0.0, 0.0), (0.35, 0.0), (-0.6, 0.0), (0.1, 0.07)])
 @pytest.mark.parametrize("outliers", [0.0, 0.03])
 def test_offset_and_scale_are_found(offset_m: float, scale: float, outliers: float) -> None:
@@ -151,6 +152,7 @@ def test_the_filter_tells_where_the_target_is_and_when_it_is_lost() -> None:
     assert common.is_lost(Middle(x + 3.0, y, 0.2, 0.0, 0.2))
 
 
+@pytest.mark.long
 def test_errors_that_last_do_not_pass_for_an_offset() -> None:
     """Four anchors on a car, a person who walks away from it, and radios that are off by 0.1 m for seconds at a time.
 

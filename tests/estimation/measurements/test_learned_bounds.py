@@ -116,6 +116,7 @@ class Log:
         return 1.0 - float(np.mean(inside)), float(np.median(areas))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "speed_m_s", "seconds"), [("lias_fast", 1.0, 60.0), ("plaza1", 2.0, 700.0)], ids=["lias_fast", "plaza1"]
 )
@@ -152,6 +153,7 @@ def walk(places: tuple[tuple[float, float], ...], bias_m: float, outliers: float
     return Log(times, [str(one) for one in which], anchors, z, truth, speed_m_s=0.6)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("bias_m", [-0.8, 0.35, 1.5])
 def test_a_target_whose_own_radio_is_wrong_is_not_lost(bias_m: float) -> None:
     """No check can show that, but ranges from all sides contradict each other."""
@@ -161,6 +163,7 @@ def test_a_target_whose_own_radio_is_wrong_is_not_lost(bias_m: float) -> None:
     assert log.follow(learning=False, bound_m=0.2)[0] > 0.2, "a set that believes its bound loses it"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("bias_m", [-0.5, 0.0, 0.35, 0.8])
 def test_a_mirror_image_does_not_hide_what_a_radio_is_like(bias_m: float) -> None:
     """Behind the wall that all anchors hang on, ranges are the same. So the set has two parts for good."""
@@ -183,6 +186,7 @@ def test_radios_that_break_their_bound_now_and_then_are_found_out() -> None:
     assert log.follow(learning=False, bound_m=0.2)[0] > 0.1
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("outliers", [0.0, 0.03])
 def test_nothing_is_learned_without_need(outliers: float) -> None:
     log = walk(AROUND, 0.0, outliers)
@@ -200,6 +204,7 @@ def test_radios_on_one_side_may_be_off_alike_as_long_as_little_is_known() -> Non
     assert 0.99 * believed <= area <= 1.25 * believed
 
 
+@pytest.mark.long
 def test_a_person_that_turns_round_does_not_leave_the_set() -> None:
     """Behind a body, all radios read 0.35 m longer. From one side, nothing tells that from a longer way."""
     log = walk(((0.0, 0.0), (1.0, 0.0), (0.0, 1.0), (1.0, 1.0)), -0.1)
@@ -209,6 +214,7 @@ def test_a_person_that_turns_round_does_not_leave_the_set() -> None:
     assert log.follow(learning=False, bound_m=0.2)[0] > 0.01
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("outlier_m", [-0.5, 0.35, 0.5])
 def test_a_wrong_range_that_agrees_with_the_set_does_not_narrow_it(outlier_m: float) -> None:
     """It is too little off to contradict the set, and too much for all other ranges."""

@@ -33,6 +33,7 @@ def follow(anchors: np.ndarray, lasting_m: float, seed: int) -> tuple[OwnErrors,
     return own, float(np.quantile(np.abs(errors), 0.99))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("lasting_m", [0.0, 0.15, 0.3])
 def test_errors_that_last_are_seen_by_the_others(lasting_m: float) -> None:
     """The width holds nearly all errors, and is not much larger than it has to be."""

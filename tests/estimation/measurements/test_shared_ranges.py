@@ -36,6 +36,7 @@ def holds(peer, clock_s, point):
     return bool((state.feasible_set() if isinstance(state, RangeFilter) else state).contains(point))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("begin", [RangeFilter, TightSet])
 @pytest.mark.parametrize("speed, clock_bound", [(0.0, 0.0), (0.8, 0.0), (0.8, 0.15)])
 def test_every_peer_contains_the_target_whatever_the_network_does(begin, speed, clock_bound):

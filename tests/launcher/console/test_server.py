@@ -63,6 +63,7 @@ async def hear(page: ClientConnection, wanted: Callable[[dict[str, Any]], bool])
     return frame
 
 
+@pytest.mark.long
 def test_a_page_sees_the_mission_and_the_team_obeys_it() -> None:
     async def trial(door: Door) -> None:
         async with connect(door.address.replace("http", "ws") + "feed", max_size=None) as page:

@@ -73,6 +73,7 @@ def test_no_page_is_served_where_the_persons_peer_does_not_run(
     assert capsys.readouterr() == ("", "")
 
 
+@pytest.mark.long
 @pytest.mark.processes
 def test_the_page_gets_only_valid_advice_of_its_own_peer_and_gives_no_orders(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]

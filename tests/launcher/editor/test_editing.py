@@ -81,6 +81,7 @@ def test_a_senseless_edit_is_refused_in_a_sentence(hall: PlanDraft, edit: AddStr
         edit_draft(hall, edit)
 
 
+@pytest.mark.long
 def test_edits_keep_their_place_on_the_picture_when_the_scale_changes(tmp_path: Path) -> None:
     draw(Style(), 0.05).save(tmp_path / "plan.png")
     draft = opened(tmp_path / "plan.png")

@@ -64,6 +64,7 @@ def find_sheet(page: Page) -> Callable[[float, float], tuple[float, float]]:  # 
     return lambda x, y: (left + x * per_m, bottom - y * per_m)
 
 
+@pytest.mark.long
 def test_a_picture_becomes_a_running_mission_by_clicks(page: Page, tmp_path: Path) -> None:  # noqa: F811
     def shows(selector: str, text: str | re.Pattern[str], where: Page = page) -> None:
         expect(where.locator(selector)).to_contain_text(text, timeout=2 * PATIENCE_MS)

@@ -27,6 +27,7 @@ def evaluate(folder: Path, *arguments: str) -> Result:
     return CliRunner().invoke(app, ["evaluate", *usual, "--output", str(folder), *arguments])
 
 
+@pytest.mark.long
 def test_a_run_goes_on_where_it_was(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     done = evaluate(tmp_path, "room1", "--seeds", "1")
     assert done.exit_code == 0, done.output
@@ -82,6 +83,7 @@ def test_on_a_bare_map_the_base_station_is_far_from_everything_and_sees_the_agen
     assert found.needed == 1
 
 
+@pytest.mark.long
 def test_a_hidden_agent_is_looked_for_and_the_time_is_told(tmp_path: Path) -> None:
     corner = {"outer": [[0, 0], [10, 0], [10, 10], [7, 10], [7, 4], [0, 4]]}
     (tmp_path / "corner.json").write_text(json.dumps(corner))
@@ -95,6 +97,7 @@ def test_a_hidden_agent_is_looked_for_and_the_time_is_told(tmp_path: Path) -> No
     assert outcome.lost_s == pytest.approx(outcome.unmade_s + sum(one.lasted_s for one in outcome.breaks), abs=0.3)
 
 
+@pytest.mark.long
 def test_a_known_mission_counts_once_under_each_name_of_its_team(tmp_path: Path) -> None:
     needed = read_floor("room1").needed
     for robots in ("k", f"k,{needed}"):
@@ -155,6 +158,7 @@ def test_folders_as_people_have_them(tmp_path: Path, monkeypatch: pytest.MonkeyP
         read_floors(["others"])
 
 
+@pytest.mark.long
 def test_the_maps_of_a_folder_have_rows_of_their_own(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     folder = Path("[b]halls<i>")
@@ -175,6 +179,7 @@ def test_the_maps_of_a_folder_have_rows_of_their_own(tmp_path: Path, monkeypatch
     assert "mean of [b]halls&lt;i&gt;" in (tmp_path / "out" / "report.html").read_text()
 
 
+@pytest.mark.long
 def test_the_command_of_a_worst_mission_repeats_it_and_review_opens_its_recording(tmp_path, monkeypatch) -> None:
     monkeypatch.chdir(tmp_path)
     for display in ("DISPLAY", "WAYLAND_DISPLAY"):
@@ -197,6 +202,7 @@ def test_the_command_of_a_worst_mission_repeats_it_and_review_opens_its_recordin
     assert "there is no file other.rrd" in CliRunner().invoke(app, ["review", "other.rrd"]).output
 
 
+@pytest.mark.long
 def test_a_policy_that_fails_later_is_marked_and_the_order_stays_as_asked(tmp_path, monkeypatch) -> None:
     source = "from agents.policies.convoy import Convoy\nclass Late(Convoy):\n    def plan(self, situation):\n"
     (tmp_path / "late.py").write_text(

@@ -72,6 +72,7 @@ def examine(robots: int, unheard: dict[str, list[str]], within_s: float) -> tupl
             guest.join()
 
 
+@pytest.mark.long
 def test_each_host_is_said_to_be_there_or_missing() -> None:
     found, _ = examine(2, {"robot1": []}, within_s=2.0)
     assert not found["ports"].remedy
@@ -89,6 +90,7 @@ def test_a_host_that_is_reached_over_another_is_named_and_is_no_fault(monkeypatc
     assert "so peers relay: base reaches robot2 over robot1." in found["messages"].text
 
 
+@pytest.mark.long
 def test_a_host_that_has_joined_and_exchanges_nothing_is_named() -> None:
     found, port = examine(2, {"robot1": ["robot2"], "robot2": []}, within_s=2.0)
     assert "no path leads from base to " in found["messages"].text

@@ -356,6 +356,7 @@ count = 2
 SQUARE = '{"name": "square", "units": "metres", "outer": [[0, 0], [5, 0], [5, 5], [0, 5]], "holes": []}'
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("where", "fault", "sentence"),
     [

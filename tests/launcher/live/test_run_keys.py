@@ -93,6 +93,7 @@ def screen(tmp_path: Path) -> Iterator[Screen]:
     wait_for(lambda: not processes_of(tmp_path), "all processes to end")
 
 
+@pytest.mark.long
 def test_keys_cut_off_kill_and_pause_the_leader_and_ctrl_c_ends_the_run(screen: Screen) -> None:
     screen.shows("Keys: k kills the leader")
     screen.shows("base leads")

@@ -135,6 +135,7 @@ def test_a_killed_process_is_named_with_its_signal_and_comes_back(
     assert [peer.incarnation for peer in team.peers.values()] == [0, 0, 0, 1]
 
 
+@pytest.mark.long
 def test_stop_kills_what_does_not_want_to_end_and_says_so(
     rehearse: Callable[[dict[str, str]], tuple[Rehearsal, list[str]]], tmp_path: Path
 ) -> None:
@@ -301,6 +302,7 @@ def test_the_fork_server_forks_children_of_whoever_asks(
     assert not exists(server.pid)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("number", [signal.SIGKILL, signal.SIGSTOP])
 def test_a_fork_server_that_does_not_answer_is_done_without(
     number: signal.Signals, mission: Mission, casting: Casting, tmp_path: Path,

@@ -61,6 +61,7 @@ def test_the_schedule_in_json_is_a_certified_one_to_the_deployment() -> None:
     assert all(move["length_m"] <= 1.5 * (move["end_s"] - move["begin_s"]) + 1e-6 for move in motion["moves"])
 
 
+@pytest.mark.long
 def test_words_and_pictures_of_a_motion(tmp_path: Path) -> None:
     files = [tmp_path / "plan.svg", tmp_path / "pair.svg"]
     result = sightline(*TEAM, "--picture", str(files[0]), "--diagram", "agent-4", str(files[1]))
@@ -74,6 +75,7 @@ def test_words_and_pictures_of_a_motion(tmp_path: Path) -> None:
     assert "robot 4: metres of its" in files[1].read_text(encoding="utf-8")
 
 
+@pytest.mark.long
 def test_a_team_that_has_to_part_is_told_and_ends_with_2(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setattr(planned_motion, "plan_motion", partial(plan_motion, effort=1))
     result = sightline(*ROW, "--picture", str(tmp_path / "best.svg"))

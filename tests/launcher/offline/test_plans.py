@@ -50,6 +50,7 @@ def check_tree(plan: dict[str, Any]) -> None:
     assert all(shapely.covers(floor, shapely.LineString(link)) for link in links.edges)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("method", ["exact", "mst", "takahashi-matsuyama"])
 @pytest.mark.parametrize("placements", ["points", "cells"])
 def test_trees_join_several_agents(method: str, placements: str) -> None:
@@ -112,6 +113,7 @@ def test_robots_are_sent_with_costs_that_add_up(search: str) -> None:
         assert plan["lower_bound"] <= plan["cost"] + 1e-9
 
 
+@pytest.mark.long
 def test_searches_are_in_order_of_their_costs() -> None:
     costs = [
         answer(*ROOM3, *ROBOTS, "--mu", "9", "--search", search)["cost"] for search in ("exact", "one-edge", "fixed")
@@ -146,6 +148,7 @@ def test_robots_take_the_places_that_are_nearest_together() -> None:
     assert plan["movement"] == pytest.approx(best)
 
 
+@pytest.mark.long
 def test_movement_round_walls_and_through_cells_is_longer_than_straight() -> None:
     cells = [*ROOM3, "--robot", "12,36", "--robot", "13,36", "--robot", "14,36", "--robot", "15,36", "--robot", "16,36"]
     cells += ["--placements", "cells", "--search", "tree"]
@@ -168,6 +171,7 @@ def test_speed_makes_seconds_of_metres_and_a_deadline_forbids() -> None:
     assert "join" in refused.stderr
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("options", "words"),
     [
@@ -230,6 +234,7 @@ def test_a_map_says_what_it_asks_for_and_what_it_costs() -> None:
     assert "need at most 4 relays; other positions need at most 2 more" in text
 
 
+@pytest.mark.long
 def test_a_map_says_how_many_robots_hold_an_agent_whatever_it_does(tmp_path: Path) -> None:
     picture = tmp_path / "team.svg"
     asked = ["map", "room1", "--base", "5,10", "--speed", "0.5", "--picture", str(picture)]
@@ -288,6 +293,7 @@ def test_pictures_show_movement_and_idle_robots(tmp_path: Path) -> None:
     assert "<!-- line of sight -->" in still
 
 
+@pytest.mark.long
 def test_the_present_tree_is_the_one_that_is_given() -> None:
     line, given, crossed = (
         answer(*ROOM3, *ROBOTS, "--search", "fixed", *links)
@@ -308,6 +314,7 @@ def test_the_present_tree_is_the_one_that_is_given() -> None:
     assert "base-1 1-2 2-3 3-4 4-agent\n" in told
 
 
+@pytest.mark.long
 def test_more_nodes_than_are_searched_exactly_are_joined_all_the_same() -> None:
     """15 terminals and 3 robots; the line of robots in their order cannot be placed at all."""
     places = ((6, 32), (6, 48), (14, 32), (14, 48), (27, 32), (35, 32), (27, 48), (35, 48), (46, 32), (62, 32))
@@ -329,6 +336,7 @@ def test_links_name_agents_by_number_and_leave_out_robots_that_may_idle() -> Non
     assert plan["present_tree"] == ["base-2", "2-3", "3-agent1", "2-agent2"]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("movement", ["geodesic", "euclidean", "adjacency"])
 def test_ways_lead_where_robots_go_and_are_as_long_as_they_cost(movement: str, tmp_path: Path) -> None:
     starts = [word for x in (12, 13, 14, 15, 16) for word in ("--robot", f"{x},36")]
@@ -370,6 +378,7 @@ def test_relays_in_one_place_take_one_line() -> None:
     assert result.stdout.count("\n") < 15
 
 
+@pytest.mark.long
 def test_many_agents_are_joined_as_the_refusal_advises() -> None:
     arguments = ["plan", "room3", "--base", "10,36", *MANY, "--agent", "70,10"]
     refused = sightline(*arguments)

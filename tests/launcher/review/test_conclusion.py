@@ -62,6 +62,7 @@ def review(folder: Path) -> dict[str, Any]:
     return figures
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("merged", [False, True])
 def test_a_review_changes_nothing_and_knows_all(tmp_path: Path, silent: Mission, merged: bool) -> None:
     run = leave_run(tmp_path / "run", silent)

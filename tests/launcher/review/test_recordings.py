@@ -123,6 +123,7 @@ def test_metrics_follow_from_the_formulas_of_the_mission(run_folder: Path) -> No
     assert [change.decision for change in metrics.topology_changes] == [2, 3]
 
 
+@pytest.mark.long
 def test_a_review_and_its_page_load_neither_the_simulator_nor_the_planners(run_folder: Path, tmp_path: Path) -> None:
     program = """
 import sys
@@ -192,6 +193,7 @@ def test_a_file_that_ends_in_the_middle_costs_only_its_end(run_folder: Path, tmp
     assert agent == [entry for entry in whole if entry[1] == "agent"][: len(agent)], f"seed {seed}"
 
 
+@pytest.mark.long
 def test_a_killed_process_leaves_what_it_recorded(run_folder: Path, tmp_path: Path) -> None:
     """The process is killed without warning a second after a log line: all up to there must be on disk."""
     program = """

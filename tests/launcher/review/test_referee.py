@@ -26,6 +26,7 @@ class Kept(NullRecorder):
         self.records.append((time_s, peer, record))
 
 
+@pytest.mark.long
 def test_verdicts_have_the_shares_that_the_report_has() -> None:
     preparation = prepare(find_scenario("office"), lambda _: None)
     mission = preparation.mission

@@ -25,6 +25,7 @@ from tests.launcher.simulation.test_simulation import digest
 from tests.planning.map_files.grids import write_grid
 
 
+@pytest.mark.long
 def test_missions_of_several_seeds_share_one_check_and_all_that_it_builds(monkeypatch: pytest.MonkeyPatch) -> None:
     calls: Counter[str] = Counter()
 
@@ -47,6 +48,7 @@ def test_missions_of_several_seeds_share_one_check_and_all_that_it_builds(monkey
     assert calls == dict.fromkeys(["timetable_of", "checked", "__init__", "_build", "spread"], 1)
 
 
+@pytest.mark.long
 def test_what_missions_share_changes_none_of_them() -> None:
     prepared = prepare(find_scenario("room1"), lambda _: None)
     for seed in (3, 4):
@@ -57,6 +59,7 @@ def test_what_missions_share_changes_none_of_them() -> None:
         assert digest(alone) == digest(sharing)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("base", ["[8.0, 3.0]", "[7.95, 3.0]", "[0.0, 0.0]"])
 @pytest.mark.parametrize("announces", ["true", "false"])
 def test_a_post_on_a_wall_or_beside_it_is_a_base_station(tmp_path: Path, base: str, announces: str) -> None:
@@ -74,6 +77,7 @@ def test_a_post_on_a_wall_or_beside_it_is_a_base_station(tmp_path: Path, base: s
     assert not [line for _, _, line in trace.logs if line.level == "error"]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("driver", ["", ', robot1 = { driver = "ros2" }'])
 def test_a_grid_with_a_yaw_is_a_warning_with_robots_of_ros(tmp_path: Path, driver: str) -> None:
     pytest.importorskip("cyclonedds")

@@ -306,6 +306,7 @@ def test_a_good_scenario_becomes_a_mission(write: Write) -> None:
     assert len({entry.name for entry in mission.roster}) == len(mission.roster) == 5
 
 
+@pytest.mark.long
 def test_automatic_starts_are_near_the_base_in_its_sight_and_apart(write: Write) -> None:
     text = GOOD.replace("count = 3", "count = 20").replace("[1.0, 1.0]", "[7.5, 5.5]")
     preparation = prepared(write(text))

@@ -52,6 +52,7 @@ def test_who_ignores_the_advice_loses_contact_and_has_been_warned():
     assert metrics.waiting is None
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("behaviour", "announces"), [("script", False), ("script", True), ("replay", False)])
 def test_who_heeds_arrives_later_and_in_contact(behaviour, announces):
     trace, metrics = run(behaviour, heeds=True, announces=announces)
@@ -76,6 +77,7 @@ def test_the_person_reacts_late():
     )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("behaviour", sorted(BEHAVIOURS))
 def test_a_person_whose_device_hears_nobody_goes_back_the_way_they_came(behaviour):
     cut = (("kind", "partition"), ("at_s", 3.0), ("for_s", 20.0), ("group", ("agent",)))
@@ -86,6 +88,7 @@ def test_a_person_whose_device_hears_nobody_goes_back_the_way_they_came(behaviou
     assert metrics.waiting.went_back_s > 1.0
 
 
+@pytest.mark.long
 def test_texts_arrive_once_and_in_order_across_a_break_and_the_loss_of_the_leader():
     says = tuple(Remark(at_s=float(second), text=f"<b>{second}</b>") for second in range(1, 15))
     cut = (("kind", "partition"), ("at_s", 3.5), ("for_s", 6.0), ("group", ("agent",)))

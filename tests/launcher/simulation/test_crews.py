@@ -78,6 +78,7 @@ def test_only_the_silent_person_is_estimated_and_the_set_holds_that_person():
     assert any(shapely.Polygon(ring).buffer(0.01).contains(shapely.Point(WEST)) for ring in last.rings)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("anna", "ben", "kept", "left"),
     [
@@ -97,6 +98,7 @@ def test_too_few_robots_keep_the_first_person_and_warn_the_other_before_they_lea
     assert any(f"too few for {left}" in line.text for _, _, line in trace.logs)
 
 
+@pytest.mark.long
 def test_a_person_comes_in_stays_with_another_and_leaves_without_an_alarm():
     ben = walker(behaviour=Accompanying(person="anna"), enters_s=3.0, leaves_s=11.0)
     trace = run({"anna": walker((4.0, 1.5)), "ben": ben}, 2, 22.0)
@@ -111,6 +113,7 @@ def test_a_person_comes_in_stays_with_another_and_leaves_without_an_alarm():
     assert not [line.text for _, _, line in trace.logs if "no signal" in line.text]
 
 
+@pytest.mark.long
 def test_robots_search_for_one_person_while_they_hold_the_other():
     mission = make_mission(BASE, (6.5, 5.0), ROBOTS[:3], seed=1, robot_speed_m_s=1.5)
     persons = [

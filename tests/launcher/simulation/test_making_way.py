@@ -22,6 +22,7 @@ ROOMS = Environment(
 """A corridor, and a room behind a door of 1.2 m."""
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("announces", [False, True])
 def test_the_relay_in_the_door_lets_the_person_out_of_the_room(announces: bool) -> None:
     goal = (2.0, 1.0)

@@ -31,6 +31,7 @@ def listen(duration_s, robots, true_floor=TRUE, **settings):
     return listener, simulate(mission, MAP, duration_s=duration_s, casting=casting, recorder=listener)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("radio", "announces", "evidence"),
     [("sight", False, "heard"), ("sight", True, "heard"), ("ideal", False, "ranged")],
@@ -110,6 +111,7 @@ def sees(one, other, has_shelf):
     return not (has_shelf and shapely.LineString([one, other]).intersects(shapely.Polygon(SHELF)))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("walk", "shelf_s", "robot", "tells", "needs_sight"),
     [
@@ -139,6 +141,7 @@ def test_the_radios_of_drivers_are_evidence_of_a_real_person(walk, shelf_s, robo
     assert any(chain.holds for _, chain in listener.chains)
 
 
+@pytest.mark.long
 def test_a_link_that_ranges_show_to_be_blocked_reaches_the_planner():
     walk = ((0.0, 12.0, 6.0), (1.0, 12.0, 6.0))
     mission = make_mission(

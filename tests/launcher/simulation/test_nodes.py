@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from itertools import pairwise
 
+import pytest
+
 from agents.composition import Casting
 from agents.leading.node_drops import LONG_S, NodeDrops
 from agents.mission import Scripted
@@ -20,6 +22,7 @@ MISSION = make_mission(
 )  # fmt: skip
 
 
+@pytest.mark.long
 def test_one_robot_with_a_node_does_for_two() -> None:
     trace = simulate(MISSION, SNAKE, duration_s=24.0)
     assert Casting(MISSION, SNAKE).planner().relays_needed((12.0, 2.0)) == 2
@@ -34,6 +37,7 @@ def test_one_robot_with_a_node_does_for_two() -> None:
     assert NodeDrops(MISSION, last).routers == {"robot1_node1": last.nodes[0].position}, "the next leader knows"
 
 
+@pytest.mark.long
 def test_a_node_stands_where_the_robot_was() -> None:
     team = SimulatedTeam(MISSION, Casting(MISSION, SNAKE), lambda *_: None)
     team.time.run_until(LONG_S + 10.0)

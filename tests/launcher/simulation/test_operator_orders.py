@@ -122,6 +122,7 @@ def test_a_leader_without_a_majority_says_neither_yes_nor_no() -> None:
     assert trial.ask("a", what="hold").accepted
 
 
+@pytest.mark.long
 def test_a_robot_leaves_the_team_and_comes_back() -> None:
     trial = Trial()
     trial.run(6.0)
@@ -139,6 +140,7 @@ def test_a_robot_leaves_the_team_and_comes_back() -> None:
     assert relay in {place.robot for place in trial.order.placements}
 
 
+@pytest.mark.long
 def test_a_robot_goes_where_it_is_sent_and_stays_while_the_others_hold_the_chain() -> None:
     trial = Trial()
     trial.run(3.0)
@@ -170,6 +172,7 @@ def test_a_robot_is_not_sent_through_a_door_that_is_too_narrow_for_it() -> None:
     assert trial.ask("c", what="go", robot="robot3", place=(1.5, 2.0)).accepted
 
 
+@pytest.mark.long
 def test_the_team_waits_where_it_is_to_meet_the_agent_and_follows_it_from_there() -> None:
     """The agent, of which only ranges tell, begins to walk around the corner when the team is there."""
     trial = Trial((1.5, 11.7), start_after_s=9.5, agent_speed_m_s=2.0, announces=False)

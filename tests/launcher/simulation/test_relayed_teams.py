@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from agents.records import Hearing
 from agents.sensing.shared_estimate import SharedEstimate
 from launcher.scenario_file.fault_timetable import Cut, Kill, Partition
@@ -50,6 +52,7 @@ def test_a_part_that_is_cut_off_holds_and_is_led_again_at_once() -> None:
         assert healed_s < play.logs(name, "following leader base")[-1] < healed_s + 0.5 * LEASE_S
 
 
+@pytest.mark.long
 def test_what_a_part_that_is_cut_off_ranges_meanwhile_it_tells_when_it_is_back() -> None:
     parted_s, healed_s = 4.0, 7.0
     away = Partition(at_s=parted_s, for_s=healed_s - parted_s, group=("robot3", "robot4", "agent"))

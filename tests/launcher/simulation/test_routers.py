@@ -41,6 +41,7 @@ def trace_of(routers: tuple[tuple[float, float], ...], *, announces: bool) -> Mi
     return simulate(mission(routers, announces=announces), SNAKE, duration_s=20.0)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("announces", [True, False])
 def test_one_robot_and_two_routers_hold_what_needs_two_relays(announces: bool) -> None:
     planner = Casting(mission((), announces=announces), SNAKE).planner()
@@ -68,6 +69,7 @@ class WithoutTheFirst(Coverage):
         super()._count_with([router for router in routers if tuple(router) != ROUTERS[0]])
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("announces", [True, False])
 def test_a_router_that_passes_nothing_on_is_named_and_a_robot_takes_its_place(
     monkeypatch: pytest.MonkeyPatch, announces: bool

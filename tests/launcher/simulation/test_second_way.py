@@ -5,6 +5,7 @@ from __future__ import annotations
 from itertools import combinations
 
 import networkx as nx
+import pytest
 
 from agents.mission import Scripted
 from launcher.review.report import Metrics, measure
@@ -38,6 +39,7 @@ def ways_in_the_end(trace: MissionTrace) -> int:
     return int(nx.node_connectivity(nx.Graph(sees), "base", "agent"))
 
 
+@pytest.mark.long
 def test_the_chain_outlives_its_relay() -> None:
     trace, figures = run(2)
     last = trace.decisions[-1][1].deployment

@@ -58,6 +58,7 @@ class Keeper:
         pass
 
 
+@pytest.mark.long
 def test_a_chain_of_one_relay_follows_the_agent_around_a_corner() -> None:
     mission = around_the_corner()
     trace = simulate(mission, CORNER)
@@ -78,6 +79,7 @@ def test_a_chain_of_one_relay_follows_the_agent_around_a_corner() -> None:
     assert metrics.since_first_deployment.chain_connected > 0.97
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("announces", "seeds"), [(True, 1), (False, 2)])
 def test_robots_that_know_their_places_inexactly_hold_the_chain_as_well(announces: bool, seeds: int) -> None:
     """With errors of 2 cm, jumps of 10 cm, and a bound of 15 cm: judged by where the bodies truly are.
@@ -99,6 +101,7 @@ def test_robots_that_know_their_places_inexactly_hold_the_chain_as_well(announce
     assert np.mean(shares) > 0.97, shares
 
 
+@pytest.mark.long
 def test_robots_with_wheels_follow_the_agent_around_a_corner_and_keep_apart() -> None:
     """They come later than exact discs, by a tenth of this short mission."""
     speed_m_s = around_the_corner().robot_speed_m_s
@@ -112,6 +115,7 @@ def test_robots_with_wheels_follow_the_agent_around_a_corner_and_keep_apart() ->
     assert metrics.since_first_deployment.chain_connected > 0.85
 
 
+@pytest.mark.long
 def test_what_the_base_believes_of_the_chain_is_what_the_tracks_say() -> None:
     keeper = Keeper()
     trace = simulate(around_the_corner(), CORNER, recorder=keeper)
@@ -120,6 +124,7 @@ def test_what_the_base_believes_of_the_chain_is_what_the_tracks_say() -> None:
     assert [record for _, peer, record in keeper.records if peer == "base"]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("name", "seed"), [("office", 1), ("room3", 2), ("maze", 3)])
 def test_bodies_keep_to_free_space_and_to_their_speed(name: str, seed: int) -> None:
     environment = Environment.load(maps.path(name))
@@ -157,11 +162,13 @@ def short_walk() -> MissionTrace:
     return simulate(around_the_corner(Wandering(start_after_s=0.5)), CORNER, duration_s=4.0)
 
 
+@pytest.mark.long
 def test_the_seed_decides_and_not_the_hashes_of_python() -> None:
     program = "from tests.launcher.simulation.test_simulation import *; print(digest(short_walk()))"
     assert printed_with_other_hashes(program) == digest(short_walk())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("loss", "seeds", "least"), [(0.1, 1, 0.95), (0.3, 6, 0.93)])
 def test_a_chain_stands_though_messages_are_lost(loss: float, seeds: int, least: float) -> None:
     """At 0.3 single missions differ much, 0.87 to 1, by what is lost when; so the mean of several is judged."""

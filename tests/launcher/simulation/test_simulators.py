@@ -69,6 +69,7 @@ def test_a_mission_is_judged_by_the_truth_of_the_simulator(write):
     assert figures.failures[0].startswith("robot1 and robot2 collided in the simulator, first at 2.0 s")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("command", "more", "said"),
     [

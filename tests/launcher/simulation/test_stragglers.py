@@ -24,6 +24,7 @@ def _plans(stage: Stage) -> list[tuple[float, set[str]]]:
     return list(plans.values())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("fault", [Stuck(at_s=STUCK_S, who="robot2"), Slow(at_s=STUCK_S, who="robot2", pace=0.1)])
 def test_a_robot_that_does_not_get_on_is_named_and_the_others_go_on_without_it(fault: Fault) -> None:
     stage = Stage(3, fault, **WHOLE_DEPLOYMENTS)
@@ -36,6 +37,7 @@ def test_a_robot_that_does_not_get_on_is_named_and_the_others_go_on_without_it(f
     assert not stage.measure().failures
 
 
+@pytest.mark.long
 def test_it_is_taken_in_again_when_it_can_move() -> None:
     stage = Stage(4, Stuck(at_s=STUCK_S, for_s=4.0, who="robot2"), **WHOLE_DEPLOYMENTS)
     stage.run(20.0)
@@ -47,6 +49,7 @@ def test_it_is_taken_in_again_when_it_can_move() -> None:
     assert np.ptp(track.positions[track.times_s > 16.0], axis=0).max() > 0.5
 
 
+@pytest.mark.long
 def test_robots_that_wait_for_others_are_none_of_these() -> None:
     """Nobody is named while a mission goes well, however long robots wait for each other."""
     stage = Stage(4)

@@ -95,6 +95,7 @@ CRASH = Kill(at_s=6.0, for_s=7.0, who="robot2")
 """The mind is gone, and the body stands when its last command has run out."""
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("harm", [CUT_OFF, CRASH])
 def test_a_robot_that_is_lost_is_in_nobodys_way_and_taken_in_again(harm: Fault) -> None:
     stage = Stage(4, harm)
@@ -110,6 +111,7 @@ def test_a_robot_that_is_lost_is_in_nobodys_way_and_taken_in_again(harm: Fault) 
     assert not metrics.failures
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("deaths", [1, 2])
 def test_a_leader_that_dies_in_motion_is_replaced_and_the_team_drives_on(deaths: int) -> None:
     """Nobody touches anybody, the chain holds all the same, and each epoch's plans begin from a standstill."""
@@ -129,6 +131,7 @@ def test_a_leader_that_dies_in_motion_is_replaced_and_the_team_drives_on(deaths:
     assert max(driven) > faults[-1].at_s + 2.0
 
 
+@pytest.mark.long
 def test_the_chain_follows_an_agent_that_is_only_measured() -> None:
     stage = Stage(3, announces=False)
     stage.run(8.0)
@@ -147,6 +150,7 @@ def test_the_chain_follows_an_agent_that_is_only_measured() -> None:
     assert not any(shapely.is_prepared(ground.polygon) for ground in shared), "in a live run several threads ask them"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("loss", [0.1, 0.3])
 def test_messages_may_be_lost(loss: float) -> None:
     """Who has not heard of a release or of another's progress waits for the next time that it is said."""

@@ -8,6 +8,7 @@ from __future__ import annotations
 import math
 
 import numpy as np
+import pytest
 
 from agents.bodies.robot import SILENCE_S, Robot
 from agents.records import LogLine
@@ -60,6 +61,7 @@ def said(stage: Stage, peer: str) -> list[str]:
     return [record.text for _, name, record in stage.records if name == peer and isinstance(record, LogLine)]
 
 
+@pytest.mark.long
 def test_the_group_goes_back_to_where_its_plan_began_and_stays_a_network() -> None:
     stage = begin(Kill(at_s=LEADERLESS_S, who="base"))
     stage.run(4.76)
@@ -80,6 +82,7 @@ def test_the_group_goes_back_to_where_its_plan_began_and_stays_a_network() -> No
     assert not [record for _, _, record in stage.records if isinstance(record, LogLine) and record.level == "error"]
 
 
+@pytest.mark.long
 def test_who_falls_silent_is_left_behind_until_it_is_heard_again() -> None:
     """It stands, and cannot be in the way of the other one, which was nearer to the base station."""
     silent_s = BACK_S + 1.0
@@ -96,6 +99,7 @@ def test_who_falls_silent_is_left_behind_until_it_is_heard_again() -> None:
     assert stage.nearest_m > 0.4 - 1e-6
 
 
+@pytest.mark.long
 def test_a_leader_that_comes_back_begins_afresh_from_where_they_are() -> None:
     """The others died where they began: a process that begins anew has not heard where else they may be."""
     again_s = BACK_S + 1.5
@@ -111,6 +115,7 @@ def test_a_leader_that_comes_back_begins_afresh_from_where_they_are() -> None:
         assert after.epoch > before.epoch and after.retreat is None and after.finished > 0
 
 
+@pytest.mark.long
 def test_a_robot_that_is_cut_off_alone_holds_then_goes_back() -> None:
     stage = begin(*(Kill(at_s=LEADERLESS_S, who=who) for who in ("base", "robot2")), seed=1)
     stage.run(LEADERLESS_S + 1.0)
@@ -123,6 +128,7 @@ def test_a_robot_that_is_cut_off_alone_holds_then_goes_back() -> None:
     stage.run(BACK_S + 10.0)  # by then it stands at its start, or where the dead ones may be in its way
 
 
+@pytest.mark.long
 def test_robots_refuse_a_way_through_one_that_the_leader_cannot_know_to_be_there() -> None:
     """The base station begins anew, and has not heard where the dead robots came to before they died."""
     again_s = BACK_S + 1.5

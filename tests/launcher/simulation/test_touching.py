@@ -69,6 +69,7 @@ def _resting(starts: list[Point]) -> Watched:
     return Watched(room, make_mission((1.0, 1.5), (4.0, 1.5), starts, pose_error_m=0.1, tracking_error_m=0.05))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["office", "maze"])
 def test_two_that_touch_part_and_drive_on(name: str) -> None:
     x, y = BASE[name]
@@ -82,6 +83,7 @@ def test_two_that_touch_part_and_drive_on(name: str) -> None:
     assert min(watched.driven_m.values()) > 1.0
 
 
+@pytest.mark.long
 def test_one_that_is_carried_to_another_parts_from_it() -> None:
     watched = _wandering("office", [(1.0, 10.0), (1.5, 10.0), (2.0, 10.0)])
     watched.run(5.0)
@@ -122,6 +124,7 @@ def test_one_that_cannot_get_back_to_its_way_parts_although_nobody_else_has_to_m
     assert watched.nearest_m[-1] > APART_M
 
 
+@pytest.mark.long
 def test_two_without_room_are_named_and_the_others_go_on() -> None:
     """Two touch at the end of a corridor, and a robot without a process bars it."""
     starts = [(0.2, 0.225), (0.59, 0.225), (0.99, 0.225), (3.0, 1.0), (3.0, 2.0)]
@@ -136,6 +139,7 @@ def test_two_without_room_are_named_and_the_others_go_on() -> None:
     ]  # fmt: skip
 
 
+@pytest.mark.long
 def test_one_that_touches_another_which_is_stuck_drives_on() -> None:
     """The other has never left its start, where the first one finds it in its way."""
     x, y = BASE["office"]

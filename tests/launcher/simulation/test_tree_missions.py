@@ -31,6 +31,7 @@ def trace(method: TreeMethod) -> MissionTrace:
     return simulate(mission, CORNER, duration_s=13.0, faults=faults)
 
 
+@pytest.mark.long
 def test_changes_follow_on_each_other(trace: MissionTrace, method: TreeMethod) -> None:
     before: TopologyChange | None = None
     made = [change for _, _, change in trace.trees if change.committed]
@@ -64,6 +65,7 @@ def test_decisions_are_taken_when_their_tree_is_in_force(trace: MissionTrace) ->
         assert in_force and set(map(frozenset, in_force[-1].edges)) == set(map(frozenset, decision.deployment.edges))
 
 
+@pytest.mark.long
 def test_an_agent_that_nobody_sees_or_hears_is_found_and_linked() -> None:
     hidden = team(Scripted(goals=()), (1.5, 11.0), (11.0, 1.5), [(0.7, 11.0), (2.3, 11.0)])
     trace = simulate(structs.replace(hidden, announces=False), CORNER, duration_s=14.0)

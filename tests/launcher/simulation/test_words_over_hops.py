@@ -19,6 +19,7 @@ STAIRS = Environment(
 """A narrow corridor with four corners."""
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(3))
 def test_over_four_hops_a_lost_leader_is_replaced_within_two_seconds(seed):
     corners = [(8.5, 0.5), (8.5, 8.5), (16.5, 8.5), (16.5, 16.5)]

@@ -51,6 +51,7 @@ def stand(monkeypatch, radio, loss=0.0):
     return among, outside, plans
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("radio", ["ideal", "sight"])
 def test_peers_hear_a_standing_robot_twice_a_second_and_programs_ten_times(monkeypatch, radio):
     among, outside, plans = stand(monkeypatch, radio)
@@ -65,6 +66,7 @@ def test_peers_hear_a_standing_robot_twice_a_second_and_programs_ten_times(monke
     assert not any(kind == "range_request" for _, kind in outside), "the simulated radio asks the true world"
 
 
+@pytest.mark.long
 def test_where_messages_get_lost_peers_report_at_the_full_rate(monkeypatch):
     among, _, _ = stand(monkeypatch, "ideal", loss=0.3)
     assert min(len(among[robot, "state"]) for robot in ("robot2", "robot3")) > 50

@@ -43,6 +43,7 @@ def sightline(*words: str) -> Result:
     return CliRunner().invoke(app, list(words))
 
 
+@pytest.mark.long
 def test_one_robot_loses_the_person_behind_the_second_bend_and_the_report_repeats_that() -> None:
     done = sightline("size", "<i>.toml", "--teams", "1x1,3x1", "--json-lines")
     assert done.exit_code == 0, done.output
@@ -89,6 +90,7 @@ def test_the_search_goes_up_to_the_largest_team_that_has_room(monkeypatch: pytes
     assert [team.robots for team in answer.teams] == [4, 5, 6]
 
 
+@pytest.mark.long
 def test_a_cancelled_search_keeps_its_answer_and_leaves_no_process() -> None:
     search, told = SizeSearch(open_scenario("<i>.toml"), 0.95), []
     answer = search.run(math.inf, told.append, lambda: bool(told))

@@ -22,6 +22,7 @@ def _in_an_empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None
     monkeypatch.chdir(tmp_path)
 
 
+@pytest.mark.long
 def test_a_picture_becomes_a_scenario_whatever_its_name() -> None:
     name = '-it\'s #1 "Süd" \\ $HOME'
     picture = Image.new("L", (560, 360), "white")
@@ -55,6 +56,7 @@ def test_no_file_is_overwritten() -> None:
     assert "needs a floor plan" in refusal("new", "--no-browser")
 
 
+@pytest.mark.long
 def test_a_bare_map_is_simulated_and_the_choices_stay_out_of_the_json() -> None:
     Path("hall.json").write_text(HALL)
     done = sightline("simulate", "hall.json", "--duration", "2", "--json")

@@ -74,6 +74,7 @@ def drive(ready) -> Passage:
     return Passage(passed, gap_m, fastest_m_s)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("profile", "door_m"), [("turtlebot3", 0.8), ("turtlebot4", 0.8), ("jackal", 0.9)])
 def test_each_robot_passes_its_door_with_the_margins_of_its_ros_profile(tmp_path, profile, door_m):
     simulated, real = read(f'profile = "{profile}"\nscanner = true'), with_one_line(profile)
@@ -86,6 +87,7 @@ def test_each_robot_passes_its_door_with_the_margins_of_its_ros_profile(tmp_path
     assert 0.1 < passage.fastest_m_s < 0.5
 
 
+@pytest.mark.long
 def test_a_jackal_steers_by_the_jambs_of_a_door_that_is_not_where_the_plan_has_it(tmp_path):
     passage = drive(prepared(tmp_path, "jackal", rooms(0.9), rooms(0.9, aside_m=0.09)))
     assert passage.passed
@@ -97,6 +99,7 @@ def test_a_jackal_stays_out_of_a_door_that_is_narrower_than_the_plan_has_it(tmp_
     assert (passage.passed, passage.fastest_m_s) == (False, 0.0)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "more",
     [

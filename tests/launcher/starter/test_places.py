@@ -57,6 +57,7 @@ def test_any_row_of_offices_gets_sound_positions(seed: int) -> None:
     assert not judge_start(floor, opened.scenario.agent.start)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["l457mod", "cityblocks"])
 def test_a_packaged_map_passes_all_checks(name: str) -> None:
     opened = start_on(read_bare_map(name))
@@ -72,6 +73,7 @@ def test_the_base_station_stands_at_an_end_of_the_corridor_even_if_no_door_lets_
     assert ("has 0.80 m" in describe_doors(floor, base, KINDS[kind])) == (kind == "jackal")
 
 
+@pytest.mark.long
 def test_the_team_shrinks_to_a_small_floor_and_grows_to_the_longest_chain() -> None:
     small = start_on(floor_of(shapely.box(0.0, 0.0, 4.0, 1.2)))
     assert_sound(small)

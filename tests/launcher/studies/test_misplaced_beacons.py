@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import numpy as np
+import pytest
 
 from launcher.studies.ranges.data import RangeData, read_range_data
 from launcher.studies.ranges.misplaced_beacons import find_misplaced
@@ -38,6 +39,7 @@ def test_a_mistyped_position_is_found(tmp_path: Path) -> None:
     np.testing.assert_allclose(found.place, TRUE["c"], atol=0.5)
 
 
+@pytest.mark.long
 def test_the_summary_names_swapped_beacons_and_what_was_changed(tmp_path: Path) -> None:
     data = record(tmp_path, TRUE | {"b": TRUE["c"], "c": TRUE["b"]})
     assert [(one.beacon, one.like) for one in find_misplaced(data)] == [("b", "c"), ("c", "b")]

@@ -64,6 +64,7 @@ def test_tasks_are_deployments_one_after_the_other(kind: str | None) -> None:
     assert follows == [True] * 9 + [False] + [True]
 
 
+@pytest.mark.long
 def test_what_is_said_of_motions_is_what_samples_show(small: StudyMap) -> None:
     outcomes = []
     for journey in find_journeys(small, TaskKind(6), 10, 3):
@@ -85,6 +86,7 @@ def test_an_independent_agent_is_none_of_the_team(small: StudyMap) -> None:
         assert journey.is_joined
 
 
+@pytest.mark.long
 @pytest.mark.timeout(180)  # some seconds on an idle machine, most of it figures
 def test_the_motion_study_in_short(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(motion, "EXAMPLE", "l457mod")

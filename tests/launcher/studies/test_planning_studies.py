@@ -129,6 +129,7 @@ def test_maps_are_measured():
     assert run.lengths[3, 7] == pytest.approx(np.linalg.norm(cells.centroids[3] - cells.centroids[7]))
 
 
+@pytest.mark.long
 @pytest.mark.timeout(180)  # some seconds on an idle machine, most of it figures
 def test_the_complexity_study_in_short(tmp_path, monkeypatch):
     monkeypatch.setattr(complexity_runs, "ROWS", (*ROWS[:3], ROWS[-1]))
@@ -231,6 +232,7 @@ def test_a_map_that_falls_apart_is_said(small, monkeypatch):
         next(draw_tasks(blind, RedeploymentTask(4), 1, 0))
 
 
+@pytest.mark.long
 @pytest.mark.timeout(180)  # some seconds on an idle machine, most of it figures
 def test_the_redeployment_study_in_short(tmp_path, monkeypatch):
     monkeypatch.setattr(redeployment, "EXAMPLE", "l457mod")

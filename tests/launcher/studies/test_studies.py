@@ -47,6 +47,7 @@ def test_beacons_of_a_data_set(made):
         assert not one.verdict.too_small
 
 
+@pytest.mark.long
 def test_the_moving_node_of_a_data_set(made):
     # Learned offsets leave what 5 % make between the nearest and the farthest range.
     found = find_target(read_range_data(made), speed_m_s=1.2, bound_m=0.8)
@@ -57,6 +58,7 @@ def test_the_moving_node_of_a_data_set(made):
     assert find_target(read_range_data(made), speed_m_s=0.9, bound_m=0.03).verdict.too_small
 
 
+@pytest.mark.long
 def test_plaza():
     found = find_beacons(real_data("plaza1"), bound_m=2.0)
     assert len(found) == 4
@@ -66,6 +68,7 @@ def test_plaza():
     assert np.mean([one.solved_error_m for one in found]) <= 0.06
 
 
+@pytest.mark.long
 def test_lias(monkeypatch):
     # Who is told nothing of the radios is followed on the same ranges by the tests of learned bounds.
     monkeypatch.setattr(findings, "_follow_untold", lambda *_: (1.0, np.array([True]), np.array([0.0])))
@@ -74,6 +77,7 @@ def test_lias(monkeypatch):
     assert found.rmse_m <= 0.18
 
 
+@pytest.mark.long
 def test_the_command_leaves_figure_and_tables(made):
     for find, table in (("beacons", "beacons.csv"), ("target", "target.csv")):
         out = made / find
@@ -94,6 +98,7 @@ def spoil(folder, line, range_m):
     return float(stamp), beacon
 
 
+@pytest.mark.long
 def test_one_wrong_range_ruins_nothing_and_is_named(made, monkeypatch):
     monkeypatch.setattr(drawing, "DOTS_PER_IN", 40)
     before = find_target(read_range_data(made), speed_m_s=1.2)
@@ -116,6 +121,7 @@ def test_one_wrong_range_ruins_nothing_and_is_named(made, monkeypatch):
         assert (stamp, beacon) in named
 
 
+@pytest.mark.long
 def test_a_path_that_is_faster_than_stated_is_named_as_the_cause(made, monkeypatch):
     monkeypatch.setattr(drawing, "DOTS_PER_IN", 40)
     data = read_range_data(made)  # it goes at up to 0.79 m/s
@@ -175,6 +181,7 @@ def test_lambda_is_kept_of_every_range():
         assert (weights[0, 1] > 0) & (weights <= 1).all()
 
 
+@pytest.mark.long
 def test_snapshots_are_of_different_steps_and_show_the_mirror_image():
     shown = 0
     for seed in range(6):
@@ -198,6 +205,7 @@ def test_a_corrupt_measurement_breaks_the_thesis_filter_and_not_ours():
     assert run["tight_inside"][-1] == 1
 
 
+@pytest.mark.long
 def test_the_study_in_short(tmp_path, monkeypatch):
     """With cheap laws, runs no longer than the figures need, and these small and without the search for a layout."""
     some = {law: LAWS[law] for law in ("thesis' gradient", "covariance")} | {"5 steps ahead": LAWS["covariance"]}

@@ -26,6 +26,7 @@ def find_lines(environment: Environment, longest: float) -> CriticalLines:
     return find_critical_lines(environment.vertices, after, before, reflex, environment.tolerance_m, longest, 0.0)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(8))
 def test_lines_stay_in_free_space_and_end_at_walls(seed: int) -> None:
     environment = environment_of(seed)

@@ -83,6 +83,7 @@ def test_counts_are_those_of_table_1(name: str, kind: CellKind) -> None:
     assert len(cells) == n
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.parametrize("seed", range(6))
 def test_counts_equal_exact_arithmetic_on_maps_drawn_on_a_grid(seed: int, kind: CellKind) -> None:
@@ -92,6 +93,7 @@ def test_counts_equal_exact_arithmetic_on_maps_drawn_on_a_grid(seed: int, kind: 
     assert {name: counts[name] for name in exact} == exact
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.parametrize("seed", [3, 5])
 def test_counts_equal_exact_arithmetic_in_general_position(seed: int, kind: CellKind) -> None:
@@ -114,6 +116,7 @@ def test_cells_of_random_maps_tile_them(seed: int) -> None:
         check_cells(decompose(environment_of(seed), kind))
 
 
+@pytest.mark.long
 def test_cells_of_hard_polygons_tile_them() -> None:
     for file in shared_maps("polygons"):
         try:
@@ -150,6 +153,7 @@ def test_moved_and_scaled_maps_have_the_same_cells(
     )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("pillars", "kind"), [(1, "aspect"), (2, "aspect"), (3, "aspect"), (2, "inflection"), (4, "inflection")]
 )

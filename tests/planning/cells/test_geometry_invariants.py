@@ -108,6 +108,7 @@ def test_cells_and_graphs_of_hard_polygons_move_with_them() -> None:
             check_moves(decompose(environment), *MOVES[move])
 
 
+@pytest.mark.long
 def test_thousands_of_cells_tile_hard_polygons() -> None:
     """eberly-6 has 36,502 inflection cells: convex, of the right area in all, found by location, seen by neighbours."""
     for environment in hard_polygons(1500):

@@ -55,6 +55,7 @@ def check_graph(cells: Cells, seen: csr_array) -> None:
     assert cells.adjacency.multiply(seen).nnz == cells.adjacency.nnz
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("name", "kind"), MAPS)
 def test_equals_hulls_on_the_maps(name: str, kind: CellKind) -> None:
     cells = decompose(Environment.load(maps.path(name)), kind)
@@ -81,6 +82,7 @@ def test_equals_hulls_on_random_maps(seed: int) -> None:
         check_pairs(cells, seen, i[chosen], j[chosen])
 
 
+@pytest.mark.long
 def test_equals_hulls_on_hard_polygons() -> None:
     for file in shared_maps("polygons"):
         if file.stem in ("earcut_dude", "earcut_water3", "earcut_hilbert"):
@@ -91,6 +93,7 @@ def test_equals_hulls_on_hard_polygons() -> None:
             check_pairs(cells, seen, i, j)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(6))
 def test_points_of_cells_that_see_each_other_see_each_other(seed: int) -> None:
     environment = environment_of(seed)

@@ -181,6 +181,7 @@ def test_a_sight_line_that_stays_undecided_is_refused_soon() -> None:
     assert len(watch(np.array([0.0, 1.0]), p, q, walls, depth)) == 0
 
 
+@pytest.mark.long
 @given(seed=st.integers(0, 10_000))
 @settings(max_examples=30)
 def test_sight_agrees_with_the_closed_form_of_the_planners(seed: int) -> None:

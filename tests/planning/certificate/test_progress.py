@@ -205,6 +205,7 @@ def test_networks_are_those_of_all_links_that_hold() -> None:
     assert 10 < parted < 50
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(3))
 def test_no_mutant_is_accepted_that_breaks_the_rule_and_none_is_refused_without_cause(seed: int) -> None:
     rng = np.random.default_rng(seed)

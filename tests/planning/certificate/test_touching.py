@@ -66,6 +66,7 @@ def _margin_m(schedule: Schedule) -> float:
     return float(min(margins_m))
 
 
+@pytest.mark.long
 def test_random_motions_of_two_that_touch() -> None:
     chance = np.random.default_rng(5)
     verdicts = []

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import numpy as np
+import pytest
 import shapely
 
 from planning.environment import Environment
@@ -30,6 +31,7 @@ def test_a_hall_needs_no_robot() -> None:
     assert (sizes.needed, sizes.enough, sizes.standing) == (0, 0, 0)
 
 
+@pytest.mark.long
 def test_a_fast_robot_holds_rooms_far_apart_alone() -> None:
     floor = shapely.union_all([HALL, *ROOMS])
     fast = sizes_of(floor, (30.0, 8.0), 2.0)

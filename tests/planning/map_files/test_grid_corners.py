@@ -14,6 +14,7 @@ from planning.map_files.grid_file import BadGrid
 from tests.planning.map_files.grids import enlarged, load_cells, noise
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("tolerance", [1.0, 2.0, 3.0])
 @pytest.mark.parametrize("seed", range(8))
 def test_no_more_are_counted_than_there_are(

@@ -18,6 +18,7 @@ from planning.map_files.occupancy_grid import SPECK_AREA_M2, load_occupancy_grid
 from tests.planning.map_files.grids import depths, enlarged, flood, largest, load_cells, noise, squares, write_grid
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("tolerance", [1.0, 2.0, 3.5])
 @pytest.mark.parametrize("seed", range(0, 10, 2))
 def test_no_wall_is_cut_and_only_what_is_near_a_wall_is_lost(tmp_path: Path, seed: int, tolerance: float) -> None:
@@ -106,6 +107,7 @@ def blank(triangle: shapely.Polygon, core: shapely.Geometry) -> bool:
     return bool(triangle.intersection(core).area < 1e-9)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(8))
 def test_merged_corners_lose_no_core_and_one_reflex_corner_each(seed: int) -> None:
     free = enlarged(noise(seed, 14, share=0.7), 2)

@@ -17,6 +17,7 @@ from planning.map_files.occupancy_grid import SPECK_AREA_M2
 from tests.places import SHARED
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["turtlebot3_world", "nav2_tb3_sandbox", "nav2_depot", "nav2_warehouse"])
 def test_grids_of_real_places_become_environments(name: str) -> None:
     root = SHARED

@@ -30,6 +30,7 @@ def is_free(mode: str, pixel: tuple[float, float, float, float], alpha: bool, ke
     return bool(occupied < keys["free_thresh"])
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("mode", ["trinary", "scale", "raw"])
 @pytest.mark.parametrize("negate", [0, 1, True])
 @pytest.mark.parametrize("free_thresh", [0.196, 0.25, 0.5])

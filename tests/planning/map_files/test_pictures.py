@@ -26,6 +26,7 @@ def read(folder: Path, picture: Image.Image, choices: str = "resolution=0.025") 
     return Environment.load(f"{folder}/plan.bmp#{choices}")
 
 
+@pytest.mark.long
 def test_a_fire_escape_plan_gives_its_rooms_and_a_picture_of_them(tmp_path: Path) -> None:
     asked = CliRunner().invoke(app, ["map", str(ESCAPE)])
     assert asked.exit_code != 0
@@ -38,6 +39,7 @@ def test_a_fire_escape_plan_gives_its_rooms_and_a_picture_of_them(tmp_path: Path
     assert 0.3 < np.mean(blue - red > 50) < 0.6
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "degrees"),
     [("solid", 0), ("escape", 0), ("hollow", 4), ("hatched", -2), ("one pen", 0), ("navy", 0), ("blueprint", 7)],
@@ -54,6 +56,7 @@ def test_a_printed_plan_gives_its_floor_with_all_rooms_and_walls(tmp_path: Path,
     assert reached.contains(shapely.MultiPoint(plans.ROOMS)), "a robot passes each door, and words are no obstacles"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["escape", "thin partitions"])
 def test_a_photograph_gives_the_area_of_its_floor(tmp_path: Path, name: str) -> None:
     environment = read(tmp_path, plans.photographed(draw(STYLES[name])))

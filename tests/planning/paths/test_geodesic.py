@@ -174,6 +174,7 @@ def test_lengths_scale_with_the_map(scale: float) -> None:
         assert np.array(found) / scale == pytest.approx(np.array(expected), rel=1e-7)
 
 
+@pytest.mark.long
 @given(seed=st.integers(0, 10_000))
 @settings(deadline=None, max_examples=12)
 def test_lengths_next_to_walls_are_those_by_walls(seed: int) -> None:

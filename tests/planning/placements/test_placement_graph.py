@@ -190,6 +190,7 @@ def test_fewest_relays_are_those_of_networkx(graph: PlacementGraph) -> None:
         links.remove_node("end")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("name", "over_cells", "over_points"), [("room3", 7, 4), ("cityblocks", 3, 2), ("maze", 3, 3)])
 def test_points_need_fewer_relays_than_cells(name: str, over_cells: int, over_points: int) -> None:
     """Between the two placements that are worst; the figures of the policy prototype."""

@@ -78,6 +78,7 @@ def test_a_robot_drives_round_corners_and_not_into_walls():
     assert tracks.tolist() == [[[8, 2], [9, 2], [10, 3], [10, 5]], [[8, 2]] * 4]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("position", [(1.0, 1.5), (10.5, 2.5), (6.0, 11.0)])
 def test_the_lattice_around_a_robot_has_true_paths_and_lines_of_sight(position):
     graph = PlacementGraph.from_points(RING, 0.2)

@@ -47,6 +47,7 @@ def forced_pairs(count: int, seed: int) -> tuple[Floats, Floats]:
     return i, j
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("separation", [0.1, 1.2])
 def test_boxes_of_many_pairs_are_tight_and_never_too_small(separation: float) -> None:
     i, j = forced_pairs(50_000, 7)

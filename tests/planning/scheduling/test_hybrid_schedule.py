@@ -106,6 +106,7 @@ def judge(of: Ground, found: Schedule, links: list[tuple[int, int]] | None) -> l
     return [violation.text for violation in certify(found, of.environment, links=named).violations]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["room1", "room3"])
 @pytest.mark.parametrize("required", [True, False])
 def test_schedules_are_certified(name: str, required: bool) -> None:

@@ -35,6 +35,7 @@ def equal(first: float, second: float) -> bool:
     return first == second or abs(first - second) <= 1e-9
 
 
+@pytest.mark.long
 @settings(max_examples=400)
 @given(cases())
 def test_exact_is_the_least_of_all_trees_and_placements(case: Case) -> None:
@@ -43,6 +44,7 @@ def test_exact_is_the_least_of_all_trees_and_placements(case: Case) -> None:
     assert found.lower_bound == found.cost
 
 
+@pytest.mark.long
 @settings(max_examples=250)
 @given(cases(placements=(1, 6)))
 def test_exact_leaves_out_whom_it_may(case: Case) -> None:

@@ -106,6 +106,7 @@ def test_any_prices_bound_the_optimum(case: Case, most_states: int, idle: bool, 
     assert relax(links, case.move, counted, np.zeros(len(prices))).bound <= best
 
 
+@pytest.mark.long
 @given(LARGER, st.integers(1, 30), st.booleans())
 def test_a_search_that_is_not_exact_says_how_far_off_it_can_be(case: Case, most_states: int, idle: bool) -> None:
     ends = list(case.ends) if idle else list(range(len(case.move)))
@@ -116,6 +117,7 @@ def test_a_search_that_is_not_exact_says_how_far_off_it_can_be(case: Case, most_
     check_redeployment(case, SimpleNamespace(**{**asdict(found), "tree": tree}), idle)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(4))
 def test_the_search_that_is_not_exact_comes_near_the_optimum(seed: int) -> None:
     case = spread_case(9, seed)

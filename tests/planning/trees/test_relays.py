@@ -30,6 +30,7 @@ def points_of(name: str) -> PlacementGraph:
     return PlacementGraph.from_points(Environment.load(maps.path(name)), 0.2)
 
 
+@pytest.mark.long
 @given(n=st.integers(1, 90), degree=st.floats(0.3, 6.0), seed=st.integers(0, 10_000))
 @settings(max_examples=300)
 def test_most_relays_is_the_diameter_less_one(n: int, degree: float, seed: int) -> None:
@@ -92,6 +93,7 @@ def count_by_enumeration(visible: Bools, seen: Bools, direct: Bools) -> int | No
     return None
 
 
+@pytest.mark.long
 @given(
     n=st.integers(1, 8), t=st.integers(1, 4), share=st.floats(0.1, 0.5), seen_share=st.floats(0.1, 0.5),
     seed=st.integers(0, 10_000),

@@ -34,6 +34,7 @@ def _length(W: NDArray[np.float64], nodes: list[int]) -> float:
     return float(sum(W[u, v] for u, v in pairwise(nodes)))
 
 
+@pytest.mark.long
 @settings(max_examples=120)
 @given(
     seed=st.integers(0, 2**32 - 1),

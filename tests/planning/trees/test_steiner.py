@@ -38,6 +38,7 @@ def cells() -> Floats:
     return virtual_weights(decomposed, mutual_visibility(decomposed))
 
 
+@pytest.mark.long
 @settings(max_examples=100)
 @given(seed=st.integers(0, 2**32 - 1), number=st.integers(1, 7), terminals=st.integers(1, 5))
 def test_no_set_of_steiner_nodes_is_cheaper(seed: int, number: int, terminals: int) -> None:

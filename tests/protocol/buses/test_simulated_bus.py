@@ -114,6 +114,7 @@ def test_another_seed_gives_another_history() -> None:
     assert chatter(1, (0.0, 0.01), 0.1)[1] != chatter(2, (0.0, 0.01), 0.1)[1]
 
 
+@pytest.mark.long
 def test_the_history_does_not_depend_on_hash_seeds() -> None:
     program = "from tests.protocol.buses.test_simulated_bus import *; print(chatter(7, (0.001, 0.02), 0.2)[1])"
     assert printed_with_other_hashes(program) == repr(chatter(7, (0.001, 0.02), 0.2)[1])

@@ -122,6 +122,7 @@ def test_loss_comes_in_bursts_of_the_length_asked_for(burst: float) -> None:
     assert sum(lost) / bursts == pytest.approx(burst if burst > 1.0 else 1 / 0.7, rel=0.12)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("delays", "mean_s", "beyond", "share"),
     [

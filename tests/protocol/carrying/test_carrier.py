@@ -16,6 +16,7 @@ from protocol.carrying.routes import KnownLinks
 from tests.protocol.carrying.carrying_team import Row
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(4))
 def test_texts_arrive_once_and_in_order_whatever_links_and_processes_do(seed):
     row, chance, sent = Row(faults=0.04, seed=seed), Random(seed), {"base": [], "agent": []}
@@ -64,6 +65,7 @@ def test_bulk_arrives_whole_over_bad_links_and_at_a_receiver_that_restarts(seed)
     assert row.got("base", "pictures") == pictures
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("bit_s", "least_bit_s"), [(1e6, 0.6e6), (3e6, 2e6), (50e6, 3.6e6)])
 def test_bulk_takes_what_is_left_and_builds_no_queue(bit_s, least_bit_s):
     row = Row(bit_s=bit_s)

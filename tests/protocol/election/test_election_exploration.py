@@ -32,6 +32,7 @@ EXPLORED = {
 }
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", EXPLORED)
 def test_no_history_breaks_a_rule(name: str) -> None:
     bounds = EXPLORED[name]

@@ -69,6 +69,7 @@ def test_a_leader_whom_all_answer_asks_four_times_a_lease(voters: int, steady: p
     assert now == pytest.approx(Minute(round(SECONDS / CALM_ROUND_S), 0), abs=4)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("loss", [0.3, 0.5])
 def test_no_more_leases_are_lost_than_by_asking_at_a_steady_rate(loss: float, steady: pytest.MonkeyPatch) -> None:
     teams = [(voters, seed) for voters in (3, 4, 5, 7, 9) for seed in range(3)]

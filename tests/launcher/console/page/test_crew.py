@@ -58,6 +58,7 @@ class Repeating:
         pass
 
 
+@pytest.mark.long
 def test_each_person_and_each_battery_is_shown_and_orders_name_the_person(page: Page, tmp_path: Path) -> None:
     team = Repeating(CREW, SAID)
     with serving(team, tmp_path / "address") as door:

@@ -46,6 +46,7 @@ class Revised:
         raise AssertionError(ask, reply)
 
 
+@pytest.mark.long
 def test_a_late_page_has_the_revision_of_each_moment(page: Page, tmp_path: Path) -> None:
     player = Player(Revised(PLAN, [MapCorrections(revision=(1, 1), areas=(CART,)), CHANGED]))
     player.play(Play(at_s=9.0, paused=True))
@@ -60,6 +61,7 @@ def test_a_late_page_has_the_revision_of_each_moment(page: Page, tmp_path: Path)
         expect(page.locator("#area")).to_be_hidden()
 
 
+@pytest.mark.long
 def test_the_view_grows_with_the_explored_floor_until_it_is_moved(page: Page, tmp_path: Path) -> None:
     corridors = [MapCorrections(revision=(1, far), areas=(box("floor", 0, 0, far, 3),)) for far in (50, 130)]
     player = Player(Revised(NO_PLAN, corridors))
@@ -79,6 +81,7 @@ def test_the_view_grows_with_the_explored_floor_until_it_is_moved(page: Page, tm
         expect(bar).to_have_text("20 m")
 
 
+@pytest.mark.long
 def test_an_area_of_a_live_team_is_closed_by_dragging_and_after_a_confirmation(page: Page, tmp_path: Path) -> None:
     team = Killable()
     with serving(team, tmp_path / "address") as door:

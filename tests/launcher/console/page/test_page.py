@@ -59,6 +59,7 @@ def picture_at_rest(page: Page) -> str:
     return now
 
 
+@pytest.mark.long
 def test_an_operator_sees_the_mission_and_the_team_obeys(page: Page, tmp_path: Path) -> None:
     with serving(simulation(), tmp_path / "address") as door:
         page.goto(door.address)
@@ -190,6 +191,7 @@ def test_a_robot_of_a_live_team_is_killed_only_after_a_confirmation(page: Page, 
         assert [ask.fault and (ask.fault.action, ask.fault.who) for ask in team.asked] == [("kill", "robot1")]
 
 
+@pytest.mark.long
 def test_the_scale_bar_is_as_long_as_it_says_at_every_zoom(page: Page, tmp_path: Path) -> None:
     """The page tells the position of a click, so clicks as far apart as the bar is long measure it."""
 
@@ -225,6 +227,7 @@ STANDINGS = """async () => {
 }"""
 
 
+@pytest.mark.long
 def test_the_person_is_in_contact_only_while_somebody_says_so_and_the_base_station_is_heard(
     page: Page, tmp_path: Path
 ) -> None:
@@ -257,6 +260,7 @@ REPORTS = """async () => {
 }"""
 
 
+@pytest.mark.long
 def test_times_and_distances_on_the_page_promise_no_more_than_is_known(page: Page, tmp_path: Path) -> None:
     """The last speaker has missed the break at 22 s. The region is a corridor: a disc of its area has 2.2 m."""
     with serving(Broken(), tmp_path / "address") as door:
@@ -273,6 +277,7 @@ CROWD = """async () => {
 """Where the page draws five who are all at one place, pixels."""
 
 
+@pytest.mark.long
 def test_signs_do_not_cover_each_other(page: Page, tmp_path: Path) -> None:
     with serving(Broken(), tmp_path / "address") as door:
         page.goto(door.address)
@@ -282,6 +287,7 @@ def test_signs_do_not_cover_each_other(page: Page, tmp_path: Path) -> None:
     assert signs[0] == [50, 50]  # the base station stays
 
 
+@pytest.mark.long
 def test_the_page_comes_back_with_its_server(page: Page, tmp_path: Path) -> None:
     title = page.locator("#title")
     with serving(Broken(), tmp_path / "address") as door:
@@ -309,6 +315,7 @@ MEASURED = """async () => {
 }"""
 
 
+@pytest.mark.long
 def test_a_measured_link_counts_by_its_measurement_and_not_by_the_map(page: Page, tmp_path: Path) -> None:
     with serving(Broken(), tmp_path / "address") as door:
         page.goto(door.address)

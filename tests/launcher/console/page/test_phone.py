@@ -116,6 +116,7 @@ def serving_command(folder: Path, label: str, *words: str) -> Iterator[str]:
             process.kill()  # its peers and companions end with it
 
 
+@pytest.mark.long
 @pytest.mark.processes
 def test_text_mayday_and_voice_pass_between_phone_and_console_over_a_live_chain(
     browser: Browser, page: Page, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

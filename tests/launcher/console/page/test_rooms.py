@@ -27,6 +27,7 @@ MIDDLE_OF_RED = """canvas => {
 }"""
 
 
+@pytest.mark.long
 def test_a_mark_on_the_plan_lies_in_its_room(page: Page, tmp_path: Path) -> None:
     picture = Image.new("RGB", (160, 120), "white")
     picture.paste("red", (55, 25, 65, 35))  # around (4, 7) m

@@ -49,6 +49,7 @@ def router(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> I
         yield endpoint
 
 
+@pytest.mark.long
 def test_each_robot_is_told_its_own_fault_and_none_is_commanded(router: str) -> None:
     scenario = parse_scenario(SCENARIO.format(domain=DOMAIN, router=router), FILE)
     preparation = prepare(FILE, lambda _: None, (scenario, Ground(FILE, FLOOR)))

@@ -150,6 +150,7 @@ def test_text_of_a_cad_plan_names_the_room_around_it(tmp_path: Path, layer: str,
     assert names_at(Environment.load(tmp_path / "a.dxf")) == names
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("turn_deg", [0, 90])
 def test_the_text_layer_of_a_pdf_names_rooms(tmp_path: Path, turn_deg: int) -> None:
     import pypdfium2

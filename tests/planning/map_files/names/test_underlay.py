@@ -20,6 +20,7 @@ def darkest_near(floor, points):
     return [int(greys[r - 2 : r + 3, c - 2 : c + 3].min()) for r, c in zip(rows, columns, strict=True)]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("yaw", "fine"), [(0.0, 1), (0.6, 1), (0.0, 25)])
 def test_a_grid_lies_at_its_origin_and_yaw(tmp_path, yaw, fine):
     cells = np.zeros((20, 200), np.uint8)  # 20 m by 2 m, top row first
