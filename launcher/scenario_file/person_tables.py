@@ -23,6 +23,12 @@ MOST_PERSONS: Final = 8
 PERSON_RADIUS_M: Final = 0.2
 """Unless a scenario gives another."""
 
+WALKING_M_S: Final = 1.3
+"""An ordinary walk, and the person's speed under field conditions."""
+
+REAL_SPEED_M_S: Final = 1.5
+"""The top speed of a real person, unless a scenario gives another."""
+
 _TAKEN: Final = re.compile(
     r"(base|referee|leader|authority|console|streaming|radio|live_viewer|agent_in_the_way|(launcher|device)(_.*)?"
     r"|(robot|router|bystander)[0-9].*|.*_driver)\Z"
@@ -61,6 +67,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     says: tuple[Remark, ...] = ()
     """Texts that the simulated person sends to the base station."""
     speed_m_s: Speed = 0.5
+    """The default is that of a simulated person; :func:`with_real_speed` gives a real one another."""
     radius_m: Metres = PERSON_RADIUS_M
     stays_with: str = ""
     """In a crew: the name of the person whom this one follows, instead of a behaviour."""
@@ -74,6 +81,13 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     def is_announcing(self) -> bool:
         """Whether the person announces position and route."""
         return self.simulated if self.announces is None else self.announces
+
+
+def with_real_speed(table: object) -> object:
+    """A person's parsed table, with the default speed of a real person filled in if it describes one."""
+    if isinstance(table, dict) and table.get("simulated") is False:
+        return {"speed_m_s": REAL_SPEED_M_S} | table
+    return table
 
 
 def tables_of(crew: Mapping[str, Agent], agent: Agent) -> dict[str, Agent]:

@@ -44,7 +44,7 @@ from launcher.scenario_file.drivers import blaming_policy, checked_drivers, chec
 from launcher.scenario_file.enough_robots import check_reach, check_robots_suffice
 from launcher.scenario_file.fault_timetable import FaultyTimetable, Timetable, checked
 from launcher.scenario_file.ground import Ground, read_with_map
-from launcher.scenario_file.person_tables import Agent
+from launcher.scenario_file.person_tables import REAL_SPEED_M_S, WALKING_M_S, Agent
 from launcher.scenario_file.radio_table import radio_model
 from launcher.scenario_file.ranging_tables import Ranging, Readings
 from launcher.scenario_file.recorded_track import checked_replay
@@ -153,6 +153,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         *check_openings(ground, truth),
         *_check_pace(scenario),
         *_check_speeds(scenario),
+        *_check_real_speeds(scenario),
         *_check_times(mission),
         *check_batteries(mission),
         *_check_yaw(environment, drivers),
@@ -420,6 +421,17 @@ def _check_speeds(scenario: Scenario) -> Iterator[str]:
             yield (
                 f"{table}.speed_m_s is {person.speed_m_s:g}, and no robot drives faster than {fastest_m_s:g} m/s: the "
                 f"chain is likely to break unless the person waits for the robots; {remedy}"
+            )
+
+
+def _check_real_speeds(scenario: Scenario) -> Iterator[str]:
+    """Warn of each real person who is said to be slower than a walk. Nothing holds a real person to that."""
+    for table, person in scenario.person_tables.items():
+        if not person.simulated and person.speed_m_s < WALKING_M_S:
+            yield (
+                f"{table}.speed_m_s is {person.speed_m_s:g}, and people walk at {WALKING_M_S:g} m/s: if this real "
+                "person is faster than stated, the estimate can miss them and the robots' safety distance is too "
+                f"short; state the highest speed that they reach, or remove the key for {REAL_SPEED_M_S:g} m/s"
             )
 
 

@@ -24,7 +24,7 @@ from launcher.scenario_file.channels_table import misdeclared
 from launcher.scenario_file.fault_timetable import Duration, Fault, FaultyTimetable, timetable_of
 from launcher.scenario_file.network_table import Network, misplaced
 from launcher.scenario_file.person_tables import Agent as Agent
-from launcher.scenario_file.person_tables import miscast, misnamed, tables_of
+from launcher.scenario_file.person_tables import miscast, misnamed, tables_of, with_real_speed
 from launcher.scenario_file.planning_table import Planning, misplanned
 from launcher.scenario_file.radio_table import Radio, misheard
 from launcher.scenario_file.ranging_tables import Ranging, misread
@@ -306,8 +306,10 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
                 raise ScenarioFault(f"{path}: {fault}")
             for name, table in raw.pop("agents").items():
                 place = f"agents.{name}"
-                agents[name] = msgspec.convert(table, Agent)
+                agents[name] = msgspec.convert(with_real_speed(table), Agent)
                 raw.setdefault("agent", table)
+        if "agent" in raw:
+            raw["agent"] = with_real_speed(raw["agent"])
         place = ""
         scenario = msgspec.structs.replace(msgspec.convert(raw, Scenario), faults=faults, own=own, agents=agents)
     except msgspec.ValidationError as problem:

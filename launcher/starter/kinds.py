@@ -9,12 +9,10 @@ from typing import Any, Final
 import msgspec
 
 from agents.drivers.profiles import PROFILES
+from launcher.scenario_file.person_tables import WALKING_M_S as WALKING_M_S
 from launcher.scenario_file.robot_tables import Robots, is_outpaced, with_profile
 from launcher.scenario_file.scenario import Agent, Base, Scenario
 from planning.world.door_radii import DoorRadii
-
-WALKING_M_S: Final = 1.3
-"""The person's speed under field conditions."""
 
 POSE_NOISE_M: Final = 0.02
 """The standard deviation of simulated poses under field conditions."""

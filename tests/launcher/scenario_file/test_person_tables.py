@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from agents.mission import write_mission
+from launcher.scenario_file.preparation import prepare
+from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault, read_scenario
 
 HEAD = 'map = "office"\nbase.position = [1.5, 11.0]\nrobots.count = 3\n'
@@ -22,6 +25,40 @@ def test_each_person_has_their_own_keys_and_a_process(tmp_path):
         "ben": (0.5, False),
     }
     assert scenario.processes[-2:] == ("anna", "ben")
+
+
+RANGED = 'robots.driver = "zenoh"\n'
+ALONE, REAL = "[agent]\nstart = [4, 10]\n", "simulated = false\n"
+
+
+@pytest.mark.parametrize(
+    ("text", "speeds_m_s", "warned"),
+    [
+        (ALONE + REAL, [1.5], []),
+        (f"{ALONE}{REAL}speed_m_s = 0.5\n", [0.5], ["agent.speed_m_s is 0.5"]),
+        (f"{ALONE}{REAL}speed_m_s = 1.3\n", [1.3], []),
+        (ALONE, [0.5], []),
+        (ANNA + BEN + REAL, [0.5, 1.5], []),
+        (f"{ANNA}{REAL}{BEN}{REAL}speed_m_s = 1.2\n", [1.5, 1.2], ["agents.ben.speed_m_s is 1.2"]),
+    ],
+    ids=["real", "real and slow", "real at a walk", "simulated", "one of a crew", "slow in a crew"],
+)
+def test_a_real_person_walks_briskly_unless_stated_and_less_than_a_walk_is_warned_of(
+    tmp_path, text, speeds_m_s, warned
+):
+    read(tmp_path, RANGED + text)
+    ready = prepare(tmp_path / "crew.toml", lambda _: None)
+    assert [person.speed_m_s for person in ready.mission.person_traits.values()] == speeds_m_s
+    assert ready.mission.agent_speed_m_s == max(speeds_m_s)
+    assert [text.partition(",")[0] for text in ready.warnings if "safety distance" in text] == warned
+
+
+def test_a_stored_run_keeps_the_speed_with_which_it_ran(tmp_path):
+    read(tmp_path, f"{RANGED}{ALONE}{REAL}speed_m_s = 0.5\n")
+    ready, run = prepare(tmp_path / "crew.toml", lambda _: None), RunFolder(tmp_path)
+    write_mission(run.mission_file, ready.mission)
+    (run.path / "scenario.toml").write_text(HEAD + RANGED + ALONE + REAL)
+    assert run.read_mission().agent_speed_m_s == 0.5
 
 
 @pytest.mark.parametrize(
