@@ -67,6 +67,7 @@ def test_who_heeds_arrives_later_and_in_contact(behaviour, announces):
     assert "advice cost" in dict(tell_verdict({0: metrics}))["Advice"]
 
 
+@pytest.mark.long
 def test_the_person_reacts_late():
     trace, _ = run("script", heeds=True, announces=False)
     told_s = next(at_s for at_s, one in trace.advised if at_s > 2.0 and one.what != "go")

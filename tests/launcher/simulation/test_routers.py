@@ -89,6 +89,7 @@ def test_a_router_that_passes_nothing_on_is_named_and_a_robot_takes_its_place(
     )
 
 
+@pytest.mark.long
 def test_peers_and_referee_agree_on_who_is_joined() -> None:
     trace = trace_of(ROUTERS, announces=True)
     joined = [verdict.chain_connected for _, verdict in judge(trace, SNAKE)]

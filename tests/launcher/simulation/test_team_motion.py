@@ -164,6 +164,7 @@ def test_messages_may_be_lost(loss: float) -> None:
     assert metrics.since_first_deployment.chain_connected > 0.9
 
 
+@pytest.mark.long
 def test_a_trace_knows_its_motions() -> None:
     trace = simulate(mission(6), office(), duration_s=4.0)
     assert trace.motions
