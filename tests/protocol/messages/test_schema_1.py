@@ -9,18 +9,9 @@ from typing import Any
 import pytest
 
 from protocol.messages import BODIES, decode, encode
+from tests.promises.stored_json import without_news
 
 EARLIER: dict[str, dict[str, Any]] = json.loads(Path(__file__).with_name("schema_1.json").read_text(encoding="utf-8"))
-
-
-def without_news(said: Any, earlier: Any) -> Any:
-    """What is said now, as far as there were such fields."""
-    if isinstance(earlier, dict):
-        return {key: without_news(said[key], earlier[key]) for key in earlier}
-    if isinstance(earlier, list):
-        assert len(said) == len(earlier)
-        return [without_news(*both) for both in zip(said, earlier, strict=True)]
-    return said
 
 
 @pytest.mark.parametrize("kind", EARLIER)

@@ -1,0 +1,93 @@
+"""All that commit 8d885418 offered to programs is still offered: each line of its listing holds."""
+
+from __future__ import annotations
+
+import json
+from functools import cache
+from pathlib import Path
+
+import pytest
+from typer.testing import CliRunner
+
+from launcher.cli import app
+from protocol.messages import decode, encode
+from tests.promises.data_offers import data_offers
+from tests.promises.listing import Listing, broken_promises, gather, read_listing
+from tests.promises.python_offers import describe
+from tests.promises.stored_json import without_news
+
+COMMIT = Path(__file__).with_name("8d885418")
+PINNED = read_listing((COMMIT / "offers.txt").read_text(encoding="utf-8"))
+MESSAGES = (COMMIT / "messages.jsonl").read_bytes().splitlines()
+SCENARIO = str(COMMIT / "run" / "scenario.toml")
+
+
+@cache
+def _data_today() -> Listing:
+    return gather(data_offers())
+
+
+def _complaints(kind: str, subject: str) -> list[str]:
+    try:
+        today = describe(kind, subject) if kind in ("attributes", "call", "exports") else _data_today()[kind, subject]
+    except (ImportError, AttributeError, KeyError) as problem:
+        return [f"it is gone ({problem!r})"]
+    return broken_promises(kind, PINNED[kind, subject], today)
+
+
+@pytest.mark.parametrize("kind", sorted({kind for kind, _ in PINNED}))
+def test_what_was_offered_still_is(kind: str) -> None:
+    subjects = [subject for its_kind, subject in PINNED if its_kind == kind]
+    broken = [f"{kind} {subject}: {complaint}" for subject in subjects for complaint in _complaints(kind, subject)]
+    assert not broken, "\n".join(broken)
+
+
+@pytest.mark.parametrize("line", MESSAGES, ids=lambda line: json.loads(line)["body"]["kind"])
+def test_a_message_of_each_kind_comes_back_whole(line: bytes) -> None:
+    earlier = json.loads(line)
+    assert without_news(json.loads(encode(decode(line))), earlier) == earlier
+
+
+def _printed(*words: str) -> dict:
+    done = CliRunner().invoke(app, [*words, "--json"])
+    assert done.exit_code == 0, done.output
+    return json.loads(done.stdout)
+
+
+def test_map_and_plan_print_the_keys_of_the_listing() -> None:
+    assert _printed("map", "room1").keys() >= {*PINNED["json", "map"]}
+    plan = ("plan", "room3", "--base", "10,36", "--agent", "70,10")
+    robots = ("--robot", "12,34", "--robot", "14,34", "--robot", "20,34")
+    assert _printed(*plan).keys() | _printed(*plan, *robots).keys() >= {*PINNED["json", "plan"]}
+
+
+def test_simulate_and_size_print_the_keys_of_the_listing_and_their_own(tmp_path: Path) -> None:
+    simulated = _printed("simulate", SCENARIO, "--duration", "1")
+    assert simulated.keys() >= {"scenario", "took_s", "missions"}
+    assert simulated["missions"][0].keys() >= {"seed", *PINNED["json", "review"]}
+    sized = _printed("size", SCENARIO, "--time", "0", "--report", str(tmp_path / "size.html"))
+    assert sized.keys() >= {"assumed", "command", "report", *PINNED["json", "size"]}
+
+
+@pytest.mark.parametrize(
+    ("today", "complaint"),
+    [
+        ("a b? * c d?", None),
+        ("a? b? c? new? *more d? **named", None),
+        ("a b? * c", "d is gone"),
+        ("a b * c d?", "b is required now"),
+        ("a b? * c d? new", "new is new and required"),
+        ("a new? b? * c d?", "b is no longer argument 2"),
+        ("a * b? c d?", "b is no longer argument 2"),
+        ("a / b? * c d?", "a is no longer a keyword"),
+    ],
+)
+def test_a_signature_may_only_grow(today: str, complaint: str | None) -> None:
+    assert broken_promises("call", ["a", "b?", "*", "c", "d?"], today.split()) == ([complaint] if complaint else [])
+
+
+def test_fields_and_values_may_only_grow() -> None:
+    assert broken_promises("message", ['"idle"', "epoch"], ['"idle"', '"new"', "epoch", "limit?"]) == []
+    assert broken_promises("message", ['"idle"'], ['"new"']) == ['"idle" is gone']
+    assert broken_promises("message", ["epoch"], ["epoch", "limit"]) == ["limit is new and required"]
+    assert broken_promises("json", ["cost"], ["cost", "limit"]) == []
