@@ -14,7 +14,7 @@ from launcher.editor.draft import PlanDraft
 from planning.environment import Environment
 from planning.map_files.pictures.sheet import open_page, open_picture
 from planning.map_files.pictures.underlay import LONGEST_SIDE, open_underlay
-from planning.map_files.text_file import LevelNeeded, UnreadableMap, is_plan
+from planning.map_files.text_file import LevelNeeded, UnreadableMap, is_page, is_plan
 
 SCALE_KEYS: Final = ("resolution", "scale", "length")
 """The options that give a picture its scale."""
@@ -29,7 +29,7 @@ class PlanPicture:
 
     png: bytes
     sides: tuple[float, float]
-    """Width and height of the original: pixels of an image, or metres of paper of a PDF."""
+    """Width and height of the original: pixels of an image, or metres of paper of a page."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -54,7 +54,7 @@ def read_draft(draft: PlanDraft) -> PlanReading:
 
 def scale_key(file: Path) -> str:
     """The option that gives the metres per unit of :attr:`PlanPicture.sides`."""
-    return "scale" if _is_pdf(file) else "resolution"
+    return "scale" if is_page(file) else "resolution"
 
 
 @lru_cache(maxsize=4)
@@ -67,7 +67,7 @@ def _read(file: Path, level: str, options: tuple[tuple[str, str], ...]) -> PlanR
         picture = _open_picture(file, page)
     except UnreadableMap as problem:
         return PlanReading(refusal=_without_folder(problem, file))
-    pages = _list_pages(file) if _is_pdf(file) else ()
+    pages = _list_pages(file) if file.suffix.lower() == ".pdf" else ()
     has_scale = any(key in SCALE_KEYS for key, _ in options)
     found = _load(file, [*entries, f"page={page}"] if pages else entries) if has_scale else PlanReading()
     width, height = picture.sides
@@ -110,7 +110,7 @@ def _load(file: Path, entries: list[str]) -> PlanReading:
 
 @lru_cache(maxsize=2)
 def _open_picture(file: Path, page: int) -> PlanPicture:
-    return _for_page(*(open_page(file, page, f"{file.name}#page=1") if _is_pdf(file) else open_picture(file)))
+    return _for_page(*(open_page(file, page, f"{file.name}#page=1") if is_page(file) else open_picture(file)))
 
 
 def _list_pages(file: Path) -> tuple[str, ...]:
@@ -125,10 +125,6 @@ def _for_page(picture: Image.Image, unit: float) -> PlanPicture:
     picture.thumbnail((LONGEST_SIDE, LONGEST_SIDE))
     picture.save(encoded, "PNG", compress_level=1)
     return PlanPicture(encoded.getvalue(), sides)
-
-
-def _is_pdf(file: Path) -> bool:
-    return file.suffix.lower() == ".pdf"
 
 
 def _without_folder(problem: ValueError, file: Path) -> str:

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from launcher.editor.draft import EditRefused
+from planning.map_files.other_kinds import BY_SUFFIX
 from planning.map_files.pictures.sheet import MOST_FILE_BYTES
 from planning.map_files.text_file import MOST_BYTES, is_plan
 
@@ -44,6 +45,8 @@ class Upload:
         if len(set(names)) < len(names):
             raise EditRefused("Two of these files have the same name. Rename one of them.")
         for name, (_, size) in zip(names, files, strict=True):
+            if kind := BY_SUFFIX.get(Path(name).suffix.lower()):
+                raise EditRefused(f"{name} is {kind}.")
             most = MOST_FILE_BYTES if is_plan(Path(name)) or name.lower().endswith(_GRID_IMAGES) else MOST_BYTES
             if size > most:
                 raise EditRefused(

@@ -41,6 +41,7 @@ from launcher.scenario_file.robot_tables import (
 from launcher.scenario_file.toml_file import read_toml
 from launcher.scenario_file.world_table import ThingTable, TrueWorld, misbuilt
 from launcher.wording import counted, misfit
+from planning.map_files.other_kinds import kind_by_name
 from planning.map_files.text_file import split_level
 from planning.map_files.zipped_file import find_units
 from planning.world.door_radii import DoorRadii
@@ -268,7 +269,7 @@ def find_map(name_or_path: str, folder: Path, place: str = "") -> Path:
     near = difflib.get_close_matches(name_or_path, maps.names(), n=1)
     hint = f"did you mean '{near[0]}'" if near else f"give a map file or one of {', '.join(maps.names())}"
     if stat.S_ISDIR(_mode(path)):
-        hint = "that is a folder, name the map file in it"
+        hint = f"that is {kind_by_name(path) or 'a folder, name the map file in it'}"
     raise ScenarioFault(f"{place}no map {name_or_path}: {hint}")
 
 

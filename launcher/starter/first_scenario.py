@@ -15,6 +15,7 @@ from launcher.scenario_file.scenario import Scenario, ScenarioFault, find_map, f
 from launcher.starter.kinds import FIELD_COUNT, GENERIC, WALKING_M_S, OfferedKind
 from launcher.starter.scenario_text import write_scenario
 from launcher.wording import counted
+from planning.map_files.other_kinds import BY_SUFFIX
 from planning.map_files.text_file import is_plan, split_level
 
 if TYPE_CHECKING:
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
 MAP_SUFFIXES: Final = (".json", ".geojson", ".wkt", ".yaml", ".yml", ".dxf", ".zip")
 """Of map files, besides pictures."""
 
-_MISTAKEN_SUFFIXES: Final = (".pgm", ".ppm", ".pbm", ".pnm", ".dwg", ".svg", ".shp", ".gpkg", ".osm", ".ifc", ".kml")
+_MISTAKEN_SUFFIXES: Final = (".pgm", ".ppm", ".pbm", ".pnm", ".dwg", ".shp", ".gpkg", ".osm", ".kml", *BY_SUFFIX)
 """Of files that are meant as maps. The reader of maps says what to do with them."""
 
 SPARE_ROOM: Final = 12

@@ -72,15 +72,22 @@ def write_figure(figure: Figure, file: Path) -> Path:
 
 
 def write_table(file: Path, columns: Sequence[str], rows: Iterable[Sequence[Any]]) -> Path:
-    """Write a CSV file. Floats have 7 digits, and more if they need them for thousandths, as times since 1970 do."""
+    """Write a CSV file. Floats have 7 digits, and more if they need them for thousandths, as times since 1970 do.
+
+    A text that a spreadsheet would take for a formula gets an apostrophe in front.
+    """
     with file.open("w", newline="", encoding="utf-8") as stream:
         writer = csv.writer(stream)
-        writer.writerow(columns)
-        writer.writerows([_written(value) if isinstance(value, float) else value for value in row] for row in rows)
+        writer.writerow(map(_written, columns))
+        writer.writerows(map(_written, row) for row in rows)
     return file
 
 
-def _written(value: float) -> str:
+def _written(value: object) -> object:
+    if isinstance(value, str | Path):
+        return f"'{value}" if str(value).lstrip().startswith(("=", "+", "-", "@")) else value
+    if not isinstance(value, float):
+        return value
     return f"{value:.{max(7, len(str(int(abs(value)))) + 3) if math.isfinite(value) else 7}g}"
 
 

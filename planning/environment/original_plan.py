@@ -14,7 +14,7 @@ class OriginalPlan:
     """
 
     file: Path
-    """An image, a PDF, a DXF plan, or the YAML file of an occupancy grid."""
+    """An image, a PDF, an SVG, a DXF plan, or the YAML file of an occupancy grid."""
     bounds: tuple[float, float, float, float]
     """(x_min, y_min, x_max, y_max) of the whole picture: metres, map frame."""
     page: int | None = None

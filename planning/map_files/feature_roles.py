@@ -25,7 +25,7 @@ class FeatureRole(Enum):
     SOLID = auto()
     """No floor: a wall, a column, stairs, a void."""
     OPENING = auto()
-    """A door, as a line or a point."""
+    """A door, as a line, a point or a polygon."""
     OTHER = auto()
     """What IMDF says besides, such as sections and amenities."""
 
@@ -38,6 +38,7 @@ _NO_FLOOR: Final = frozenset(
 
 _SOLID: Final = frozenset(
     {"wall", "walls", "column", "pillar", "obstacle", "void", "opentobelow", "shaft", "railing", "handrail"}
+    | {"window", "windows", "glass"}
     | {"elevator", "lift", "escalator", "stairs", "staircase", "stairway", "steps"}
 )
 """Words for the same in other files."""
@@ -84,7 +85,10 @@ def find_role(feature_type: str, properties: dict[str, Any]) -> FeatureRole:
         return FeatureRole.SOLID
     if words.get("indoor") in _INDOOR:
         return _INDOOR[words["indoor"]]
-    if kinds & {"door", "opening"} or words.keys() & {"door", "entrance"}:  # door=no is a doorway without a leaf
+    if kinds & {"door", "doors", "doorway", "opening"} or words.keys() & {
+        "door",
+        "entrance",
+    }:  # door=no is a doorway without a leaf
         return FeatureRole.OPENING
     return FeatureRole.OUTLINE if words.keys() & {"building", "building:part"} else FeatureRole.FLOOR
 

@@ -15,8 +15,9 @@ from planning.arrays import Floats
 from planning.environment.polygon_validation import InvalidEnvironment
 from planning.map_files.choices import Choices
 from planning.map_files.grid_file import read_yaml
+from planning.map_files.other_kinds import kind_by_name
 from planning.map_files.polygon_file import FORMATS, read_polygon_file
-from planning.map_files.text_file import check_corners, check_size, is_plan, read_text, split_level
+from planning.map_files.text_file import UnreadableMap, check_corners, check_size, is_plan, read_text, split_level
 
 if TYPE_CHECKING:
     from planning.environment.environment import Environment
@@ -40,6 +41,8 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
         UnreadableMap: also if a tolerance is given for another kind of file.
     """
     file, level = split_level(path)
+    if kind := kind_by_name(file):
+        raise UnreadableMap(f"{file}: this is {kind}")
     if is_plan(file):
         from planning.map_files.pictures.picture_file import read_plan
 

@@ -29,7 +29,7 @@ from planning.map_files.well_known_text import BadText, is_well_known_text, pars
 from planning.map_files.zipped_file import find_units, size_of
 
 FORMATS = (
-    "name a .json, .geojson or .wkt file with polygons, an archive of IMDF, a plan as .dxf, .pdf or .png, "
+    "name a .json, .geojson or .wkt file with polygons, an archive of IMDF, a plan as .dxf, .pdf, .svg or .png, "
     "or the .yaml of an occupancy grid or a building"
 )
 """What is a map, for whoever named another file."""

@@ -1,9 +1,9 @@
 """Makes one floor of the rooms that a file has as one polygon each.
 
-Openings are lines or points, in the same file or, as in archives of IMDF, in ``opening.geojson`` beside it. Without
-any, the polygons tell: if most touch along no more than a door's width, walls are gaps between them, and what touches
-is open. If rooms share whole sides, these are walls. Polygons that lie within another one, such as the shops within the
-outline of a mall, are obstacles on its floor.
+Openings are lines, points or small polygons, in the same file or, as in archives of IMDF, in ``opening.geojson`` beside
+it. Without any, the polygons tell: if most touch along no more than a door's width, walls are gaps between them, and
+what touches is open. If rooms share whole sides, these are walls. Polygons that lie within another one, such as the
+shops within the outline of a mall, are obstacles on its floor.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ WALL_THICKNESS_M: Final = 0.1
 WIDEST_DOOR_M: Final = 2.5
 DOOR_M: Final = 0.9
 """Width of a door that is a point, unless the file says it."""
-ADD_DOORS: Final = 'add the doors as lines or points with the property "type": "door"'
+ADD_DOORS: Final = 'add the doors as lines, points or polygons with the property "type": "door"'
 """What joins rooms."""
 
 _COVERED: Final = "obstacles cover all its floor: draw the floor as a polygon"
@@ -128,12 +128,15 @@ def make_floor(
     shapes = np.array([shape_of(polygon) for polygon in polygons], dtype=np.object_)
     is_solid = roles == FeatureRole.SOLID
     is_solid &= not is_solid.all()  # a file of nothing else calls its floor so
-    is_floor, said = ~is_solid, []
+    is_door = (roles == FeatureRole.OPENING) & (shapely.area(shapes) < WIDEST_DOOR_M**2) & ~shapely.is_empty(shapes)
+    is_door &= not (is_door | is_solid).all()
+    is_floor, said = ~is_solid & ~is_door, []
     if no_floor := int(is_solid.sum()) + len(drawing.walls):
         said.append(
             f"not counted as floor: {no_floor} feature{'s' * (no_floor > 1)} such as walls, columns, stairs and lifts"
         )
     openings = [*drawing.openings, *_along_walls(drawing.doors, shapes[is_floor], drawing.walls)]
+    openings += _thresholds(shapes[is_door], shapes[~is_door], drawing.walls)
     is_tagged = bool(((roles == FeatureRole.ROOM) | (roles == FeatureRole.AREA)).any())
     is_reshaped = False
     if not is_tagged:
@@ -156,8 +159,11 @@ def make_floor(
         if space is None:
             space, how = _choose_room(shapes[is_floor], containing, choices)
             space = shapely.difference(space, walls)
+    space = shapely.difference(space, shapely.union_all(shapes[is_solid]))
+    if openings and is_solid.any():  # a wall may be drawn through its doors
+        space = _open_doors(space, len(shapes), openings)[0]
     try:
-        part = find_part(shapely.difference(space, shapely.union_all(shapes[is_solid])), containing)
+        part = find_part(space, containing)
     except NoSpace:
         raise InvalidEnvironment(_COVERED) from None
     area_m2 = shapely.Polygon(part.outer, part.holes).area
@@ -255,6 +261,25 @@ def _along_walls(doors: Sequence[tuple[Floats, float | None]], shapes: Shapes, w
         point, width_m = doors[door]
         half = (last - first) * (width_m or DOOR_M) / 2 / np.hypot(*(last - first))
         lines.append(np.array([point - half, point + half]))
+    return lines
+
+
+def _thresholds(doors: Shapes, shapes: Shapes, walls: Sequence[Floats]) -> list[Floats]:
+    """Doors that are polygons as lines (2, 2). Of the longer sides of a door's box, that is the one along the walls.
+
+    So the polygon may be the doorway, the leaf, or the leaf's swing.
+    """
+    outlines = shapely.STRtree([*shapely.boundary(shapes), *map(shapely.LineString, walls)])
+    lines = []
+    for box in shapely.oriented_envelope(doors):
+        corners = shapely.get_coordinates(box)
+        sides = np.stack([corners[:-1], corners[1:]], axis=1)
+        lengths_m = np.linalg.norm(sides[:, 1] - sides[:, 0], axis=1)
+        sides = sides[lengths_m > 0.7 * lengths_m.max()]
+        _, apart_m = outlines.query_nearest(
+            shapely.points(sides.reshape(-1, 2)), return_distance=True, all_matches=False
+        )
+        lines.append(sides[apart_m.reshape(-1, 2).sum(axis=1).argmin()])
     return lines
 
 

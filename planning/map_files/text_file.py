@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
+from planning.map_files.other_kinds import kind_by_content
 from planning.map_files.zipped_file import DamagedArchive, read_bytes, size_of
 
 OLD_CODE_PAGE: Final = "cp1252"
@@ -38,19 +39,6 @@ _MARKS: Final = (
 )
 _SPACES: Final = frozenset(b"\t\n\f\r")
 
-_OTHER_KINDS: Final = (
-    (rb"AC10\d\d|AC1\.", "a drawing in DWG: save it as DXF in the CAD program"),
-    (
-        rb"\x89PNG|P[1-6]\s|\xff\xd8\xff|GIF8|BM....\0\0\0\0|II\*\0|MM\0\*",
-        "an image: name the .yaml file of its grid, or let the name of a plan end in .png or .jpg",
-    ),
-    (rb"%PDF", "a PDF: let its name end in .pdf"),
-    (rb"\0\0\x27\x0a", "a shapefile: save it as GeoJSON in the GIS"),
-    (rb"SQLite format 3", "a GeoPackage or another database: save the floor as GeoJSON in the GIS"),
-    (rb"PK[\x03\x05]", "a zip archive without the unit.geojson of IMDF: unpack it, and name the map in it"),
-    (rb"\x1f\x8b|BZh|7z\xbc\xaf|\xfd7zXZ|Rar!", "a packed file: unpack it first"),
-)
-"""How other files begin that people take for maps, and what they are."""
 _DXF: Final = re.compile(
     rb"AutoCAD Binary DXF|(?:\xef\xbb\xbf)?(?:\s*999\s*[\r\n][^\r\n]*[\r\n])*\s*0\s*[\r\n]\s*SECTION"
 )
@@ -120,8 +108,13 @@ def split_level(path: Path) -> tuple[Path, str | None]:
 
 
 def is_plan(path: Path) -> bool:
-    """Whether a file is named as pictures and PDFs of printed plans are."""
-    return path.suffix.lower() in {".png", ".jpg", ".jpeg", ".tif", ".tiff", ".bmp", ".gif", ".webp", ".pdf"}
+    """Whether a file is named as pictures and pages of printed plans are."""
+    return is_page(path) or path.suffix.lower() in {".png", ".jpg", ".jpeg", ".tif", ".tiff", ".bmp", ".gif", ".webp"}
+
+
+def is_page(path: Path) -> bool:
+    """Whether a file is named as a PDF or an SVG is. These have a size on paper, and no pixels."""
+    return path.suffix.lower() in {".pdf", ".svg"}
 
 
 def check_size(path: Path, most_bytes: int = MOST_BYTES) -> None:
@@ -171,9 +164,8 @@ def read_content(path: Path, formats: str) -> bytes:
         raise UnreadableMap(f"{path}: its archive cannot be unpacked: get it again, or unpack it yourself") from None
     if not content.strip():
         raise UnreadableMap(f"{path}: the file is empty: {formats}")
-    for beginning, kind in _OTHER_KINDS:
-        if re.match(beginning, content, re.DOTALL):
-            raise UnreadableMap(f"{path}: this is {kind}")
+    if kind := kind_by_content(content):
+        raise UnreadableMap(f"{path}: this is {kind}")
     if is_dxf(content) and path.suffix.lower() != ".dxf":
         raise UnreadableMap(f"{path}: this is a DXF plan: let its name end in .dxf")
     return content

@@ -1,4 +1,4 @@
-"""Reads a picture of a printed plan, or a page of a PDF, as a map.
+"""Reads a picture of a printed plan, or a page of a PDF or SVG, as a map.
 
 The map's origin is the lower left corner of the picture; x runs to the right and y up. A picture has no scale, so the
 user gives one behind its name: ``plan.png#resolution=0.025``, ``plan.jpg#length=30`` or ``plan.pdf#scale=1:100``.
@@ -16,12 +16,14 @@ from PIL import Image
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.original_plan import OriginalPlan
 from planning.map_files.choices import Choices
+from planning.map_files.floor_polygon import Label
 from planning.map_files.names.naming import with_lettered_rooms
 from planning.map_files.names.pdf_labels import read_pdf_labels
 from planning.map_files.outer_walls import describe_openings, enclose
 from planning.map_files.pictures.sheet import in_cells, open_page, open_picture
+from planning.map_files.pictures.svg_drawing import SvgDrawing
 from planning.map_files.space_parts import NoSpace, find_part
-from planning.map_files.text_file import COMPARE_WITH_PLAN, UnreadableMap, check_corners
+from planning.map_files.text_file import COMPARE_WITH_PLAN, UnreadableMap, check_corners, is_page
 from planning.map_files.wall_lines import close_gaps, widen
 
 if TYPE_CHECKING:
@@ -45,7 +47,7 @@ def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Envi
     """The floor of the largest building in a picture.
 
     Args:
-        path: an image, or a PDF.
+        path: an image, a PDF or an SVG.
         wanted: the choices behind ``#``; `maps/README.md` lists them.
         containing: (2,) metres: take the part of the floor that holds this point, else the largest.
 
@@ -93,8 +95,7 @@ def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Envi
     page = choices.number("page", "its number")
     bounds = (0.0, 0.0, picture.width * pixel_m, picture.height * pixel_m)
     plan = OriginalPlan(path.absolute(), bounds, None if page is None else int(page))
-    labels = read_pdf_labels(plan) if path.suffix.lower() == ".pdf" else []
-    return with_lettered_rooms(environment, labels, are_names=False).with_plan(plan)
+    return with_lettered_rooms(environment, _read_labels(plan), are_names=False).with_plan(plan)
 
 
 @np.errstate(invalid="ignore", divide="ignore")
@@ -103,18 +104,18 @@ def open_to_scale(path: Path, wanted: str | None) -> tuple[Image.Image, float, s
     choices = Choices(path, wanted, *_KEYS)
     if choices.name is not None:
         raise UnreadableMap(f"{path}: there is no choice '{choices.name}' for a picture: it has {'=, '.join(_KEYS)}=")
-    is_pdf = path.suffix.lower() == ".pdf"
-    key, other = ("scale", "resolution") if is_pdf else ("resolution", "scale")
-    given = choices.number(key, "the scale, as 1:100" if is_pdf else "the metres along a pixel, as 0.025")
+    on_paper = is_page(path)
+    key, other = ("scale", "resolution") if on_paper else ("resolution", "scale")
+    given = choices.number(key, "the scale, as 1:100" if on_paper else "the metres along a pixel, as 0.025")
     length_m = choices.number("length", "the metres along the longer side of the building, as 30")
     if (given is None) == (length_m is None) or choices.number(other, "none"):
-        own = "its scale, as in {0}#scale=1:100" if is_pdf else "the metres along a pixel, as in {0}#resolution=0.025"
-        grid = "" if is_pdf else "; if a robot made it, name the .yaml file of its grid"
+        own = "its scale, as in {0}#scale=1:100" if on_paper else "the metres along a pixel, as in {0}#resolution=0.025"
+        grid = "" if on_paper else "; if a robot made it, name the .yaml file of its grid"
         raise UnreadableMap(
             f"{path}: a picture of a plan needs one scale: give the metres along the longer side of the building, as "
             f"in {path.name}#length=30, or {own.format(path.name)}{grid}"
         )
-    if is_pdf:
+    if on_paper:
         picture, unit = open_page(path, choices.number("page", "its number"), choices.spell(page=1))
     else:
         picture, unit = open_picture(path)
@@ -127,7 +128,14 @@ def open_to_scale(path: Path, wanted: str | None) -> tuple[Image.Image, float, s
     if length_m is not None:  # a first reading at a guessed scale tells how much of the sheet the building takes
         footprint, _ = enclose(_read_walls(choices, picture, pixel_m)[1])
         pixel_m *= length_m / _sides(max(shapely.get_parts(footprint), key=shapely.area))[0]
-    return picture, pixel_m, f"scale 1:{pixel_m / unit:.4g}" if is_pdf else f"{pixel_m / unit:.4g} m per pixel"
+    return picture, pixel_m, f"scale 1:{pixel_m / unit:.4g}" if on_paper else f"{pixel_m / unit:.4g} m per pixel"
+
+
+def _read_labels(plan: OriginalPlan) -> list[Label]:
+    """The lines of text on a page. Letters in images are not recognised."""
+    if plan.file.suffix.lower() == ".svg":
+        return SvgDrawing(plan.file).labels(plan.bounds)
+    return read_pdf_labels(plan) if is_page(plan.file) else []
 
 
 def _read_walls(choices: Choices, picture: Image.Image, pixel_m: float) -> tuple[PrintedWalls, shapely.Geometry, float]:

@@ -1,16 +1,19 @@
-"""Opens a picture or a page of a PDF, and gives it in cells of a size that suits walls."""
+"""Opens a picture or a page of a PDF or SVG, and gives it in cells of a size that suits walls."""
 
 from __future__ import annotations
 
+import io
 import math
+import re
 import warnings
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 import numpy as np
 from PIL import Image, ImageOps
 
 from planning.arrays import Bytes
+from planning.map_files.pictures.svg_drawing import SvgDrawing
 from planning.map_files.text_file import UnreadableMap, check_size
 
 MOST_PIXELS: Final = 80_000_000
@@ -74,7 +77,7 @@ def _reduced(image: Image.Image, factor: int) -> Image.Image:
 
 
 def open_page(path: Path, page: float | None, example: str) -> tuple[Image.Image, float]:
-    """A page of a PDF in RGB, and how many metres of paper lie along a pixel.
+    """A page of a PDF, or an SVG drawing, in RGB, and how many metres of paper lie along a pixel.
 
     Args:
         path: the file.
@@ -82,8 +85,12 @@ def open_page(path: Path, page: float | None, example: str) -> tuple[Image.Image
         example: how the user would name a page.
 
     Raises:
-        UnreadableMap: the file is no PDF, is locked or too large, or the page has to be named.
+        UnreadableMap: the file is damaged, locked or too large, or the page has to be named.
     """
+    if path.suffix.lower() == ".svg":
+        if page not in (None, 1):
+            raise UnreadableMap(f"{path}: it has 1 page: leave page= out")
+        return SvgDrawing(path).render(2 * MOST_CELLS)
     import pypdfium2
 
     check_size(path, MOST_FILE_BYTES)
@@ -94,11 +101,29 @@ def open_page(path: Path, page: float | None, example: str) -> tuple[Image.Image
                 raise UnreadableMap(f"{path}: it has {pages} page{'s' * (pages != 1)}: name one, as in {example}")
             chosen = document[int(page or 1) - 1]
             zoom = math.sqrt(2 * MOST_CELLS / math.prod(chosen.get_size()))
-            return chosen.render(scale=zoom).to_pil().convert("RGB"), POINT_M / zoom
+            unit_m = POINT_M * _user_unit(document, int(page or 1) - 1)
+            return chosen.render(scale=zoom).to_pil().convert("RGB"), unit_m / zoom
     except FileNotFoundError:
         raise UnreadableMap(f"{path}: no such map file: check the path") from None
     except (pypdfium2.PdfiumError, OSError):
         raise UnreadableMap(f"{path}: this PDF is damaged or has a password: save the page again") from None
+
+
+def _user_unit(document: Any, index: int) -> float:
+    """How many points a unit of a page has. Large sheets say so by ``/UserUnit``, which pdfium does not tell.
+
+    So the page is saved alone: pdfium then writes its dictionary as plain text, even if the original was packed.
+    """
+    import pypdfium2
+
+    saved = io.BytesIO()
+    with pypdfium2.PdfDocument.new() as alone:
+        alone.import_pages(document, [index])
+        alone.save(saved)
+    found = re.search(rb"/UserUnit\s*\+?(\d+\.?\d*|\.\d+)(\s+0\s+R)?", saved.getbuffer())
+    if found and found[2]:
+        found = re.search(rb"\s%b 0 obj\s*(\d+\.?\d*|\.\d+)" % found[1], saved.getbuffer())
+    return (float(found[1]) if found else 0.0) or 1.0
 
 
 def in_cells(picture: Image.Image, pixel_m: float) -> tuple[Bytes, float]:

@@ -10,6 +10,7 @@ from PIL import Image, ImageDraw
 
 from planning.environment.original_plan import OriginalPlan
 from planning.map_files.pictures.sheet import open_page, open_picture
+from planning.map_files.text_file import is_page
 
 LONGEST_SIDE: Final = 2400
 """Pixels."""
@@ -31,7 +32,7 @@ def open_underlay(plan: OriginalPlan) -> Image.Image:
         picture = _draw_dxf(plan)
     elif suffix in {".yaml", ".yml"}:
         picture = _draw_grid(plan)
-    elif suffix == ".pdf":
+    elif is_page(plan.file):
         picture, _ = open_page(plan.file, plan.page, f"{plan.file.name}#page=1")
     else:
         picture, _ = open_picture(plan.file)

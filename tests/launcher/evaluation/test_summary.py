@@ -25,6 +25,7 @@ from launcher.pages.map_sheet import MapSheet
 from launcher.pages.moment_picture import RADIUS, draw_moment
 from launcher.review.chain_breaks import ChainBreak
 from launcher.scenario_file.scenario import ScenarioFault
+from launcher.studies.drawing import write_table
 from planning.environment import Environment
 from tests.launcher.pages.whole_page import WholePage
 
@@ -208,3 +209,10 @@ def test_nobody_covers_another_in_a_picture() -> None:
     sheet = MapSheet(HALL, [*crowd.values(), *MOMENT.way])
     assert all(HALL.polygon.covers(shapely.Point(sheet.place(disc))) for disc in discs)
     assert min(math.dist(*pair) for pair in combinations(discs, 2)) > 2.0 * RADIUS - 0.2
+
+
+@pytest.mark.parametrize("name", ["=1+1", "+1", "-1", "@SUM(A1)", "\t=1"])
+def test_a_name_that_a_spreadsheet_would_compute_stays_text(tmp_path: Path, name: str) -> None:
+    file = write_table(tmp_path / "table.csv", [name, "x", "n", "map"], [[name, -1.5, -2, "a=b"]])
+    with file.open(newline="") as stream:
+        assert list(csv.reader(stream)) == [[f"'{name}", "x", "n", "map"], [f"'{name}", "-1.5", "-2", "a=b"]]

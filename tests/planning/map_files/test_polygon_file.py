@@ -216,6 +216,10 @@ def test_deep_nesting_is_refused_in_a_sentence(tmp_path: Path, before: str, afte
         (b"\x89PNG\r\n\x1a\n", r"an image: name the .yaml file of its grid"),
         (b"P5\n4 4\n255\n", "an image"),
         (b"%PDF-1.7\n", "a PDF"),
+        (b"#ROSBAG V2.0\n", "a ROS 1 bag: play it, .* `rosrun map_server map_saver -f floor`"),
+        (b"\x89MCAP0\r\n", "a recording in MCAP, .* map_saver_cli -f floor`"),
+        (b"rosbag2_bagfile_information:\n  version: 5\n", "a ROS 2 bag"),
+        (b"ISO-10303-21;\nHEADER;\nFILE_SCHEMA(('IFC4'));", "a building model in IFC: export one storey"),
         (b"PK\x03\x04\x14\0", "a zip archive without the unit.geojson of IMDF: unpack it"),
         (b"\x1f\x8b\x08", "a packed file"),
         (b"  0\r\nSECTION\r\n  2\r\n", "a DXF plan: let its name end in .dxf"),
@@ -370,3 +374,13 @@ def test_an_old_code_page_is_read_and_said(tmp_path: Path) -> None:
 def test_parts_without_coordinates_are_nothing(tmp_path: Path) -> None:
     parts = {"type": "MultiPolygon", "coordinates": [[], [closed(SQUARE), []], [[]]]}
     assert Environment.load(write(tmp_path, parts)).area == 100.0
+
+
+@pytest.mark.parametrize(
+    ("name", "words"), [("a.bag", "ROS 1 bag"), ("a.db3", "ROS 2 bag"), ("a.MCAP", "MCAP"), ("a.ifc", "IFC")]
+)
+def test_a_recording_or_a_model_is_called_by_its_kind_however_large(tmp_path: Path, name: str, words: str) -> None:
+    with (tmp_path / name).open("wb") as file:
+        file.truncate(300_000_000)
+    with pytest.raises(UnreadableMap, match=f"{name}: this is .*{words}"):
+        Environment.load(tmp_path / name)

@@ -144,3 +144,22 @@ def test_an_archive_of_imdf_has_openings_and_levels_in_files_of_their_own(tmp_pa
     assert Environment.load(f"{file}#1").area == 64
     with pytest.raises(UnreadableMap, match="it has no level '2': name one of 1, Ground floor"):
         Environment.load(f"{file}#2")
+
+
+@pytest.mark.parametrize(
+    "doorway", [(9.9, 3.5, 10.1, 4.5), (9.98, 3.5, 10.02, 4.5), (10.1, 3.5, 11.1, 4.5)], ids=["gap", "leaf", "swing"]
+)
+@pytest.mark.parametrize(
+    "others",
+    [
+        [("outline", 0, 0, 16, 8), ("wall", 9.9, 0, 10.1, 3.5), ("wall", 9.9, 4.5, 10.1, 8)],
+        [("outline", 0, 0, 16, 8), ("wall", 9.9, 0, 10.1, 8)],
+        [("office", 0, 0, 9.9, 8), ("office", 10.1, 0, 16, 8)],
+    ],
+    ids=["between walls", "over a wall", "between rooms"],
+)
+def test_a_door_may_be_a_polygon(tmp_path: Path, doorway: tuple[float, ...], others: list[Any]) -> None:
+    features = (room(*box, kind="", type=kind) for kind, *box in [*others, ("Door", *doorway)])
+    environment = Environment.load(write(tmp_path, *features))
+    assert environment.area == pytest.approx(16 * 8 - 0.2 * 7, abs=0.02)
+    assert environment.line_of_sight((1, 4), (15, 4))
