@@ -14,7 +14,7 @@ BYSTANDER_SPEED_M_S: Final = 1.0
 
 
 class Thing(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """A shut door, a cart or the leg of a table. It stops bodies and the rays of scanners."""
+    """A shut door, a cart, the leg of a table, a pane of glass or a stairwell. It stops bodies."""
 
     outline: tuple[Point, ...]
     """The corners of a simple polygon; metres, map frame. It may reach into walls."""
@@ -23,6 +23,8 @@ class Thing(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """Mission times at which it appears and goes; None: it stays."""
     stops_sight: bool = True
     """Whether it also stops radio and ranges, as a wall does."""
+    stops_scans: bool = True
+    """Whether it also stops the rays of scanners."""
 
     @property
     def span_s(self) -> tuple[float, float]:

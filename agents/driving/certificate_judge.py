@@ -71,7 +71,9 @@ def certificate_judge(mission: Mission, environment: Environment | World) -> Jud
             return str(problem)
         # A lost robot is where it is, whatever a revision has put there.
         lost = {way.member for way in motion.ways if world.is_revised and not way.scheduled and way.radius_m > 0.0}
-        faults = (one.text for one in certificate.violations if not (one.kind == "wall" and lost >= {*one.members}))
+        # A person may walk where only wheels must not go.
+        exempt = lost | {person.name for person in mission.persons if world.drivable is not None}
+        faults = (one.text for one in certificate.violations if not (one.kind == "wall" and exempt >= {*one.members}))
         return next(faults, "")
 
     return judge

@@ -65,7 +65,8 @@ class ChangingFloor:
         """All that a scanner can hit at a time: (w, 2, 2) float, metres, with free space on the left."""
         period = self.period(time_s)
         if period not in self._walls:
-            outlines = [sides_of(self.shapes[index]) for index in sorted(self._present[period])]
+            seen = (index for index in sorted(self._present[period]) if self.things[index].stops_scans)
+            outlines = [sides_of(self.shapes[index]) for index in seen]
             self._walls[period] = np.concatenate([self.bare.walls, *outlines])
         return self._walls[period]
 

@@ -55,7 +55,7 @@ def corrected_floor(plan: Environment, areas: Collection[MapArea]) -> CorrectedF
     """The floor of a plan with these corrections."""
     walls = np.concatenate([np.empty((0, 2, 2)), *(seen_walls(area) for area in areas if area.walls)])
     added, solid, low = (shapes_of(areas, kinds) for kinds in (ADDS_FLOOR, STOPS_SIGHT, STOPS_ONLY_WHEELS))
-    return CorrectedFloor(plan, added, solid, low, walls)
+    return CorrectedFloor(plan, added, solid, low, walls, shapes_of(areas, {"opened"}))
 
 
 def _ring(ring: BaseGeometry) -> tuple[Point, ...]:

@@ -52,7 +52,7 @@ class MapDesk:
             if objection := self._object(order, shape, positions, possible):
                 yield self._answer(objection)
             elif order.what == "open":
-                self.news = MapNews(opened=shape, keeps_walls=order.keeps_walls)
+                self.news = MapNews(opened=shape, keeps_walls=order.keeps_walls, only_seen=order.only_seen)
             else:
                 self.news = MapNews(added=[area_of("closed", shape)])
 

@@ -103,9 +103,10 @@ class MapTables:
 
     @cached_property
     def alarming(self) -> tuple[MapArea, ...]:
-        """The doubted areas in which no operator has opened anything."""
+        """The doubted areas in which no operator has opened anything, and the areas that are seen through."""
         opened = shapely.union_all(shapes_of(self.corrections.areas, {"opened"}))
-        return tuple(area for area in self.doubted if not shape_of(area).intersects(opened))
+        doubted = (area for area in self.doubted if not shape_of(area).intersects(opened))
+        return (*doubted, *(area for area in self.corrections.areas if area.kind == "seen_through"))
 
     @cached_property
     def floor(self) -> CorrectedFloor:

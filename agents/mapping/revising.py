@@ -14,6 +14,7 @@ from shapely.geometry.base import BaseGeometry
 from agents.mapping.areas import ADDS_FLOOR, STOPS_WHEELS, area_of, corrected_floor, seen_walls, shape_of, shapes_of
 from agents.mapping.map_tables import Atlas, MapTables
 from agents.mapping.patches import MOST_CORNERS, is_within_limits
+from agents.mapping.questions import opened_by_answer, with_questions
 from agents.mapping.wall_check import DOUBTED_M
 from planning.arrays import Int8s
 from planning.environment import Environment
@@ -54,6 +55,8 @@ class MapNews:
     """What an operator has ordered to be open; metres, map frame."""
     keeps_walls: bool = False
     """Whether the plan's walls stay within ``opened``."""
+    only_seen: bool = False
+    """Whether all stays within ``opened``, except the plan's walls that scanners see through."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -87,11 +90,15 @@ def revise(
     areas = [*(area for area in before.areas if area not in news.removed), *news.added]
     plan = atlas.plan.world.free
     if news.opened is not None:
-        opened = _open(areas, news.opened, known)
+        if news.only_seen:
+            opened = [*areas, *opened_by_answer(plan, areas, news.opened)]
+        else:
+            opened = _open(areas, news.opened, known)
         areas = [area for area in opened if not news.keeps_walls or area.kind != "opened" or area in areas]
     if changed := {index for index, _ in news.seen}:
         areas = _with_things(plan, _with_floor(plan, areas, known, changed), known, changed)
     areas += _doubts(atlas, [area for area in areas if area not in before.areas], areas, now_s + AHEAD_S)
+    areas = with_questions(plan, areas, now_s + AHEAD_S)
     if tuple(areas) == before.areas:
         return Revised(known)
     if not is_within_limits(areas):
@@ -106,7 +113,7 @@ def revise(
 
 
 def _with_floor(plan: Environment, areas: list[MapArea], tiles: Tiles, changed: Collection[Index]) -> list[MapArea]:
-    given = edges_of(shapely.union_all([plan.polygon, *shapes_of(areas, {"opened"})]))
+    given = edges_of(plan.polygon)  # floor is found in opened areas too, because only found floor has seen walls
     for block in sorted({block_of(index) for index in changed}):
         square = square_of(block, BLOCK)
         old = [area for area in areas if area.kind == "floor" and square.contains(shape_of(area).envelope.centroid)]

@@ -9,7 +9,6 @@ from typing import Any, Final
 import numpy as np
 import shapely
 
-from agents.mapping.areas import STOPS_ONLY_WHEELS
 from agents.ros2.messages import message
 from agents.situation.shown_floor import ShownFloor
 from planning.environment import Environment
@@ -56,9 +55,8 @@ def map_grid(environment: Environment, frame: str, areas: Collection[MapArea] = 
     building = shapely.union_all(shapely.polygons(shapely.get_exterior_ring(shapely.get_parts(inside))))
     walled = shapely.buffer(building, OUTER_WALL_M, join_style="mitre", mitre_limit=1.5)
     outside = shapely.difference(shapely.box(*(low - cell_m), *(high + cell_m)), walled)
-    floor, things = shown.corrected.floor, shown.of_kinds(*STOPS_ONLY_WHEELS)
-    drivable = floor if shapely.is_empty(things) else shapely.difference(floor, things)
-    shades = grid_writer.grid_shades(drivable, shapely.union(shown.unexplored, outside), low, high, cell_m)
+    unknown = shapely.union(shown.unexplored, outside)
+    shades = grid_writer.grid_shades(shown.corrected.drivable, unknown, low, high, cell_m)
 
     data = np.select([shades == grid_writer.FREE, shades == grid_writer.UNKNOWN], [FREE, UNKNOWN], WALL)
     info = {

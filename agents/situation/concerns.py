@@ -7,6 +7,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from agents.mapping.areas import shape_of
 from agents.mission import Mission
 from agents.situation.agent_in_view import AgentRegion
 from agents.situation.alarm_book import Concern
@@ -166,13 +167,23 @@ def way_concerns(
 
 
 def wall_concerns(doubted: Sequence[MapArea], now_s: float, rooms: Sequence[Room] = ()) -> list[Concern]:
-    """Where measurements have lately contradicted a wall of the plan."""
-    if not doubted or now_s > doubted[-1].since_s + DOUBT_S:
+    """Where a wall of the plan was lately contradicted, given the areas that are doubted or seen through."""
+    newest = max(reversed(doubted), key=lambda area: area.since_s, default=None)
+    if newest is None or now_s > newest.since_s + DOUBT_S:
         return []
-    x, y = (sum(values) / len(values) for values in zip(*doubted[-1].outline, strict=True))
+    seen = next(
+        (one for one in doubted if one.kind == "seen_through" and shape_of(one).intersects(shape_of(newest))), None
+    )
+    outline = (seen or newest).outline
+    x, y = (sum(values) / len(values) for values in zip(*outline, strict=True))
     where = describe_place((x, y), rooms)
-    text = f"measurements contradict a wall of the plan near {where}: the person may be beyond it"
-    return [Concern("wall_doubted", text, "if there is a door, open that area in the map", patience_s=0.0)]
+    if seen is None:
+        text = f"measurements contradict a wall of the plan near {where}: the person may be beyond it"
+        remedy = "if there is a door, open that area in the map"
+    else:
+        text = f"scanners see through a wall of the plan near {where}: robots stay out, and the person may go there"
+        remedy = "if it is floor, and neither glass nor a drop, open that area in the map"
+    return [Concern("wall_doubted", text, remedy, patience_s=0.0)]
 
 
 def robot_concerns(

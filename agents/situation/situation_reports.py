@@ -131,7 +131,7 @@ class SituationReports:
         return self._watches[person].chain.holds
 
     def use_map(self, links: LinkModel, doubted: Sequence[MapArea]) -> None:
-        """Go by another revision of the map, in which these areas have walls that are doubted."""
+        """Go by another revision of the map, in which these areas have walls that are doubted or seen through."""
         self._doubted = doubted
         for watch in self._watches.values():
             watch.use_map(links)

@@ -153,7 +153,7 @@ class LiveTeam:
     def ask(self, ask: Ask, reply: Reply) -> None:
         """Ask something of the team."""
         if ask.order is not None:
-            self._requests.order(ask.id, ask.order, reply, time.monotonic(), ask.area)
+            self._requests.order(ask.id, ask.order, reply, time.monotonic(), ask.area, only_seen=ask.only_seen)
         elif ask.goal is not None and not why_no_goal(self._mission, ask.goal.agent):
             self._requests.send_agent(ask.id, ask.goal.position, reply, time.monotonic(), ask.goal.agent)
         elif ask.fault is not None and self._cause is not None:

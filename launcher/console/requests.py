@@ -60,10 +60,17 @@ class Requests:
         self._open: dict[str, _Request] = {}
 
     def order(
-        self, number: int, order: Instruction, reply: Reply, now_s: float, area: tuple[Point, ...] | None = None
+        self,
+        number: int,
+        order: Instruction,
+        reply: Reply,
+        now_s: float,
+        area: tuple[Point, ...] | None = None,
+        *,
+        only_seen: bool = False,
     ) -> None:
         """Give the team an order. ``area`` is the polygon to close or open, metres, map frame."""
-        body = OperatorOrder(**structs.asdict(order), area=area, correlation=secrets.token_hex(8))
+        body = OperatorOrder(**structs.asdict(order), area=area, only_seen=only_seen, correlation=secrets.token_hex(8))
         self._add(_Request(number, body, describe_order(order), reply, now_s + ANSWER_WITHIN_S, now_s))
 
     def send_agent(self, number: int, goal: Point, reply: Reply, now_s: float, agent: str | None = None) -> None:

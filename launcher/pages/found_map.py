@@ -130,6 +130,8 @@ class FoundMap:
         ):
             if count := shapely.get_num_geometries(marks[kind]):
                 found.append(counted(int(count), noun) + rest)
+        if asked := sum(area.kind == "seen_through" for area in shown.areas):
+            found.append(f"{counted(asked, 'place')} where scanners saw through a wall and robots stayed out")
         if len(found) > 1:
             found[-2:] = [" and ".join(found[-2:])]
         return f"{text} The last revision has {', '.join(found)}." if found else text

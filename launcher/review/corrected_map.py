@@ -7,7 +7,6 @@ from typing import Final
 
 import shapely
 
-from agents.mapping.areas import STOPS_ONLY_WHEELS
 from agents.situation.shown_floor import ShownFloor
 from launcher.scenario_file.scenario import ScenarioFault
 from planning.environment import Environment
@@ -22,6 +21,9 @@ ROOM_M2: Final = 2.0
 
 def save_corrected_map(plan: Environment, corrections: MapCorrections, path: Path, anchor: Point | None = None) -> None:
     """Write a plan with its corrections. Doubts about walls are not saved.
+
+    The scanners of the next team turn unexplored space into floor. So closed areas are saved as walls, and so are the
+    plan's walls that were seen through, unless an operator has opened them.
 
     Args:
         plan: the map that the team was given.
@@ -38,14 +40,15 @@ def save_corrected_map(plan: Environment, corrections: MapCorrections, path: Pat
     if path.suffix.lower() not in {".json", ".yaml", ".yml"}:
         raise ScenarioFault(f"{path}: cannot write '{path.suffix}'; use .yaml for Nav2, or .json")
     shown = ShownFloor(plan, corrections.areas)
-    low = shown.of_kinds(*STOPS_ONLY_WHEELS)
-    drivable = shown.corrected.floor if shapely.is_empty(low) else shapely.difference(shown.corrected.floor, low)
+    drivable, permitted = shown.corrected.drivable, shown.corrected.permitted
+    if not shapely.is_empty(closed := shown.of_kinds("closed")):
+        permitted = shapely.difference(permitted, closed)
     try:
         part = find_part(drivable, anchor)
     except NoSpace:
         raise ScenarioFault(f"{path} was not written: the corrections leave no floor") from None
     if path.suffix.lower() != ".json":
-        write_grid(path, drivable, shown.unexplored)
+        write_grid(path, drivable, _within(shown.unexplored, permitted))
         return
     origin = f"corrected by a team, revision {'.'.join(map(str, corrections.revision))}"
     Environment(
@@ -53,22 +56,29 @@ def save_corrected_map(plan: Environment, corrections: MapCorrections, path: Pat
         part.holes,
         path.stem,
         source=f"{plan.source}; {origin}" if plan.source else origin,
-        unwalled=_unwalled(shown, shapely.Polygon(part.outer, part.holes)),
+        unwalled=_unwalled(shown, shapely.Polygon(part.outer, part.holes), permitted),
     ).save(path)
 
 
-def _unwalled(shown: ShownFloor, saved: shapely.Polygon) -> Environment | None:
+def _unwalled(shown: ShownFloor, saved: shapely.Polygon, permitted: shapely.Geometry) -> Environment | None:
     """The saved floor with all where a person may be besides; None if there is nothing besides.
 
-    That is unexplored space, what stops only wheels, and the rooms behind shut doors together with these doors.
+    That is unexplored space, what stops only wheels, and the rooms behind shut doors together with these doors, as
+    far as they are ``permitted``.
     """
     floor = shown.corrected.floor
     rooms = [part for part in shapely.get_parts(floor) if part.area > ROOM_M2 and not part.intersects(saved)]
     things = shapely.get_parts(shapely.intersection(shown.corrected.ground, shapely.union_all(shown.corrected.solid)))
     doors = things[shapely.dwithin(things, shapely.union_all(rooms), SEAM_M)]
-    space = shapely.union_all([floor, shown.unexplored, *doors])
+    space = shapely.union(saved, _within(shapely.union_all([floor, shown.unexplored, *doors]), permitted))
     # The widening closes the hairline cracks that rounding leaves between the pieces.
     part = find_part(shapely.buffer(space, 1e-6, join_style="mitre"), saved.point_on_surface().coords[0], widen=True)
     unwalled = Environment(part.outer, part.holes)
     besides = shapely.difference(unwalled.polygon, shapely.buffer(saved, SEAM_M / 4, join_style="mitre"))
     return None if besides.is_empty else unwalled
+
+
+def _within(shape: shapely.Geometry, bounds: shapely.Geometry) -> shapely.Geometry:
+    """The intersection of two shapes, without the lines along which they only touch."""
+    parts = shapely.get_parts(shapely.intersection(shape, bounds))
+    return shapely.union_all(parts[shapely.area(parts) > 0.0])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import groupby
 
 from agents.driving.certificate_judge import certificate_judge
@@ -20,9 +21,10 @@ def refuted_motions(mission: Mission, plan: Environment, trace: MissionTrace) ->
         if revision == (0, 0):
             certify = certificate_judge(mission, plan)
         elif revision in recorded:
-            world = corrected_world(
-                corrected_floor(plan, recorded[revision]), mission.base_station.start, revision, plan
-            )
+            floor = corrected_floor(plan, recorded[revision])
+            if not any(area.kind == "seen_through" for area in recorded[revision]):
+                floor = replace(floor, opened=floor.added)  # teams that asked no questions drove on all found floor
+            world = corrected_world(floor, mission.base_station.start, revision, plan)
             certify = certificate_judge(mission, world)
         else:
             continue

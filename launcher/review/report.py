@@ -41,6 +41,7 @@ from launcher.trace.charges import BatteryFigures, measure_batteries
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.mission_trace import MissionTrace, Trail
+from launcher.trace.wall_entries import wall_entries
 from launcher.wording import counted, in_prose
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
@@ -295,6 +296,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
                 f"{contact.seconds:.1f} s in total"
                 for contact in told_apart.robot_drove
             ),
+            *wall_entries(trace, environment),
             *reported_collisions(trace.testimony),
             *bystander_failures(bystanders),
             *(failure for name, figures in estimates.items() for failure in failures_of(figures, name)),

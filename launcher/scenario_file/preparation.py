@@ -150,7 +150,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     if len(mission.voters.voters) % 2 == 0:
         announce(f"{mission.voters.describe_majority()}.")
     warnings += (
-        *check_openings(ground, truth),
+        *check_openings(ground, truth, casting.scenery.things),
         *_check_pace(scenario),
         *_check_speeds(scenario),
         *_check_real_speeds(scenario),

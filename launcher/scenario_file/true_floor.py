@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import math
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Final
 
 import shapely
 
+from agents.scenery import Thing
 from launcher.scenario_file.ground import Ground, is_grid, named
 from launcher.scenario_file.scenario import Scenario, find_map
 
@@ -36,12 +39,14 @@ def read_true_floor(file: Path, scenario: Scenario) -> Ground | None:
     return truth
 
 
-def check_openings(ground: Ground, truth: Ground | None) -> tuple[str, ...]:
-    """Return a warning if the true floor is free where the team's map has walls."""
+def check_openings(ground: Ground, truth: Ground | None, things: Iterable[Thing] = ()) -> tuple[str, ...]:
+    """Return a warning if the true floor is free where the team's map has walls, and no thing stays there for ever."""
     if truth is None:
         return ()
     believed = ground.environment.unwalled or ground.environment
-    opened = shapely.difference(truth.environment.polygon, shapely.buffer(believed.polygon, SAME_WALL_M))
+    lasting = (shapely.Polygon(thing.outline) for thing in things if thing.span_s == (-math.inf, math.inf))
+    explained = shapely.buffer(shapely.union_all([believed.polygon, *lasting]), SAME_WALL_M)
+    opened = shapely.difference(truth.environment.polygon, explained)
     if opened.area < OPENING_M2:
         return ()
     x, y = shapely.get_coordinates(shapely.point_on_surface(max(shapely.get_parts(opened), key=shapely.area)))[0]

@@ -30,6 +30,7 @@ class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
     from_s: MissionSeconds = 0.0
     until_s: MissionSeconds | None = None
     stops_sight: bool = True
+    stops_scans: bool = True
 
     @property
     def thing(self) -> Thing:
@@ -38,7 +39,13 @@ class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
         if self.box:
             x0, y0, x1, y1 = self.box
             outline = ((x0, y0), (x1, y0), (x1, y1), (x0, y1))
-        return Thing(outline=outline, from_s=self.from_s, until_s=self.until_s, stops_sight=self.stops_sight)
+        return Thing(
+            outline=outline,
+            from_s=self.from_s,
+            until_s=self.until_s,
+            stops_sight=self.stops_sight,
+            stops_scans=self.stops_scans,
+        )
 
 
 class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):

@@ -8,6 +8,7 @@ from typing import Final
 import shapely
 
 from agents.ground_truth.changing_floor import sides_of
+from agents.scenery import Thing
 from agents.simulator import SimulatedDisc, SimulatorSetup
 from planning.arrays import Floats
 
@@ -30,20 +31,18 @@ AXLE: Final = 1.5
 SOLID_GROUP: Final = 0
 BODY_GROUP: Final = 1
 GROUND_GROUP: Final = 2
-"""Groups of geoms, by which rays choose what they can meet: walls and things; robots and people; ground and wheels."""
+CLEAR_GROUP: Final = 3
+"""Groups of geoms, by which rays choose what they can meet: walls and things; robots and people; ground and wheels;
+things that scanners do not see."""
 
 # Two geoms collide if the type of one shares a bit with the affinity of the other.
-_SOLID: Final = f'contype="0" conaffinity="1" condim="1" group="{SOLID_GROUP}"'
+_SOLID: Final = 'contype="0" conaffinity="1" condim="1"'
 _HULL: Final = f'contype="1" conaffinity="1" condim="1" group="{BODY_GROUP}"'
 
 
 def mjcf(setup: SimulatorSetup, friction: float) -> str:
     """The model. Robots and people are bodies of their own names, and thing i is the body ``thing<i>``."""
-    things = "".join(
-        f'<body name="thing{index}" mocap="true">'
-        f"{_boards(sides_of(shapely.Polygon(thing.outline)), HIGH_M if thing.stops_sight else LOW_M)}</body>"
-        for index, thing in enumerate(setup.things)
-    )
+    things = "".join(_thing(f"thing{index}", thing) for index, thing in enumerate(setup.things))
     people = "".join(
         f'<body name="{name}" mocap="true" pos="{disc.start[0]} {disc.start[1]} 0"><geom type="cylinder" '
         f'size="{disc.radius_m} 0.9" pos="0 0 0.9" contype="0" conaffinity="0" group="{BODY_GROUP}"/></body>'
@@ -61,13 +60,20 @@ def mjcf(setup: SimulatorSetup, friction: float) -> str:
   <default><geom solref="0.01 1"/></default>
   <worldbody>
     <geom type="plane" size="0 0 1" contype="0" conaffinity="2" friction="0 0 0" group="{GROUND_GROUP}"/>
-    {_boards(setup.floor.walls, HIGH_M)}{things}{people}{robots}
+    {_boards(setup.floor.walls, HIGH_M, SOLID_GROUP)}{things}{people}{robots}
   </worldbody>
   <actuator>{motors}</actuator>
 </mujoco>"""
 
 
-def _boards(walls: Floats, height_m: float) -> str:
+def _thing(name: str, thing: Thing) -> str:
+    height_m, group = HIGH_M if thing.stops_sight else LOW_M, SOLID_GROUP if thing.stops_scans else CLEAR_GROUP
+    return (
+        f'<body name="{name}" mocap="true">{_boards(sides_of(shapely.Polygon(thing.outline)), height_m, group)}</body>'
+    )
+
+
+def _boards(walls: Floats, height_m: float, group: int) -> str:
     """A box on the right of each wall (w, 2, 2), where the solid is."""
     boxes = []
     for (x0, y0), (x1, y1) in walls.tolist():
@@ -76,7 +82,7 @@ def _boards(walls: Floats, height_m: float) -> str:
         if length_m := math.hypot(x1 - x0, y1 - y0):
             boxes.append(
                 f'<geom type="box" size="{0.5 * length_m} {half_m} {0.5 * height_m}" pos="{x} {y} {0.5 * height_m}" '
-                f'euler="0 0 {angle}" {_SOLID}/>'
+                f'euler="0 0 {angle}" {_SOLID} group="{group}"/>'
             )
     return "".join(boxes)
 

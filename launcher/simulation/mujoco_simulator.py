@@ -21,6 +21,7 @@ from launcher.simulation.mujoco_model import (
     ANTENNA_M,
     AXLE,
     BODY_GROUP,
+    CLEAR_GROUP,
     SCANNER_M,
     SOLID_GROUP,
     STEP_S,
@@ -33,8 +34,8 @@ from protocol.messages import Point
 AWAY_M: Final = 10.0
 """A thing that is not there waits so far below the ground."""
 
-_SOLIDS: Final = np.isin(np.arange(6), [SOLID_GROUP]).astype(np.uint8)
-_ALL: Final = np.isin(np.arange(6), [SOLID_GROUP, BODY_GROUP]).astype(np.uint8)
+_SOLIDS: Final = np.isin(np.arange(6), [SOLID_GROUP, CLEAR_GROUP]).astype(np.uint8)
+_SCANNED: Final = np.isin(np.arange(6), [SOLID_GROUP, BODY_GROUP]).astype(np.uint8)
 
 
 class MujocoSimulator(Simulator):
@@ -97,8 +98,8 @@ class MujocoSimulator(Simulator):
         rays = np.column_stack([np.cos(angles), np.sin(angles), np.zeros(count)]).ravel()
         geoms, ranges_m = np.empty(count, np.int32), np.empty(count)
         mujoco.mj_multiRay(
-            self._model, self._data, np.array([pose.x_m, pose.y_m, SCANNER_M]), rays, _ALL, True, self._bodies[robot],
-            geoms, ranges_m, None, count, reach_m,
+            self._model, self._data, np.array([pose.x_m, pose.y_m, SCANNER_M]), rays, _SCANNED, True,
+            self._bodies[robot], geoms, ranges_m, None, count, reach_m,
         )  # fmt: skip
         return np.where((ranges_m >= 0.0) & (ranges_m <= reach_m), ranges_m, np.inf)
 

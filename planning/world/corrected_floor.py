@@ -38,18 +38,50 @@ class CorrectedFloor:
     """What stops only wheels."""
     seen_walls: Floats = field(default_factory=lambda: np.empty((0, 2, 2)))
     """(w, 2, 2) float: the borders of the added floor at which walls were seen."""
+    opened: tuple[BaseGeometry, ...] = ()
+    """Those of the added shapes that an operator has ordered. Scanners have found the others."""
 
     @cached_property
     def ground(self) -> BaseGeometry:
         """The plan's floor and the added floor, with all that stands on them."""
         if not self.added:
             return self.plan.polygon
-        return shapely.union(self.plan.polygon, shapely.simplify(shapely.union_all(self.added), SEAM_M))
+        return shapely.union(self.plan.polygon, self._gained)
 
     @cached_property
     def floor(self) -> BaseGeometry:
         """All that is free for sight, in any number of parts: a shut door does not erase the room behind it."""
         return shapely.difference(self.ground, shapely.union_all(self.solid)) if self.solid else self.ground
+
+    @cached_property
+    def permitted(self) -> BaseGeometry:
+        """Where wheels may go once floor is known there: all but the plan's walls, and what operators have opened."""
+        unwalled = (self.plan.unwalled or self.plan).polygon
+        return shapely.union_all([unwalled, *self.opened]) if self.opened else unwalled
+
+    @cached_property
+    def seen_through(self) -> BaseGeometry:
+        """The ground that only scanners have found in the plan's walls. It may be glass or a drop."""
+        if len(self.added) == len(self.opened):
+            return shapely.Polygon()
+        return shapely.difference(self.ground, self.permitted)
+
+    @cached_property
+    def drivable(self) -> BaseGeometry:
+        """All that is free for wheels, in any number of parts. It is :attr:`floor` itself if nothing is less."""
+        floor = self.floor
+        if not self.seen_through.is_empty:
+            # Cutting the seen part out of the floor instead would leave hairline cracks along the plan's walls.
+            ground: BaseGeometry = self.plan.polygon
+            if self.opened or self.plan.unwalled is not None:
+                gained = shapely.get_parts(shapely.intersection(self._gained, self.permitted))
+                ground = shapely.union_all([ground, *gained[shapely.area(gained) > 0.0]])
+            floor = shapely.difference(ground, shapely.union_all(self.solid)) if self.solid else ground
+        return shapely.difference(floor, shapely.union_all(self.low)) if self.low else floor
+
+    @cached_property
+    def _gained(self) -> BaseGeometry:
+        return shapely.simplify(shapely.union_all(self.added), SEAM_M)
 
     @cached_property
     def frontier(self) -> Floats:

@@ -27,9 +27,7 @@ def corrected_world(
         InvalidEnvironment: no floor is left at the anchor.
     """
     free = part_at(floor.floor, anchor, floor.plan.name, possible)
-    drivable = None
-    if floor.low:
-        drivable = part_at(shapely.difference(free.polygon, shapely.union_all(floor.low)), anchor, floor.plan.name)
+    drivable = None if floor.drivable is floor.floor else part_at(floor.drivable, anchor, floor.plan.name)
     is_own = shapely.dwithin(free.polygon, shapely.points(floor.frontier.mean(axis=1)), SEAM_M)
     frontier = floor.frontier[is_own]
     guessed = _guess(free, frontier, anchor) if len(frontier) else None

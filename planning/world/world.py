@@ -25,10 +25,11 @@ class World:
     """An immutable floor. Another floor is another ``World``, so no table that hangs on this one can go stale.
 
     Attributes:
-        free: what is known to be free. Robots drive only here, and links are promised only here.
+        free: what is known to be free for sight. Links are promised only here.
         anchor: metres, map frame. Where grown walls cut the floor into parts, the part with this position counts.
         revision: epoch and number; a later belief has a greater one. (0, 0) is the plan.
-        drivable: the part of ``free`` without what stops only wheels; None if there is no such thing.
+        drivable: the part of ``free`` where robots may drive; None if that is all of it. It lacks what stops only
+            wheels, and the plan's walls that scanners see through and no operator has opened.
         frontier: (f, 2, 2) float: the borders of a revised floor beyond which nothing is known.
         guessed: ``free`` and some metres behind its frontier; None if it has none.
         found: the pieces of floor that scanners have added to the plan.

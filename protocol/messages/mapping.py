@@ -12,12 +12,14 @@ MOST_AREAS: Final = 1500
 MOST_TILES: Final = 64
 """Of one revision, and of one observation."""
 
-AreaKind: TypeAlias = Literal["obstacle", "thin", "blocked", "closed", "floor", "opened", "doubted"]
+AreaKind: TypeAlias = Literal["obstacle", "thin", "blocked", "closed", "floor", "opened", "doubted", "seen_through"]
 """What an area is. ``obstacle``: scanners have seen a thing or a shut door; it stops wheels and sight. ``thin``: they
 have seen something as thin as the leg of a table; it stops only wheels. ``blocked``: a robot without a scanner could
 not get on; it stops only wheels. ``closed``: an operator has closed it to wheels and sight. ``floor``: scanners have
-seen floor where the plan has a wall or nothing. ``opened``: an operator has made it floor. ``doubted``: the plan's
-walls in it do not bound the feasible set any more."""
+seen floor where the plan has a wall or unexplored space; in a wall it is free only for sight. ``opened``: an operator
+has made it floor for wheels and sight. ``doubted``: the plan's walls in it do not bound the feasible set any more.
+``seen_through``: it surrounds ``floor`` in a wall, and asks an operator whether robots may drive there; it has at most
+64 vertices, and changes no floor."""
 
 AreaRing: TypeAlias = Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=2000)]
 """The vertices of a polygon, in order. The first vertex is not repeated at the end."""
@@ -36,14 +38,15 @@ class MapArea(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """For ``floor``: the edges along which scanners have seen a wall. Edge n begins at vertex n, counted through
     ``outline`` and then ``holes``. The other edges border on other floor, or on unexplored space."""
     since_s: Seconds = 0.0
-    """For ``blocked`` and ``doubted``: the mission time from which it holds."""
+    """For ``blocked``, ``doubted`` and ``seen_through``: the mission time from which it holds."""
 
 
 class MapCorrections(MessageBody, frozen=True, kw_only=True, tag="map_corrections"):
     """All that the team has found to differ from ``map``.
 
     The floor is that of ``map``, together with the areas of the kinds ``floor`` and ``opened``, less those that stop
-    sight. If two peers publish this message, use the one with the higher revision.
+    sight. Robots drive in the plan's walls only within ``opened``. If two peers publish this message, use the one with
+    the higher revision.
     """
 
     revision: MapRevision = (0, 0)

@@ -18,6 +18,9 @@ class OperatorOrder(MessageBody, Instruction, frozen=True, kw_only=True, tag="or
     """The vertices of a polygon, for ``close`` and ``open``."""
     keeps_walls: bool = False
     """For ``open``: the plan's walls in the area stay, also if nothing else blocks it."""
+    only_seen: bool = False
+    """For ``open``: it opens only the plan's walls that scanners see through. Things, closed areas and other walls
+    stay. This answers an area of the kind ``seen_through`` in ``map_corrections``."""
 
 
 class UnreadableOrder(OperatorOrder, frozen=True, kw_only=True, tag="order"):

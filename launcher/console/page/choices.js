@@ -107,6 +107,22 @@ export function choicesForArea(box) {
   return { title: `Area of ${size}`, choices };
 }
 
+/**
+ * The answer that robots may drive where scanners see through a wall of the plan.
+ * @param {Point[]} area around that place
+ * @param {string} there the place in words
+ * @returns {Choice}
+ */
+export function openingSeen(area, there) {
+  const detail = "This team is live. Robots will drive there, and their scanners see neither glass nor a drop.";
+  return {
+    key: "o",
+    label: `Open ${there}`,
+    wish: { order: { what: "open" }, area, only_seen: true },
+    question: { title: `Open ${there}?`, detail, yes: "Open it" },
+  };
+}
+
 /** @param {string} name @returns {Question} */
 function killQuestion(name) {
   const detail = `This team is live. The process of ${name} ends at once, and is restarted after ${FAULT_S} s.`;

@@ -24,6 +24,7 @@ import { Menu } from "./menu.js";
 import { note } from "./notes.js";
 import { showAlarms, showFacts, showInstructions, showPeers } from "./panel.js";
 import { setPlaying, showPlayer } from "./player.js";
+import { Questions } from "./questions.js";
 import { Revisions } from "./revisions.js";
 import { showRoute } from "./route.js";
 import { Strip } from "./strip.js";
@@ -63,6 +64,11 @@ export class OperatorConsole {
     (box) => this.offerArea(box),
   );
   revisions = new Revisions();
+  questions = new Questions(
+    part("asking"),
+    (choice) => this.choose(choice),
+    (box) => this.pointOut(box),
+  );
   strip = new Strip(/** @type {HTMLCanvasElement} */ (part("strip")), (time_s) => this.lookAt(time_s));
   history = new History();
   /** @type {Team | null} */
@@ -154,6 +160,7 @@ export class OperatorConsole {
     const before = this.mission;
     if (before?.team !== mission.team || before.epoch_unix_s !== mission.epoch_unix_s) {
       this.history = new History();
+      this.questions.reset();
       this.latest = null;
     }
     if (!this.latest || source !== "live") this.talk.reset();
@@ -221,6 +228,7 @@ export class OperatorConsole {
     const { rooms } = this.chart;
     showFacts(part("facts"), shown, this.ledFor(shown), rooms);
     showAlarms(part("alarms"), shown);
+    this.questions.show(this.may.includes("order") ? this.revisions.at(latest.time_s) : [], rooms);
     showLinks(part("links"), shown);
     showInstructions(part("standing"), shown.chain?.instructions ?? [], rooms, (order) =>
       this.choose(takingBack(order)),
@@ -348,6 +356,13 @@ export class OperatorConsole {
     this.chart.box = box;
     const { title, choices } = choicesForArea(box);
     this.menu.open(title, choices, this.chart.toWindow(box[1]));
+  }
+
+  /** Frame the place of a question on the map, or none. @param {[Point, Point] | null} box */
+  pointOut(box) {
+    if (this.chart.marking || part("confirmation").matches("[open]")) return;
+    this.chart.box = box;
+    this.chart.touch();
   }
 
   /** Take the marks of a menu off the map. An area stays while the operator is asked about it. */

@@ -41,7 +41,7 @@ export interface PlanFrame {
   bounds: [number, number, number, number];
 }
 
-export type AreaKind = "obstacle" | "thin" | "blocked" | "closed" | "floor" | "opened" | "doubted";
+export type AreaKind = "obstacle" | "thin" | "blocked" | "closed" | "floor" | "opened" | "doubted" | "seen_through";
 
 /** Where the building differs from its plan. */
 export interface MapArea {
@@ -50,6 +50,7 @@ export interface MapArea {
   holes?: Point[][];
   /** The edges that are walls, counted through the outline and then the holes. */
   walls?: number[];
+  since_s?: number;
 }
 
 export interface RevisionFrame {
@@ -293,6 +294,8 @@ export interface Wish {
   order?: Instruction | { what: "close" | "open" };
   /** The polygon that the order closes or opens. */
   area?: Point[];
+  /** Whether the order opens only the plan's walls that scanners see through. */
+  only_seen?: boolean;
   goal?: { position: Point; agent?: string };
   fault?: Fault;
 }

@@ -65,3 +65,9 @@ def test_cells_are_what_a_revision_has_there() -> None:
     assert (data[shapely.contains((box(0, 0, 8, 4) - walls - leg).buffer(-cell_m), centers)] == map_grid.FREE).all()
     assert (data[shapely.contains(box(8, 0, 12, 4), centers)] == map_grid.UNKNOWN).all()
     assert data.flat[shapely.distance(leg, centers).argmin()] == map_grid.WALL, "a chair's leg is smaller than a cell"
+
+
+def test_a_wall_that_scanners_see_through_stays_a_wall_for_nav2() -> None:
+    plan = Environment(shapely.box(0, 0, 6, 4).exterior.coords, [HOLE_IN_HALL])
+    seen = area_of("floor", shapely.Polygon(HOLE_IN_HALL).buffer(0.2))
+    assert list(map_grid.map_grid(plan, "map", [seen]).data) == list(map_grid.map_grid(plan, "map").data)

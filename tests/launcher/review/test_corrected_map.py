@@ -17,7 +17,7 @@ from launcher.scenario_file.scenario import ScenarioFault
 from planning.environment import Environment
 from planning.world.start_floor import has_plan
 from protocol.messages import MapCorrections
-from tests.corrected_maps import CHANGED, DOOR, HALF_EXPLORED, NO_PLAN, PLAN, box
+from tests.corrected_maps import CHANGED, DOOR, GAP, HALF_EXPLORED, NO_PLAN, PLAN, box
 
 FORMATS = pytest.mark.parametrize(("name", "off_m"), [("map.json", 0.005), ("map.yaml", 0.1)])
 
@@ -47,9 +47,9 @@ def as_nav2_reads(path: Path, *points: tuple[float, float]) -> list[str]:
 @FORMATS
 def test_the_floor_is_that_of_the_plan_with_its_corrections(name: str, off_m: float, tmp_path: Path) -> None:
     saved = read_back(PLAN, CHANGED, tmp_path / name)
-    ground = PLAN.polygon | shapely.box(7.9, 1, 8.3, 2) | shapely.box(5, 5.5, 6, 6.5)
+    ground = PLAN.polygon | shapely.box(5, 5.5, 6, 6.5)
     assert is_alike(saved.polygon, ground - shapely.box(4, 2, 5, 3) - shapely.box(10, 4, 12, 6), off_m + 0.02)
-    assert not saved.contains([(2.025, 4.025), (4.5, 2.5), (8.1, 3.0)]).any()  # leg, cart, wall
+    assert not saved.contains([(2.025, 4.025), (4.5, 2.5), (8.1, 1.5)]).any()  # leg, cart, wall that is seen through
 
 
 @FORMATS
@@ -86,6 +86,17 @@ def test_a_shut_door_does_not_erase_the_room_behind_it(tmp_path: Path) -> None:
     door_room_leg_cart = [(8.1, 4.5), (10, 3), (2.025, 4.025), (4.5, 2.5)]
     assert not saved.contains(door_room_leg_cart).any()
     assert saved.unwalled.contains(door_room_leg_cart).tolist() == [True, True, True, False]
+
+
+@FORMATS
+def test_the_scans_of_the_next_team_cannot_open_what_was_closed(name: str, off_m: float, tmp_path: Path) -> None:
+    beyond = box("floor", 2, 5.9, 4, 8)  # through the outer wall, up to where the scans reach
+    areas = (GAP, beyond, box("closed", 7.9, 3.9, 8.3, 5.1))
+    saved = read_back(PLAN, MapCorrections(revision=(1, 1), areas=areas), tmp_path / name)
+    assert not (saved.unwalled or saved).contains([(8.1, 1.5), (8.1, 4.5), (3, 7), (3, 8.5)]).any()
+    areas += (box("opened", 7.9, 1, 8.3, 2),)
+    saved = read_back(PLAN, MapCorrections(revision=(1, 2), areas=areas), tmp_path / name)
+    assert saved.line_of_sight((7, 1 + 2 * off_m), (9, 1 + 2 * off_m))
 
 
 def test_a_map_that_cannot_be_written_is_refused(tmp_path: Path) -> None:

@@ -119,3 +119,17 @@ def test_what_a_team_without_a_map_lacks_gets_one_sentence(check, tmp_path, scen
     with pytest.raises(ScenarioFault) as refusal:
         check("", scenario)
     assert said in str(refusal.value)
+
+
+def test_a_stairwell_that_the_plan_blocks_is_a_thing_that_stops_only_bodies(check, tmp_path):
+    Environment(HALL.outer, [shapely.box(12, 1, 14, 2).exterior.coords]).save(tmp_path / "blocked.json")
+    scenario = SCENARIO.replace("hall.json", "blocked.json") + 'world.map = "hall.json"\n'
+    ready = check("[[world.things]]\nbox = [12, 1, 14, 2]\nstops_sight = false\nstops_scans = false", scenario)
+    floor = ready.casting.truth.changing
+    assert not ready.warnings and len(floor.walls(0.0)) == 4 and floor.sight(0.0).line_of_sight((11, 1.5), (15, 1.5))
+    body = ready.casting.truth.body(ready.mission, "agent", 0)
+    body.advance(0.0)
+    body.drive((0.5, 0.0), 20.0)
+    for step in range(200):
+        body.advance(0.1 * step)
+    assert body.place[0] == pytest.approx(11.8, abs=0.06)

@@ -127,3 +127,12 @@ def test_a_team_keeps_contact_round_a_corner_in_mujoco(write):
     figures = simulate_scenario(file, duration_s=14.0)
     assert figures.whole_run.chain_connected > 0.8 and figures.total_distance_m > 4.0
     assert (figures.wall_contacts, figures.failures) == ((), ())
+
+
+@needs_mujoco
+@pytest.mark.parametrize("stops_sight", [False, True])
+def test_in_mujoco_a_thing_may_stop_wheels_and_let_the_rays_of_scanners_pass(stops_sight):
+    world = in_mujoco(Thing(outline=CART.outline, stops_sight=stops_sight, stops_scans=False))
+    assert world.scan("robot1", 0.0, 4, 9.0)[0] == pytest.approx(8.0, abs=0.01)
+    assert world.sees((2.0, 1.5), (6.0, 1.5)) != stops_sight
+    assert drive(world, 0.0, 5.0, 0.5).x_m == pytest.approx(3.8, abs=0.03)

@@ -29,7 +29,7 @@ export const UNEXPLORED = {
 /** @type {Look} */
 export const GAINED = {
   name: "new floor",
-  meaning: "floor where the plan has a wall",
+  meaning: "scanners see floor where the plan has a wall",
   kinds: [],
   colour: "gained",
   fill: 0.55,
@@ -46,6 +46,15 @@ export const LOOKS = [
     colour: "shaky",
     fill: 0.1,
     edge: [2, 4],
+  },
+  {
+    name: "seen through",
+    meaning: "seen through: robots stay out until an operator opens it",
+    kinds: ["seen_through"],
+    colour: "found",
+    fill: 0.8,
+    hatch: 6,
+    edge: [],
   },
   { name: "opened", meaning: "opened by an operator", kinds: ["opened"], colour: "ordered", fill: 0.1, edge: [6, 4] },
   {

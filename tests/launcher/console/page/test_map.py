@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 
 from agents.records import AnyRecord, Told, Track
 from agents.situation.map_report import describe_map
-from launcher.console.frames import Ask, Play
+from launcher.console.frames import Ask, ConsoleFrame, Play, RevisionFrame
 from launcher.console.original_plan import plan_frame
 from launcher.console.player import Player
 from launcher.console.recorded_messages import make_reel
@@ -106,3 +106,28 @@ def test_an_area_of_a_live_team_is_closed_by_dragging_and_after_a_confirmation(p
     (west, south), _, (east, north), _ = ask.area
     assert 0 < west < east < 10 and 0 < south < north < 6
     assert east - west == pytest.approx(2 * (north - south), abs=0.03)
+
+
+class Asking(Killable):
+    """A running team whose scanners see through two walls."""
+
+    AREAS = box("seen_through", 2, 1, 3, 1.5), box("seen_through", 6, 2, 9, 4)
+
+    def greeting(self) -> list[ConsoleFrame]:
+        return [*super().greeting(), RevisionFrame(time_s=0.0, removed=(), added=self.AREAS)]
+
+
+def test_the_operator_is_asked_about_each_place_that_scanners_see_through(page: Page, tmp_path: Path) -> None:
+    team = Asking()
+    with serving(team, tmp_path / "address") as door:
+        page.goto(door.address)
+        questions = page.locator("#questions li")
+        expect(questions.locator("span")).to_have_text(["1.0 \u00d7 0.5 m at 2.5, 1.3", "3.0 \u00d7 2.0 m at 7.5, 3.0"])
+        questions.last.get_by_role("button", name="Leave closed").click()
+        expect(questions).to_have_count(1)
+        questions.get_by_role("button", name="Open").click()
+        expect(page.get_by_role("alertdialog")).to_contain_text("neither glass nor a drop")
+        page.get_by_role("button", name="Open it").click()
+        expect(page.locator("#notes li")).to_contain_text("Confirmed")
+    (ask,) = team.asked
+    assert ask.order is not None and (ask.order.what, ask.area, ask.only_seen) == ("open", team.AREAS[0].outline, True)

@@ -1,0 +1,73 @@
+"""Where scanners see through the plan's walls, the team asks an operator whether robots may drive there.
+
+A scanner cannot tell a door that the plan lacks from glass or a stairwell. The areas of the kind ``seen_through`` are
+these questions. They only mark: :attr:`~planning.world.corrected_floor.CorrectedFloor.drivable` keeps the wheels out.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+import shapely
+from shapely.geometry.base import BaseGeometry
+
+from agents.mapping.areas import area_of, corrected_floor, shape_of, shapes_of
+from planning.environment import Environment
+from protocol.messages import MapArea
+
+ROOM_M: Final = 0.15
+"""Floor in a wall is worth a question if some of it is this far from all walls that remain. Else the wall is only
+displaced a little."""
+
+RIM_M: Final = 0.05
+"""Questions, and what their answers open, reach so far onto the floor around, so that rounding leaves no seam."""
+
+MOST_CORNERS: Final = 64
+"""Of a question, because its outline becomes the area of an order."""
+
+
+def with_questions(plan: Environment, areas: Sequence[MapArea], since_s: float) -> list[MapArea]:
+    """The areas of a revision, with one question for each connected place that is seen through and not closed.
+
+    A question whose place has grown or shrunk keeps its time. A new one gets the mission time ``since_s``.
+    """
+    asked = [area for area in areas if area.kind == "seen_through"]
+    undecided, ground = _undecided(plan, areas)
+    questions = []
+    if not undecided.is_empty:
+        roomy = shapely.buffer(ground, -ROOM_M, quad_segs=2)
+        for part in shapely.get_parts(undecided):
+            if part.intersects(roomy):
+                times_s = (area.since_s for area in asked if shape_of(area).intersects(part))
+                questions.append(area_of("seen_through", _around(part), min(times_s, default=since_s)))
+    kept = [area for area in areas if area.kind != "seen_through" or area in questions]
+    return [*kept, *(area for area in questions if area not in asked)]
+
+
+def opened_by_answer(plan: Environment, areas: Sequence[MapArea], shape: shapely.Polygon) -> list[MapArea]:
+    """The areas that open for wheels what is seen through within a shape (metres, map frame), and no other wall."""
+    undecided, ground = _undecided(plan, areas)
+    widened = shapely.buffer(undecided, RIM_M, join_style="mitre", mitre_limit=1.5)
+    parts = shapely.get_parts(shapely.intersection(shapely.intersection(widened, shape), ground))
+    return [area_of("opened", part) for part in parts if part.area > RIM_M**2]
+
+
+def _undecided(plan: Environment, areas: Sequence[MapArea]) -> tuple[BaseGeometry, BaseGeometry]:
+    """What is seen through and what is ground, each without the areas that operators have closed."""
+    floor, closed = corrected_floor(plan, areas), shapes_of(areas, {"closed"})
+    if not closed or floor.seen_through.is_empty:
+        return floor.seen_through, floor.ground
+    shut = shapely.union_all(closed)
+    return shapely.difference(floor.seen_through, shut), shapely.difference(floor.ground, shut)
+
+
+def _around(part: BaseGeometry) -> shapely.Polygon:
+    """A polygon without holes, and with few corners, that covers a connected shape."""
+    off_m = 0.5 * RIM_M
+    while True:
+        widened = shapely.buffer(part, RIM_M + off_m, join_style="mitre", mitre_limit=1.5)
+        outline = shapely.simplify(shapely.Polygon(widened.exterior), off_m)
+        if len(outline.exterior.coords) <= MOST_CORNERS + 1:
+            return outline
+        off_m *= 2.0

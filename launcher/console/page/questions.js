@@ -1,0 +1,87 @@
+/** Asks the operator whether robots may drive where scanners see through a wall of the plan. */
+
+import { openingSeen } from "./choices.js";
+import { keep } from "./lists.js";
+
+/** @import {Choice} from "./choices.js" */
+/** @import {Rooms} from "./rooms.js" */
+/** @import {MapArea, Point} from "./types.js" */
+
+/** A place that was left closed is asked about again when it has grown by more than this. */
+const GROWN_M = 1;
+
+/** @typedef {[Point, Point]} Box its least and its greatest corner */
+
+export class Questions {
+  /** @type {Box[]} the places that the operator of this page has left closed */
+  #declined = [];
+
+  /**
+   * @param {HTMLElement} section
+   * @param {(choice: Choice) => void} choose
+   * @param {(box: Box | null) => void} point marks a place on the map, or none
+   */
+  constructor(section, choose, point) {
+    this.section = section;
+    this.choose = choose;
+    this.point = point;
+  }
+
+  /** Ask about every place again. */
+  reset() {
+    this.#declined = [];
+  }
+
+  /** @param {MapArea[]} areas of the map in force @param {Rooms} rooms */
+  show(areas, rooms) {
+    const open = areas.filter((area) => area.kind === "seen_through" && !this.#isDeclined(boxOf(area)));
+    this.section.hidden = !open.length;
+    open.sort((one, other) => (one.since_s ?? 0) - (other.since_s ?? 0) || boxOf(one)[0][0] - boxOf(other)[0][0]);
+    const list = /** @type {HTMLElement} */ (this.section.querySelector("ul"));
+    keep(
+      list,
+      open,
+      (area) => String(area.outline),
+      (entry, area) => {
+        if (!entry.children.length) this.#write(entry, area, rooms);
+      },
+    );
+  }
+
+  /** @param {HTMLElement} entry @param {MapArea} area @param {Rooms} rooms */
+  #write(entry, area, rooms) {
+    const box = boxOf(area);
+    const [[x0, y0], [x1, y1]] = box;
+    const size = `${(x1 - x0).toFixed(1)} × ${(y1 - y0).toFixed(1)} m`;
+    const there = `${size} at ${rooms.describe([(x0 + x1) / 2, (y0 + y1) / 2])}`;
+    const words = document.createElement("span");
+    const [yes, no] = [document.createElement("button"), document.createElement("button")];
+    words.textContent = there;
+    yes.textContent = "Open";
+    yes.onclick = () => this.choose(openingSeen(area.outline, there));
+    no.textContent = "Leave closed";
+    no.onclick = () => {
+      this.#declined.push(box);
+      this.point(null);
+    };
+    entry.onpointerenter = yes.onfocus = no.onfocus = () => this.point(box);
+    entry.onpointerleave = yes.onblur = no.onblur = () => this.point(null);
+    entry.append(words, yes, no);
+  }
+
+  /** @param {Box} box */
+  #isDeclined([low, high]) {
+    return this.#declined.some(([least, most]) =>
+      [0, 1].every((axis) => low[axis] >= least[axis] - GROWN_M && high[axis] <= most[axis] + GROWN_M),
+    );
+  }
+}
+
+/** @param {MapArea} area @returns {Box} */
+function boxOf({ outline }) {
+  const [xs, ys] = [outline.map(([x]) => x), outline.map(([, y]) => y)];
+  return [
+    [Math.min(...xs), Math.min(...ys)],
+    [Math.max(...xs), Math.max(...ys)],
+  ];
+}
