@@ -44,6 +44,7 @@ lint: $(DEVELOPED)
 lint-page: $(PAGE_TOOLS)/.ready
 	$(PAGE_TOOLS)/node_modules/.bin/biome ci --config-path $(PAGE_TESTS) launcher/console/page launcher/device/page launcher/editor/page
 	$(PAGE_TOOLS)/node_modules/.bin/tsc --project $(PAGE_TESTS)
+	$(PAGE_TOOLS)/node_modules/.bin/tsc --project $(PAGE_TESTS)/tsconfig.phone.json
 
 # Times single functions. With ONLY it prints tables of `make figures` instead, and writes nothing:
 # `make bench ONLY=ratios` compares the costs of this tree with those of an earlier commit.

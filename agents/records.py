@@ -289,6 +289,15 @@ class Carried(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
     took_s: float
 
 
+class MaydaySent(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="mayday_sent"):
+    """The recording peer has taken a call for help to send it; the base station has taken an answer to one."""
+
+    sender: str
+    text: str
+    agent: str = ""
+    """The person of a crew whom an answer is for; empty: it is for all."""
+
+
 class LogLine(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="log"):
     """A sentence for the reviewer."""
 
@@ -335,6 +344,7 @@ AnyRecord: TypeAlias = (
     | Attended
     | Charge
     | Carried
+    | MaydaySent
 )
 
 

@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Final
 
 from agents.mission import Mission
 from agents.records import AnyRecord
-from agents.team.data_routes import DataRoutes, describe_arrival
+from agents.team.data_routes import DataRoutes, describe_arrival, describe_taken
 from protocol.buses.data_bus import DataBus
-from protocol.carrying.carrier import Arrival
+from protocol.carrying.carrier import Arrival, MaydayTaken
 
 if TYPE_CHECKING:
     from agents.role import Role
@@ -56,10 +56,14 @@ def carry_data(
         kept = file.read_bytes()
     routes = next(part for part in getattr(role, "parts", ()) if isinstance(part, DataRoutes))
 
-    def note(arrival: Arrival) -> None:
-        record(now(), describe_arrival(arrival, now()))
-        if arrival.is_call_for_help:
-            called(arrival.agent)
+    def note(passage: Arrival | MaydayTaken) -> None:
+        if isinstance(passage, MaydayTaken):
+            record(passage.datum.taken_s, describe_taken(passage))
+            return
+        now_s = now()
+        record(now_s, describe_arrival(passage, now_s))
+        if passage.is_call_for_help:
+            called(passage.agent)
 
     return DataBus(
         bus.session, mission.team, name, routes.carrier(incarnation, kept),

@@ -107,8 +107,10 @@ MAY_USE = {
     "launcher/editor": "launcher launcher/console launcher/scenario_file launcher/sizing launcher/starter"
     " planning/environment planning/map_files protocol/messages",
     "launcher/sizing": "launcher launcher/* agents agents/policies planning/* protocol/messages",
-    "launcher/tak": "launcher launcher/live launcher/scenario_file agents planning/map_files protocol/*",
-    "launcher/trace": "agents planning/environment planning/radio protocol/messages protocol/tree",
+    "launcher/tak": "launcher launcher/console launcher/live launcher/scenario_file agents planning/environment"
+    " planning/map_files protocol protocol/*",
+    "launcher/trace": "launcher agents planning/environment planning/radio protocol/carrying protocol/messages"
+    " protocol/tree",
     "launcher/simulation": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment"
     " planning/radio protocol protocol/*",
     "launcher/rules": "launcher/scenario_file launcher/simulation launcher/trace agents agents/* protocol protocol/*",
@@ -146,7 +148,7 @@ GATES = {
     "rerun": ["agents/recording/", "launcher/review/recordings.py"],
     "rerun_bindings": ["agents/recording/"],
     "cyclonedds": ["agents/ros2/"],
-    "pytak": ["launcher/tak/feed.py"],
+    "pytak": ["launcher/tak/link.py"],
     "cryptography": ["protocol/credentials/"],
 }
 """Sockets, recordings and keys have one door each: only these may import the library."""

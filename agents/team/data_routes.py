@@ -7,11 +7,11 @@ from collections.abc import Callable, Collection, Iterable
 from itertools import combinations
 
 from agents.mission import Mission
-from agents.records import Carried
+from agents.records import Carried, MaydaySent
 from agents.role import Effect, Event, Heard
 from agents.team.team_links import TeamLinks
 from protocol.buses.bus import PeerAppeared, PeerVanished
-from protocol.carrying.carrier import Arrival, Carrier
+from protocol.carrying.carrier import Arrival, Carrier, MaydayTaken
 from protocol.carrying.routes import KnownLinks
 from protocol.messages import ChainReport, NamedEdge
 
@@ -85,6 +85,11 @@ def links_between(peers: Collection[str], tree: Iterable[NamedEdge]) -> list[Nam
         else:
             around[child] = group
     return [ends for group in groups for ends in combinations(group, 2)]
+
+
+def describe_taken(taken: MaydayTaken) -> MaydaySent:
+    """The record of a mayday, or of an answer to one, at the peer that sends it."""
+    return MaydaySent(sender=taken.datum.sender, text=taken.datum.payload.decode(errors="replace"), agent=taken.agent)
 
 
 def describe_arrival(arrival: Arrival, now_s: float) -> Carried:

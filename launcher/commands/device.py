@@ -2,27 +2,41 @@
 
 from __future__ import annotations
 
+import signal
+import threading
 import time
+from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from launcher.commands.console import Listen, Port, is_exposed_address
+from launcher.commands.console import Listen, is_exposed_address
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import plainly
 from launcher.wording import in_prose
+
+CertificateFile = Annotated[
+    Path | None,
+    typer.Option(metavar="FILE", help="Your certificate for the person's page, as PEM or .p12. Later runs keep it."),
+]
+KeyFile = Annotated[Path | None, typer.Option(metavar="FILE", help="Its private key, if that is in a file of its own.")]
 
 
 def device(
     run: Annotated[str | None, typer.Argument(help="Folder or name of the run; the latest run if not given.")] = None,
     listen: Listen = "127.0.0.1",
-    port: Port = None,
+    port: Annotated[
+        int | None, typer.Option(min=1, max=65535, help="Port of the page from now on. Default: that of the last run.")
+    ] = None,
     person: Annotated[str | None, typer.Option(metavar="NAME", help="In a crew: the person whose page it is.")] = None,
+    certificate: CertificateFile = None,
+    key: KeyFile = None,
 ) -> None:
     """Serve the page for the person's phone: advice, messages, mayday and voice. Call it where their peer runs."""
     with plainly():
         from agents.team_identity import identity_of
-        from launcher.device.phone_page import open_phone_door, serve_phone
+        from launcher.device.phone_door import PhoneDoor, read_certificate
+        from launcher.device.phone_page import page_served
         from launcher.live.order_words import choose_person
         from launcher.scenario_file.run_folder import RunFolder
 
@@ -39,6 +53,9 @@ def device(
                 f"--listen {listen}: anybody on that network could speak as the person; make keys first (docs/keys.md)"
             )
         identity_of(mission, name, time.time)  # no address is printed if the key is missing
-        door, listener = open_phone_door(folder, listen, port, name)
-        with listener:
-            serve_phone(folder, door, listener, person=name)
+        own, ended = read_certificate(certificate, key), threading.Event()
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+            signal.signal(number, lambda *_: ended.set())
+        with page_served(PhoneDoor(folder, mission.team, name, listen), port, own):
+            while not (ended.is_set() or folder.recording.is_file()):  # the next run needs the port
+                time.sleep(0.2)

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from functools import partial
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
+from launcher.commands.device import CertificateFile, KeyFile
 from launcher.commands.options import ScenarioName
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.terminal import busy, out, plainly, tell
@@ -57,10 +59,14 @@ def prepare(
 def join(
     folder: Annotated[Path, typer.Argument(help="The folder that `sightline prepare` has written for this host.")],
     peers: Annotated[list[str], typer.Argument(metavar="PEER...", help="Names of the peers that run here.")],
+    certificate: CertificateFile = None,
+    key: KeyFile = None,
 ) -> None:
     """Run some peers of a team on this host. Waits for `sightline run` on the main host, and ends with that run."""
     with plainly():
         from launcher.device.beside import serve_device
+        from launcher.device.phone_door import read_certificate
         from launcher.live.join import join_team
 
-        raise typer.Exit(join_team(folder, tuple(dict.fromkeys(peers)), out, serve_device))
+        beside = partial(serve_device, certificate=read_certificate(certificate, key))
+        raise typer.Exit(join_team(folder, tuple(dict.fromkeys(peers)), out, beside))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import signal
 import threading
 from typing import Annotated
 
@@ -20,7 +21,7 @@ def tak(
     ],
     run: Annotated[str | None, typer.Argument(help="Folder or name of the run; the latest if not given.")] = None,
 ) -> None:
-    """Send the person, the robots and the chain of a running mission to TAK, as Cursor on Target."""
+    """Send a running mission to TAK, as Cursor on Target: persons, robots, the chain, maydays and texts."""
     with plainly():
         from launcher.scenario_file.run_folder import RunFolder
         from launcher.scenario_file.scenario import ScenarioFault
@@ -29,5 +30,8 @@ def tak(
         folder = RunFolder.find(run)
         if folder.recording.is_file():
             raise ScenarioFault(f"{folder.path} is over, and TAK shows only a running mission; start one first")
+        ended = threading.Event()
+        for number in (signal.SIGTERM, signal.SIGHUP):  # so that the converted key is removed
+            signal.signal(number, lambda *_: ended.set())
         with contextlib.suppress(KeyboardInterrupt):
-            feed_tak(folder, to, threading.Event())
+            feed_tak(folder, to, ended)

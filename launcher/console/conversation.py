@@ -3,9 +3,8 @@
 The peer at this end keeps the texts and their states. This core adds what the peer does not have: texts that it has
 not taken yet, and texts that it has refused.
 
-An operator acknowledges a mayday with a text on the channel ``mayday`` that names it by its time
-(:func:`acknowledgement_of`). So an acknowledgement that a break has delayed never counts for a later mayday.
-In a crew it goes to the person who has called, and counts for no other.
+An operator's answers to a mayday (:mod:`launcher.mayday_answers`) are shown as states of that mayday. In a crew they go
+to the person who has called, and count for no other.
 """
 
 from __future__ import annotations
@@ -16,7 +15,8 @@ from typing import Final
 
 from msgspec import structs
 
-from launcher.console.frames import TextLine
+from launcher.console.frames import TextLine, TextState
+from launcher.mayday_answers import acknowledgement_of, ending_of, is_answer
 from protocol.carrying.channels import MAYDAY, TEXT
 from protocol.carrying.notices import PastText, Receipt, digest_of
 
@@ -27,8 +27,6 @@ MOST_LINES: Final = 200
 
 AGAIN_S: Final = 2.0
 """A text is put again if the peer answers, and still does not have it after so long."""
-
-_ACKNOWLEDGED: Final = "Acknowledged: mayday at "
 
 
 class Conversation:
@@ -45,11 +43,12 @@ class Conversation:
         """Id of a line that the peer does not have → when it was put last; minus infinity: never."""
         self._ids: dict[tuple[str, str, float, str], str] = {}
         """Sender, channel, time and person of each text that the peer has told last → id of its line."""
+        self._has_learnt = False
 
     @property
     def lines(self) -> tuple[TextLine, ...]:
         """What pages show."""
-        return fold_acknowledgements(self._lines.values())
+        return fold_answers(self._lines.values())
 
     @property
     def is_sending(self) -> bool:
@@ -94,6 +93,9 @@ class Conversation:
             if is_new or name in self._lines:
                 fields = structs.asdict(text)
                 self._add(TextLine(id=name, agents=_named(fields.pop("agent")), **fields))
+        if not self._has_learnt:  # what pages wrote before the peer's first answer is newer than its past
+            self._has_learnt, told = True, set(self._ids.values())
+            self._lines = dict(sorted(self._lines.items(), key=lambda entry: entry[0] not in told))
         due = [name for name, put_s in self._put_s.items() if now_s >= put_s + AGAIN_S]
         self._put_s |= dict.fromkeys(due, now_s)
         return [self._lines[name] for name in due]
@@ -116,23 +118,19 @@ def _named(agent: str) -> tuple[str, ...]:
     return (agent,) if agent else ()
 
 
-def acknowledgement_of(mayday_at_s: float) -> str:
-    """The text that acknowledges the mayday which its first peer took at this mission time."""
-    return f"{_ACKNOWLEDGED}{mayday_at_s:.1f} s"
-
-
-def fold_acknowledgements(lines: Iterable[TextLine]) -> tuple[TextLine, ...]:
-    """The lines without acknowledgements; each mayday has the state of its acknowledgement instead."""
-    shown, answers = list[TextLine](), dict[tuple[str, tuple[str, ...]], TextLine]()
+def fold_answers(lines: Iterable[TextLine]) -> tuple[TextLine, ...]:
+    """The lines without the answers to maydays; each mayday has the states of its answers instead."""
+    shown, answers = list[TextLine](), dict[tuple[str, tuple[str, ...]], TextState]()
     for line in lines:
-        if line.channel != MAYDAY or not line.text.startswith(_ACKNOWLEDGED):
-            shown.append(line)
-        elif line.state != "refused":
-            answers[line.text, line.agents] = line
-        else:  # the operator must see why
+        if line.channel == MAYDAY and is_answer(line.text) and line.state != "refused":  # the operator must see why
+            answers[line.text, line.agents] = line.state
+        else:
             shown.append(line)
     for row, line in enumerate(shown):
-        text = acknowledgement_of(line.at_s)
-        if line.channel == MAYDAY and (answer := answers.get((text, line.agents)) or answers.get((text, ()))):
-            shown[row] = structs.replace(line, acknowledgement=answer.state)
+        if line.channel == MAYDAY:
+            acknowledgement, ending = (
+                answers.get((text, line.agents)) or answers.get((text, ()))
+                for text in (acknowledgement_of(line.at_s), ending_of(line.at_s))
+            )
+            shown[row] = structs.replace(line, acknowledgement=acknowledgement, ending=ending)
     return tuple(shown)

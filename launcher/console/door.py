@@ -32,6 +32,8 @@ class Door(msgspec.Struct, frozen=True, kw_only=True):
     """An IP address of this machine."""
     port: int
     secret: str
+    names: tuple[str, ...] = ()
+    """What the user's own certificate calls this machine; the address has the first. Empty: there is none."""
 
     @property
     def exposed(self) -> bool:
@@ -41,7 +43,7 @@ class Door(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def address(self) -> str:
         """For the browser."""
-        return f"{self._scheme}://{_in_address(self.host)}:{self.port}/{self.secret}/"
+        return f"{self._scheme}://{_in_address((*self.names, self.host)[0])}:{self.port}/{self.secret}/"
 
     def admit(self, path: str, headers: Mapping[str, str]) -> str | None:
         """The path behind the secret; None if the request is to be refused."""
@@ -50,14 +52,14 @@ class Door(msgspec.Struct, frozen=True, kw_only=True):
             return None
         named = headers.get("Host", "")  # its port may be another one: that of a tunnel
         # Browsers leave the port out if it is 80 or 443.
-        if re.sub(r":[0-9]+\Z", "", named).lower() not in (_in_address(self.host), "localhost"):
+        if re.sub(r":[0-9]+\Z", "", named).lower() not in map(_in_address, (self.host, "localhost", *self.names)):
             return None
         own = f"{self._scheme}://{named}"
         return inside.partition("?")[0] if headers.get("Origin", own) == own else None
 
     @property
     def _scheme(self) -> str:
-        return "https" if self.exposed else "http"
+        return "https" if self.exposed or self.names else "http"
 
 
 def open_door(host: str = LOOPBACK, port: int | None = None, note: Path | None = None) -> tuple[Door, socket.socket]:

@@ -1,6 +1,7 @@
 """What server and page say to each other: JSON texts on a WebSocket, each an object with a ``kind``.
 
-A binary message, in either direction, is one Opus packet of voice.
+A binary message, in either direction, is one Opus packet of voice. Without a WebSocket the same messages travel by
+:mod:`launcher.page_polling`.
 """
 
 from __future__ import annotations
@@ -133,6 +134,8 @@ class TextLine(msgspec.Struct, frozen=True, kw_only=True):
     """Why it was refused."""
     acknowledgement: TextState | None = None
     """The state of the acknowledgement of a mayday; None: this end knows of none."""
+    ending: TextState | None = None
+    """The same of the text that ends a mayday."""
     agents: tuple[str, ...] = ()
     """At the base station of a crew: the person who has sent it, or those whom it is for; empty: it is for all."""
     waits_for: tuple[str, ...] = ()
@@ -230,12 +233,13 @@ class Write(_Sending, frozen=True, kw_only=True, tag="write"):
 
 
 class Acknowledge(_Sending, frozen=True, kw_only=True, tag="acknowledge"):
-    """An operator acknowledges a mayday."""
+    """An operator acknowledges a mayday, or ends it."""
 
     at_s: float
     """That of its :class:`TextLine`."""
     agent: Name | None = None
     """The person of a crew who has called."""
+    ends: bool = False
 
 
 class SpeakTo(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="speak_to", forbid_unknown_fields=True):

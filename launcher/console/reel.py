@@ -11,7 +11,7 @@ from msgspec import structs
 
 from agents.mission import Mission
 from agents.records import Carried
-from launcher.console.conversation import MOST_LINES, SHOWN_CHANNELS, fold_acknowledgements
+from launcher.console.conversation import MOST_LINES, SHOWN_CHANNELS, fold_answers
 from launcher.console.feed import Gathered, gather
 from launcher.console.frames import MessagesFrame, TextLine
 from launcher.console.revisions import RevisionLog
@@ -84,7 +84,7 @@ class Reel:
     def texts(self, time_s: float) -> tuple[TextLine, ...]:
         """The latest texts that have arrived until a time."""
         count = bisect_right(self._texts, time_s, key=lambda entry: entry[0])
-        return _merged(fold_acknowledgements(line for _, line in self._texts[max(count - MOST_LINES, 0) : count]))
+        return _merged(fold_answers(line for _, line in self._texts[max(count - MOST_LINES, 0) : count]))
 
     @property
     def ends_s(self) -> float:

@@ -18,7 +18,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final, TypeAlias, TypeVar
 
 import msgspec
-from websockets.asyncio.server import ServerConnection
 from websockets.exceptions import ConnectionClosed
 
 from launcher.console.door import Door
@@ -37,6 +36,7 @@ from launcher.console.frames import (
 )
 from launcher.console.site import open_site
 from launcher.console.source import Source
+from launcher.page_polling import PageConnection, Polls
 
 if TYPE_CHECKING:
     from launcher.console.talk import Talk
@@ -65,7 +65,7 @@ Result = TypeVar("Result")
 class OpenPage:
     """A page that is connected."""
 
-    def __init__(self, connection: ServerConnection) -> None:
+    def __init__(self, connection: PageConnection) -> None:
         self.speaks_to = ""
         """The person of a crew whom its voice is for; empty: all."""
         self.greeted = False
@@ -131,10 +131,12 @@ class ConsoleServer:
         """Serve on a bound socket until it is enough, and then tell the pages why, unless the text is empty."""
         if self._talk is not None:
             self._talk.play = partial(self._hear_voice, asyncio.get_running_loop())
+        polls = Polls(self._accompany)
         try:
             async with open_site(
-                self._door, listener, self._folders, self._accompany, most_bytes=MOST_BYTES, protection=self._protection
-            ):
+                self._door, listener, self._folders, self._accompany, most_bytes=MOST_BYTES,
+                protection=self._protection, polls=polls,
+            ):  # fmt: skip
                 while not ended.is_set():
                     await self._look()
                     with contextlib.suppress(TimeoutError):
@@ -143,6 +145,7 @@ class ConsoleServer:
                     for page in self._pages:
                         page.put(_written([EndedFrame(text=farewell)]))
                     await asyncio.sleep(LOOK_S)
+                await polls.close()
         finally:
             await self._with_source(self._source.close)
             self._worker.shutdown()
@@ -175,7 +178,7 @@ class ConsoleServer:
         with contextlib.suppress(RuntimeError):  # the loop has ended
             loop.call_soon_threadsafe(play)
 
-    async def _accompany(self, connection: ServerConnection) -> None:
+    async def _accompany(self, connection: PageConnection) -> None:
         """Speak with a page until it is gone."""
         page = OpenPage(connection)
         sending = asyncio.create_task(page.send())

@@ -19,11 +19,13 @@ from websockets.datastructures import Headers
 from websockets.http11 import Request, Response
 
 from launcher.console.door import Door
+from launcher.page_polling import PREFIX, Polls
 
 FEED: Final = "feed"
 
 TYPES: Final = {
     ".html": "text/html", ".css": "text/css", ".js": "text/javascript", ".svg": "image/svg+xml", ".png": "image/png",
+    ".json": "application/json",
 }  # fmt: skip
 
 POLICY: Final = (
@@ -56,6 +58,7 @@ def open_site(
     most_bytes: int,
     protection: ssl.SSLContext | None = None,
     made: Callable[[str], Response | None] = lambda _: None,
+    polls: Polls | None = None,
 ) -> AbstractAsyncContextManager[object]:
     """A server that runs within ``async with``.
 
@@ -67,14 +70,22 @@ def open_site(
         most_bytes: of a message from a page.
         protection: encrypts the traffic; None: nobody else can listen.
         made: answers for a name that is no file in the folders, or returns None.
+        polls: talks with pages whose WebSocket is refused; None: those get no connection.
     """
 
-    def answer(connection: ServerConnection, request: Request) -> Response | None:
+    async def answer(connection: ServerConnection, request: Request) -> Response | None:
         name = door.admit(request.path, request.headers)
         if name is None:
             return connection.respond(HTTPStatus.FORBIDDEN, "Open the address that sightline has printed.\n")
         if name == FEED:
             return None
+        if polls is not None and name.startswith(PREFIX):
+            said = await polls.answer(name, request.headers)
+            return (
+                connection.respond(HTTPStatus.GONE, "Connect again.\n")
+                if said is None
+                else file_response(said, ".json")
+            )
         places = (((folder / (name or "index.html")).resolve(), folder) for folder in folders)
         file = next((place for place, folder in places if place.is_relative_to(folder) and place.is_file()), None)
         if file is not None and file.suffix in TYPES:

@@ -8,8 +8,9 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Final
 
 from agents.mission import RosterEntry
-from launcher.console.conversation import SHOWN_CHANNELS, Conversation, acknowledgement_of
-from launcher.console.frames import Acknowledge, CapacityFrame, ConsoleFrame, TextsFrame, Write
+from launcher.console.conversation import SHOWN_CHANNELS, Conversation
+from launcher.console.frames import Acknowledge, CapacityFrame, ConsoleFrame, TextLine, TextsFrame, Write
+from launcher.mayday_answers import acknowledgement_of, ending_of
 from protocol.buses.data_client import DataClient, Tidings
 from protocol.carrying.channels import MAYDAY, VOICE
 from protocol.carrying.notices import Capacity, Receipt
@@ -72,15 +73,19 @@ class Talk:
         self._client = DataClient(team, peer.name, peer.endpoint, self._hear, identity, (*SHOWN_CHANNELS, VOICE))
         threading.Thread(target=self._follow_texts, name="talk", daemon=True).start()
 
+    @property
+    def lines(self) -> tuple[TextLine, ...]:
+        """The latest texts of this end, the oldest first."""
+        with self._lock:
+            return self._conversation.lines
+
     def greeting(self) -> list[ConsoleFrame]:
         """What a page must know to begin with."""
-        with self._lock:
-            lines = self._conversation.lines
         now_s, (refusal, refusal_s) = self._now_s(), self._refusal
         since_s, speaker = now_s - STANDS_S, self._hearing.speaker(now_s)
         fresh = {agent: capacity for agent, (capacity, at_s) in self._capacities.items() if at_s > since_s}
         return [
-            TextsFrame(lines=lines),
+            TextsFrame(lines=self.lines),
             CapacityFrame(
                 capacity=min(fresh.values(), key=lambda one: (not one.route, one.at_least_bit_s), default=None),
                 voice_refusal=refusal if refusal_s > since_s else "",
@@ -95,10 +100,11 @@ class Talk:
         return [frame for frame in self._told if frame not in before]
 
     def write(self, wish: Write | Acknowledge) -> None:
-        """Send a page's text, or its acknowledgement of a mayday. It waits here while the peer is down."""
-        channel, text = (
-            (wish.channel, wish.text) if isinstance(wish, Write) else (MAYDAY, acknowledgement_of(wish.at_s))
-        )
+        """Send a page's text, or its answer to a mayday. It waits here while the peer is down."""
+        if isinstance(wish, Write):
+            channel, text = str(wish.channel), wish.text
+        else:
+            channel, text = MAYDAY, (ending_of if wish.ends else acknowledgement_of)(wish.at_s)
         with self._lock:
             self._conversation.write(wish.token, channel, text, self._now_s(), wish.agent or "")
         self._changed.set()

@@ -7,19 +7,20 @@ from collections.abc import Iterator
 
 from agents.led_clock import LED_CLOCK
 from agents.mission import Mission, RosterEntry
-from launcher.console.companion import companion
 from launcher.console.door import LOOPBACK, is_own_address
-from launcher.device.phone_page import open_phone_door
+from launcher.device.phone_door import PhoneDoor
+from launcher.device.phone_page import page_served
 from launcher.hosts.places import address_of, elsewhere
 from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import err, tell
 from launcher.wording import in_prose
-from protocol.credentials.holders import is_exposed
+from protocol.credentials.certificate_files import CertificateBundle
+from protocol.credentials.holders import KeyFault, is_exposed
 
 
 @contextlib.contextmanager
-def serve_device(folder: RunFolder) -> Iterator[None]:
+def serve_device(folder: RunFolder, certificate: CertificateBundle | None = None) -> Iterator[None]:
     """Print the address of each person's page, and serve each page in a companion process until the block ends.
 
     A person gets a page if they carry a device and their peer runs on this host. The page listens on that peer's
@@ -28,6 +29,7 @@ def serve_device(folder: RunFolder) -> Iterator[None]:
 
     Args:
         folder: of the run on this host.
+        certificate: the user's own; None: the one that the pages had before.
     """
     mission = folder.read_mission()
     with contextlib.ExitStack() as stack:
@@ -37,14 +39,8 @@ def serve_device(folder: RunFolder) -> Iterator[None]:
             name = person.name
             host = address_of(person.endpoint)[0] if mission.keys and is_exposed(person.endpoint) else LOOPBACK
             try:
-                with open_phone_door(folder, host, person=name)[1] as listener:
-                    number, log = listener.fileno(), f"device_{name}" if mission.crew else ""
-                    stack.enter_context(
-                        companion(
-                            "launcher.device", folder, host, str(number), name, descriptors=(number,), log_name=log
-                        )
-                    )
-            except (ScenarioFault, OSError) as problem:
+                stack.enter_context(page_served(PhoneDoor(folder, mission.team, name, host), None, certificate))
+            except (ScenarioFault, KeyFault, OSError) as problem:
                 tell(f"Warning: {in_prose(name)} has no page: {problem}; `sightline device` serves it", err, "yellow")
         yield
 

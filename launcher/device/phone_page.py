@@ -1,72 +1,78 @@
-"""Opens the address of the person's page, and serves the page there."""
+"""Serves a person's page in a process of its own, which is started again if it dies."""
 
 from __future__ import annotations
 
+import contextlib
 import socket
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
+
+import msgspec
 
 from agents.mission_clock import MissionClock
 from agents.team_identity import identity_of
-from launcher.console.door import Door, open_door
+from launcher.console.companion import companion
+from launcher.console.door import Door
 from launcher.console.server import PAGE
 from launcher.console.serving import serve_until_told
-from launcher.console.showing import protect, tell_fingerprint
 from launcher.device.advice_source import AdviceSource
+from launcher.device.phone_door import PhoneDoor
 from launcher.scenario_file.run_folder import RunFolder
-from launcher.terminal import tell
+from launcher.terminal import err, tell
+from launcher.wording import in_prose
 from protocol.keys import AGENT
+
+if TYPE_CHECKING:
+    from protocol.credentials.certificate_files import CertificateBundle
 
 FOLDERS: Final = (Path(__file__).resolve().parent / "page", PAGE)
 """Where the page's files are looked for."""
 
-
-def note_of(folder: RunFolder, host: str, person: str = AGENT) -> Path:
-    """The file that keeps port and secret of the page at an IP address, so that a phone finds it after a restart."""
-    return folder.device / (f"{host}.json" if person == AGENT else f"{person}.{host}.json")
+DOOR: Final = "SIGHTLINE_DOOR"
+"""Environment variable that tells the server its door. Other users can read a process's arguments, but not this."""
 
 
-def open_phone_door(
-    folder: RunFolder, host: str, port: int | None = None, person: str = AGENT
-) -> tuple[Door, socket.socket]:
-    """Listen for the person's phone, and print the address.
+@contextlib.contextmanager
+def page_served(
+    place: PhoneDoor, port: int | None = None, certificate: CertificateBundle | None = None
+) -> Iterator[None]:
+    """Print the page's address, and serve the page until the block ends. This process keeps the port meanwhile.
 
-    Args:
-        folder: of the run.
-        host: IP address of this machine. The caller checks that a team without keys stays on loopback.
-        port: to listen on; None: the one that the page had before, or a free one.
-        person: whose page it is.
-
-    Raises:
-        ScenarioFault: there is no such address, or the port is taken.
-        OSError: the run's folder cannot be written.
+    The arguments, and what is raised, are those of :meth:`PhoneDoor.open`.
     """
-    folder.device.mkdir(mode=0o700, exist_ok=True)
-    door, listener = open_door(host, port, note_of(folder, host, person))
-    tell(f"Device     {door.address}" + ("" if person == AGENT else f"  for {person}"))
-    tell_fingerprint(protect(door, _certificate_of(folder, door))[1])
-    return door, listener
+    log_name = "device" if place.person == AGENT else f"device_{place.person}"
+
+    def warn(status: int) -> None:
+        log, whose = place.folder.path / "logs" / f"{log_name}.log", in_prose(place.person)
+        tell(
+            f"Warning: the page server of {whose} ended with status {status}, and starts again: see {log}",
+            err,
+            "yellow",
+        )
+
+    door, listener = place.open(port, certificate)
+    with (
+        listener,
+        companion(
+            "launcher.device", place.folder, str(listener.fileno()), place.person, descriptors=(listener.fileno(),),
+            log_name=log_name, environment={DOOR: msgspec.json.encode(door).decode()}, revived=warn,
+        ),
+    ):  # fmt: skip
+        yield
 
 
 def serve_phone(
-    folder: RunFolder,
-    door: Door,
-    listener: socket.socket,
-    *,
-    enough: Callable[[], bool] = lambda: False,
-    farewell: str = "",
-    person: str = AGENT,
+    folder: RunFolder, person: str, door: Door, listener: socket.socket, enough: Callable[[], bool]
 ) -> None:
     """Serve the person's page until a signal ends this process. In a team with keys it speaks as the person's peer.
 
     Args:
         folder: of the run.
-        door: of :func:`open_phone_door`.
+        person: whose page it is.
+        door: of :meth:`PhoneDoor.open`.
         listener: bound to that.
         enough: ends it, too; asked once a second.
-        farewell: tells the page why it has ended.
-        person: whose page it is.
 
     Raises:
         ScenarioFault: the folder is no run.
@@ -74,14 +80,9 @@ def serve_phone(
     """
     mission = folder.read_mission()
     clock = MissionClock(folder.path, mission.epoch_unix_s)
-    protection, _ = protect(door, _certificate_of(folder, door))
+    protection = PhoneDoor(folder, mission.team, person, door.host).protection(door)
     source = AdviceSource(mission.for_person(person), clock.now_s, identity_of(mission, person, clock.unix_s))
     serve_until_told(
-        source, door, listener, protection=protection, enough=enough, farewell=farewell, talk=source.talk,
-        folders=FOLDERS,
+        source, door, listener, protection=protection, enough=enough, farewell="Sightline has ended on your radio.",
+        talk=source.talk, folders=FOLDERS,
     )  # fmt: skip
-
-
-def _certificate_of(folder: RunFolder, door: Door) -> Path:
-    """A phone connects again by itself only to a server with the certificate that its user has accepted."""
-    return folder.device / f"{door.host}.pem"

@@ -13,11 +13,11 @@ from launcher.live.person_view import (
     SILENT_AFTER_S,
     Contact,
     ContactView,
-    PersonDisc,
     PersonStatus,
     PersonView,
     replaces,
 )
+from launcher.whereabouts import PersonDisc
 from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.election import LEASE_S
 from protocol.keys import AGENT, parse
@@ -196,6 +196,10 @@ class TeamView:
     def leader(self, now_s: float) -> str | None:
         """Who has led within the last lease, if anybody."""
         return self._latest_term[1] if now_s - self._led_at_s < LEASE_S else None
+
+    def locate(self, person: str, now_s: float) -> PersonDisc | None:
+        """Where a person is now; None if the team has not found them, or has no person of this name."""
+        return self._persons[person].locate(now_s) if person in self._persons else None
 
     def status(self, now_s: float) -> Status:
         """The team now."""

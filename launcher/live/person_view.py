@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import math
 from dataclasses import dataclass, replace
 from typing import Final
 
+from launcher.whereabouts import PersonDisc, disc_around
 from protocol.messages import ChainReport, EstimateReport, Point, ReliefReport
 
 SILENT_AFTER_S: Final = 2.0
@@ -30,14 +30,6 @@ class Contact:
     """Mission time from which on that has been so."""
     by_map: bool = False
     """Whether the team takes that from its map, for lack of a measurement."""
-
-
-@dataclass(frozen=True, slots=True)
-class PersonDisc:
-    """A disc that contains the team's whole estimate of where the person is. Metres, map frame."""
-
-    center: Point
-    radius_m: float
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,17 +104,15 @@ class PersonView:
         """The person now."""
         own = () if self._contact.chain is None else self._contact.chain[0].persons
         contact = self._contact.at(now_s, base_is_lost=base_is_lost)
-        return PersonStatus(self._name, self.goal, self._whereabouts(now_s), contact, own[0].state if own else "kept")
+        whereabouts = None if self._announces else self.locate(now_s)
+        return PersonStatus(self._name, self.goal, whereabouts, contact, own[0].state if own else "kept")
 
-    def _whereabouts(self, now_s: float) -> PersonDisc | None:
-        """The farthest corner of the region gives the radius, which grows by what the person can have walked since."""
-        if self._estimate is None or self._announces:
+    def locate(self, now_s: float) -> PersonDisc | None:
+        """Where the person is now, also if they announce it; None: the team has not found them."""
+        if self._estimate is None:
             return None
         estimate, heard_s = self._estimate
-        if (center := estimate.center) is None:
-            return None
-        farthest_m = max((math.dist(center, corner) for ring in estimate.outline for corner in ring), default=0.0)
-        return PersonDisc(center, farthest_m + self._speed_m_s * (now_s - heard_s))
+        return disc_around(estimate, self._speed_m_s, now_s - heard_s)
 
 
 def replaces(report: Report, before: tuple[Report, float] | None, now_s: float) -> bool:

@@ -29,6 +29,7 @@ from launcher.review.figures_in_words import (
     tell_succession,
 )
 from launcher.review.verdict import counted_shares
+from launcher.trace.maydays import describe_mayday
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -85,6 +86,12 @@ class RunPage:
         if not self._complete:
             yield " <b>The run was still running, or had been killed: these are the figures so far.</b>"
         yield "</p>"
+        if metrics.maydays:
+            yield '<div class="alarm"><b>Mayday</b><ul>'
+            for call in metrics.maydays:
+                told = _sentence(describe_mayday(call), (call.caller,))
+                yield f"<li>{escape(told)} <q><bdi>{escape(call.text)}</bdi></q></li>"
+            yield "</ul></div>"
         if metrics.failures:
             yield '<div class="alarm"><b>Failures</b><ul>'
             yield "".join(f"<li>{escape(failure)}</li>" for failure in metrics.failures)

@@ -16,7 +16,8 @@ from launcher.review.wall_contacts import WallContact
 from launcher.trace.charges import describe_battery
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
-from launcher.wording import counted
+from launcher.trace.maydays import describe_mayday
+from launcher.wording import counted, printable
 
 MOST_BREAKS: Final = 5
 """Breaks of the chain that are told one by one; ``--json`` has all."""
@@ -62,6 +63,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
     """
     who = "a person" if metrics.persons else "the person"
     return [
+        *(("mayday", f"{describe_mayday(call)}: “{printable(call.text)}”") for call in metrics.maydays),
         ("duration", f"{metrics.duration_s:.1f} s"),
         (
             "first deployment",

@@ -40,6 +40,7 @@ from launcher.review.wall_contacts import WallContact, find_thing_contacts, find
 from launcher.trace.charges import BatteryFigures, measure_batteries
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
+from launcher.trace.maydays import MaydayCall, list_maydays
 from launcher.trace.mission_trace import MissionTrace, Trail
 from launcher.trace.wall_entries import wall_entries
 from launcher.wording import counted, in_prose
@@ -150,6 +151,7 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     waiting: WaitingFigures | None = None
     """None unless the person is simulated, and heeds."""
     messages: tuple[ArrivedMessage, ...] = ()
+    maydays: tuple[MaydayCall, ...] = ()
     estimate: EstimateFigures | None
     """None if the agent announces its place."""
     reigns: tuple[TermInterval, ...]
@@ -279,6 +281,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         reported=measure_reports(trace),
         waiting=measure_waiting(trace),
         messages=list_messages(trace),
+        maydays=list_maydays(trace, environment.rooms),
         estimate=estimate,
         reigns=trace.leader_terms.led,
         takeovers=trace.leader_terms.takeovers,

@@ -13,7 +13,6 @@ import msgspec
 from agents.advice.advice_words import PACES
 from launcher.trace.mission_trace import MissionTrace
 from launcher.wording import counted
-from protocol.carrying.channels import MAYDAY
 from protocol.messages import ChainReport
 
 LASTS_S: Final = 2.0
@@ -131,9 +130,6 @@ def describe_waiting(missions: list[WaitingFigures]) -> str:
 
 def describe_messages(messages: list[ArrivedMessage]) -> str:
     """How many messages arrived, and how the slowest did."""
-    slowest, calls = max(messages, key=lambda one: one.took_s), sum(one.channel == MAYDAY for one in messages)
+    slowest = max(messages, key=lambda one: one.took_s)
     which = "it" if len(messages) == 1 else "the slowest"
-    return (
-        f"{len(messages)} arrived{f', {calls} of them on the mayday channel' * bool(calls)}; "
-        f"{which} took {slowest.took_s:.2f} s over {counted(slowest.links, 'link')}"
-    )
+    return f"{len(messages)} arrived; {which} took {slowest.took_s:.2f} s over {counted(slowest.links, 'link')}"

@@ -12,6 +12,7 @@ from launcher.review.report import Metrics, Shares
 from launcher.review.report_crew import describe_person
 from launcher.review.report_person import describe_messages, describe_reports, describe_waiting
 from launcher.trace.charges import describe_batteries
+from launcher.trace.maydays import MaydayCall, describe_mayday
 from launcher.wording import counted
 
 MeasuredMissions: TypeAlias = Mapping[int, Metrics]
@@ -21,8 +22,9 @@ _UNKNOWN: Final = "unknown, because the true position of a real person is not kn
 
 
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
-    """At most twelve lines, and one for each person of a crew: a heading and a text. The first gives the contact."""
-    return [*_contact(missions), *_person(missions), *_batteries(missions), *_leader(missions), *_troubles(missions)]
+    """At most twelve lines, and up to two for each person: a heading and a text. Maydays come first, then contact."""
+    lines = _maydays, _contact, _person, _batteries, _leader, _troubles
+    return [line for tell in lines for line in tell(missions)]
 
 
 def counted_shares(metrics: Metrics) -> tuple[Shares, str]:
@@ -32,6 +34,20 @@ def counted_shares(metrics: Metrics) -> tuple[Shares, str]:
     if metrics.since_first_deployment is not None:
         return metrics.since_first_deployment, "the time since the first deployment"
     return metrics.whole_run, "the time"
+
+
+def _maydays(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """A line for each caller, on the last call of the first mission that has any."""
+    seed = next((seed for seed, metrics in missions.items() if metrics.maydays), None)
+    if seed is None:
+        return
+    calls: dict[str, list[MaydayCall]] = {}
+    for call in missions[seed].maydays:
+        calls.setdefault(call.caller, []).append(call)
+    for first, *later in calls.values():
+        text = describe_mayday(later[-1] if later else first)
+        text += f" (the last of {1 + len(later)} calls since {first.at_s:.1f} s)" if later else ""
+        yield "MAYDAY", f"with seed {seed}, {text}" if len(missions) > 1 else text
 
 
 def _contact(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:

@@ -14,13 +14,13 @@
 ``links``          what the links lose on purpose (:mod:`protocol.buses.link_faults`)
 ``control``        socket for ``sightline fault``, while the run lasts
 ``console``        address of the console, if one was asked for (:mod:`launcher.console`)
-``device/``        address and certificate of the person's page (:mod:`launcher.device`)
 ``run.rrd``        the recordings in one file
 ``metrics.json``   the shares and counts
 ``report.html``    one page with the figures and pictures of the run
 =================  =====================================================================
 
-``runs/latest`` points to the latest run.
+``runs/latest`` points to the latest run. ``runs/.device/`` keeps the addresses and certificates of the persons' pages
+from run to run (:mod:`launcher.device.phone_door`).
 """
 
 from __future__ import annotations
@@ -81,8 +81,8 @@ class RunFolder:
 
     @property
     def device(self) -> Path:
-        """Folder with the address and the certificate of the person's page. Its reader may speak as the person."""
-        return self.path / "device"
+        """Folder beside the runs with the addresses of the persons' pages. Its reader may speak as them."""
+        return self.path.resolve().parent / ".device"
 
     def owns(self, recording: Path) -> bool:
         """Whether this is the folder of a run, and the file its merged recording."""

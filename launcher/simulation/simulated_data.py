@@ -6,9 +6,9 @@ import math
 from collections.abc import Callable
 
 from agents.records import AnyRecord
-from agents.team.data_routes import describe_arrival
+from agents.team.data_routes import describe_arrival, describe_taken
 from protocol.buses.simulated_bus import SimulatedBus, VirtualTime
-from protocol.carrying.carrier import Arrival, Carrier, CarrierEffect, Handover, KeepTexts
+from protocol.carrying.carrier import Arrival, Carrier, CarrierEffect, Handover, KeepTexts, MaydayTaken
 from protocol.keys import CARRY, Address
 
 LOOK_S = 0.05
@@ -72,6 +72,8 @@ class SimulatedData:
                 self._record(now_s, describe_arrival(effect, now_s))
                 if effect.is_call_for_help:
                     self._called(effect.agent)
+            elif isinstance(effect, MaydayTaken):
+                self._record(now_s, describe_taken(effect))
             elif isinstance(effect, KeepTexts):
                 self.kept = effect.content
         if (due_s := max(self._carrier.next_s, now_s + LOOK_S)) < self._due_s:

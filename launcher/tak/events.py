@@ -6,6 +6,7 @@ Source: M. Kristan et al., "Cursor-on-Target message router user's guide", MITRE
 from __future__ import annotations
 
 import math
+from collections.abc import Collection
 from datetime import UTC, datetime
 from typing import Final
 from xml.etree.ElementTree import Element, SubElement, tostring
@@ -14,6 +15,7 @@ from agents.mission import GeographicAnchor, Mission
 from launcher.live.observer import Status
 from launcher.live.person_view import STATES, PersonStatus
 from planning.map_files.reference_systems import metres_per_radian
+from protocol.keys import AGENT
 from protocol.messages import Point
 
 STALE_S: Final = 5.0
@@ -39,23 +41,27 @@ def to_degrees(anchor: GeographicAnchor, position: Point) -> tuple[float, float]
     ) % 360.0 - 180.0
 
 
-def describe_status(status: Status, mission: Mission, anchor: GeographicAnchor, unix_s: float) -> list[bytes]:
-    """The events of one moment, each an XML document. Whose position is not known has none, and goes stale in TAK."""
+def describe_status(
+    status: Status, mission: Mission, anchor: GeographicAnchor, unix_s: float, calling: Collection[str] = ()
+) -> list[bytes]:
+    """The events of one moment, each an XML document. Whose position is not known has none, and goes stale in TAK.
+
+    ``calling`` names the persons whose mayday stands.
+    """
     places = {peer.name: peer.position for peer in status.peers if peer.up and peer.position is not None}
     errors_m = {robot.name: mission.for_robot(robot.name).pose_error_m for robot in mission.robots}
-    labels = {name: f"{mission.team} {name}" for name in places}
+    labels = {name: name_of(mission, name) for name in places}
     for person in status.persons:
         if person.state == "outside":
             places.pop(person.name, None)
         elif person.whereabouts is not None:
             places[person.name], errors_m[person.name] = person.whereabouts.center, person.whereabouts.radius_m
-        labels[person.name] = f"{mission.team} {person.name if status.crew else 'person'}: {_in_words(person)}"
+        mayday = "MAYDAY, " * (person.name in calling)
+        labels[person.name] = f"{name_of(mission, person.name)}: {mayday}{_in_words(person)}"
     events = []
     for name, place in places.items():
         kind, error_m = TYPES[mission.entry(name).role], errors_m.get(name, 0.0)
-        events.append(
-            _event(f"sightline.{mission.team}.{name}", kind, labels[name], to_degrees(anchor, place), error_m, unix_s)
-        )
+        events.append(_labelled(uid_of(mission, name), kind, labels[name], to_degrees(anchor, place), error_m, unix_s))
     if status.deployment is not None:
         places |= {router.name: router.position for router in status.deployment.routers}
         for person in status.persons:  # a line in TAK cannot branch
@@ -64,9 +70,19 @@ def describe_status(status: Status, mission: Mission, anchor: GeographicAnchor, 
                 line = [to_degrees(anchor, places[name]) for name in members]
                 uid, chain = (f"chain.{person.name}", f"chain to {person.name}") if status.crew else ("chain", "chain")
                 label = f"{mission.team} {chain}: {_in_words(person)}"
-                event = _event(f"sightline.{mission.team}.{uid}", "u-d-f", label, line[0], None, unix_s)
+                event = _labelled(uid_of(mission, uid), "u-d-f", label, line[0], None, unix_s)
                 events.append(_line(event, line, _CONTACT[None if person.contact is None else person.contact.holds][1]))
-    return [tostring(event, encoding="UTF-8", xml_declaration=True) for event in events]
+    return [as_document(event) for event in events]
+
+
+def uid_of(mission: Mission, name: str) -> str:
+    """The identifier in TAK of a peer or of a chain."""
+    return f"sightline.{mission.team}.{name}"
+
+
+def name_of(mission: Mission, peer: str) -> str:
+    """What TAK calls a peer."""
+    return f"{mission.team} {'person' if peer == AGENT else peer}"
 
 
 def _in_words(person: PersonStatus) -> str:
@@ -77,17 +93,42 @@ def _in_words(person: PersonStatus) -> str:
     return f"{words}, {STATES[person.state]}" if person.state in STATES else words
 
 
-def _event(
-    uid: str, kind: str, label: str, degrees: tuple[float, float], error_m: float | None, unix_s: float
+def make_event(
+    uid: str, kind: str, degrees: tuple[float, float], error_m: float | None, unix_s: float, lasts_s: float
 ) -> Element:
-    now, stale = (
-        datetime.fromtimestamp(time_s, UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
-        for time_s in (unix_s, unix_s + STALE_S)
-    )
+    """An event whose last child is an empty ``detail``.
+
+    Args:
+        uid: its identifier.
+        kind: its type in Cursor on Target.
+        degrees: latitude and longitude, WGS 84.
+        error_m: a bound on the error of that position; None: unknown.
+        unix_s: the present time.
+        lasts_s: time until it goes stale.
+    """
+    now, stale = time_text(unix_s), time_text(unix_s + lasts_s)
     event = Element("event", version="2.0", uid=uid, type=kind, how="m-f", time=now, start=now, stale=stale)
     error = UNKNOWN if error_m is None else f"{math.ceil(10.0 * error_m) / 10.0:.1f}"  # rounded up, to stay a bound
     SubElement(event, "point", lat=f"{degrees[0]:.7f}", lon=f"{degrees[1]:.7f}", hae=UNKNOWN, ce=error, le=UNKNOWN)
-    SubElement(SubElement(event, "detail"), "contact", callsign=label)
+    SubElement(event, "detail")
+    return event
+
+
+def time_text(unix_s: float) -> str:
+    """A time as TAK reads it, such as ``2026-01-01T00:00:00.250Z``."""
+    return datetime.fromtimestamp(unix_s, UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
+
+
+def as_document(event: Element) -> bytes:
+    """An event as it is sent."""
+    return bytes(tostring(event, encoding="UTF-8", xml_declaration=True))
+
+
+def _labelled(
+    uid: str, kind: str, label: str, degrees: tuple[float, float], error_m: float | None, unix_s: float
+) -> Element:
+    event = make_event(uid, kind, degrees, error_m, unix_s, STALE_S)
+    SubElement(event[-1], "contact", callsign=label)
     return event
 
 

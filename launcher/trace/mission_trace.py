@@ -23,6 +23,7 @@ from agents.records import (
     JobFailure,
     Lateness,
     LogLine,
+    MaydaySent,
     Ordered,
     Planned,
     Told,
@@ -36,7 +37,7 @@ from launcher.trace.person_trace import PersonTrace
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
-from protocol.messages import ChainReport, MapCorrections, ReliefReport, RoleName
+from protocol.messages import ChainReport, EstimateReport, MapCorrections, ReliefReport, RoleName
 
 
 @dataclass(frozen=True, eq=False)
@@ -118,6 +119,10 @@ class MissionTrace:
     """The robots' batteries."""
     reliefs: tuple[tuple[float, ReliefReport], ...] = ()
     """What the leaders did about them."""
+    maydays: tuple[tuple[float, str, MaydaySent], ...] = ()
+    """Calls for help and the answers to them, each when and where it was sent."""
+    told_estimates: tuple[tuple[float, EstimateReport], ...] = ()
+    """What the team has reported of where each person is."""
 
     @property
     def persons(self) -> tuple[str, ...]:
@@ -219,6 +224,12 @@ class MissionTrace:
                 (time_s, record.body)
                 for time_s, _, record in ordered
                 if isinstance(record, Told) and isinstance(record.body, ReliefReport)
+            ),
+            maydays=tuple((at_s, peer, record) for at_s, peer, record in ordered if isinstance(record, MaydaySent)),
+            told_estimates=tuple(
+                (time_s, record.body)
+                for time_s, _, record in ordered
+                if isinstance(record, Told) and isinstance(record.body, EstimateReport)
             ),
             has_hosts=bool(mission.meeting),
             redundancy=mission.redundancy,

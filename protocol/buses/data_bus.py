@@ -19,7 +19,7 @@ import msgspec
 import zenoh
 
 from protocol import keys
-from protocol.carrying.carrier import Arrival, Carrier, CarrierEffect, Handover, KeepTexts
+from protocol.carrying.carrier import Arrival, Carrier, CarrierEffect, Handover, KeepTexts, MaydayTaken
 from protocol.carrying.channels import MAYDAY
 from protocol.carrying.notices import Capacity, Receipt, digest_of
 
@@ -51,7 +51,7 @@ class DataBus:
         now: mission time, seconds.
         identity: signs packets, and judges packets and messages; None: the team has no keys.
         keep: puts the texts on the disk.
-        note: is told of each arrival that is no voice.
+        note: is told of each arrival that is no voice, and of each text that this peer takes on ``mayday``.
         passes: says whether a packet of this neighbour gets through the faults that are simulated.
         has_restarted: whether programs have yet to find this process. Messages and receipts wait for them then.
     """
@@ -68,7 +68,7 @@ class DataBus:
         now: Callable[[], float],
         identity: Identity | None,
         keep: Callable[[bytes], None],
-        note: Callable[[Arrival], None],
+        note: Callable[[Arrival | MaydayTaken], None],
         passes: Callable[[str], bool] = lambda _: True,
         has_restarted: bool = False,
     ) -> None:
@@ -159,6 +159,8 @@ class DataBus:
                     self._lanes[MAYDAY if datum.channel == MAYDAY else kind].put(
                         (key, datum.payload, datum.encoding, CARRIED)
                     )
+            case MaydayTaken():
+                self._note(effect)
             case KeepTexts(content):
                 self._keep(content)
             case Receipt():

@@ -77,13 +77,21 @@ class Arrival(NamedTuple):
         return bool(self.agent) and self.datum.channel == channels.MAYDAY
 
 
+class MaydayTaken(NamedTuple):
+    """Record that this peer has taken a text on the channel ``mayday``, because it may never arrive."""
+
+    datum: Datum
+    agent: str
+    """At the base station of a crew: the person whom it is for; empty: it is for all."""
+
+
 class KeepTexts(NamedTuple):
     """Put this on the disk before the effects that follow, and give it to this peer's next process."""
 
     content: bytes
 
 
-CarrierEffect: TypeAlias = Handover | Arrival | KeepTexts | Receipt | Capacity
+CarrierEffect: TypeAlias = Handover | Arrival | MaydayTaken | KeepTexts | Receipt | Capacity
 
 
 class _Texts(msgspec.Struct):
@@ -199,6 +207,8 @@ class Carrier:
         if takers and kind == "text":
             self._remember(datum, "waiting", agent, tuple(end.agent for end in takers if end.agent))
             effects.append(self._keep())
+            if channel == channels.MAYDAY:
+                effects.append(MaydayTaken(datum, agent))
         for end in takers:
             effects += [_receipt(datum, end.agent, "accepted"), *self._send(end, now_s)]
         return effects

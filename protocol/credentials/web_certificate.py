@@ -1,12 +1,11 @@
 """A certificate for a page that other machines open.
 
 Browsers know neither Ed25519 nor a team's authority. So each server makes a certificate of its own (P-256), and whoever
-opens the page compares the fingerprint.
+opens the page compares the fingerprint. Or the user gives a certificate that the browser trusts.
 """
 
 from __future__ import annotations
 
-import os
 import ssl
 import tempfile
 from contextlib import suppress
@@ -17,12 +16,16 @@ from pathlib import Path
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec
-from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
-from cryptography.x509.oid import NameOID
+from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
+from protocol.credentials.certificate_files import CertificateBundle
 from protocol.credentials.certificates import CLOCKS_APART
+from protocol.credentials.holders import KeyFault
 
-VALID = timedelta(days=30)
+VALID = timedelta(days=365)
+
+RENEWED = timedelta(days=2)
+"""A kept certificate is replaced so long before its end, so that it does not run out during a mission."""
 
 
 def protect_page(address: str, keep: Path | None = None) -> tuple[ssl.SSLContext, str]:
@@ -39,20 +42,46 @@ def protect_page(address: str, keep: Path | None = None) -> tuple[ssl.SSLContext
         with tempfile.TemporaryDirectory(prefix="sightline-") as folder:
             return protect_page(address, Path(folder) / "page.pem")
     with suppress(OSError, ValueError):  # missing or damaged
-        return _load(keep)
-    with os.fdopen(os.open(keep, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as file:
-        file.write(_make(address))
-    return _load(keep)
+        if x509.load_pem_x509_certificate(keep.read_bytes()).not_valid_after_utc > datetime.now(UTC) + RENEWED:
+            return load_page_certificate(keep)
+    _make(address).write(keep)
+    return load_page_certificate(keep)
 
 
-def _load(file: Path) -> tuple[ssl.SSLContext, str]:
+def load_page_certificate(file: Path) -> tuple[ssl.SSLContext, str]:
+    """Settings of a server, and the fingerprint, from a PEM file with key and certificates. Raises OSError."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(file)
     return context, x509.load_pem_x509_certificate(file.read_bytes()).fingerprint(hashes.SHA256()).hex(":").upper()
 
 
-def _make(address: str) -> bytes:
-    """A new key and its certificate, as PEM."""
+def check_dates(bundle: CertificateBundle, called: str) -> None:
+    """Raise KeyFault, with what the certificate is called, if browsers would refuse it for its dates now."""
+    begins, ends = bundle.certificates[0].not_valid_before_utc, bundle.certificates[0].not_valid_after_utc
+    if not begins <= datetime.now(UTC) <= ends:
+        fault = f"{called} is valid only from {begins:%Y-%m-%d %H:%M} to {ends:%Y-%m-%d %H:%M} UTC"
+        raise KeyFault(fault, "give a newer certificate, or set this machine's clock")
+
+
+def names_for(bundle: CertificateBundle, address: str) -> tuple[str, ...]:
+    """The names by which a browser accepts a certificate from a server at an IP address; that address comes first.
+
+    Raises:
+        KeyFault: it has neither this address nor a host name without a wildcard.
+    """
+    names: list[str] = []
+    with suppress(x509.ExtensionNotFound):
+        others = bundle.certificates[0].extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+        names += [address] * (ip_address(address) in others.get_values_for_type(x509.IPAddress))
+        names += [name.lower() for name in others.get_values_for_type(x509.DNSName) if "*" not in name]
+    if not names:
+        fault = f"the certificate is for neither {address} nor a host name without a wildcard"
+        raise KeyFault(fault, "have one issued with either as its subject alternative name")
+    return tuple(names)
+
+
+def _make(address: str) -> CertificateBundle:
+    """A new key and its certificate."""
     key = ec.generate_private_key(ec.SECP256R1())
     name, now = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "sightline")]), datetime.now(UTC)
     certificate = (
@@ -64,6 +93,7 @@ def _make(address: str) -> bytes:
         .not_valid_before(now - CLOCKS_APART)
         .not_valid_after(now + VALID)
         .add_extension(x509.SubjectAlternativeName([x509.IPAddress(ip_address(address))]), critical=False)
+        .add_extension(x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH]), critical=False)  # iOS asks for it
         .sign(key, hashes.SHA256())
     )
-    return key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()) + certificate.public_bytes(Encoding.PEM)
+    return CertificateBundle((certificate,), key)

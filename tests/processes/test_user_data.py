@@ -106,7 +106,11 @@ def test_texts_a_picture_and_tak(run, tmp_path):
                 events = [read_events(listener) for _ in range(2)][-1]  # it connects again
             finally:
                 tak.terminate()
-    assert sorted(events) == [f"sightline.talk.{name}" for name in ("agent", "base", "chain", "robot1", "robot2")]
+    chat = [events.pop(uid).findtext("detail/remarks") for uid in list(events) if uid.startswith("GeoChat.")]
+    assert sorted(chat) == sorted([*texts, "Come out.", "MAYDAY: Help!"]), "a new connection gets each text once"
+    names = "agent", "agent-9-1-1", "base", "chain", "robot1", "robot2"
+    assert sorted(events) == [f"sightline.talk.{name}" for name in names]
+    assert events["sightline.talk.agent-9-1-1"].get("type") == "b-a-o-tbl"
     point = events["sightline.talk.agent"].find("point")
     assert (float(point.get("lat")) - 39.9522) * 111_034 == pytest.approx(6.5, abs=0.02)  # metres a degree there
     assert (float(point.get("lon")) + 75.1904) * 85_454 == pytest.approx(1.0, abs=0.02)
@@ -114,11 +118,11 @@ def test_texts_a_picture_and_tak(run, tmp_path):
 
 
 def read_events(listener):
-    """The latest events of one connection, when the chain is among them with the person in contact."""
+    """The latest events of one connection, once it has had the last text, and the chain with the person in contact."""
     listener.settimeout(60.0)
     connection, stream = listener.accept()[0], b""
     with connection:
-        while not re.search(rb"chain: IN CONTACT.*</event>", stream):
+        while not all(re.search(one + rb".*</event>", stream) for one in (b"chain: IN CONTACT", b"MAYDAY: Help!")):
             stream += (received := connection.recv(1 << 16))
             assert received
     return {event.get("uid"): event for event in map(fromstring, re.findall(rb"<event .*?</event>", stream))}

@@ -154,7 +154,7 @@ export function choicesForPerson(peer, { simulated, has_peer }, standing, may, t
       order: { what, robot: null, place: null, agent: name },
     });
     if (!told) choices.push({ key: "f", label: `Keep ${name} first if robots are too few`, wish: give("prefer") });
-    else choices.push({ ...takingBack(told), ...(told.what === "mayday" && { label: `End the mayday of ${name}` }) });
+    else choices.push(takingBack(told));
     if (told?.what !== "leave") {
       const detail = `This team is live. It will neither follow ${name} nor search, and raises no alarm about ${name}.`;
       const question = { title: `Has ${name} left the building?`, detail, yes: `${name} has left` };

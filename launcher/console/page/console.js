@@ -56,7 +56,7 @@ export class OperatorConsole {
     (packet) => this.talk.speaker.play(packet),
   );
   talk = new Talk(this.feed, { near: "the base station", far: "the person’s device", sender });
-  mayday = new MaydayBanner(this.talk, sender);
+  mayday = new MaydayBanner(this.talk, sender, this);
   menu = new Menu(part("menu"), (choice) => this.choose(choice));
   chart = new Chart(
     part("map"),
@@ -282,6 +282,21 @@ export class OperatorConsole {
   hint(text) {
     part("hint").hidden = !text;
     if (part("hint").textContent !== text) part("hint").textContent = text;
+  }
+
+  /**
+   * Where a person was at a mission time, in words with the bound.
+   * @param {string} name
+   * @param {number} time_s
+   * @returns {string} empty if the page does not know
+   */
+  locate(name, time_s) {
+    const moment = this.history.at(time_s);
+    const person = moment?.persons.find((one) => one.name === name);
+    if (!moment || !this.mission || !person?.estimate?.center || person.within_m === null) return "";
+    const speed_m_s = moment.isCrew ? this.mission.crew[name].speed_m_s : this.mission.agent_speed_m_s;
+    const walked_m = speed_m_s * Math.abs(time_s - moment.time_s);
+    return this.chart.rooms.describeDisc(person.estimate.center, person.within_m + walked_m);
   }
 
   /** For how long the leader of a moment had led. @param {Moment} moment */

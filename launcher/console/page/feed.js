@@ -1,4 +1,6 @@
-/** The connection to the server. It comes back by itself. */
+/** The connection to the server. It comes back by itself, and does without a WebSocket where that is refused. */
+
+import { PolledSocket } from "./polled_socket.js";
 
 /** @import {Answer, Frame, Play, Wish} from "./types.js" */
 
@@ -7,14 +9,30 @@ const AGAIN_MS = 500;
 const PATIENT_MS = 5000;
 
 /** A try that takes longer is given up: the system's own repetitions become ever rarer. */
-const CONNECTS_MS = 10000;
+const CONNECTS_MS = 5000;
 
 /** Voice is dropped while so much waits to be sent: about 0.4 s of it. */
 const WAITING_BYTES = 1000;
 
+/** @returns {WebSocket | null} null: the browser has none, or forbids it */
+function openWebSocket() {
+  const address = new URL("feed", location.href);
+  address.protocol = address.protocol === "https:" ? "wss:" : "ws:";
+  try {
+    return Object.assign(new WebSocket(address), { binaryType: "arraybuffer" });
+  } catch {
+    return null;
+  }
+}
+
 export class Feed {
-  /** @type {WebSocket | null} */
+  /** @type {WebSocket | PolledSocket | null} */
   #socket = null;
+  /** Whether messages can be sent now. */
+  isOpen = false;
+  /** Whether the next try is made with plain requests. The two kinds take turns until a WebSocket has worked. */
+  #polls = false;
+  #hasWebSocket = false;
   #asked = 0;
   #again_ms = AGAIN_MS;
   /** @type {Map<number, (answer: Answer) => void>} */
@@ -31,21 +49,16 @@ export class Feed {
     this.changed = changed;
   }
 
-  get isOpen() {
-    return this.#socket?.readyState === WebSocket.OPEN;
-  }
-
   connect() {
-    const address = new URL("feed", location.href);
-    address.protocol = address.protocol === "https:" ? "wss:" : "ws:";
-    const socket = new WebSocket(address);
+    const socket = (this.#polls ? null : openWebSocket()) ?? new PolledSocket();
     this.#socket = socket;
     socket.onopen = () => {
-      this.#again_ms = AGAIN_MS;
+      [this.isOpen, this.#again_ms] = [true, AGAIN_MS];
+      if (!(socket instanceof PolledSocket)) this.#hasWebSocket = true;
       this.changed(true);
     };
-    socket.binaryType = "arraybuffer";
-    socket.onmessage = ({ data }) => (typeof data === "string" ? this.#read(JSON.parse(data)) : this.hear(data));
+    socket.onmessage = (/** @type {{data: string | ArrayBuffer}} */ { data }) =>
+      typeof data === "string" ? this.#read(JSON.parse(data)) : this.hear(data);
     socket.onclose = () => this.hangUp();
     setTimeout(() => socket === this.#socket && !this.isOpen && this.hangUp(), CONNECTS_MS);
   }
@@ -55,11 +68,13 @@ export class Feed {
     const socket = this.#socket;
     if (!socket) return;
     this.#socket = socket.onmessage = socket.onclose = null;
+    this.isOpen = false;
     socket.close();
     for (const id of [...this.#open.keys()]) this.#giveUp(id, "the connection broke before an answer came");
     this.changed(false);
-    setTimeout(() => this.connect(), this.#again_ms);
-    this.#again_ms = Math.min(PATIENT_MS, 1.5 * this.#again_ms);
+    this.#polls = !this.#hasWebSocket && !(socket instanceof PolledSocket);
+    setTimeout(() => this.connect(), this.#polls ? 0 : this.#again_ms);
+    if (!this.#polls) this.#again_ms = Math.min(PATIENT_MS, 1.5 * this.#again_ms);
   }
 
   /**
@@ -101,7 +116,7 @@ export class Feed {
 
   /** @param {object} message */
   #send(message) {
-    if (this.#socket?.readyState !== WebSocket.OPEN) return false;
+    if (!this.#socket || !this.isOpen) return false;
     this.#socket.send(JSON.stringify(message));
     return true;
   }

@@ -1,9 +1,15 @@
-/** A mayday fills the top of the page, and sounds, until an operator acknowledges it. */
+/**
+ * A mayday fills the top of the page, and sounds, until an operator acknowledges it. A quiet strip then keeps saying
+ * where the caller is, until an operator ends the mayday.
+ */
 
-import { part, setText } from "./lists.js";
+import { takingBack } from "./choices.js";
+import { askFirst } from "./confirmation.js";
+import { fill, keep, part, setText } from "./lists.js";
 import { isMuted, playTune } from "./talk/sound.js";
 import { clock, listed } from "./words.js";
 
+/** @import {OperatorConsole} from "./console.js" */
 /** @import {Tune} from "./talk/sound.js" */
 /** @import {Talk} from "./talk/talk.js" */
 /** @import {TextLine} from "./types.js" */
@@ -23,35 +29,86 @@ export class MaydayBanner {
   #sounded_ms = -Infinity;
   #talk;
   #sender;
+  #page;
 
-  /** @param {Talk} talk @param {(line: TextLine) => string} sender */
-  constructor(talk, sender) {
+  /** @param {Talk} talk @param {(line: TextLine) => string} sender @param {OperatorConsole} page */
+  constructor(talk, sender, page) {
     this.#talk = talk;
     this.#sender = sender;
+    this.#page = page;
   }
 
   /** Bring banner and siren up to date. Return whether a mayday waits for an operator. */
   show() {
     const talk = this.#talk;
-    const calls = (talk.chain ? talk.lines : []).filter(
-      ({ channel, state, acknowledgement }) => channel === "mayday" && state === "received" && !acknowledgement,
+    const open = talk.lines.filter(
+      ({ channel, state, ending }) => channel === "mayday" && state === "received" && !ending,
     );
+    const waiting = talk.chain ? open.filter(({ acknowledgement }) => !acknowledgement) : []; // a film takes no answer
+    const calls = waiting.length ? waiting : open;
     const last = calls.at(-1);
     part("mayday").hidden = !last;
     if (!last) return false;
+    part("mayday").classList.toggle("answered", !waiting.length);
     const more = calls.length > 1 ? ` (${calls.length} calls)` : "";
     const latest = new Map(calls.map((call) => [this.#sender(call), call.text]));
     setText(part("mayday-title"), `Mayday from ${listed([...latest.keys()])} at ${clock(last.at_s ?? 0)}${more}`);
     const texts = [...latest].map(([caller, text]) => `${caller}: ${text}`);
     setText(part("mayday-text"), latest.size > 1 ? texts.join("\n") : last.text);
-    part("acknowledge").onclick = () => {
-      for (const { at_s, agents } of calls)
-        talk.send({ kind: "acknowledge", at_s: at_s ?? 0, agent: agents[0] ?? null });
-    };
-    if (!isMuted() && !talk.speaker.isHearing && performance.now() > this.#sounded_ms + AGAIN_MS) {
+    this.#showCallers(open, Boolean(talk.chain) && !waiting.length);
+    part("acknowledge").hidden = !waiting.length;
+    part("acknowledge").onclick = () => this.#answer(waiting, false);
+    if (waiting.length && !isMuted() && !talk.speaker.isHearing && performance.now() > this.#sounded_ms + AGAIN_MS) {
       this.#sounded_ms = performance.now();
       playTune(SIREN);
     }
-    return true;
+    return waiting.length > 0;
+  }
+
+  /** Say where each caller is, and was at their last call. @param {TextLine[]} open @param {boolean} mayEnd */
+  #showCallers(open, mayEnd) {
+    const page = this.#page;
+    const callers = [...new Map(open.map((call) => [this.#sender(call), call]))];
+    keep(
+      part("callers"),
+      callers,
+      ([caller]) => caller,
+      (entry, [caller, { agents, at_s }]) => {
+        const person = agents[0] ?? (this.#talk.isCrew ? caller : "agent");
+        const who = person === "agent" ? "The person" : person;
+        const now_s = page.latest?.time_s ?? 0;
+        const [now, then] = [now_s, at_s ?? 0].map((time_s) => page.locate(person, time_s));
+        const present = page.isHeard ? `${who} is ${now}.` : `${who} was ${now} at ${clock(now_s)}.`;
+        fill(entry, [
+          ["b", now ? present : `${who} is at an unknown position.`],
+          ["span", `At the call, ${clock(at_s ?? 0)}: ${then || "position unknown"}.`],
+          ["button", "End the mayday"],
+        ]);
+        const button = /** @type {HTMLElement} */ (entry.lastElementChild);
+        const own = open.filter((call) => this.#sender(call) === caller);
+        button.hidden = !mayEnd;
+        button.onclick = () => this.#askToEnd(caller, own);
+      },
+    );
+  }
+
+  /** @param {string} caller @param {TextLine[]} calls */
+  #askToEnd(caller, calls) {
+    const detail = "The caller’s page will say that the mayday is over, and TAK will cancel the emergency.";
+    const question = { title: `Is ${caller} safe?`, detail, yes: "End the mayday" };
+    askFirst(/** @type {HTMLDialogElement} */ (part("confirmation")), question, () => {
+      this.#answer(calls, true);
+      const precedence = this.#page.latest?.chain?.instructions.find(
+        ({ what, agent }) => what === "mayday" && agent === caller,
+      );
+      if (precedence) this.#page.choose(takingBack(precedence));
+    });
+  }
+
+  /** @param {TextLine[]} calls @param {boolean} ends */
+  #answer(calls, ends) {
+    for (const { at_s, agents } of calls) {
+      this.#talk.send({ kind: "acknowledge", at_s: at_s ?? 0, agent: agents[0] ?? null, ends });
+    }
   }
 }

@@ -1,6 +1,6 @@
 /** The named rooms of the map: which one holds a position, and where its name can stand. */
 
-import { place } from "./words.js";
+import { distance_m, place, within } from "./words.js";
 
 /** @import {Estimate, MapRoom, Point} from "./types.js" */
 
@@ -36,6 +36,17 @@ export class Rooms {
   describe(point) {
     const name = this.at(point);
     return name ? `${name} (${place(point)})` : place(point);
+  }
+
+  /**
+   * A disc in words: "within 1.3 m of (12.1, 4.0), a point in Office 3". Rounding keeps the bound.
+   * @param {Point} center
+   * @param {number} radius_m
+   */
+  describeDisc(center, radius_m) {
+    const [name, rounded] = [this.at(center), /** @type {Point} */ (center.map((value) => Number(value.toFixed(1))))];
+    const room = name && `, a point in ${name}`;
+    return `within ${within(radius_m + distance_m(center, rounded))} of (${place(rounded)})${room}`;
   }
 
   /**

@@ -243,6 +243,8 @@ export interface TextLine {
   state: TextState;
   reason: string;
   acknowledgement: TextState | null;
+  /** The state of the text that ends a mayday. */
+  ending: TextState | null;
   /** In a crew: the person who has sent it, or those whom it is for; empty: it is for all. */
   agents: string[];
   waits_for: string[];
@@ -266,7 +268,7 @@ export interface CapacityFrame {
 
 export type Sending =
   | { kind: "write"; channel: "text" | "mayday"; text: string; agent: string | null }
-  | { kind: "acknowledge"; at_s: number; agent: string | null };
+  | { kind: "acknowledge"; at_s: number; agent: string | null; ends: boolean };
 
 export type Frame =
   | CapacityFrame

@@ -73,7 +73,7 @@ export function sentence(text) {
 /** Names in a sentence: "anna, ben and carl". @param {string[]} names @param {number} most characters of each */
 export function listed(names, most = 18) {
   const short = names.map((name) => shortened(name, most));
-  return short.length > 1 ? `${short.slice(0, -1).join(", ")} and ${short.at(-1)}` : short.join("");
+  return short.length > 1 ? `${short.slice(0, -1).join(", ")} and ${short[short.length - 1]}` : short.join("");
 }
 
 /** @param {Instruction} order @param {string} there its position in words */

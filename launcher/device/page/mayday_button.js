@@ -1,6 +1,7 @@
 /** The person's call for help, and what has become of it. */
 
 import { part, setText } from "./lists.js";
+import { say } from "./speech.js";
 import { whileHeld } from "./talk/held.js";
 import { signal } from "./talk/sound.js";
 
@@ -10,7 +11,7 @@ import { signal } from "./talk/sound.js";
 /** So long must the button be held. A touch by accident is shorter. */
 const HOLD_MS = 2000;
 
-/** An acknowledgement stays under the advice for so long, and then among the messages only. */
+/** The end of a mayday stays under the advice for so long, and then among the messages only. */
 const SHOWN_MS = 60000;
 
 /** @type {Tune} */
@@ -23,8 +24,8 @@ const ANSWERED = [[660, 0.15], [830, 0.15], [990, 0.15], [1320, 0.4]];
 export class MaydayButton {
   #talk;
   #timer = 0;
-  /** The last mayday that was acknowledged, and since when this page knows that. */
-  #answered = { id: "", at_ms: 0 };
+  /** The last answer to a mayday, and since when this page knows it. */
+  #answered = { id: "", text: "", at_ms: 0 };
 
   /** @param {Talk} talk */
   constructor(talk) {
@@ -40,13 +41,15 @@ export class MaydayButton {
 
   /** Say how far the last mayday has come. */
   show() {
-    const call = this.#talk.lines.findLast(({ channel, state }) => channel === "mayday" && state !== "received");
-    const answered = Boolean(call?.acknowledgement);
-    if (call && answered && call.id !== this.#answered.id) {
-      this.#answered = { id: call.id, at_ms: performance.now() };
+    const call = this.#talk.lines.filter(({ channel, state }) => channel === "mayday" && state !== "received").pop();
+    const done = call?.ending ? "ended" : call?.acknowledgement ? "acknowledged" : "";
+    const answer = done && `An operator has ${done} your mayday.`;
+    if (call && answer && (call.id !== this.#answered.id || answer !== this.#answered.text)) {
+      this.#answered = { id: call.id, text: answer, at_ms: performance.now() };
       signal(ANSWERED);
+      say(answer);
     }
-    part("call").hidden = !call || (answered && performance.now() > this.#answered.at_ms + SHOWN_MS);
+    part("call").hidden = !call || (done === "ended" && performance.now() > this.#answered.at_ms + SHOWN_MS);
     if (!call) return;
     const states = {
       sending: "Mayday not sent yet: your radio does not answer. Trying again.",
@@ -55,8 +58,8 @@ export class MaydayButton {
       refused: `Mayday refused: ${call.reason}.`,
       received: "",
     };
-    part("call").classList.toggle("acknowledged", answered);
-    setText(part("call"), answered ? "✓ An operator has acknowledged your mayday." : states[call.state]);
+    part("call").classList.toggle("acknowledged", Boolean(answer));
+    setText(part("call"), answer ? `✓ ${answer}` : states[call.state]);
   }
 
   #call() {

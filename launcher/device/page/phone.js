@@ -1,10 +1,13 @@
 /** The person's page: puts its parts together. It shows an advice only for as long as that is valid. */
 
 import { showAdvice } from "./advice.js";
+import { Checks } from "./checks.js";
 import { Feed } from "./feed.js";
 import { part, setText } from "./lists.js";
 import { MaydayButton } from "./mayday_button.js";
+import { Signals } from "./signals.js";
 import { Talk } from "./talk/talk.js";
+import { Walking } from "./walking.js";
 
 /** @import {Advice, Frame} from "./types.js" */
 
@@ -25,6 +28,9 @@ class Phone {
     sender: ({ sender }) => (["base", "launcher"].includes(sender) ? "base station" : sender),
   });
   mayday = new MaydayButton(this.talk);
+  walking = new Walking();
+  checks = new Checks(this.talk, this.walking);
+  signals = new Signals();
   /** @type {Advice | null} */
   advice = null;
   /** When the advice came, by both clocks: one stands while a phone sleeps, and the other can be set. */
@@ -34,13 +40,12 @@ class Phone {
 
   begin() {
     this.feed.connect();
+    this.show();
     setInterval(() => this.show(), SHOW_MS);
     for (const button of part("phrases").querySelectorAll("button")) {
       button.onclick = () => this.talk.write("text", button.textContent);
     }
     document.addEventListener("visibilitychange", () => this.show());
-    for (const chance of ["visibilitychange", "pointerup"]) document.addEventListener(chance, keepAwake);
-    keepAwake();
   }
 
   /** @param {boolean} connected */
@@ -72,6 +77,9 @@ class Phone {
     const advice = this.advice && age_ms < 1000 * this.advice.valid_for_s ? this.advice : null;
     const why = this.feed.isOpen ? "Your radio is silent." : "This phone cannot reach your radio.";
     showAdvice(advice, `${this.ended || why} Do not go on.`);
+    const talks = this.talk.microphone.isSending || this.talk.speaker.isHearing;
+    this.signals.tell(advice?.what ?? "none", this.walking.stands, talks);
+    this.checks.show();
     this.talk.show();
     this.mayday.show();
   }
@@ -81,14 +89,6 @@ class Phone {
 function showOwner(name) {
   setText(part("owner"), name);
   document.title = `${name} · Sightline`;
-}
-
-/** @type {WakeLockSentinel | undefined} */
-let awake;
-
-/** Keep the screen on. Browsers give the lock up whenever the page is hidden, and some grant it only after a touch. */
-async function keepAwake() {
-  if (!awake || awake.released) awake = await navigator.wakeLock?.request("screen").catch(() => undefined);
 }
 
 new Phone().begin();

@@ -36,7 +36,7 @@ export function describeWay(way) {
   const stretches = [];
   for (let i = 1; i < points.length; i++) {
     const [length_m, heading] = [distance_m(points[i - 1], points[i]), heading_rad(points[i - 1], points[i])];
-    const last = stretches.at(-1);
+    const last = stretches[stretches.length - 1];
     const bend = last ? Math.atan2(Math.sin(heading - last.heading_rad), Math.cos(heading - last.heading_rad)) : 0;
     if (last && Math.abs(bend) < TURN_RAD) last.length_m += length_m;
     else
@@ -68,5 +68,5 @@ export function drawWay(drawing, way) {
   const [line, from, to] = drawing.children;
   line.setAttribute("points", drawn.join(" "));
   from.setAttribute("transform", `translate(${drawn[0]})`);
-  to.setAttribute("transform", `translate(${drawn.at(-1)})`);
+  to.setAttribute("transform", `translate(${drawn[drawn.length - 1]})`);
 }

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from launcher.console.conversation import AGAIN_S, MOST_LINES, Conversation, acknowledgement_of
+from launcher.console.conversation import AGAIN_S, MOST_LINES, Conversation
 from launcher.console.talk import SpeakersTurn
+from launcher.mayday_answers import acknowledgement_of, ending_of
 from protocol.carrying.carrier import Carrier, CarrierEffect, Handover
 from protocol.carrying.notices import Receipt
 from protocol.carrying.routes import KnownLinks
@@ -98,6 +99,27 @@ def test_a_late_acknowledgement_counts_only_for_the_mayday_that_the_operator_saw
     ends.wait(5.0)
     assert ends.shown("agent") == [("first", "delivered", "received"), ("second", "delivered", None)]
     assert ends.shown("base") == [("first", "received", "delivered"), ("second", "received", None)]
+
+
+def test_both_ends_know_which_mayday_an_operator_has_ended() -> None:
+    ends = Ends()
+    for text in ("first", "second"):
+        ends.write("agent", "mayday", text)
+        ends.wait(1.0)
+    ends.write("base", "mayday", ending_of(ends.pages["base"].lines[0].at_s))
+    ends.wait(1.0)
+    assert [line.ending for line in ends.pages["base"].lines] == ["delivered", None]
+    assert [line.ending for line in ends.pages["agent"].lines] == ["received", None]
+
+
+def test_a_text_that_has_waited_for_a_new_server_comes_last() -> None:
+    ends = Ends()
+    ends.write("agent", "text", "first")
+    ends.wait(1.0)
+    ends.pages["agent"] = Conversation("agent")
+    ends.write("agent", "text", "second")
+    ends.wait(1.0)
+    assert [line.text for line in ends.pages["agent"].lines] == ["first", "second"]
 
 
 def test_chatter_does_not_push_a_mayday_off_the_console() -> None:

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import json
+import os
+import signal
+import ssl
 import time
 from pathlib import Path
 from typing import Any
 from urllib.error import HTTPError
-from urllib.request import ProxyHandler, build_opener
+from urllib.request import HTTPSHandler, ProxyHandler, build_opener
 
 import pytest
 from msgspec import structs
@@ -18,20 +21,24 @@ from agents.led_clock import LED_CLOCK
 from agents.mission import write_mission
 from launcher.cli import app
 from launcher.device.beside import serve_device
+from launcher.device.phone_door import PhoneDoor, read_certificate
 from launcher.scenario_file.run_folder import RunFolder
 from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
+from protocol.credentials.holders import KeyFault
 from protocol.keys import Address
 from protocol.messages import Advice, Envelope, encode
+from tests.certificates import issue_certificate
 from tests.missions import make_mission
 
 PATIENCE_S = 45.0
 
 
 def make_run(path: Path, endpoint: str = "tcp/127.0.0.1:9", **settings: Any) -> RunFolder:
-    """The folder of a run with a real person, whose peer has this endpoint."""
+    """The folder of one more run in a folder of runs, with a real person, whose peer has this endpoint."""
     mission = make_mission((1.0, 1.0), (2.0, 1.0), [], epoch_unix_s=time.time(), agent_simulated=False, **settings)
     base, person = mission.roster
     roster = structs.replace(base, endpoint="tcp/127.0.0.1:9"), structs.replace(person, endpoint=endpoint)
+    path /= f"run{len(list(path.glob('run*')))}"
     (path / "logs").mkdir(parents=True)
     write_mission(path / "mission.json", structs.replace(mission, roster=roster))
     return RunFolder(path)
@@ -44,6 +51,8 @@ def make_run(path: Path, endpoint: str = "tcp/127.0.0.1:9", **settings: Any) -> 
         ({"agent_device": True}, ["--listen", "192.0.2.7"], "make keys first"),
         ({"agent_device": True}, ["--listen", "phone"], "give an IP address"),
         ({"agent_device": True, "keys": "/no/such/keys"}, [], "keys"),
+        ({"agent_device": True}, ["--key", "page.key"], "give --certificate too"),
+        ({"agent_device": True}, ["--certificate", "/no/such.pem"], "/no/such.pem cannot be read"),
     ],
 )
 def test_the_command_refuses_in_one_sentence(
@@ -67,7 +76,7 @@ def test_no_page_is_served_where_the_persons_peer_does_not_run(
 ) -> None:
     folder = make_run(tmp_path, **settings)
     if has_joined:
-        (tmp_path / LED_CLOCK).touch()
+        (folder.path / LED_CLOCK).touch()
     with serve_device(folder):
         assert not folder.device.exists()
     assert capsys.readouterr() == ("", "")
@@ -116,8 +125,65 @@ def test_the_page_gets_only_valid_advice_of_its_own_peer_and_gives_no_orders(
             with pytest.raises(HTTPError, match="404") as refused:
                 get(address + "../beside.py")
             refused.value.close()
-        with serve_device(folder):
-            assert capsys.readouterr().out.split()[1] == address
     finally:
         peer.close()
     assert folder.device.stat().st_mode & 0o077 == 0
+
+
+def address_in_a_new_run(runs: Path, person: str = "agent", **given: Any) -> str:
+    door, listener = PhoneDoor(make_run(runs), "team", person, "127.0.0.1").open(**given)
+    listener.close()
+    return door.address
+
+
+def test_the_address_outlasts_runs_and_a_taken_port(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    door, listener = PhoneDoor(make_run(tmp_path), "team", "agent", "127.0.0.1").open()
+    with listener:
+        assert address_in_a_new_run(tmp_path) != door.address
+        assert f"usual port {door.port} is taken" in capsys.readouterr().err
+    assert address_in_a_new_run(tmp_path) == door.address
+    assert door.secret not in address_in_a_new_run(tmp_path, "anna")
+
+
+def test_the_users_certificate_names_the_address_and_is_kept_until_it_expires(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    def certificate(*names: str) -> Any:
+        return read_certificate(*issue_certificate(tmp_path, "page", names))
+
+    address = address_in_a_new_run(tmp_path, certificate=certificate("*.example.org", "Radio.example.org"))
+    assert address.startswith("https://radio.example.org:")
+    with pytest.raises(KeyFault, match=r"neither 127\.0\.0\.1 nor a host name"):
+        address_in_a_new_run(tmp_path, certificate=certificate("*.example.org", "192.0.2.7"))
+    assert address_in_a_new_run(tmp_path) == address
+    assert capsys.readouterr().err == ""
+
+    expired = issue_certificate(tmp_path, "page", ["radio.example.org"], days=-1)
+    with pytest.raises(KeyFault, match="is valid only from"):
+        read_certificate(*expired)
+    (tmp_path / ".device" / "127.0.0.1.own.pem").write_bytes(b"".join(file.read_bytes() for file in expired))
+    assert address_in_a_new_run(tmp_path).startswith("http://127.0.0.1:")
+    assert "give a new one with --certificate" in capsys.readouterr().err
+
+
+@pytest.mark.long
+@pytest.mark.processes
+def test_a_killed_server_comes_back_with_the_users_certificate(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    def servers() -> list[int]:
+        return [int(pid) for file in Path("/proc/self/task").glob("*/children") for pid in file.read_text().split()]
+
+    own = read_certificate(*issue_certificate(tmp_path, "page", ["127.0.0.1", "localhost"]))
+    trusting = ssl.create_default_context(cafile=tmp_path / "authority.pem")
+    get, before = build_opener(ProxyHandler({}), HTTPSHandler(context=trusting)).open, servers()
+    with serve_device(make_run(tmp_path, agent_device=True), own):
+        address = capsys.readouterr().out.split()[1]
+        get(address, timeout=PATIENCE_S).close()
+        (server,) = set(servers()) - set(before)
+        os.kill(server, signal.SIGKILL)
+        while not (warned := capsys.readouterr().err):
+            time.sleep(0.05)
+        assert "ended with status -9, and starts again" in warned
+        with get(address.replace("127.0.0.1", "localhost"), timeout=PATIENCE_S) as answer:
+            assert b"phone.js" in answer.read()

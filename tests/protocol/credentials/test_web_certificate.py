@@ -7,6 +7,7 @@ import ssl
 from pathlib import Path
 
 from protocol.credentials.web_certificate import protect_page
+from tests.certificates import issue_certificate
 
 
 def test_the_page_is_encrypted_for_its_address_and_known_by_its_fingerprint() -> None:
@@ -39,3 +40,11 @@ def test_a_kept_certificate_serves_again_and_a_damaged_one_is_replaced(tmp_path:
     assert protect_page("192.0.2.7", file)[1] == fingerprint
     file.write_bytes(file.read_bytes()[:300])
     assert protect_page("192.0.2.7", file)[1] != fingerprint
+
+
+def test_a_kept_certificate_is_replaced_before_it_can_run_out_in_a_mission(tmp_path: Path) -> None:
+    for days, is_kept in ((3, True), (1, False)):
+        content = b"".join(file.read_bytes() for file in issue_certificate(tmp_path, "old", ["192.0.2.7"], days))
+        (tmp_path / "page.pem").write_bytes(content)
+        protect_page("192.0.2.7", tmp_path / "page.pem")
+        assert ((tmp_path / "page.pem").read_bytes() == content) is is_kept

@@ -1,6 +1,6 @@
 /** Push-to-talk: the microphone as bare Opus packets of 20 ms, mono. */
 
-import { audio, SAMPLES_HZ } from "./sound.js";
+import { audio, SAMPLES_HZ, setAudioSession } from "./sound.js";
 
 /** @type {AudioEncoderConfig} */
 const OPUS = {
@@ -14,7 +14,18 @@ const OPUS = {
 /** To open a microphone takes long enough to lose a word. So it stays open for the next sentence, and sends nothing. */
 const OPEN_MS = 60000;
 
+/** A microphone that gives nothing but zeros for so long is dead. */
+const HEARS_MS = 3000;
+
 export const NO_OPUS = "This browser has no Opus for pages (WebCodecs). Use messages, or a newer browser.";
+
+const NO_MICROPHONE = "The browser finds no microphone. Use messages.";
+
+const REFUSALS = new Map([
+  ["NotAllowedError", "This page may not use the microphone. Allow it in the browser’s settings."],
+  ["NotFoundError", NO_MICROPHONE],
+  ["OverconstrainedError", NO_MICROPHONE], // as WebKit says it
+]);
 
 export class Microphone {
   /** Why it cannot be used; empty if it can. */
@@ -28,6 +39,8 @@ export class Microphone {
   #wanted = false;
   #closing = 0;
   #samples = 0;
+  /** Whether a sample has come that is not zero. */
+  #hasHeard = false;
 
   /** @param {(packet: ArrayBuffer) => void} send */
   constructor(send) {
@@ -40,23 +53,22 @@ export class Microphone {
 
   async press() {
     this.#wanted = true;
-    clearTimeout(this.#closing);
-    try {
-      if (!("AudioEncoder" in window && (await AudioEncoder.isConfigSupported(OPUS)).supported)) {
-        this.fault = NO_OPUS;
-        return;
-      }
-      this.#opened ??= this.#open();
-      await this.#opened;
-      this.fault = "";
-      if (this.#wanted) this.#encoder ??= this.#makeEncoder();
-    } catch (fault) {
-      this.#opened = null;
-      this.fault =
-        /** @type {Error} */ (fault).name === "NotAllowedError"
-          ? "This page may not use the microphone. Allow it in the browser’s settings."
-          : `The microphone cannot be opened (${/** @type {Error} */ (fault).message}). Use messages.`;
+    if ((await this.#prepare()) && this.#wanted) this.#encoder ??= this.#makeEncoder();
+  }
+
+  /** Open it and listen, without sending. @returns {Promise<string>} why it cannot be used; empty if it can */
+  async check() {
+    if (!(await this.#prepare())) {
+      const { fault } = this;
+      this.fault = ""; // the caller tells it, and here it would hide news of the chain
+      return fault;
     }
+    this.#hasHeard = false;
+    for (let waited_ms = 0; !this.#hasHeard && waited_ms < HEARS_MS; waited_ms += 100) {
+      await new Promise((resolve) => setTimeout(resolve, 100));
+    }
+    if (!this.#wanted) this.#close();
+    return this.#hasHeard ? "" : "It picks up nothing. Check whether it is muted, or use messages.";
   }
 
   release() {
@@ -69,7 +81,27 @@ export class Microphone {
     this.#closing = setTimeout(() => this.#close(), OPEN_MS);
   }
 
+  /** Open it unless it is open. Return whether it can be used. */
+  async #prepare() {
+    clearTimeout(this.#closing);
+    try {
+      if (!("AudioEncoder" in window && (await AudioEncoder.isConfigSupported(OPUS)).supported)) {
+        this.fault = NO_OPUS;
+        return false;
+      }
+      this.#opened ??= this.#open();
+      await this.#opened;
+      this.fault = "";
+    } catch (fault) {
+      this.#close();
+      const { name, message } = /** @type {Error} */ (fault);
+      this.fault = REFUSALS.get(name) ?? `The microphone cannot be opened (${message}). Use messages.`;
+    }
+    return !this.fault;
+  }
+
   async #open() {
+    setAudioSession(true);
     const stream = await navigator.mediaDevices.getUserMedia({ audio: { channelCount: 1, echoCancellation: true } });
     this.#capture ??= this.#makeCapture();
     const source = audio.createMediaStreamSource(stream);
@@ -88,10 +120,10 @@ export class Microphone {
   }
 
   #close() {
-    this.#opened?.then(
-      (close) => close(),
-      () => {}, // it has never been open
-    );
+    this.#opened
+      ?.then((close) => close())
+      .catch(() => {}) // it has never been open
+      .then(() => setAudioSession(this.#opened !== null));
     this.#opened = null;
   }
 
@@ -120,6 +152,7 @@ export class Microphone {
 
   /** @param {Float32Array<ArrayBuffer>} data */
   #encode(data) {
+    this.#hasHeard ||= data.some((sample) => sample !== 0);
     if (!this.#encoder) return;
     const block = new AudioData({
       format: "f32-planar",

@@ -7,9 +7,21 @@ export const SAMPLES_HZ = 48000;
 
 export const audio = new AudioContext({ sampleRate: SAMPLES_HZ, latencyHint: "interactive" });
 
-for (const touch of ["pointerdown", "pointerup", "keydown"]) {
-  window.addEventListener(touch, () => audio.resume(), { capture: true });
+// An iPhone also stops the sound for a call, or while the page is hidden.
+for (const chance of ["pointerdown", "pointerup", "click", "keydown", "visibilitychange"]) {
+  window.addEventListener(chance, () => audio.resume().catch(() => {}), { capture: true });
 }
+
+/**
+ * Tell an iPhone what the sound is for. Otherwise its silent switch mutes the page.
+ * @param {boolean} records whether the microphone is open
+ */
+export function setAudioSession(records) {
+  const { audioSession } = /** @type {any} */ (navigator);
+  if (audioSession) audioSession.type = records ? "play-and-record" : "playback";
+}
+
+setAudioSession(false);
 
 export function isMuted() {
   return audio.state !== "running";
@@ -36,6 +48,6 @@ export function playTune(tune) {
 /** Play a tune, and vibrate in its rhythm where the device can. @param {Tune} tune */
 export function signal(tune) {
   playTune(tune);
-  if (!navigator.userActivation?.hasBeenActive) return;
+  if (navigator.userActivation?.hasBeenActive === false) return;
   navigator.vibrate?.(tune.flatMap(([pitch_hz, lasts_s]) => (pitch_hz ? [1000 * lasts_s, 50] : [0, 1000 * lasts_s])));
 }

@@ -40,22 +40,22 @@ export class Talk {
   #end_px = 0;
   #feed;
   #ends;
-  #microphone;
+  microphone;
 
   /** @param {Feed} feed @param {Ends} ends */
   constructor(feed, ends) {
     this.#feed = feed;
     this.#ends = ends;
-    this.#microphone = new Microphone((packet) => feed.speak(packet));
+    this.microphone = new Microphone((packet) => feed.speak(packet));
     whileHeld(
       part("speak"),
-      () => this.#microphone.press().then(() => this.show()),
-      () => this.#microphone.release(),
+      () => this.microphone.press().then(() => this.show()),
+      () => this.microphone.release(),
     );
     part("compose").onsubmit = (event) => {
       event.preventDefault();
       const field = /** @type {HTMLInputElement} */ (part("text"));
-      if (field.value.trim()) this.write("text", field.value.trim().toWellFormed());
+      if (field.value.trim()) this.write("text", field.value.trim().replace(/\p{Surrogate}/gu, "\ufffd"));
       field.value = "";
     };
   }
@@ -64,15 +64,17 @@ export class Talk {
   get lines() {
     const unsent = [...this.#unsent.values()].filter(({ refusal }) => !refusal).map(({ sending }) => sending);
     const lines = (this.#told ?? []).map((line) => {
-      const answered = unsent.some(
-        (one) => one.kind === "acknowledge" && one.at_s === line.at_s && one.agent === (line.agents[0] ?? null),
-      );
-      return answered ? { ...line, acknowledgement: line.acknowledgement ?? "sending" } : line;
+      for (const one of unsent) {
+        if (one.kind !== "acknowledge" || one.at_s !== line.at_s || one.agent !== (line.agents[0] ?? null)) continue;
+        const answer = one.ends ? "ending" : "acknowledgement";
+        line = { ...line, [answer]: line[answer] ?? "sending" };
+      }
+      return line;
     });
     for (const [id, { sending, refusal }] of this.#unsent) {
       if (sending.kind !== "write" || lines.some((line) => line.id === id)) continue;
       const [{ channel, text, agent }, state] = [sending, /** @type {TextState} */ (refusal ? "refused" : "sending")];
-      const unknown = { sender: "", at_s: null, acknowledgement: null, waits_for: [] };
+      const unknown = { sender: "", at_s: null, acknowledgement: null, ending: null, waits_for: [] };
       lines.push({ id, channel, text, state, reason: refusal, agents: agent ? [agent] : [], ...unknown });
     }
     return lines;
@@ -123,7 +125,7 @@ export class Talk {
 
   /** Send something now, or as soon as there is a connection. @param {Sending} sending */
   send(sending) {
-    const token = crypto.randomUUID();
+    const token = crypto.getRandomValues(new Uint32Array(3)).join("-");
     this.#unsent.set(token, { sending, refusal: "" });
     this.#offer(token, sending);
     this.show();
@@ -157,7 +159,7 @@ export class Talk {
       log.scrollTop = log.scrollHeight;
       this.#end_px = log.scrollTop;
     }
-    const [speaks, hears] = [this.#microphone.isSending, this.speaker.isHearing];
+    const [speaks, hears] = [this.microphone.isSending, this.speaker.isHearing];
     const unheard = this.obstacle && (speaks || part("speak").matches(".held"));
     part("speak").dataset.state = unheard ? "unheard" : speaks ? "speaking" : hears ? "hearing" : "";
     const heard = this.chain?.speaker ? `${this.chain.speaker} speaks` : "Receiving voice";
@@ -167,7 +169,7 @@ export class Talk {
     const silent = Object.entries(this.to ? {} : (this.chain?.crew ?? {})).filter(([, { route }]) => !route.length);
     const gap = this.obstacle || (silent.length ? `no answer from ${listed(silent.map(([name]) => name))}` : "");
     const blocked = gap && `${sentence(gap)} Messages wait; voice is lost.`;
-    setText(part("talk-fault"), this.#microphone.fault || blocked || (fault ? sentence(fault) : ""));
+    setText(part("talk-fault"), this.microphone.fault || blocked || (fault ? sentence(fault) : ""));
     part("muted").hidden = !this.chain || !isMuted();
   }
 
@@ -180,7 +182,7 @@ export class Talk {
 
   /** @param {TextLine} line */
   #describe(line) {
-    const { at_s, state, reason, channel, acknowledgement, agents, waits_for } = line;
+    const { at_s, state, reason, channel, acknowledgement, ending, agents, waits_for } = line;
     const states = {
       sending: `not sent yet: waiting for ${this.#ends.near}`,
       waiting: `waiting for ${agents.length || !waits_for.length ? "the chain" : listed(waits_for)}`,
@@ -189,8 +191,9 @@ export class Talk {
       received: this.#ends.sender(line),
     };
     /** @type {Partial<Record<TextState, string>>} */
-    const answers = { sending: "acknowledgement not sent yet", waiting: "acknowledgement waits for the chain" };
-    const answer = acknowledgement && (answers[acknowledgement] ?? "acknowledged");
+    const delays = { sending: " (not sent yet)", waiting: " (waits for the chain)" };
+    const last = ending ?? acknowledgement;
+    const answer = last && `${ending ? "ended" : "acknowledged"}${delays[last] ?? ""}`;
     const to = this.isCrew && state !== "received" ? `to ${listed(agents) || "all"}` : "";
     const words = [at_s === null ? "" : clock(at_s), to, channel === "mayday" ? "mayday" : "", states[state], answer];
     return words.filter((word) => word).join(" · ");

@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from msgspec import structs
 from playwright.sync_api import Page, expect
 
 from agents.mission import Mission
@@ -12,11 +13,14 @@ from agents.situation.map_report import describe_map
 from launcher.console.frames import (
     AnswerFrame,
     Ask,
+    CapacityFrame,
     ConsoleFrame,
     MapFrame,
     MessagesFrame,
     MissionFrame,
     Play,
+    TextLine,
+    TextsFrame,
     WantedGoal,
     describe_mission,
 )
@@ -83,3 +87,33 @@ def test_each_person_and_each_battery_is_shown_and_orders_name_the_person(page: 
     assert team.asked[0].order == Instruction(what="prefer", agent="ben")
     assert isinstance(goal := team.asked[1].goal, WantedGoal)
     assert goal.agent == "ben"
+
+
+@pytest.mark.long
+def test_the_banner_locates_each_caller_and_ending_a_mayday_ends_its_precedence(page: Page, tmp_path: Path) -> None:
+    calls = tuple(
+        TextLine(
+            id=name, sender=name, channel="mayday", text="Help", at_s=20.5, state="received", agents=(name,),
+            acknowledgement="delivered",
+        )
+        for name in ("ben", "carl")
+    )  # fmt: skip
+
+    class Called(Repeating):
+        def greeting(self) -> list[ConsoleFrame]:
+            return [*super().greeting(), TextsFrame(lines=calls), CapacityFrame(capacity=None, voice_refusal="")]
+
+    chain = structs.replace(SAID[0].body, instructions=(Instruction(what="mayday", agent="ben"),))
+    team = Called(CREW, (structs.replace(SAID[0], body=chain), *SAID[1:]))
+    with serving(team, tmp_path / "address") as door:
+        page.goto(door.address)
+        expect(page.locator("#callers li")).to_contain_text(
+            [
+                "ben is within 3.0 m of (8.5, 3.5).At the call, 0:20: within 3.3 m of (8.5, 3.5).",  # 0.5 s at 0.5 m/s
+                "carl is at an unknown position.",
+            ]
+        )
+        page.get_by_role("button", name="End the mayday").first.click()
+        page.locator("#confirmation").get_by_role("button", name="End the mayday").click()
+        expect(page.locator("#notes li")).to_contain_text("Request 1")
+    assert [ask.order for ask in team.asked] == [Instruction(what="go_on", agent="ben")]

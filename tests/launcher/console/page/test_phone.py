@@ -15,6 +15,7 @@ from typer.testing import CliRunner
 
 from launcher.cli import app
 from launcher.console.frames import ConsoleFrame, MessagesFrame
+from launcher.console.server import PAGE
 from launcher.device.phone_page import FOLDERS
 from protocol.messages import Advice, Envelope
 from tests.launcher.console.page.conftest import PATIENCE_MS, serving
@@ -25,7 +26,7 @@ expect.set_options(timeout=PATIENCE_MS)
 pytestmark = pytest.mark.timeout(240)
 
 SPY = """
-window.heard = { packets: 0, loudest: 0, tones: 0, vibrations: 0 };
+window.heard = { packets: 0, loudest: 0, tones: 0, vibrations: 0, words: [] };
 const [play, sound] = [AudioBufferSourceNode.prototype.start, OscillatorNode.prototype.start];
 AudioBufferSourceNode.prototype.start = function (at) {
     heard.packets++;
@@ -34,6 +35,7 @@ AudioBufferSourceNode.prototype.start = function (at) {
 };
 OscillatorNode.prototype.start = function (at) { heard.tones++; sound.call(this, at); };
 navigator.vibrate = () => heard.vibrations++;
+speechSynthesis.speak = ({ text }) => heard.words.push(text);
 """
 """Notes what a page gives to the loudspeaker and to the motor."""
 
@@ -86,6 +88,112 @@ def test_the_phone_signals_each_advice_and_drops_one_that_is_not_repeated(page: 
         expect(detail).to_contain_text("Do not go on.")
 
 
+def pass_time(page: Page, seconds: int, shake_m_s2: float | None) -> list[str]:
+    """Run the page's clock, while the phone is carried with 2 steps a second, or has no sensor. What it says."""
+    page.evaluate("heard.words = []")
+    page.evaluate(
+        """shake => {
+            clearInterval(window.sensor);
+            if (shake !== null) window.sensor = setInterval(() => {
+                const z = 9.6 + shake * Math.sin(4 * Math.PI * performance.now() / 1000);
+                const reading = { accelerationIncludingGravity: { x: 0, y: 0, z } };
+                dispatchEvent(new DeviceMotionEvent("devicemotion", reading));
+            }, 50);
+        }""",
+        shake_m_s2,
+    )
+    page.clock.run_for(1000 * seconds)
+    return page.evaluate("heard.words")
+
+
+REPEATING = """
+window.WebSocket = class {
+    constructor() {
+        setTimeout(() => this.onopen(), 0);
+        setInterval(() => {
+            const body = { kind: "advice", what, for_s: null, way: [], valid_for_s: 1.5, text: "", agent: "agent" };
+            this.onmessage({ data: JSON.stringify({ kind: "messages", messages: what ? [{ body }] : [] }) });
+        }, 500);
+    }
+};
+window.what = "go";
+"""
+"""A peer that repeats an advice by the page's own clock."""
+
+
+@pytest.mark.long
+def test_wait_and_go_back_are_repeated_until_they_are_obeyed_or_over(page: Page, tmp_path: Path) -> None:
+    page.clock.install(time=0)
+    page.clock.pause_at(1)
+    page.add_init_script(SPY + REPEATING)
+    with serving(Advising(), tmp_path / "address", FOLDERS) as door:
+        page.goto(door.address)
+        page.locator("header").dispatch_event("click")
+        assert pass_time(page, 10, 3.0) == ["Go on."]
+        page.evaluate("what = 'wait'; heard.vibrations = 0")
+        assert pass_time(page, 11, 3.0) == ["Wait here."] * 3
+        assert page.evaluate("heard.vibrations") == 3
+        pass_time(page, 3, 0.2)
+        assert pass_time(page, 20, 0.2) == [], "the person stands"
+        assert pass_time(page, 6, 3.0) == ["Wait here."] * 2, "and walks on"
+        assert pass_time(page, 8, None) == ["Wait here."] * 2, "nothing shows that the person stands"
+        page.evaluate("what = 'back'")
+        assert pass_time(page, 11, 0.2) == ["Go back."] * 3
+        page.evaluate("what = null")
+        assert pass_time(page, 14, 3.0) == ["No advice. Do not go on."] * 2
+        page.evaluate("what = 'go'")
+        assert pass_time(page, 10, 3.0) == ["Go on."]
+
+
+WORKING = """
+const silence = new AudioContext().createMediaStreamDestination().stream;
+speechSynthesis.getVoices = () => [{ lang: "de" }];
+navigator.wakeLock.request = async () => (window.lock = { released: false });
+"""
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("defect", "name", "says"),
+    [
+        ("", "", ""),
+        ("Object.defineProperty(AudioContext.prototype, 'state', { value: 'suspended' })", "Sound", "plays none"),
+        ("delete Navigator.prototype.wakeLock", "Screen", "Turn off auto-lock"),
+        ("navigator.wakeLock.request = () => Promise.reject()", "Screen", "power saving"),
+        ("delete window.AudioEncoder", "Microphone", "no Opus"),
+        (
+            "navigator.mediaDevices.getUserMedia = () => Promise.reject({ name: 'NotAllowedError' })",
+            "Microphone",
+            "Allow",
+        ),
+        ("navigator.mediaDevices.getUserMedia = async () => silence", "Microphone", "picks up nothing"),
+        ("speechSynthesis.getVoices = () => []", "Speech", "no voice"),
+    ],
+)
+def test_the_check_at_the_start_names_what_does_not_work(
+    page: Page, tmp_path: Path, defect: str, name: str, says: str
+) -> None:
+    page.add_init_script(SPY + WORKING + defect)
+    with serving(Advising(), tmp_path / "address", FOLDERS) as door:
+        page.goto(door.address)
+        page.get_by_role("button", name="Tap here to turn on and check").click()
+        expect(page.locator("#findings .works, #findings .fails")).to_have_count(4)
+        expect(page.locator("#findings .fails")).to_have_text([re.compile(f"{name} .*{says}")] if name else [])
+        expect(page.locator("#mayday")).to_be_visible()
+        page.get_by_role("button", name="Close").click()
+        if not name:
+            expect(page.locator("#check")).to_be_hidden()
+            page.evaluate("lock.released = true")
+        expect(page.locator("#check")).to_have_text(f"Not working: {name.lower() or 'screen'}. Tap to check again.")
+
+
+def test_the_styles_of_the_phone_use_nothing_that_came_after_2021() -> None:
+    styles = "".join(
+        file.read_text() for file in (FOLDERS[0] / "phone.css", PAGE / "colours.css", PAGE / "talk/talk.css")
+    )
+    assert not re.findall(r"light-dark\(|color-mix\(|oklch\(|\d[dsl]v[hw]|:has\(|@layer|@container|&", styles)
+
+
 SCENARIO = """
 map = "hall.json"
 duration_s = 200
@@ -100,6 +208,9 @@ starts = [[5.2, 5.0]]
 model = "sight"
 [network]
 keys = "keys"
+[anchor]
+latitude_deg = 39.9522
+longitude_deg = -75.1904
 """
 """A wall stands between person and base station, and the robot sees both."""
 
@@ -130,6 +241,7 @@ def test_text_mayday_and_voice_pass_between_phone_and_console_over_a_live_chain(
         console, phone = page, stack.enter_context(browser.new_page(viewport={"width": 390, "height": 760}))
         packets: list[bytes | str] = []
         console.on("websocket", lambda socket: socket.on("framereceived", lambda frame: packets.append(frame)))
+        phone.route_web_socket(re.compile("feed"), lambda socket: socket.close())  # so the phone uses plain requests
         phone.on("pageerror", lambda fault: pytest.fail(str(fault)))
         addresses = [
             stack.enter_context(serving_command(tmp_path, "Console", "run", "hall.toml", "--console")),
@@ -170,6 +282,12 @@ def test_text_mayday_and_voice_pass_between_phone_and_console_over_a_live_chain(
         expect(console).to_have_title(re.compile("^MAYDAY"))
         expect(console.locator("#mayday-title")).to_have_text(re.compile(r"^Mayday from the person at [\d:]+$"))
         console.get_by_role("button", name="Acknowledge").click()
-        expect(console.locator("#mayday")).to_be_hidden()
+        expect(console).not_to_have_title(re.compile("^MAYDAY"))
         expect(phone.locator("#call")).to_contain_text("An operator has acknowledged")
+        there = r"within \d+\.\d m of \(8\.5, 1\.0\)"
+        expect(console.locator("#callers")).to_contain_text(re.compile(rf"The person is {there}.*At the call.*{there}"))
+        console.get_by_role("button", name="End the mayday").click()
+        console.locator("#confirmation").get_by_role("button", name="End the mayday").click()
+        expect(console.locator("#mayday")).to_be_hidden()
+        expect(phone.locator("#call")).to_contain_text("An operator has ended")
         expect(console.locator("#links")).to_contain_text("%, by radio")

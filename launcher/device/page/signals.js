@@ -1,0 +1,44 @@
+/** Tells the advice to a person who does not look: by a tune, a vibration and a word, again while it is not obeyed. */
+
+import { say } from "./speech.js";
+import { signal } from "./talk/sound.js";
+import { ADVICE } from "./words.js";
+
+/** @import {Tune} from "./talk/sound.js" */
+/** @import {Advice} from "./types.js" */
+
+/** @typedef {Advice["what"] | "none"} Counsel */
+
+/** @type {Record<Counsel, Tune>} each has a rhythm of its own, for a phone that only vibrates */
+// biome-ignore format: one tune a line
+const TUNES = {
+  go: [[660, 0.1], [990, 0.15]],
+  slow: [[590, 0.3], [0, 0.15], [590, 0.3]],
+  wait: [[440, 0.9]],
+  back: [[880, 0.2], [660, 0.2], [440, 0.2], [0, 0.1], [880, 0.2], [660, 0.2], [440, 0.2]],
+  none: [[330, 0.15], [0, 0.1], [330, 0.15], [0, 0.1], [330, 0.15], [0, 0.1], [330, 0.15]],
+};
+
+/** @type {Record<Counsel, number>} time from one signal to the next */
+const AGAIN_MS = { go: Infinity, slow: Infinity, wait: 4000, back: 4000, none: 12000 };
+
+export class Signals {
+  /** @type {Counsel} */
+  #told = "none";
+  #told_ms = performance.now();
+
+  /**
+   * Signal what is due.
+   * @param {Counsel} what is in force
+   * @param {boolean} stands whether the person is known to stand, which obeys all but "Go back"
+   * @param {boolean} talks whether voice goes out or comes in; the page then speaks only of a change
+   */
+  tell(what, stands, talks) {
+    const isNew = what !== this.#told;
+    const isObeyed = stands && what !== "back";
+    if (!isNew && (isObeyed || performance.now() < this.#told_ms + AGAIN_MS[what])) return;
+    [this.#told, this.#told_ms] = [what, performance.now()];
+    signal(TUNES[what]);
+    if (isNew || !talks) say(what === "none" ? "No advice. Do not go on." : `${ADVICE[what]}.`);
+  }
+}

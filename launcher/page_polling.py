@@ -1,0 +1,126 @@
+"""A connection to a page over plain requests, for browsers and networks that refuse its WebSocket.
+
+The page always has one request for ``down`` open, which is answered when there is something to tell. It sends with
+requests for ``up``, one at a time. The server reads no request bodies, so these carry their messages in headers.
+Messages travel as a JSON list of texts: each is ``t`` and a text, or ``b`` and bytes in Base64.
+
+A page that loses a request gives the connection up, and opens a new one, as it does with a WebSocket.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import base64
+import contextlib
+import itertools
+import secrets
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
+from typing import Final, Protocol
+
+import msgspec
+
+PREFIX: Final = "poll/"
+"""Of the names ``poll/open``, ``poll/ID/down`` and ``poll/ID/up/NUMBER``."""
+
+HEADER: Final = "Sightline-Part-"
+"""Headers of this name and a number from 0 hold the parts of a page's list of messages, in Base64."""
+
+HOLDS_S: Final = 2.0
+"""A request for ``down`` is answered after so long, even with nothing."""
+
+GONE_S: Final = 6.0
+"""A page that has not asked for so long is gone."""
+
+
+class PageConnection(Protocol):
+    """What a server needs of a connection to a page. A WebSocket has it too."""
+
+    def __aiter__(self) -> AsyncIterator[str | bytes]:
+        """The page's messages, until it is gone."""
+
+    async def send(self, message: bytes, *, text: bool | None = None) -> None:
+        """Send bytes, or a text in UTF-8. Waits while the page does not keep up."""
+
+
+class _PolledConnection:
+    """A :class:`PageConnection` over plain requests."""
+
+    def __init__(self) -> None:
+        self._down: list[str] = []
+        self._up: asyncio.Queue[str | bytes | None] = asyncio.Queue()
+        self._asked, self._filled = asyncio.Event(), asyncio.Event()
+        self._number = 0
+        self._expiry = asyncio.get_running_loop().call_later(GONE_S, self.close)
+
+    async def __aiter__(self) -> AsyncIterator[str | bytes]:
+        while (message := await self._up.get()) is not None:
+            yield message
+
+    async def send(self, message: bytes, *, text: bool | None = None) -> None:
+        await self._asked.wait()  # so what waits for a slow page stays where newer frames replace it
+        self._down.append(f"t{message.decode()}" if text else f"b{base64.b64encode(message).decode()}")
+        self._filled.set()
+
+    async def answer_down(self) -> bytes:
+        self._expiry.cancel()
+        self._expiry = asyncio.get_running_loop().call_later(GONE_S, self.close)
+        self._asked.set()
+        with contextlib.suppress(TimeoutError):
+            await asyncio.wait_for(self._filled.wait(), HOLDS_S)
+        self._asked.clear()
+        self._filled.clear()
+        messages, self._down = self._down, []
+        return msgspec.json.encode(messages)
+
+    def take_up(self, number: str, headers: Mapping[str, str]) -> bytes | None:
+        """None if the request is malformed or out of turn: a browser may repeat one, and no order may count twice."""
+        parts = itertools.takewhile(bool, (headers.get(f"{HEADER}{index}", "") for index in itertools.count()))
+        try:
+            listed = msgspec.json.decode(base64.b64decode("".join(parts)), type=list[str])
+            messages = [one[1:] if one.startswith("t") else base64.b64decode(one[1:]) for one in listed]
+        except (ValueError, msgspec.DecodeError):
+            return None
+        if number != str(self._number):
+            return None
+        self._number += 1
+        for message in messages:
+            self._up.put_nowait(message)
+        return b"[]"
+
+    def close(self) -> None:
+        self._expiry.cancel()
+        self._up.put_nowait(None)
+        self._filled.set()
+
+
+class Polls:
+    """The polled connections of one server. Use it within one event loop.
+
+    Args:
+        accompany: talks with a page until the page is gone.
+    """
+
+    def __init__(self, accompany: Callable[[PageConnection], Awaitable[None]]) -> None:
+        self._accompany = accompany
+        self._open: dict[str, tuple[_PolledConnection, asyncio.Future[None]]] = {}
+
+    async def answer(self, name: str, headers: Mapping[str, str]) -> bytes | None:
+        """The JSON that answers a request whose name begins with :data:`PREFIX`; None: the connection is gone."""
+        match name.removeprefix(PREFIX).split("/"):
+            case ["open"]:
+                page, connection = secrets.token_hex(8), _PolledConnection()
+                talking = asyncio.ensure_future(self._accompany(connection))
+                self._open[page] = connection, talking
+                talking.add_done_callback(lambda _: self._open.pop(page))
+                return msgspec.json.encode(page)
+            case [page, "down"] if page in self._open:
+                return await self._open[page][0].answer_down()
+            case [page, "up", number] if page in self._open:
+                return self._open[page][0].take_up(number, headers)
+        return None
+
+    async def close(self) -> None:
+        """End all connections."""
+        for connection, _ in self._open.values():
+            connection.close()
+        await asyncio.gather(*(talking for _, talking in self._open.values()))

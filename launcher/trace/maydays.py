@@ -1,0 +1,104 @@
+"""The calls for help of a mission: who called, when and where, and what became of each call."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections.abc import Callable, Sequence
+from typing import Final
+
+import msgspec
+
+from launcher.mayday_answers import acknowledgement_of, ending_of, is_answer
+from launcher.trace.mission_trace import MissionTrace
+from launcher.whereabouts import PersonDisc, describe_disc, disc_around
+from launcher.wording import in_prose
+from planning.environment.named_rooms import Room, room_at
+from protocol.carrying.channels import MAYDAY
+from protocol.messages import Point
+
+SAME_S: Final = 1e-3
+"""A recording keeps times to better than this."""
+
+
+class MaydayCall(msgspec.Struct, frozen=True, kw_only=True):
+    """One call for help. Times are mission time."""
+
+    caller: str
+    """The person's peer, or else the program that has sent the call."""
+    at_s: float
+    text: str
+    center: Point | None
+    """The centre of the team's estimate of the caller: metres, map frame. None: the team had no estimate."""
+    within_m: float | None
+    """The caller was at most this far from that centre at the time of the call."""
+    room: str | None
+    """The named room that holds the centre."""
+    arrived_s: float | None
+    """When the base station had the call. None: never, as for the next two."""
+    acknowledged_s: float | None
+    ended_s: float | None
+
+
+def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall, ...]:
+    """All calls by time, also those that never reached the base station."""
+    base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
+    unarrived = [(at_s, peer, one) for at_s, peer, one in trace.maydays if peer != base]
+    calls: list[tuple[float, str, str, float | None]] = []
+    for arrived_s, peer, carried in trace.carried:
+        if peer == base and carried.channel == MAYDAY:
+            alike = (one for one in unarrived if (one[2].sender, one[2].text) == (carried.sender, carried.text))
+            sent = min(alike, key=lambda one: abs(arrived_s - carried.took_s - one[0]), default=None)
+            if sent is None:  # the caller's recording is missing
+                calls.append((arrived_s - carried.took_s, carried.sender, carried.text, arrived_s))
+            else:
+                unarrived.remove(sent)
+                calls.append(
+                    (sent[0], sent[1] if sent[1] in trace.persons else carried.sender, carried.text, arrived_s)
+                )
+    calls += [(at_s, peer if peer in trace.persons else one.sender, one.text, None) for at_s, peer, one in unarrived]
+
+    def answered_s(answer: Callable[[float], str], caller: str, at_s: float) -> float | None:
+        texts = {answer(at_s - SAME_S), answer(at_s + SAME_S)}
+        answers = ((time_s, one) for time_s, peer, one in trace.maydays if peer == base and one.text in texts)
+        return next((time_s for time_s, one in answers if one.agent in ("", caller)), None)
+
+    found = []
+    for at_s, caller, text, reached_s in sorted(calls, key=lambda call: call[0]):
+        if not is_answer(text):
+            disc = _locate(trace, caller, at_s)
+            room = disc and room_at(rooms, disc.center)
+            found.append(
+                MaydayCall(
+                    caller=caller, at_s=at_s, text=text, center=disc.center if disc else None,
+                    within_m=disc.radius_m if disc else None, room=room.name if room else None, arrived_s=reached_s,
+                    acknowledged_s=answered_s(acknowledgement_of, caller, at_s),
+                    ended_s=answered_s(ending_of, caller, at_s),
+                )
+            )  # fmt: skip
+    return tuple(found)
+
+
+def _locate(trace: MissionTrace, person: str, at_s: float) -> PersonDisc | None:
+    """The smaller of the discs that the last estimate before a time, and the first after it, give for that time."""
+    told = [(time_s, one) for time_s, one in trace.told_estimates if one.agent == person and one.center is not None]
+    after = bisect_right(told, at_s, key=lambda entry: entry[0])
+    speed_m_s = next((trail.speed_m_s for trail in trace.trails if trail.peer == person), 0.0)
+    discs = (disc_around(one, speed_m_s, at_s - time_s) for time_s, one in told[max(after - 1, 0) : after + 1])
+    return min(filter(None, discs), key=lambda disc: disc.radius_m, default=None)
+
+
+def describe_mayday(call: MaydayCall) -> str:
+    """Who called, when and where, and what became of the call."""
+    disc = None if call.center is None or call.within_m is None else PersonDisc(call.center, call.within_m)
+    parts = [f"{in_prose(call.caller)} called at {call.at_s:.1f} s, {describe_disc(disc, call.room)}"]
+    if call.arrived_s is None:
+        return f"{parts[0]}; the call never reached the base station"
+    if call.arrived_s >= call.at_s + 1.0:
+        parts.append(f"arrived at {call.arrived_s:.1f} s")
+    if call.acknowledged_s is not None:
+        parts.append(f"acknowledged at {call.acknowledged_s:.1f} s")
+    elif call.ended_s is None:
+        parts.append("not acknowledged")
+    if call.ended_s is not None:
+        parts.append(f"ended at {call.ended_s:.1f} s")
+    return "; ".join(parts)
