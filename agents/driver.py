@@ -14,6 +14,7 @@ from dataclasses import dataclass
 from random import Random
 from typing import Final, Protocol, TypeAlias, runtime_checkable
 
+from agents.drivers.limits import WheelLimits
 from agents.drivers.localisation import Localisation
 from agents.drivers.scanned import Scanned
 from agents.drivers.simulated_scanner import SimulatedScanner
@@ -180,6 +181,22 @@ class WayDriver(RobotDriver, Protocol):
             speed_m_s: its greatest speed.
             for_s: time until it brakes, even if the mind hangs.
         """
+
+
+@runtime_checkable
+class VelocityDriver(Protocol):
+    """A body on wheels that can be told its velocities."""
+
+    @property
+    def wheel_limits(self) -> WheelLimits | None:
+        """What the body can do; None while it takes no velocities."""
+
+    @property
+    def heading_rad(self) -> float | None:
+        """Counter-clockwise from the x axis."""
+
+    def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
+        """Drive at a speed along the heading and turn at a rate for so long at most, then brake straight on."""
 
 
 @runtime_checkable

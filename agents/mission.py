@@ -309,6 +309,9 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """How the leader finds chains (:mod:`agents.policies.deployments.proposals`)."""
     policy: PolicyChoice | None = None
     """Who decides where everybody stands; None: a built-in policy (:func:`agents.policies.loading.policy_of`)."""
+    motion: Literal["steering", "stages"] = "stages"
+    """How robots get to their goals: each steers itself (:mod:`agents.steering`), or the leader releases the stages of
+    a certified motion, as in the thesis. Stored missions without this field drove in stages."""
     retreat_after_s: float = 10.0
     """After so long without a leader, robots go back the way that they have come (:mod:`agents.driving.retreat`)."""
     leave_chain_to_find: bool = True

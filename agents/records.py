@@ -15,6 +15,7 @@ from protocol.messages import (
     AlarmReport,
     ChainReport,
     DeploymentOrder,
+    DrivingReport,
     EstimateReport,
     GoalReply,
     MapCorrections,
@@ -42,6 +43,8 @@ class Track(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="
     path: tuple[Point, ...] = ()
     heading_rad: float | None = None
     """Counter-clockwise from the x axis, if the driver says it."""
+    driving: DrivingReport | None = None
+    """Of a robot that steers itself: its activity and intention, and the limit that binds."""
 
 
 class Decision(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="decision"):

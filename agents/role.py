@@ -14,6 +14,7 @@ from typing import Any, Final, Protocol, TypeAlias
 import msgspec
 
 from agents.driver import Battery, Ranged
+from agents.drivers.limits import WheelLimits
 from agents.drivers.scanned import Scanned
 from agents.records import AnyRecord
 from protocol.buses.bus import PeerAppeared, PeerVanished
@@ -47,6 +48,10 @@ class Woken(msgspec.Struct, frozen=True):
     """Whether something keeps the body from going on, as a bumper would tell."""
     battery: Battery | None = None
     """None: the body has none, or its driver does not say."""
+    heading_rad: float | None = None
+    """Counter-clockwise from the x axis; None: the driver does not say."""
+    wheels: WheelLimits | None = None
+    """What the body can do if its driver takes velocities; None: it takes none."""
 
 
 class Heard(msgspec.Struct, frozen=True):
@@ -96,6 +101,8 @@ class Drive(msgspec.Struct, frozen=True):
     """For bodies that cannot turn or stop at once: waypoints ahead, as far as it may go. It must stand at the last."""
     may_turn: bool = False
     """Whether a body that stands and is lost may turn on the spot meanwhile, to improve its pose."""
+    wheels: tuple[float, float] | None = None
+    """For a driver that takes velocities, in place of a way: speed along the heading (m/s) and turning rate (rad/s)."""
 
 
 class DropNode(msgspec.Struct, frozen=True):

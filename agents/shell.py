@@ -19,7 +19,7 @@ from typing import Final, Literal, TypeAlias, TypeVar
 
 from msgspec import structs
 
-from agents.driver import FallibleDriver, MeasuringDriver, RobotDriver, SensingDriver, WayDriver
+from agents.driver import FallibleDriver, MeasuringDriver, RobotDriver, SensingDriver, VelocityDriver, WayDriver
 from agents.drivers.localising_turn import TurningBody
 from agents.drivers.simulated_battery import SimulatedBattery
 from agents.records import AnyRecord, JobFailure, LogLine, Told, Track
@@ -174,6 +174,7 @@ class PeerShell:
         self._role = role
         self._driver = driver
         self._follows = driver if isinstance(driver, WayDriver) else None
+        self._wheeled = driver if isinstance(driver, VelocityDriver) else None
         self._fallible = driver if isinstance(driver, FallibleDriver) else None
         self._measuring = driver if isinstance(driver, MeasuringDriver) else None
         self._sensing = driver if isinstance(driver, SensingDriver) else None
@@ -261,16 +262,20 @@ class PeerShell:
         """Bring the body up to date, and see where it is."""
         self._driver.advance(now_s)
         blocked = self._sensing is not None and self._sensing.is_blocked
+        wheeled = self._wheeled
+        wheels = None if wheeled is None else wheeled.wheel_limits
         if self._fallible is None:
+            heading_rad = None if wheeled is None else wheeled.heading_rad
             pose = self._driver.pose()
             place = pose if self._truth is None else self._truth()
             battery = None if self._battery is None else self._battery.follow(place, now_s)
-            return Woken(pose, False, self._hears(), self._delivery(), None, blocked, battery)
+            return Woken(pose, False, self._hears(), self._delivery(), None, blocked, battery, heading_rad, wheels)
         for mishap in self._fallible.mishaps():
             self._record(now_s, mishap)
         measuring, pose = self._measuring, self._driver.pose()
         qualities, battery = (None, None) if measuring is None else (measuring.link_qualities, measuring.battery)
-        return Woken(pose, self._fallible.lost, self._hears(), self._delivery(), qualities, blocked, battery)
+        lost, heading_rad = self._fallible.lost, self._fallible.heading_rad
+        return Woken(pose, lost, self._hears(), self._delivery(), qualities, blocked, battery, heading_rad, wheels)
 
     def _listen(self, key: str) -> Address | None:
         """The address of a new key, if its messages are for this peer."""
@@ -364,6 +369,8 @@ class PeerShell:
             command = Drive((0.0, 0.0))
         if command.may_turn and self._turning is not None:
             self._turning.may_turn(command.for_s)
+        elif command.wheels is not None and self._wheeled is not None:
+            self._wheeled.turn_wheels(*command.wheels, command.for_s)
         elif self._follows is None:
             self._driver.drive(command.velocity, command.for_s)
         else:

@@ -19,6 +19,7 @@ from agents.crew.person_senses import PersonSenses
 from agents.crew.right_of_way import CrewRightOfWay
 from agents.driving.obstacles.door_pace import DoorPace
 from agents.driving.obstacles.scan_guard import ScanGuard
+from agents.leading.ground_desk import GroundDesk
 from agents.leading.leadership import Leadership
 from agents.leading.request_maker import RequestMaker
 from agents.mapping.areas import STOPS_WHEELS, shapes_of
@@ -33,6 +34,10 @@ from agents.policies.roadmap import Roadmap
 from agents.sensing.ranging import Ranger
 from agents.sensing.sighted_set import AgentSight
 from agents.situation.situation_reports import SituationReports
+from agents.steering.driver_seat import DriverSeat
+from agents.steering.held_ground import HeldGround
+from agents.steering.scan_view import ScanView
+from agents.steering.steered_robot import SteeredRobot
 from agents.targets.tracker import RangedTracker
 from agents.team.allegiance import Allegiance
 from agents.team.data_routes import DataRoutes
@@ -44,7 +49,7 @@ from agents.team.team_links import TeamLinks
 from agents.tree.auction import Auctioneer
 from agents.tree.topology import TeamTree
 from planning.world.start_floor import has_plan
-from protocol.messages import Instruction, Point
+from protocol.messages import GroundReport, Instruction, Point
 
 
 class VoterParts(NamedTuple):
@@ -70,7 +75,8 @@ class VoterFactory:
         self.roadmap = roadmap
         self.planners = Planners(roadmap)
         self.atlas = Atlas(self.planners)
-        _ = self.atlas.plan.judge, self.atlas.plan.precedences  # built before processes are forked
+        if roadmap.mission.motion == "stages":
+            _ = self.atlas.plan.judge, self.atlas.plan.precedences  # built before processes are forked
 
     @property
     def sight(self) -> AgentSight:
@@ -137,25 +143,47 @@ class VoterFactory:
         knowing += [*([attendance] if mission.crew else []), meter, team_links, routes]
         link_watch = LinkWatch([entry.name for entry in mission.roster], reports.neighbours, team_links.between)
         map_maker = MapMaker(mission, self.atlas, team_map, allegiance, position_of, link_watch, [*estimates.values()])
-        body: Robot | BaseStation
+        held = None if mission.motion == "stages" else HeldGround(name, incarnation, lambda: allegiance.followed)
+        knowing += [] if held is None else [held]
+        robot: Robot | SteeredRobot | None = None
+        body: Robot | SteeredRobot | BaseStation
         if mission.entry(name).role == "robot":
-            own, ways = mission.for_robot(name), {person: one.right_of_way(is_led) for person, one in senses.items()}
-            guard = ScanGuard(own, needs_scans=own.steers_by_walls or (own.scanner and not has_plan(plan.world.free)))
-            pace = None if own.door_margin_m is None else DoorPace(own, plan.world.drivable or plan.world.free)
-            gives_way = CrewRightOfWay(ways, attendance) if mission.crew else ways[mission.tracked_agent.name]
-            robot = body = Robot(
-                own, name, team_map.judge, team_map.precedences, allegiance, orders, reports, gives_way, now_s, guard,
-                pace,
-            )  # fmt: skip
+            own, pace = mission.for_robot(name), None
+            needs_scans = own.steers_by_walls or (own.scanner and not has_plan(plan.world.free))
+            guard: ScanGuard | ScanView
+            if held is None:
+                ways = {person: one.right_of_way(is_led) for person, one in senses.items()}
+                guard = ScanGuard(own, needs_scans=needs_scans)
+                pace = None if own.door_margin_m is None else DoorPace(own, plan.world.drivable or plan.world.free)
+                gives_way = CrewRightOfWay(ways, attendance) if mission.crew else ways[mission.tracked_agent.name]
+                robot = body = Robot(
+                    own, name, team_map.judge, team_map.precedences, allegiance, orders, reports, gives_way, now_s,
+                    guard, pace,
+                )  # fmt: skip
+                team_map.users.append(partial(_show_robot, own, robot, guard, pace))
+            else:
+                watched = {
+                    person: one.watched(is_led, partial(attendance.may_be_near, person))
+                    for person, one in senses.items()
+                }
+                seat = DriverSeat(mission, name, lambda: team_map.tables, held, watched, needs_scans=needs_scans)
+                robot = body = SteeredRobot(own, name, seat, allegiance, orders, lambda: team_map.revision, now_s)
+                guard = seat.scans
             first, *others = senses.values()
             bodies = first.known_bodies([one.known_bodies([]) for one in others])
             surveyor = Surveyor(own, name, plan, bodies, guard, robot, partial(map_maker.observe, name), pace)
             knowing += [surveyor, *([NodeDropper(name, orders)] if mission.nodes else [])]
             for tracker in (one.tracker for one in senses.values() if isinstance(one.tracker, RangedTracker)):
                 tracker.sightings.watch(robot)
-            team_map.users += [surveyor.use_map, partial(_show_robot, own, robot, guard, pace)]
+            team_map.users.append(surveyor.use_map)
         else:
-            robot, body = None, BaseStation(mission, links, orders, reports, now_s)
+            body = BaseStation(mission, links, orders, reports, now_s, lambda: own_ground())
+
+        def own_ground() -> GroundReport | None:
+            if isinstance(robot, SteeredRobot):
+                return None if robot.said is None else robot.said.ground
+            return None if held is None else held.acknowledge()
+
         tree = TeamTree(mission, self.roadmap.links, allegiance, orders, reports, robot, estimates)
         negotiating: list[Part] = [tree]
         auctioneer = None
@@ -170,7 +198,7 @@ class VoterFactory:
             mission, allegiance, orders, batteries, position_of, lambda: planners.planners.roadmap, links.sight.rooms
         )
         leadership = Leadership(
-            mission, allegiance, tree, orders, reports, requests, planners, auctioneer, robot, now_s, relief
+            mission, allegiance, tree, orders, reports, requests, planners, auctioneer, robot, now_s, relief, held
         )
         situation = SituationReports(
             mission, links, allegiance, orders, reports, {person: one.in_view for person, one in senses.items()},
@@ -197,6 +225,7 @@ class VoterFactory:
         team_map.users.append(show_leading)
         calls = [MaydayRelay(mission, instructions, leadership.note_mayday)] if mission.crew and robot is None else []
         leading: list[Part] = [map_maker, batteries, relief, *calls, leadership, situation, *advisors.values()]
+        leading += [] if held is None else [GroundDesk(mission, allegiance, orders, held, own_ground)]
         rangers = {person: one.ranger for person, one in senses.items() if one.ranger is not None}
         return VoterParts([*knowing, body, *negotiating, *leading], rangers, meter, reports)
 

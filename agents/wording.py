@@ -7,10 +7,12 @@ Everywhere else, reasons are values (:class:`protocol.messages.ChainReason`,
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from typing import Final
 
 from planning.arrays import Floats
 from planning.environment.named_rooms import Room, room_at
-from protocol.messages import ChainReason, DeploymentOrder, Plan, Point
+from protocol.keys import AGENT
+from protocol.messages import ChainReason, DeploymentOrder, DrivingReport, Plan, Point
 from protocol.tree.negotiation import ROUNDS, GivenUp
 from protocol.tree.negotiation_states import NegotiationOccurrence
 from protocol.tree.topologies import in_words as links_in_words
@@ -184,3 +186,26 @@ def describe_position(point: Point | Floats, rooms: Sequence[Room]) -> str:
 def describe_area(area_m2: float) -> str:
     """An area, to two digits."""
     return f"{area_m2:.2f} m²" if area_m2 < 1.0 else f"{area_m2:.1f} m²" if area_m2 < 100.0 else f"{area_m2:.0f} m²"
+
+
+_LIMITS: Final = {
+    "lease": "a leader",
+    "operator": "a task",
+    "walls": "room between the walls",
+    "scan": "what its scanner sees to go",
+    "person": "the person",
+    "ground": "the leader to grant it ground",
+}
+"""The name of a limit → what a robot waits for if that limit binds, and names nobody."""
+
+
+def describe_hold_up(robot: str, driving: DrivingReport) -> str:
+    """Why a robot that steers itself is not faster, such as "robot3 waits for robot5"; empty if nothing holds it up."""
+    if driving.activity == "stuck":
+        return f"{robot} is stuck: it is told to drive, and hardly moves"
+    what = _LIMITS.get(driving.limit, f"its limit '{driving.limit}'")
+    what = what if driving.waits_for in (None, AGENT) else str(driving.waits_for)
+    if not driving.limit:
+        held = driving.activity in ("waiting", "blocked")
+        return f"{robot} stays, because it would break a link or come too near to somebody" if held else ""
+    return f"{robot} {'slows down' if driving.activity == 'driving' else 'waits'} for {what}"

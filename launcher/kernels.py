@@ -27,6 +27,7 @@ from typing import Any, Final
 PARTS: tuple[str, ...] = (
     "planning.mission",
     "estimation.mission",
+    "planning.steering",
     "planning.itineraries",
     "planning.crews",
     "planning.scans",
@@ -47,7 +48,13 @@ class CompilationFailed(RuntimeError):
 
 
 def parts_for(
-    placements: str, *, announces: bool, own_policy: bool = False, scans: bool = False, crew: bool = False
+    placements: str,
+    *,
+    announces: bool,
+    own_policy: bool = False,
+    scans: bool = False,
+    crew: bool = False,
+    steers: bool = False,
 ) -> list[str]:
     """The parts that a mission needs.
 
@@ -57,9 +64,11 @@ def parts_for(
         own_policy: whether Sightline's own policy plans, and neither a reference policy nor the user's.
         scans: whether robots may have scanners.
         crew: whether there are several persons, of whom any may announce.
+        steers: whether the robots steer themselves.
     """
     needed = {
         "planning.mission": True,
+        "planning.steering": steers,
         "planning.itineraries": (announces or crew) and placements == "points",
         "planning.crews": crew,
         "planning.cells": placements == "cells",

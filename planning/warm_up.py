@@ -16,6 +16,9 @@ POINTS = np.array([[1.0, 1.0], [17.0, 1.0], [9.0, 4.0], [17.0, 7.0]])
 PAST_EACH_OTHER = [(7.0, 4.0), (11.0, 4.0)], [(11.0, 4.0), (7.0, 4.0)]
 """Starts and goals in the door between them."""
 
+STANDING, WHEELS = (1.0, 1.0, 0.0, 0.0, 0.0), (1.5, 0.6, 3.0, 3.0, 12.0, 0.1)
+"""The state and the dynamics of a robot."""
+
 
 def look() -> None:
     """Compute lines of sight, and all that is in sight, in two rooms with a pillar."""
@@ -125,6 +128,46 @@ def time_sight() -> None:
 
     is_view_open(1.0, 1.0, POINTS, 0.1, _rooms().triangles)
     time_in_sight(_rooms(), [(1.0, 1.0), (2.0, 1.0)], (6.0, 1.0), 1.0, 0.5)
+
+
+def roll_out_motions() -> None:
+    """Drive some rollouts along a wall, and price them."""
+    from planning.links.link_model import LinkModel
+    from planning.steering import costs, rollouts, window
+
+    walls, route, links = np.array([[0.0, 0.0, 4.0, 0.0, 0.0]]), POINTS[:1].copy(), LinkModel(_rooms()).tables
+    clearances = window.measure_clearances(walls, 0.0, 0.0, 0.1, 40, 0.5), 0.0, 0.0, 0.1
+    route = window.centre_route(route, clearances, 0.3)
+    ways = window.measure_ways(clearances, 0.2, route, 0.0, 0.2, walls), 0.0, 0.0, 0.2
+    aims = rollouts.sample_aims(STANDING, WHEELS, np.zeros((1, 5)), ways, np.zeros((5, 8)))
+    persons = np.empty((0, rollouts.STEPS, 7))
+    tracks, _, _ = rollouts.roll_out(STANDING, WHEELS, aims, route, clearances, (0.2, 0.2, 0.4), persons)
+    others, ones = np.ones((1, rollouts.MOMENTS, 2)), np.ones(5)
+    costs.measure_way_left(tracks, ways, np.zeros(1, dtype=np.int64), ones)
+    costs.measure_wall_nearness(tracks, clearances, 0.3)
+    costs.measure_nearness(tracks, others, ones, np.ones((1, rollouts.MOMENTS)))
+    costs.measure_breaks(tracks, ones, others, others, ones, ones, links, links, 1)
+
+
+def stop_in_time() -> None:
+    """Judge some stopping tracks by each limit, and grant a claim."""
+    from planning.paths.corner_paths import list_corners
+    from planning.steering import grounds, rollouts, segments, stopping
+    from planning.steering.blind_corners import find_blind_corners
+
+    capsules, speeds = np.ones((1, 5)), stopping.list_speeds(0.0, np.ones(1), 0.5)
+    rollouts.advance(STANDING, 1.0, 0.0, 0.1, WHEELS)
+    stopping.stop_along(POINTS[None].copy(), 0.0, 3.0, speeds, 0.2)
+    stops = stopping.stop_on_wheels(STANDING, WHEELS, speeds, np.zeros(1), 0.1, 0.2)
+    stopping.stay_within(stops, capsules, 0.2)
+    stopping.keep_clear(stops, capsules, 0.0, 0.0)
+    stopping.give_way(stops, np.ones((1, 7)))
+    find_blind_corners(1.0, 1.0, 3.0, list_corners(_rooms()), _rooms().triangles)
+    segments.distance_to_capsules(0.0, 0.0, capsules)
+    segments.gaps_to_capsules(0.0, 0.0, 1.0, 0.0, capsules)
+    grounds.grant_claim(POINTS, 0.2, 0.0, capsules, capsules)
+    grounds.enclose(grounds.from_here_on(capsules, 0.0, 0.0))
+    grounds.needed_capsules(POINTS, 0.0, 0.0, capsules, 0.2)
 
 
 def schedule_motions() -> None:
@@ -272,6 +315,8 @@ def _weights() -> np.ndarray[tuple[int, int], np.dtype[np.float64]]:
 PARTS: Final = {
     # for a team whose relays stand at points
     "mission": (look, schedule_motions, find_ways, weigh_moves, plan_detours, time_sight, certify_motions, join_chains),
+    # for such a team, if its robots steer themselves
+    "steering": (roll_out_motions, stop_in_time),
     # for such a team, if the agent announces its way
     "itineraries": (value_ways,),
     # for a team that follows a crew

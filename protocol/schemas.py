@@ -58,6 +58,7 @@ SPEAKERS: Final = {
     "goal": ("an operator", "once, then repeated until the person replies"),
     "goal_reply": ("a person", "for each goal"),
     "deployment": ("the leader", "with every decision; repeated while it is in force"),
+    "grants": ("the leader", "at `control_hz` while a robot claims ground, else twice a second"),
     "vote_request": (
         "candidates, and the leader",
         "eight times per lease; the leader sends four if all voters reply, and sixteen if too few do",
@@ -100,6 +101,7 @@ PARTS: Final = (
     "LastHeard", "MemberTree", "TreeProposal", "NewLink", "Milestone", "LinkView", "Offer", "AuctionAim", "SharedRange",
     "HeardRanges", "ConvexPiece", "Ring", "ChainLink", "Alarm", "Instruction",
     "Instructed", "MeasuredLink", "Branch", "PersonContact", "RobotDuty",
+    "DrivingReport", "GroundReport", "Holding", "RobotTask",
 )  # fmt: skip
 """Names of the structs in bodies that the page explains."""
 

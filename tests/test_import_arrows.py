@@ -34,6 +34,7 @@ MAY_USE = {
     "planning/radio": "planning planning/environment planning/placements",
     "planning/lookouts": "planning planning/environment planning/paths planning/placements",
     "planning/readiness": "planning planning/environment planning/links planning/paths planning/placements",
+    "planning/steering": "planning planning/environment planning/links planning/paths",
     "planning/scheduling": "planning planning/environment planning/links planning/cells planning/placements",
     "planning/certificate": "planning",  # an independent judge: it shares nothing with those whom it judges
     "planning/motion": "planning planning/environment planning/certificate planning/paths planning/placements"
@@ -63,6 +64,8 @@ MAY_USE = {
     " protocol/messages",
     "agents/sensing": "agents estimation/exact_sets estimation/measurements planning/environment protocol"
     " planning/radio protocol/messages",
+    "agents/steering": "agents agents/drivers agents/sensing agents/targets agents/team planning/environment"
+    " planning/links planning/paths planning/steering planning/world protocol/messages",
     "agents/team": "agents agents/driving planning/environment planning/links protocol protocol/*",
     "agents/bodies": "agents agents/advice agents/driving agents/team planning/environment planning/links"
     " planning/paths protocol/carrying protocol/messages",
@@ -77,17 +80,18 @@ MAY_USE = {
     "agents/foresight": "agents agents/drivers agents/policies agents/targets agents/tree planning/* protocol/messages",
     "agents/planner": "agents agents/driving agents/policies agents/targets planning/* protocol/messages",
     "agents/crew": "agents agents/driving agents/mapping agents/sensing agents/situation agents/targets agents/team"
-    " protocol/messages",
+    " agents/steering protocol/messages",
     "agents/batteries": "agents agents/drivers agents/policies agents/situation agents/team planning/paths"
     " planning/environment protocol/messages",
     "agents/tree": "agents agents/driving agents/sensing agents/team agents/policies planning/environment"
     " planning/certificate planning/links planning/paths protocol protocol/*",
     "agents/leading": "agents agents/driving agents/team agents/planner agents/policies agents/targets agents/tree"
-    " agents/batteries agents/crew agents/situation planning/links planning/paths planning/world protocol protocol/*",
+    " agents/batteries agents/crew agents/situation agents/steering planning/links planning/paths planning/world"
+    " protocol protocol/*",
     "agents/situation": "agents agents/sensing agents/team agents/tree planning/environment protocol/messages"
     " agents/mapping planning/links planning/world protocol/election protocol/relaying",
     "agents/mapping": "agents agents/advice agents/driving agents/planner agents/policies agents/sensing"
-    " agents/targets agents/team estimation/measurements planning/* protocol/messages",
+    " agents/steering agents/targets agents/team estimation/measurements planning/* protocol/messages",
     "agents/recording": "agents agents/driving agents/mapping agents/situation planning/environment planning/world"
     " protocol/carrying protocol/messages",
     # Beside its folders, launcher has the command line, the Python API, and how it words things.
@@ -161,6 +165,7 @@ PURE += [
     "protocol/carrying/",
     "agents/advice/",
     "agents/foresight/",
+    "agents/steering/",
     "agents/targets/",
     "agents/crew/",
     "agents/ground_truth/",

@@ -5,7 +5,7 @@ Leading is a separate part, which every voter has (:mod:`agents.leading.leadersh
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 
 from agents.mission import Mission
 from agents.records import Connectivity
@@ -18,7 +18,7 @@ from agents.team.self_report import SelfReport
 from agents.team.standing_orders import StandingOrders
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
-from protocol.messages import MapRevision, Mode, State
+from protocol.messages import GroundReport, MapRevision, Mode, State
 
 
 class BaseStation:
@@ -30,6 +30,7 @@ class BaseStation:
         orders: the leader's orders.
         collection: the latest reports of the others.
         now_s: the present time.
+        ground: returns which ``grants`` it has heard; None if the team drives in stages.
     """
 
     hears = frozenset[str]()
@@ -41,7 +42,9 @@ class BaseStation:
         orders: StandingOrders,
         collection: LatestReports,
         now_s: float,
+        ground: Callable[[], GroundReport | None] = lambda: None,
     ) -> None:
+        self._ground = ground
         self._links = LinkModel.of(environment)
         self._map_revision: MapRevision = (0, 0)
         self._orders, self._collection = orders, collection
@@ -72,6 +75,7 @@ class BaseStation:
             mode=self._mode(now_s),
             obeying=None if latest is None else latest.authority,
             map_revision=self._map_revision,
+            ground=self._ground(),
         )
         effects = self._report.due(now_s, state, calm=self._orders.is_calm(now_s))
         if any(isinstance(effect, Record) for effect in effects):

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
-from agents.driving.agent_source import AgentSource
 from agents.driving.right_of_way import RightOfWay
 from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_tables import MapTables
@@ -17,6 +16,9 @@ from agents.sensing.ranging import Ranger
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.silent_radio import SilentRadio
 from agents.situation.agent_in_view import AgentInView, AnnouncedInView, RangedInView
+from agents.steering.driver_seat import WatchedPerson
+from agents.steering.hazards import HazardFinder
+from agents.steering.lookout import PersonLookout
 from agents.targets.tracker import AnnouncedTracker, RangedTracker
 from agents.team.latest_reports import LatestReports
 
@@ -48,7 +50,7 @@ class PersonSenses:
         self._person = person = mission.tracked_agent.name
         self.estimate: SharedEstimate | None = None
         self.ranger: Ranger | None = None
-        self.source: AgentSource
+        self.source: SharedEstimate | AnnouncedPlace
         self.tracker: AnnouncedTracker | RangedTracker
         self.in_view: AgentInView
         self.parts: list[Part]
@@ -84,17 +86,26 @@ class PersonSenses:
 
     def right_of_way(self, is_led: Callable[[float], bool]) -> RightOfWay:
         """Build what keeps this voter, a robot, out of the person's way, given whether it is led at a time."""
-        own, person, radio = self.mission.for_robot(self._name), self._person, None
-        if self.estimate is not None:
-            silent = radio = SilentRadio(
-                own, self._name, self._plan.sight_of(person), self.estimate, self._reports.heard_at, is_led
-            )
-            self._users.append(
-                lambda tables: silent.use_map(tables.sight_of(person), tables.world.sight(own.sight_margin_m))
-            )
-        right_of_way = RightOfWay(own, self._plan.world.free, self.source, radio)
+        own = self.mission.for_robot(self._name)
+        right_of_way = RightOfWay(own, self._plan.world.free, self.source, self._silent_radio(is_led))
         self._users.append(lambda tables: right_of_way.use_map(tables.world.free))
         return right_of_way
+
+    def watched(self, is_led: Callable[[float], bool], is_near: Callable[[float], bool]) -> WatchedPerson:
+        """Build what this voter, a robot that steers itself, minds the person by."""
+        own = self.mission.for_robot(self._name)
+        hazards = HazardFinder(own, self.source, self._silent_radio(is_led))
+        return WatchedPerson(PersonLookout(own, self.tracker), hazards, is_near)
+
+    def _silent_radio(self, is_led: Callable[[float], bool]) -> SilentRadio | None:
+        own, person = self.mission.for_robot(self._name), self._person
+        if self.estimate is None:
+            return None
+        radio = SilentRadio(own, self._name, self._plan.sight_of(person), self.estimate, self._reports.heard_at, is_led)
+        self._users.append(
+            lambda tables: radio.use_map(tables.sight_of(person), tables.world.sight(own.sight_margin_m))
+        )
+        return radio
 
     def known_bodies(self, others: list[KnownBodies]) -> KnownBodies:
         """Build what finds the team, this person and some others in this robot's scans."""

@@ -13,7 +13,7 @@ from random import Random
 from typing import Final
 
 from agents.driver import Passes, Ranged, step_end
-from agents.drivers.limits import GAIN_M_S2, LATENCY, TICK_S
+from agents.drivers.limits import BUILT_IN_LIMITS, GAIN_M_S2, LATENCY, TICK_S
 from agents.drivers.localisation import Localisation
 from agents.drivers.scanned import Scanned
 from agents.drivers.simulated_scanner import SimulatedScanner
@@ -52,6 +52,8 @@ class DifferentialDriver:
         passes: None if there are no things.
     """
 
+    wheel_limits = BUILT_IN_LIMITS
+
     def __init__(
         self,
         position: Point,
@@ -77,6 +79,8 @@ class DifferentialDriver:
         self._decided = deque([REST] * LATENCY, LATENCY)
         """What has yet to take effect."""
         self._way: tuple[Point, ...] = ()
+        self._told: Wheels | None = None
+        """The velocities that it obeys in place of a way."""
         self._fastest_m_s, self._until_s = 0.0, -math.inf
         self._now_s, self._ticks = -math.inf, 0
         self._rested = 0
@@ -88,7 +92,7 @@ class DifferentialDriver:
             self._ticks = math.ceil(now_s / TICK_S - 1e-9)
         self._now_s = max(now_s, self._now_s)
         while self._ticks * TICK_S <= self._now_s + 1e-9:
-            if not self._way and self._wheels == REST and all(wanted is REST for wanted in self._decided):
+            if not (self._way or self._told) and self._wheels == REST and all(one is REST for one in self._decided):
                 due = math.floor((self._now_s + 1e-9) / TICK_S) + 1
                 self._rested, self._ticks = self._rested + max(due - self._ticks, 1), max(due, self._ticks + 1)
                 continue
@@ -108,6 +112,11 @@ class DifferentialDriver:
     def pose(self) -> Point:
         """Where it takes its centre to be."""
         return self._place if self._localisation is None else self._localisation.pose(self._place, self._now_s)
+
+    @property
+    def heading_rad(self) -> float:
+        """Counter-clockwise from the x axis."""
+        return self._heading_rad
 
     @property
     def is_blocked(self) -> bool:
@@ -136,12 +145,18 @@ class DifferentialDriver:
             speed_m_s: its greatest speed.
             for_s: time from the last :meth:`advance` on.
         """
+        self._told = None
         if way:
             for tick in range(self._ticks - min(self._rested, FORGOTTEN), self._ticks):
                 self._take_pose(tick * TICK_S)
             self._rested = 0
             self._way, self._fastest_m_s = (self._known, *way), min(speed_m_s, self._speed_limit_m_s)
         self._until_s = self._now_s + for_s if way else -math.inf
+
+    def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
+        """As :meth:`agents.driver.VelocityDriver.turn_wheels`, from the last :meth:`advance` on."""
+        speed_m_s = max(-self._speed_limit_m_s, min(speed_m_s, self._speed_limit_m_s))
+        self._way, self._told, self._until_s = (), Wheels(speed_m_s, turning_rad_s), self._now_s + for_s
 
     def _turn_wheels(self, now_s: float) -> Wheels:
         """Decide, and return what the wheels do in the tick that begins now."""
@@ -179,7 +194,8 @@ class DifferentialDriver:
     def _decide(self, now_s: float) -> Wheels:
         """What the wheels shall do when this takes effect."""
         if not self._way:
-            return REST
+            self._told = self._told if now_s < self._until_s else None
+            return self._told or REST
         place, heading_rad, wheels = foresee(self._known, self._heading_rad, self._wheels, self._decided, TICK_S)
         fastest_m_s = self._fastest_m_s
         if now_s >= self._until_s:

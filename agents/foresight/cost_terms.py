@@ -33,3 +33,6 @@ COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
     Rejoining,
     BrokenLinks,
 )
+
+STAGED_TERMS: Final = frozenset({Turning, NearPerson, Crowding, RangingGeometry})
+"""These count only for a team that drives in stages. Robots that steer themselves see to such matters."""

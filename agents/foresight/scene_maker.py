@@ -91,6 +91,7 @@ class SceneMaker:
             standing_routers=frozenset(router.name for router in routers),
             rows=[row for row, name in enumerate(situation.robots) if name in robots],
             weight=weight,
+            is_staged=mission.motion == "stages",
             homeward={
                 row: request.homeward[name] for row, name in enumerate(situation.robots) if name in request.homeward
             },

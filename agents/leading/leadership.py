@@ -14,17 +14,20 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Final, Protocol
 
 from agents.batteries.relief_desk import ReliefDesk
 from agents.leading.leader_term import GRACE_S, LeaderTerm
 from agents.leading.operator_desk import OperatorDesk
 from agents.leading.request_maker import RequestMaker
+from agents.leading.steered_term import SteeredTerm
 from agents.mission import Mission
 from agents.planner.result import PlanResult
 from agents.policies.request import PlanRequest
 from agents.role import Compute, Effect, Event, JobDone
 from agents.situation.alarm_book import Concern
+from agents.steering.held_ground import HeldGround
 from agents.team.allegiance import AT_ONCE_S, Allegiance
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
@@ -66,6 +69,7 @@ class Leadership:
         body: this peer's own body, if it is a robot.
         now_s: the present time.
         relief: says which robots are to charge; None: none ever is.
+        held: has the ground of robots that steer themselves; None: they drive in stages.
     """
 
     hears = frozenset({"state", "intent", "order", "mayday"})
@@ -83,15 +87,17 @@ class Leadership:
         body: OwnBody | None,
         now_s: float,
         relief: ReliefDesk | None = None,
+        held: HeldGround | None = None,
     ) -> None:
         self._mission, self._allegiance, self._tree, self._orders = mission, allegiance, tree, orders
         self._reports, self._requests, self._planner, self._body = reports, requests, planner, body
         self._complete_by_s = now_s + GRACE_S
         self._auctioneer, self._relief = auctioneer, relief
+        self._begin_term = LeaderTerm if held is None else partial(SteeredTerm, held=held)
         self._desk = OperatorDesk(mission, allegiance, reports, planner.object_to)
         self._prepared = False
-        self._leading: LeaderTerm | None = None
-        self._asked: LeaderTerm | None = None
+        self._leading: LeaderTerm | SteeredTerm | None = None
+        self._asked: LeaderTerm | SteeredTerm | None = None
         """The term whose request the planning job answers."""
 
     @property
@@ -129,7 +135,7 @@ class Leadership:
         if term is None:
             self._leading = None
         elif self._leading is None or self._leading.term != term:
-            self._leading = LeaderTerm(
+            self._leading = self._begin_term(
                 self._mission, term, self._allegiance, self._tree, self._orders, self._reports, self._requests,
                 self._body, self._desk, now_s=now_s, complete_by_s=self._complete_by_s,
             )  # fmt: skip
@@ -153,7 +159,7 @@ class Leadership:
         """The request with the robots that are to charge."""
         return request if request is None or self._relief is None else self._relief.direct(request)
 
-    def _ask(self, leading: LeaderTerm, now_s: float, effects: list[Effect]) -> PlanRequest | None:
+    def _ask(self, leading: LeaderTerm | SteeredTerm, now_s: float, effects: list[Effect]) -> PlanRequest | None:
         """The request to plan now. With auctions, one has to close first."""
         busy = self._asked is not None
         if self._auctioneer is None:

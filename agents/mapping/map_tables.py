@@ -18,6 +18,8 @@ from agents.mission_links import nominal_links
 from agents.planner.planners import Planners
 from agents.policies.roadmap import Roadmap
 from agents.sensing.sighted_set import AgentSight
+from agents.steering.floors import steered_floor
+from agents.steering.snapshot import SteeredFloor
 from agents.targets.particle_filter import ParticleFilter
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
@@ -25,6 +27,7 @@ from planning.mapping.expectation import Expectation
 from planning.mapping.raster import CELL_M, edges_of
 from planning.mapping.scan_grid import CLEAR
 from planning.mapping.things import fits_between_rays
+from planning.paths.geodesic_table import GeodesicTable
 from planning.world.corrected_floor import CorrectedFloor, part_at
 from planning.world.corrected_world import corrected_world
 from planning.world.world import World
@@ -91,11 +94,16 @@ class MapTables:
     def __init__(self, atlas: Atlas, corrections: MapCorrections) -> None:
         self.corrections, self._atlas, self._mission = corrections, atlas, atlas.mission
         self._plan = atlas.planners.roadmap.world
+        self._floors: dict[str, SteeredFloor] = {}
         self.doubted = tuple(area for area in corrections.areas if area.kind == "doubted")
 
     def prepare(self) -> None:
         """Build what every voter reads in its control loop. It takes some hundredths of a second, so a job calls it."""
-        _ = self.judge, self.precedences, self.nominal_links.sight.triangles, self.roadmap.links.sight.triangles
+        _ = self.nominal_links.sight.triangles, self.roadmap.links.sight.triangles
+        if self._mission.motion == "stages":
+            _ = self.judge, self.precedences
+        else:
+            _ = self.destinations.onward, [self.steered_floor(robot.name) for robot in self._mission.robots]
         _ = (
             self.expectation,
             [self.sight_of(name) for name, one in self._mission.person_traits.items() if not one.announces],
@@ -130,6 +138,19 @@ class MapTables:
     def roadmap(self) -> Roadmap:
         """The tables for planning."""
         return self.planners.roadmap
+
+    @property
+    def destinations(self) -> GeodesicTable:
+        """The persons' shortest paths to positions all over the floor."""
+        return self.roadmap.destinations
+
+    def steered_floor(self, robot: str) -> SteeredFloor:
+        """What a robot that steers itself needs of this revision. Robots of one size share it."""
+        if (floor := self._floors.get(robot)) is None:
+            routes = self.roadmap.routes(robot)
+            alike = (one for one in self._floors.values() if one.routes is routes)
+            floor = self._floors[robot] = next(alike, None) or steered_floor(self._mission, self.world, routes)
+        return floor
 
     @cached_property
     def judge(self) -> Judge:

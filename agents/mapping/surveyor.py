@@ -20,6 +20,7 @@ from agents.mapping.map_tables import MapTables
 from agents.mapping.tile_message import pack_tile
 from agents.mission import MATCHED_M, Mission
 from agents.role import Effect, Event, Publish, Scanned, Woken
+from agents.steering.scan_view import ScanView
 from planning.mapping.raster import Index
 from planning.mapping.scan_grid import REACH_M, ScanGrid
 from planning.mapping.scan_matching import match_scan
@@ -76,7 +77,7 @@ class Surveyor:
         name: str,
         tables: MapTables,
         bodies: KnownBodies,
-        guard: ScanGuard,
+        guard: ScanGuard | ScanView,
         robot: ScanningRobot,
         tell_own: Callable[[MapObservation, float], None],
         door_pace: DoorPace | None = None,
@@ -111,13 +112,19 @@ class Surveyor:
         grid.centre(scan.origin)
         kinds, on_team = grid.classify(scan.hits), self._bodies.on_team(scan.hits)
         known = on_team | self._bodies.on_person(scan.hits, now_s)
-        door = Doorway() if self._door_pace is None else self._door_pace.measure(scan.hits[~known])
-        # The robot takes the middle of a narrow door to be on its path. The map gets the scan as it is.
-        self._guard.shift = self._shift[0] - door.aside[0], self._shift[1] - door.aside[1]
-        self._guard.see(
-            scan.hits - door.aside, now_s, explained=~kinds.on_open_floor, strangers=kinds.sudden & ~known,
-            barred_at=door.barred_at,
-        )  # fmt: skip
+        if isinstance(self._guard, ScanView):
+            self._guard.shift = self._shift
+            self._guard.see(
+                scan.origin, scan.hits, now_s, mapped=~kinds.on_open_floor, known=known, sudden=kinds.sudden
+            )
+        else:
+            door = Doorway() if self._door_pace is None else self._door_pace.measure(scan.hits[~known])
+            # The robot takes the middle of a narrow door to be on its path. The map gets the scan as it is.
+            self._guard.shift = self._shift[0] - door.aside[0], self._shift[1] - door.aside[1]
+            self._guard.see(
+                scan.hits - door.aside, now_s, explained=~kinds.on_open_floor, strangers=kinds.sudden & ~known,
+                barred_at=door.barred_at,
+            )  # fmt: skip
         self._robot.person_at = self._bodies.find_person(scan.origin, scan.hits[~(kinds.explained | on_team)], now_s)
         if now_s < self._added_s + SCAN_S:
             return

@@ -132,7 +132,7 @@ class MotionPlanner:
         self._lag_s = MOTION.lag * mission.braking_s
         self._stage_s = max(MOTION.stage_s, mission.braking_s)
         self._placements, self._judge, self._map_revision = placements, judge, map_revision
-        self.geodesics = placements.geodesics
+        self.geodesics, self.is_staged = placements.geodesics, mission.motion == "stages"
         self.base, self.agent = mission.base_station.name, mission.tracked_agent.name
 
     def clear(self, onset: Onset, lost: Mapping[str, Floats]) -> tuple[Onset, dict[str, Point]]:

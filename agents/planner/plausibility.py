@@ -44,7 +44,8 @@ def make_plausible(request: PlanRequest, graph: PlacementGraph, motions: MotionP
         if inside is None:
             left_out[name] = position
         else:
-            positions[name] = position if request.onset.kept is None or request.world.is_revised else inside
+            is_exact = motions.is_staged and (request.onset.kept is None or request.world.is_revised)
+            positions[name] = position if is_exact else inside
     lost = {}
     for name, path in {**request.lost, **{name: np.array([at]) for name, at in left_out.items()}}.items():
         # What a revision has at a robot's position may be that very robot, so it needs its room all the same.
@@ -54,7 +55,9 @@ def make_plausible(request: PlanRequest, graph: PlacementGraph, motions: MotionP
             free := [found for x, y in path.tolist() if (found := nearest_free(graph_of(name), (x, y))) is not None]
         ):
             lost[name] = np.array(free)
-    onset, hemmed_in = motions.clear(replace(request.onset, places=positions), lost)
+    onset, hemmed_in = replace(request.onset, places=positions), dict[str, Point]()
+    if motions.is_staged:
+        onset, hemmed_in = motions.clear(onset, lost)
     lost |= {name: np.array([position]) for name, position in hemmed_in.items()}
     links = request.links
     if routers := links.routers:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from agents.policies.request import PlanMemory
-from protocol.messages import Plan, Point
+from protocol.messages import Plan, Point, RobotTask
 
 if TYPE_CHECKING:
     from agents.planner.motion_planner import PlannedMotion
@@ -35,3 +35,7 @@ class PlanResult:
     minute."""
     memory: PlanMemory = field(default_factory=PlanMemory)
     """For the next request."""
+    tasks: tuple[RobotTask, ...] = ()
+    """For robots that steer themselves, in place of a motion."""
+    paths: Mapping[str, tuple[Point, ...]] = field(default_factory=dict)
+    """The shortest path of each such robot to its goal."""

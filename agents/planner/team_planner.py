@@ -22,6 +22,7 @@ from agents.planner.exchange import exchange_goals, rename_robots
 from agents.planner.motion_planner import MotionPlanner, Option
 from agents.planner.plausibility import make_plausible, nearest_free
 from agents.planner.result import PlanResult
+from agents.planner.tasks import make_tasks
 from agents.policies.deployments.auction_lot import AuctionLot
 from agents.policies.expectation import expect_whereabouts
 from agents.policies.loading import build_policy, policy_of
@@ -73,7 +74,11 @@ class TeamPlanner:
         request, left_out, hemmed_in = make_plausible(request, self._roadmap.graph, self._motions)
         situation, sent = self._situate(self._look(request))
         posts = self._ask(situation)
-        result = self._move(situation, _without_last_link(posts.plan, situation.plan_request), sent, posts.short_moves)
+        plan = _without_last_link(posts.plan, situation.plan_request)
+        if self._mission.motion == "stages":
+            result = self._move(situation, plan, sent, posts.short_moves)
+        else:
+            result = self._give_tasks(situation.plan_request, _send(plan, sent), sent)
         return replace(
             result,
             left_out=left_out,
@@ -142,6 +147,19 @@ class TeamPlanner:
         if self._mission.leave_chain_to_find and situation.robots and request.lost_for_s >= patience_s:
             return self._site.search(situation, keeps_relays=False)
         return self._policy.plan(situation)
+
+    def _give_tasks(self, request: PlanRequest, plan: Plan, sent: Mapping[str, Point]) -> PlanResult:
+        """The plan with the tasks of robots that steer themselves, and the paths that they will probably take."""
+        fleet, speeds_m_s = (
+            self._roadmap.fleet,
+            {name: one.speed_m_s for name, one in self._mission.person_traits.items()},
+        )
+        tasks, paths = make_tasks(plan, request, fleet, speeds_m_s, sent), {}
+        for task in tasks:
+            geodesics = fleet[task.robot].graph.geodesics
+            path = geodesics.path(geodesics.nearest(request.onset.places[task.robot]), geodesics.nearest(task.goal))
+            paths[task.robot] = tuple((x, y) for x, y in path.round(2).tolist())
+        return PlanResult(plan, None, tasks=tasks, paths=paths)
 
     def _move(self, situation: Situation, plan: Plan, sent: Mapping[str, Point], short_moves: bool) -> PlanResult:
         """The plan with the motion to it. Robots may exchange their goals for the sake of that motion."""

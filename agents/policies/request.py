@@ -13,7 +13,7 @@ from agents.targets.target import Target
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
 from planning.world.world import World
-from protocol.messages import Plan, Point
+from protocol.messages import Plan, Point, RobotTask
 
 if TYPE_CHECKING:
     from agents.policies.deployments.auction_lot import Bids
@@ -75,6 +75,8 @@ class PlanRequest:
     bids: Bids | None = None
     """Offers of the auction just before; None without one."""
     memory: PlanMemory = field(default_factory=PlanMemory)
+    tasks: tuple[RobotTask, ...] = ()
+    """Those that the robots follow at present; empty if they drive in stages."""
 
     @property
     def target(self) -> Target:

@@ -20,6 +20,7 @@ from agents.targets.search_map import SearchMaps
 from planning.arrays import Ints
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
+from planning.paths.geodesic import GeodesicMap
 from planning.paths.geodesic_table import GeodesicTable
 from planning.placements.compiled_map import CompiledMap
 from planning.placements.limited_links import limit_links
@@ -77,6 +78,12 @@ class Roadmap:
         if self._tells_apart:
             return each_its_own(self.mission, self.graph, self.world)
         return alike(self.mission, self.graph)
+
+    def routes(self, robot: str) -> GeodesicMap:
+        """The shortest paths of one robot's centre. Unless the robots differ, they need no placements."""
+        if self._tells_apart or self._placements == "cells":
+            return self.fleet[robot].graph.geodesics
+        return self._compiled.geodesics
 
     @cached_property
     def destinations(self) -> GeodesicTable:

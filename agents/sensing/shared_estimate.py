@@ -267,6 +267,11 @@ class SharedEstimate:
             return None
         return bool(self._own) and now_s - self._own[-1].time_s <= self._unseen_s
 
+    @property
+    def own_ranges(self) -> tuple[TimedRange, ...]:
+        """The last three ranges of this peer, oldest first; fewer at the start."""
+        return tuple(self._own)
+
     def own_range(self) -> TimedRange | None:
         """The last range of this peer; None before the first."""
         return self._own[-1] if self._own else None

@@ -101,6 +101,11 @@ class AnnouncedTracker:
         """The same as :meth:`target`."""
         return self.target(now_s)
 
+    def motion(self, now_s: float) -> tuple[tuple[Point, ...], float] | None:
+        """The rest of the announced path, and the speed on it in m/s; None if nothing is known."""
+        path, intent = self._reports.agent_way(now_s, self._agent), self._reports.intent(self._agent)
+        return (path, 0.0 if intent is None else math.hypot(*intent.velocity)) if path else None
+
 
 class RangedTracker:
     """Follows a person who only answers ranging.
@@ -197,6 +202,12 @@ class RangedTracker:
         if self.track is None:
             return None
         return Target(name=self._mission.tracked_agent.name, track=self.track, ranged_by=self._estimate.seen_by(now_s))
+
+    def fresh_track(self, time_s: float) -> ParticleTrack | None:
+        """The filter's track at a recent time, or a later one; None before the first range."""
+        if self.track is None or self._standby is not None or self.track.time_s < time_s:
+            self.target(time_s if self.track is None else max(time_s, self.track.time_s))
+        return self.track
 
     def _may_be_at(self, position: Point, now_s: float) -> bool:
         """Whether a body that a scanner shows may be this person."""

@@ -96,6 +96,7 @@ class SelfReport:
                 mode=body.mode,
                 target=body.target if isinstance(body, State) else body.goal,
                 path=body.path,
+                driving=body.driving if isinstance(body, State) else None,
             )
             effects.append(Record(track))
         if self._heartbeat.due(now_s) and now_s >= self._sent_s + self._heartbeat_s - EARLY_S:
@@ -115,5 +116,6 @@ def _stands_as_before(body: State | Intent, before: State | Intent | None) -> bo
         and (body.position, body.mode, body.target, body.progress, body.refusing, body.lost)
         == (before.position, before.mode, before.target, before.progress, before.refusing, before.lost)
         and (body.map_revision, body.person_at) == (before.map_revision, before.person_at)
+        and (body.driving, body.ground) == (before.driving, before.ground)
         and (body.obeying == before.obeying or body.mode in ("arrived", "yielding"))
     )

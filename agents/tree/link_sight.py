@@ -52,6 +52,8 @@ class Scene:
     """Names of the routers among ``places``."""
     crew: Mapping[str, Sequence[Point] | None] = field(default_factory=dict)
     """Each person of a crew → the same as ``may_be``."""
+    intended: Sequence[Mapping[str, Point]] = ()
+    """Where robots that steer themselves want to be at some later moments. A link may hold at any of them."""
 
     @property
     def persons(self) -> Mapping[str, Sequence[Point] | None]:
@@ -92,7 +94,7 @@ def _judge(scene: Scene, name: str, link: NewLink) -> LinkView:
             peer=other, verdict="refuses", reason=f"{name} and {other} do not see each other {what}{too_far}"
         )
     if link.since is None or scene.motion is None:
-        return LinkView(peer=other, verdict="sees")
+        return LinkView(peer=other, verdict="will" if scene.intended and stage else "sees")
     begins = max(link.since.stage, scene.motion.first_stage)  # finished stages are not in the motion any more
     if stage > begins:
         reason = f"{name} and {other} see each other from stage {stage} on, not from stage {link.since.stage}"
@@ -101,6 +103,9 @@ def _judge(scene: Scene, name: str, link: NewLink) -> LinkView:
 
 
 def _first_stage(scene: Scene, link: NamedEdge) -> int | None:
+    if scene.intended:
+        moments = (replace(scene, places={**scene.places, **places}, intended=()) for places in ({}, *scene.intended))
+        return next((number for number, one in enumerate(moments) if _first_stage(one, link) is not None), None)
     for person in scene.crew.keys() & link:
         scene = replace(scene, agent=person, may_be=scene.crew[person])
     motion, links = scene.motion, LinkModel.of(scene.environment)

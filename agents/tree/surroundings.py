@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Protocol
 
 from agents.mission import Mission
@@ -89,7 +90,12 @@ class Surroundings:
             states[self._name] = self._body.state
         places = {self._base.name: self._base.start, **self.routers}
         places |= {name: state.position for name, state in states.items() if state is not None}
-        return self.among(places, motion, now_s)
+        if self._mission.motion == "stages":
+            return self.among(places, motion, now_s)
+        intentions = {name: one.driving.intention for name, one in states.items() if one is not None and one.driving}
+        tasks = () if self._orders.latest is None else self._orders.latest.tasks
+        intended = {name: path[-1] for name, path in intentions.items() if path}, {one.robot: one.goal for one in tasks}
+        return replace(self.among(places, None, now_s), intended=intended)
 
     def among(self, places: Mapping[str, Point], motion: OrderedMotion | None, now_s: float) -> Scene:
         """The same with base station, routers and robots at these positions, metres."""
@@ -118,7 +124,7 @@ class Surroundings:
         if orders is None:
             return self.scene(None, now_s), ()
         scene = self.scene(orders.motion, now_s)
-        ready = (link for link in links if self._is_accepted(link, orders.authority.epoch, orders.motion))
+        ready = (link for link in links if self._is_accepted(link, orders.authority.epoch, scene.motion))
         unheard = {person for person, may_be in scene.persons.items() if may_be == ()}
         return scene, tuple(link for link in ready if unheard.isdisjoint(link.ends))
 

@@ -119,7 +119,8 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     """
     scenario, ground = read or read_with_map(file)
     drivers, policy = checked_drivers(file, scenario), checked_policy(file, scenario)
-    warm_up(announce, parts_for(scenario.planning.placements, announces=scenario.announces, own_policy=True))
+    placements, steers = scenario.planning.placements, scenario.planning.motion == "steering"
+    warm_up(announce, parts_for(placements, announces=scenario.announces, own_policy=True, steers=steers))
     for assumption in ground.environment.assumptions:
         announce(f"{Path(scenario.map or '').name}: {assumption}")
     truth = read_true_floor(file, scenario)
@@ -181,6 +182,7 @@ def kernel_parts(mission: Mission) -> list[str]:
         own_policy=policy_of(mission).policy == OWN_POLICY,
         scans=mission.scanner or bool(mission.drivers),
         crew=bool(mission.crew),
+        steers=mission.motion == "steering",
     )
 
 
@@ -261,6 +263,7 @@ def make_mission(
         search=scenario.planning.search,
         topology=scenario.planning.topology,
         policy=policy,
+        motion=scenario.planning.motion,
         retreat_after_s=scenario.planning.retreat_after_s,
         leave_chain_to_find=scenario.planning.leave_chain_to_find,
         duration_s=scenario.duration_s,

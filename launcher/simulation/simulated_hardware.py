@@ -7,13 +7,14 @@ from collections.abc import Callable, Sequence
 from random import Random
 from typing import TYPE_CHECKING, Final
 
-from agents.driver import Battery, WayDriver
+from agents.driver import Battery, VelocityDriver, WayDriver
 from agents.drivers.guarded import GuardedDriver
 from agents.role import Persist, Written
 
 if TYPE_CHECKING:
     from agents.composition import PeerBody
     from agents.driver import Ranged
+    from agents.drivers.limits import WheelLimits
     from agents.drivers.scanned import Scanned
     from agents.records import LogLine, Mishap
     from protocol.buses.simulated_bus import VirtualTime
@@ -131,6 +132,24 @@ class TrueWayBody(TrueBody):
         super().__init__(body, time, clock)
         assert isinstance(body, WayDriver)  # asked once, as protocols take their time to answer
         self._follows: WayDriver = body
+        self._wheeled = body if isinstance(body, VelocityDriver) else None
+
+    @property
+    def wheel_limits(self) -> WheelLimits | None:
+        """What the body can do; None if it takes no velocities."""
+        return None if self._wheeled is None else self._wheeled.wheel_limits
+
+    @property
+    def heading_rad(self) -> float | None:
+        """Of the last pose."""
+        return None if self._wheeled is None else self._wheeled.heading_rad
+
+    def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
+        """Obey velocities for some seconds of the mind's clock."""
+        assert self._wheeled is not None
+        for_s = min(for_s, for_s / self._clock.rate)
+        self.until_s = self._time.now_s + for_s if speed_m_s else -math.inf
+        self._wheeled.turn_wheels(speed_m_s, turning_rad_s, for_s)
 
     def follow(self, way: Sequence[Point], speed_m_s: float, for_s: float) -> None:
         """Follow a way for some seconds of the mind's clock."""

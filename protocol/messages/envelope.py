@@ -17,6 +17,7 @@ import msgspec
 from protocol.keys import AGENT
 from protocol.messages.batteries import BatteryReport, ReliefReport
 from protocol.messages.contact import Advice, LinkReport, Mayday
+from protocol.messages.ground import Grants
 from protocol.messages.leading import Vote, VoteRequest
 from protocol.messages.mapping import MapCorrections, MapObservation, MapPatch
 from protocol.messages.moving import DeploymentOrder, Goal, GoalReply, Heartbeat, Intent, State
@@ -39,6 +40,7 @@ AnyBody: TypeAlias = (
     | Goal
     | GoalReply
     | DeploymentOrder
+    | Grants
     | VoteRequest
     | Vote
     | Topology
@@ -75,6 +77,7 @@ BODIES: dict[str, type[MessageBody]] = {
         Goal,
         GoalReply,
         DeploymentOrder,
+        Grants,
         VoteRequest,
         Vote,
         Topology,
@@ -111,6 +114,7 @@ PERIODIC_KINDS: Final = frozenset(
     {
         "heartbeat", "state", "intent", "vote_request", "topology", "confirmation", "auction", "bid", "range_request",
         "range_digest", "range_base", "estimate", "chain", "alarm", "links", "advice", "mayday", "battery", "relief",
+        "grants",
     }
 )  # fmt: skip
 """Kinds of which only the latest message matters: it replaces all earlier ones."""

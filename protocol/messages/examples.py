@@ -31,8 +31,10 @@ from protocol.messages import (
     EstimateReport,
     Goal,
     GoalReply,
+    Grants,
     HeardRanges,
     Heartbeat,
+    Holding,
     Intent,
     LastHeard,
     LinkReport,
@@ -88,6 +90,17 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
         path=((4.0, 2.5), (6.5, 2.5), (7.0, 3.0)),
         obeying=Authority(epoch=1, leader="base", sequence=42),
         progress=Progress(epoch=1, plan=3, revision=1, finished=5),
+    ),
+    Grants(
+        authority=Authority(epoch=1, leader="base", sequence=310),
+        holdings=(
+            Holding(
+                robot="robot1",
+                within=(4.0, 2.5, 4.6, 2.5, 1.25),
+                granted=((4.0, 2.5, 4.3, 2.5, 0.45), (4.3, 2.5, 4.6, 2.5, 0.4)),
+            ),
+            Holding(robot="robot2", within=(9.0, 4.0, 9.0, 4.0, 0.3), silent=True),
+        ),
     ),
     Intent(
         position=(9.0, 3.5),

@@ -7,6 +7,7 @@ from typing import Annotated, Literal, Self
 import msgspec
 from msgspec import structs
 
+from protocol.messages.ground import GroundReport
 from protocol.messages.leading import Authority, Instruction, Warrant
 from protocol.messages.wire_types import (
     Connection,
@@ -32,6 +33,21 @@ class Heartbeat(MessageBody, frozen=True, kw_only=True, tag="heartbeat"):
 
     role: RoleName
     mode: Mode
+
+
+class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """What a robot that steers itself is doing, and why it is not faster."""
+
+    activity: Literal["resting", "driving", "waiting", "blocked", "stuck"]
+    """``resting``: it wants to stand. ``driving``: it moves. ``waiting``: a limit keeps it from moving. ``blocked``: it
+    has not got on for some seconds. ``stuck``: its wheels were told to drive, and it has hardly moved."""
+    limit: Annotated[str, msgspec.Meta(max_length=32)] = ""
+    """The limit that allows the lowest speed, if that is below the robot's wish: ``lease``, ``operator``, ``walls``,
+    ``scan``, ``person`` or ``ground``. Empty if no limit binds."""
+    waits_for: Name | None = None
+    """The person or teammate behind that limit; null if there is none."""
+    intention: Annotated[tuple[Point, ...], msgspec.Meta(max_length=16)] = ()
+    """Where the robot wants to be after 0.3 s, 0.6 s and so on; empty if it wants to stay. It binds nobody."""
 
 
 class State(MessageBody, frozen=True, kw_only=True, tag="state"):
@@ -67,6 +83,10 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     person_at: Point | None = None
     """Where the robot's last scan shows a body at the range that it has measured to the person. It is a guess, and
     does not narrow the feasible set. Null if there is no such body, or several."""
+    driving: DrivingReport | None = None
+    """Null for the base station, and for a robot that drives in stages."""
+    ground: GroundReport | None = None
+    """Null in a team that drives in stages."""
 
 
 class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
@@ -180,6 +200,20 @@ class Placement(msgspec.Struct, frozen=True, kw_only=True):
     cells."""
     spare: bool = False
     """True if the chain does not need this robot at present."""
+
+
+class RobotTask(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """What a robot that steers itself is to do."""
+
+    robot: Name
+    goal: Point
+    """Where the robot is to go. An escort goes there only while it does not know where its person is."""
+    escorts: Name | None = None
+    """The person whom the robot is to stay with; null: it drives to its goal."""
+    behind: Count = 0
+    """The number of escorts between this one and the person."""
+    insists: bool = False
+    """True if the robot is to reach its goal even if links break, as after an operator's ``go``."""
 
 
 class Router(msgspec.Struct, frozen=True, kw_only=True):
@@ -345,3 +379,6 @@ class DeploymentOrder(MessageBody, Plan, frozen=True, kw_only=True, tag="deploym
     """All nodes that robots have dropped, whether or not the chain uses them. They act as routers."""
     drops: Router | None = None
     """A node that a robot is to drop now, at its current position. The node's name begins with the robot's name."""
+    tasks: Annotated[tuple[RobotTask, ...], msgspec.Meta(max_length=64)] = ()
+    """For robots that steer themselves, by falling right of way. They count at once, while ``placements`` and ``edges``
+    change only when the new links are confirmed. A robot without a task holds. Empty if the team drives in stages."""

@@ -129,7 +129,7 @@ def handling_of(key: str) -> Handling | None:
     kind, origin = address.kind, f"{keys.OPERATOR}/{address.speaker}" if address.operator else address.speaker
     if kind in URGENT_KINDS:
         urgency = URGENT
-    elif kind == "deployment":
+    elif kind in ("deployment", "grants"):
         urgency = DEPLOYMENTS
     elif kind in RANGING_KINDS:
         urgency = RANGING

@@ -257,7 +257,7 @@ def test_what_goes_wrong_with_a_driver_is_recorded_and_told_to_the_role() -> Non
     stage.role.effects = (Record(track), WakeAt(1.0))
     stage.shell.start()
     stage.shell.wake()
-    assert stage.role.events == [Woken((1.0, 2.0), lost=True)] * 2
+    assert stage.role.events == [Woken((1.0, 2.0), lost=True, heading_rad=1.5)] * 2
     assert [record.text for record in stage.records if isinstance(record, Mishap)] == ["no pose"] * 2
     assert structs.replace(track, heading_rad=1.5) in stage.records
 

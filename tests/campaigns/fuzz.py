@@ -22,6 +22,8 @@ from collections import Counter, deque
 from collections.abc import Iterable, Sequence
 from typing import Final, Literal
 
+import msgspec
+
 from agents.composition import Casting
 from agents.mission import Mission
 from agents.records import AnyRecord, LogLine, TermChange
@@ -153,9 +155,10 @@ class Life:
 def make_castings() -> tuple[Casting, ...]:
     """Who makes the peers of both kinds of teams; the planners are compiled once.
 
-    One agent announces its way, and its leader looks for trees alone; the other is measured, and trees are auctioned.
+    One agent announces its way, and its robots steer themselves. The other is measured, its trees are auctioned, and
+    its robots drive in stages.
     """
-    missions = make_team(), make_team(announces=False, topology="auction")
+    missions = msgspec.structs.replace(make_team(), motion="steering"), make_team(announces=False, topology="auction")
     castings = tuple(Casting(mission, ROOMS) for mission in missions)
     for casting in castings:
         casting.team_planner()

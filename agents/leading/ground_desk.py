@@ -1,0 +1,79 @@
+"""The leader's granting of ground: a part of every voter, idle while another one leads."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable
+from typing import Final
+
+from agents.mission import Mission
+from agents.rhythm import Rhythm
+from agents.role import Effect, Event, Heard, Publish, Woken
+from agents.steering.ground_book import GroundBook, ground_needs
+from agents.steering.held_ground import HeldGround
+from agents.team.allegiance import AT_ONCE_S, Allegiance
+from agents.team.standing_orders import StandingOrders
+from protocol.messages import Authority, GroundReport, State, Term
+
+IDLE_S: Final = 0.5
+"""Time between two messages while nobody claims anything."""
+
+
+class GroundDesk:
+    """Keeps a :class:`~agents.steering.ground_book.GroundBook` for each term, and publishes it each control period.
+
+    Args:
+        mission: roster, rates and bodies.
+        allegiance: says whether this peer leads.
+        orders: has the tasks, and so the right of way.
+        held: takes this peer's own messages, which it does not hear.
+        own_report: returns this peer's own last report; None before the first.
+    """
+
+    hears = frozenset({"state"})
+
+    def __init__(
+        self,
+        mission: Mission,
+        allegiance: Allegiance,
+        orders: StandingOrders,
+        held: HeldGround,
+        own_report: Callable[[], GroundReport | None],
+    ) -> None:
+        self._mission, self._allegiance, self._orders = mission, allegiance, orders
+        self._held, self._own_report, self._voters = held, own_report, frozenset(mission.voters.voters)
+        self._term: Term | None = None
+        self._book: GroundBook | None = None
+        self._rhythm, self._granted_s = Rhythm(1.0 / mission.control_hz, 0.0), -math.inf
+        self._own: GroundReport | None = None
+
+    @property
+    def next_s(self) -> float:
+        """When the next message may be due."""
+        if self._allegiance.term is not self._term and self._allegiance.term != self._term:
+            return AT_ONCE_S
+        return math.inf if self._book is None else self._rhythm.next_s
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Enter reports in the book, and answer the claims."""
+        allegiance, term = self._allegiance, self._allegiance.term
+        if term is not self._term and term != self._term:
+            self._term, self._book, self._own = term, None, None
+            if term is not None:
+                authority = Authority(epoch=term.epoch, leader=term.leader, sequence=0)
+                self._book = GroundBook(authority, ground_needs(self._mission), self._mission.voters.majority, now_s)
+        if term is None or (book := self._book) is None:
+            return ()
+        if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):
+            if state.ground is not None and event.envelope.sender in self._voters:
+                book.hear(event.envelope.sender, event.envelope.incarnation, state.ground, now_s)
+        elif isinstance(event, Woken) and self._rhythm.due(now_s) and allegiance.leads(now_s):
+            if (own := self._own_report()) is not None and own is not self._own:
+                self._own = own
+                book.hear(allegiance.name, allegiance.incarnation, own, now_s)
+            if book.is_wanted or now_s >= self._granted_s + IDLE_S:
+                orders, self._granted_s = self._orders.in_force(now_s), now_s
+                grants = book.grant([] if orders is None else [task.robot for task in orders.tasks], now_s)
+                self._held.take(grants, term, now_s)
+                return (Publish(grants),)
+        return ()

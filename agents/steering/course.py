@@ -1,0 +1,116 @@
+"""A robot's route to its goal, and the grids around it that its rollouts are priced on."""
+
+from __future__ import annotations
+
+import math
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from agents.steering.body import SteeredBody
+from agents.steering.snapshot import Snapshot
+from planning.arrays import Floats
+from planning.paths.carving import carve
+from planning.paths.geodesic import GeodesicMap
+from planning.paths.polyline import distance, length, walk
+from planning.steering.rollouts import STEP_S, STEPS
+from planning.steering.segments import gaps_to_capsules
+from planning.steering.window import Grid, centre_route, measure_clearances, measure_ways
+from protocol.messages import Point
+
+CELL_M: Final = 0.06
+WAY_CELL_M: Final = 0.15
+"""Between the nodes of the clearances, and at most between those of the ways."""
+
+PITCH_M: Final = 0.08
+"""Between the points of the route."""
+
+SHIFT_M: Final = 0.7
+"""The window follows the robot when that has come so far."""
+
+ROOM_M: Final = 0.15
+"""A robot likes so much more clearance than its routes have."""
+
+SAME_GOAL_M: Final = 0.1
+KEPT_S: Final = 1.0
+"""Route and ways are kept while the goal moves no farther, and for so long at most."""
+
+
+class Course(NamedTuple):
+    """See the module. Positions are metres in the map frame."""
+
+    path: Floats
+    """(m, 2): the shortest path from where the robot was to the goal."""
+    route: Floats
+    """(r, 2): evenly spaced points of its part within the window, moved away from the walls."""
+    clearances: Grid
+    ways: Grid
+
+
+class CourseKeeper:
+    """Keeps one robot's course, and makes those parts anew whose inputs have changed.
+
+    Args:
+        body: of the robot.
+    """
+
+    def __init__(self, body: SteeredBody) -> None:
+        self._body = body
+        self._half_m = max(body.top_m_s * STEPS * STEP_S, 1.5) + SHIFT_M + 0.3
+        self._middle: Point = (math.inf, math.inf)
+        self._drawn: tuple[Floats, ...] = ()
+        """What the clearances were measured from."""
+        self._course: Course | None = None
+        self._goal, self._made_s = self._middle, -math.inf
+
+    def update(self, snapshot: Snapshot, goal: Point, obstacles: Floats) -> Course:
+        """The course to a goal. ``obstacles`` (o, 5) are bodies that stand, which the robot's centre should avoid."""
+        course, position = self._course, snapshot.position
+        drawn = snapshot.floor.walls, snapshot.silent, snapshot.things
+        if course is None or math.dist(position, self._middle) > SHIFT_M or drawn[0] is not self._drawn[0]:
+            self._middle, course = position, None
+        if course is None or any(one is not known for one, known in zip(drawn, self._drawn, strict=True)):
+            self._drawn, clearances = drawn, self._measure(np.concatenate(drawn))
+        else:
+            clearances = course.clearances
+        if (
+            course is None
+            or math.dist(goal, self._goal) > SAME_GOAL_M
+            or snapshot.time_s > self._made_s + (KEPT_S if clearances is course.clearances else 0.3 * KEPT_S)
+        ):
+            self._goal, self._made_s = goal, snapshot.time_s
+            course = self._plot(self._find_path(snapshot, goal), clearances, obstacles)
+        self._course = course._replace(clearances=clearances)
+        return self._course
+
+    def _measure(self, walls: Floats) -> Grid:
+        x0, y0, nodes = self._middle[0] - self._half_m, self._middle[1] - self._half_m, int(2 * self._half_m / CELL_M)
+        return measure_clearances(walls, x0, y0, CELL_M, nodes, self._body.clear_m + 2.0 * ROOM_M), x0, y0, CELL_M
+
+    def _find_path(self, snapshot: Snapshot, goal: Point) -> Floats:
+        """The shortest path; one round the silent robots if these are in the way and there is one."""
+        routes, clear_m = snapshot.floor.routes, self._body.clear_m
+        path = _shortest(routes, snapshot.position, goal)
+        pieces = np.hstack([path[:-1], path[1:]]).tolist() if len(snapshot.silent) else []
+        if any(gaps_to_capsules(a, b, c, d, snapshot.silent).min() < clear_m for a, b, c, d in pieces):
+            discs = [(one[:4].reshape(2, 2), float(one[4])) for one in snapshot.silent]
+            around = _shortest(carve(routes, discs, clear_m, path[:1]), snapshot.position, goal)
+            if distance(around[-1:], path[-1:]) < 4.0 * clear_m + snapshot.silent[:, 4].max():
+                return around
+        return path
+
+    def _plot(self, path: Floats, clearances: Grid, obstacles: Floats) -> Course:
+        clear_m, length_m = self._body.clear_m, length(path)
+        along_m = np.append(np.arange(0.0, min(length_m, 3.0 * self._half_m), PITCH_M), length_m)
+        along_m = along_m if length_m <= 3.0 * self._half_m else along_m[:-1]
+        route = walk(path, along_m)
+        outside = np.flatnonzero(np.abs(route - self._middle).max(axis=1) > self._half_m - 0.4)
+        route = route[: max(int(outside[0]), 1)] if len(outside) else route
+        route = centre_route(route, clearances, clear_m + ROOM_M)
+        cell_m, rest_m = min(WAY_CELL_M, self._body.door_m), length_m - float(along_m[len(route) - 1])
+        ways = measure_ways(clearances, cell_m, route, rest_m, clear_m, obstacles)
+        return Course(path, route, clearances, (ways, clearances[1], clearances[2], cell_m))
+
+
+def _shortest(routes: GeodesicMap, start: Point, goal: Point) -> Floats:
+    return routes.path(routes.nearest(start), routes.nearest(goal))

@@ -1,0 +1,174 @@
+"""One robot's whole control period without any message: it looks, steers, holds its ground, and sums that up.
+
+A peer (:mod:`agents.steering.steered_robot`) and the quick tours both drive by this class.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from typing import Final, NamedTuple, Protocol
+
+import numpy as np
+from msgspec import structs
+
+from agents.mission import Mission
+from agents.role import Drive, Woken
+from agents.steering.activity import ActivityWatch
+from agents.steering.body import SteeredBody
+from agents.steering.hazards import HazardFinder
+from agents.steering.held_ground import HeldGround
+from agents.steering.lookout import PersonLookout
+from agents.steering.pilot import LEADING, Manoeuvre, Pilot
+from agents.steering.scan_view import ScanView
+from agents.steering.snapshot import PersonForecast, Snapshot, SteeredFloor
+from agents.steering.teammates import Teammates
+from planning.arrays import Floats
+from planning.paths.geodesic_table import GeodesicTable
+from planning.steering.segments import distance_to_capsules
+from protocol.messages import DrivingReport, Mode, Point, RobotTask, State
+
+FORECAST_M: Final = 3.5
+"""A robot forecasts the persons who may be so near, and the one whom it is among the first to escort."""
+
+MOST_WAYPOINTS: Final = 40
+
+
+class SteeringTables(Protocol):
+    """What is used here of the tables of the map in force."""
+
+    def steered_floor(self, robot: str) -> SteeredFloor:
+        """The floor of one robot."""
+
+    @property
+    def destinations(self) -> GeodesicTable:
+        """The persons' shortest paths to positions all over the floor."""
+
+
+class WatchedPerson(NamedTuple):
+    """The components with which one robot minds one person."""
+
+    lookout: PersonLookout
+    hazards: HazardFinder
+    is_near: Callable[[float], bool] = lambda _: True
+    """Says whether the person may be in the building at a time."""
+
+
+class DriverSeat:
+    """See the module.
+
+    Args:
+        mission: of the whole team.
+        name: of this robot.
+        tables: returns those of the map in force.
+        held: the ground that this robot holds.
+        persons: by name.
+        needs_scans: whether the robot may not drive before its first scan.
+    """
+
+    def __init__(
+        self,
+        mission: Mission,
+        name: str,
+        tables: Callable[[], SteeringTables],
+        held: HeldGround,
+        persons: Mapping[str, WatchedPerson],
+        *,
+        needs_scans: bool = False,
+    ) -> None:
+        self._mission, self._name, self._tables, self._held, self._persons = mission, name, tables, held, persons
+        self._own = own = mission.for_robot(name)
+        self._seed = [mission.seed, mission.voters.voters.index(name)]
+        self._pilot, self._wheels = Pilot(SteeredBody.of(own), self._seed), Woken((0.0, 0.0)).wheels
+        others = (robot.name for robot in mission.robots if robot.name != name)
+        self.teammates = Teammates(name, {one: SteeredBody.of(mission.for_robot(one)).wall_m for one in others})
+        self.scans = ScanView(self._pilot.body, needs_scans=needs_scans)
+        self._watch = ActivityWatch(own.pose_error_m, own.robot_speed_m_s)
+        self.manoeuvre = Manoeuvre(Drive((0.0, 0.0)))
+        """That of the last period."""
+
+    def drive(self, woken: Woken, tasks: Sequence[RobotTask], lease_s: float, now_s: float) -> tuple[Drive, State]:
+        """The command for the body, and the robot's report without what only a peer knows.
+
+        Args:
+            woken: what the driver says.
+            tasks: of all robots, by falling right of way.
+            lease_s: for how much longer these are in force.
+            now_s: the present time.
+        """
+        if woken.wheels != self._wheels:
+            self._pilot, self._wheels = Pilot(SteeredBody.of(self._own, woken.wheels), self._seed), woken.wheels
+        body, (dx, dy) = self._pilot.body, self.scans.shift
+        position = woken.position[0] + dx, woken.position[1] + dy
+        task = None if woken.lost else next((one for one in tasks if one.robot == self._name), None)
+        snapshot = Snapshot(
+            time_s=now_s, position=position, heading_rad=woken.heading_rad, is_bumped=woken.blocked,
+            floor=self._tables().steered_floor(self._name), base=self._mission.base_station.start, task=task,
+            lease_s=lease_s, ground=self._held.usable,
+        )  # fmt: skip
+        if task is not None and lease_s > 0.0:
+            snapshot = self._look_around(snapshot, task, tasks)
+        manoeuvre = self.manoeuvre = self._pilot.steer(snapshot, self._watch.haste(now_s))
+        if manoeuvre.track is not None:
+            self._held.commit(manoeuvre.track, body, now_s)
+        self._watch.note(position, None if task is None or task.escorts else task.goal, manoeuvre, now_s)
+        command = manoeuvre.command
+        if command.way and (dx or dy):  # the driver steers by its own pose
+            command = structs.replace(command, way=tuple((x - dx, y - dy) for x, y in command.way))
+        return command, self._report(snapshot, manoeuvre, lost=woken.lost)
+
+    def _look_around(self, snapshot: Snapshot, task: RobotTask, tasks: Sequence[RobotTask]) -> Snapshot:
+        body, position, now_s = self._pilot.body, snapshot.position, snapshot.time_s
+        forecasts, hazards = dict[str, PersonForecast](), dict[str, Floats]()
+        for name, person in self._persons.items():
+            if not person.is_near(now_s):
+                continue
+            if (found := person.hazards.find(position, body, snapshot.floor, now_s)) is not None and len(found):
+                hazards[name] = found
+            if (task.escorts == name and task.behind < LEADING) or person.hazards.may_be_within(
+                FORECAST_M, position, now_s
+            ):
+                forecast = person.lookout.forecast(body, self._tables().destinations, now_s)
+                forecasts |= {} if forecast is None else {name: forecast}
+        return replace(
+            snapshot, teammates=self.teammates.now(tasks, now_s), silent=self._held.silent, forecasts=forecasts,
+            hazards=hazards, hits=self.scans.hits(now_s), things=self.scans.things,
+        )  # fmt: skip
+
+    def _report(self, snapshot: Snapshot, manoeuvre: Manoeuvre, *, lost: bool) -> State:
+        activity, position = self._watch.activity, snapshot.position
+        waits_for = self._holder_ahead(manoeuvre.claim) if manoeuvre.limit == "ground" else manoeuvre.because_of
+        mode: Mode = "moving" if activity == "driving" else "arrived" if activity == "resting" else "yielding"
+        path = () if manoeuvre.path is None or mode == "arrived" else _points(manoeuvre.path[1:MOST_WAYPOINTS])
+        return State(
+            position=position,
+            velocity=manoeuvre.command.velocity,
+            mode="holding" if manoeuvre.limit in ("lease", "operator") else mode,
+            target=None if manoeuvre.path is None else _points(manoeuvre.path[-1:])[0],
+            path=(position, *path) if path else (),
+            lost=lost,
+            driving=DrivingReport(
+                activity=activity,
+                limit=manoeuvre.limit,
+                waits_for=waits_for,
+                intention=() if manoeuvre.intention is None else _points(manoeuvre.intention),
+            ),
+            ground=self._held.report(position, self._pilot.body, manoeuvre.claim, snapshot.time_s),
+        )
+
+    def _holder_ahead(self, claim: Floats | None) -> str | None:
+        """The teammate whose ground is nearest to a claim; None if the robot only waits for the leader's answer."""
+        grants, nearest, least_m = self._held.latest, None, self._pilot.body.ground_m
+        for holding in () if grants is None or claim is None else grants.holdings:
+            within = np.array([holding.within])
+            off_m = (
+                min(distance_to_capsules(x, y, within) for x, y in claim.tolist()) if claim is not None else math.inf
+            )
+            if holding.robot != self._name and off_m < least_m:
+                nearest, least_m = holding.robot, off_m
+        return nearest
+
+
+def _points(positions: Floats) -> tuple[Point, ...]:
+    return tuple((x, y) for x, y in positions.round(2).tolist())

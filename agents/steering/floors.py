@@ -1,0 +1,28 @@
+"""Builds what a robot that steers itself needs of one revision of the map."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Final
+
+import numpy as np
+
+from agents.mission import Mission
+from agents.mission_links import planned_links
+from agents.steering.snapshot import SteeredFloor
+from planning.paths.corner_paths import list_corners
+from planning.paths.geodesic import GeodesicMap
+from planning.world.world import World
+
+LINK_SPARE_M: Final = 0.1
+"""Robots try to keep their links so far from walls. A link that grazes a corner fails with the next change of mind."""
+
+
+def steered_floor(mission: Mission, world: World, routes: GeodesicMap) -> SteeredFloor:
+    """The floor of a robot whose centre has these shortest paths. It takes some milliseconds."""
+    walls = (world.drivable or world.free).walls.reshape(-1, 4)
+    links = planned_links(mission, world.sight(min(LINK_SPARE_M, 0.6 * mission.clear_radius_m)))
+    person_links = replace(links if mission.announces else links.without_routers, sight=world.likely)
+    _ = links.tables, person_links.tables, routes.paths, world.possible.triangles
+    capsules = np.column_stack([walls, np.zeros(len(walls))])
+    return SteeredFloor(capsules, routes, links, person_links, world.possible, list_corners(world.possible))

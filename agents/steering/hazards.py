@@ -1,0 +1,197 @@
+"""From where a person may come in front of a robot. The limit ``person`` keeps the robot able to stand before that.
+
+Hazards rest on the feasible set and the robot's own ranges, or on the announced position, and never on particles:
+
+=====================================  ===========================================================================
+the robot                              takes the person
+=====================================  ===========================================================================
+has just ranged the person             to be anywhere in the set, but no nearer than its own ranges allow, and to
+                                       turn round as hard as people can from the speed that these show
+does not range them, but others do     to walk at it at full speed, from the set round the corners that hide them
+has just seen them walk out of sight   to stand behind the corner; it may always creep
+ranges nobody, and they are lost       to come round any corner that the set is near; it may always creep
+cannot trust its radio's silence       to walk at it from anywhere in the set, also in plain sight
+=====================================  ===========================================================================
+
+Creeping is no guarantee. Without it, no robot could follow round a corner, or search.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from typing import Final, Protocol
+
+import numpy as np
+import shapely
+
+from agents.mission import Mission
+from agents.sensing.announced_place import AnnouncedPlace
+from agents.sensing.latest_ranges import read_least
+from agents.sensing.shared_estimate import SharedEstimate
+from agents.sensing.walked_region import WalkedRegion
+from agents.steering.body import SteeredBody
+from agents.steering.snapshot import SteeredFloor
+from planning.arrays import Floats
+from planning.steering.blind_corners import find_blind_corners
+from protocol.messages import Point
+
+PITCH_M: Final = 0.1
+"""Between the points that stand for the outline of the set."""
+
+LOST_M: Final = 2.5
+"""A person whose set is wider than this is lost to a robot that does not see them."""
+
+MISSED: Final = 1.3
+"""A question was in vain if the last answer is older than so many ranging periods."""
+
+LEFT_S: Final = 2.5
+"""For so long after walking out of sight, a person is not expected back."""
+
+GONE_S: Final = 3.0
+"""A person whom a robot has not seen for so long may stand right behind any corner."""
+
+CREEP_M: Final = 0.2
+"""A robot that creeps covers so much between two of its ranges; near a person who may be gone, until it stands."""
+
+_AROUND: Final = PITCH_M * np.array([(1.0, 0.0), (0.0, 1.0), (-1.0, 0.0), (0.0, -1.0)])
+
+
+class PersonRadio(Protocol):
+    """Tells whether the person's silence means anything."""
+
+    def has_failed(self, position: Point, now_s: float) -> bool:
+        """Whether the radio fell silent in sight of the team, so that silence proves nothing."""
+
+
+class HazardFinder:
+    """The hazards of one person for one robot.
+
+    Args:
+        mission: in the view of that robot and that person.
+        source: knows where the person may be.
+        radio: the person's; None if the person announces their position.
+    """
+
+    def __init__(self, mission: Mission, source: SharedEstimate | AnnouncedPlace, radio: PersonRadio | None) -> None:
+        self._source, self._radio, self._has_radio = source, radio, mission.ranges
+        self._touch_m, self._pose_error_m = mission.robot_radius_m + mission.agent_radius_m, mission.pose_error_m
+        self._speed_m_s, self._period_s = mission.agent_speed_m_s, 1.0 / mission.ranging.rate_hz
+        self._outlined: tuple[WalkedRegion, Floats] | None = None
+        self._left_s = -math.inf
+        """The time of this robot's last range, if the person was walking away then."""
+
+    def find(self, position: Point, body: SteeredBody, floor: SteeredFloor, now_s: float) -> Floats | None:
+        """The hazards (h, 7) for a robot at a position (metres, map frame); None if the person cannot get near."""
+        source, known = self._source, self._source.where(now_s)
+        is_silent = isinstance(source, SharedEstimate) and self._is_silent(source, position, now_s)
+        reach_m = self._touch_m + self._pose_error_m + body.stopping_m(body.top_m_s)
+        reach_m += self._speed_m_s * (body.stands_after_s + (self._period_s if known is None else now_s - known[1]))
+        if known is None:
+            corners = find_blind_corners(*position, reach_m, floor.corners, floor.possible.triangles)
+            return self._creeping(corners, np.zeros(len(corners)), body, now_s) if is_silent else self._around(position)
+        region, time_s = known
+        if not region.is_near(reach_m, position):
+            return None
+        if isinstance(source, AnnouncedPlace):
+            return self._announced(source, position, floor, reach_m, now_s)
+        if (ranged := self._ranged(source, region, time_s, position, now_s)) is not None:
+            return ranged
+        if is_silent and (now_s < self._left_s + LEFT_S or self._is_lost(source, region, now_s)):
+            corners = find_blind_corners(*position, reach_m, floor.corners, floor.possible.triangles)
+            behind_m = np.asarray(shapely.distance(region.shape, shapely.points(corners)), dtype=np.float64)
+            if now_s >= self._left_s + LEFT_S:
+                return self._creeping(corners, behind_m - self._speed_m_s * (now_s - time_s), body, now_s)
+            return self._rows(corners, behind_m, 0.0, 0.0, 0.0, CREEP_M / self._period_s)
+        if not is_silent and shapely.contains_xy(region.shape, *position):
+            return self._around(position)
+        return self._round_corners(self._outline(region), position, floor, reach_m, now_s - time_s, is_silent)
+
+    def may_be_within(self, distance_m: float, position: Point, now_s: float) -> bool:
+        """Whether the person may be within a distance of a position; never if they have not been found."""
+        known = self._source.where(now_s)
+        return known is not None and known[0].is_near(distance_m, position)
+
+    def _is_silent(self, estimate: SharedEstimate, position: Point, now_s: float) -> bool:
+        """Whether this robot would range the person if it saw them."""
+        has_failed = self._radio is not None and self._radio.has_failed(position, now_s)
+        return self._has_radio and not has_failed and (estimate.sees(now_s) is not None or self._is_unfound(now_s))
+
+    def _is_unfound(self, now_s: float) -> bool:
+        known = self._source.where(now_s)
+        return known is None or self._source.is_out_of_sight(now_s)
+
+    def _is_lost(self, estimate: SharedEstimate, region: WalkedRegion, now_s: float) -> bool:
+        return estimate.is_out_of_sight(now_s) or float(np.ptp(self._outline(region), axis=0).max()) > LOST_M
+
+    def _outline(self, region: WalkedRegion) -> Floats:
+        if self._outlined is None or self._outlined[0] is not region:
+            outline = shapely.segmentize(shapely.simplify(region.shape, 0.1 * PITCH_M), PITCH_M)
+            self._outlined = region, shapely.get_coordinates(outline)
+        return self._outlined[1]
+
+    def _ranged(
+        self, estimate: SharedEstimate, region: WalkedRegion, time_s: float, position: Point, now_s: float
+    ) -> Floats | None:
+        """The hazards at the time of this robot's last range; None unless that is fresh."""
+        own = estimate.own_ranges
+        if not own or now_s > own[-1].time_s + MISSED * self._period_s:
+            return None
+        last, receding = own[-1], estimate.receding(position, now_s)
+        arms = self._outline(region) - last.anchor
+        lengths_m = np.maximum(np.hypot(*arms.T), 1e-6)
+        least_m = lengths_m - self._pose_error_m - self._speed_m_s * abs(last.time_s - time_s)
+        away_m_s = np.full(len(arms), -self._speed_m_s)
+        if receding is not None:
+            least_m = np.maximum(least_m, receding.gap.least_m)
+            there = last.anchor + arms * (receding.gap.least_m / lengths_m)[:, None]
+            before = ((one, read_least(one, estimate.radios)) for one in own[:-1])
+            rates = [(np.hypot(*(there - one.anchor).T) - m) / max(last.time_s - one.time_s, 1e-3) for one, m in before]
+            away_m_s = np.min(rates, axis=0)
+            self._left_s = last.time_s if receding.away_m_s > 0.0 else -math.inf
+        places = last.anchor + arms * (np.maximum(least_m, PITCH_M) / lengths_m)[:, None]
+        # An error of the pose has moved both the anchor and the robot, so it does not count.
+        return self._rows(places, self._pose_error_m, now_s - last.time_s, away_m_s, self._speed_m_s, 0.0)
+
+    def _announced(
+        self, source: AnnouncedPlace, position: Point, floor: SteeredFloor, reach_m: float, now_s: float
+    ) -> Floats:
+        assert source.latest is not None
+        (place, time_s), receding = source.latest, source.receding(position, now_s)
+        if receding is None or not floor.possible.line_of_sight(position, place):
+            return self._round_corners(np.array([place]), position, floor, reach_m, now_s - time_s, is_silent=False)
+        return self._rows([place], 0.0, now_s - time_s, receding.away_m_s, self._speed_m_s, 0.0)
+
+    def _round_corners(
+        self, places: Floats, position: Point, floor: SteeredFloor, reach_m: float, age_s: float, is_silent: bool
+    ) -> Floats:
+        """The hazards of a person who walks at the robot from any of some places (n, 2)."""
+        seen = np.asarray(floor.possible.line_of_sight(np.array(position), places))
+        corners = find_blind_corners(*position, reach_m, floor.corners, floor.possible.triangles)
+        hidden = places if is_silent else places[~seen]
+        behind_m = np.linalg.norm(corners[:, None] - hidden, axis=2).min(axis=1, initial=math.inf)
+        plain = places[seen & (not is_silent)]
+        behind_m = np.append(behind_m, np.zeros(len(plain)))
+        return self._rows(np.vstack([corners, plain]), behind_m, age_s, -self._speed_m_s, self._speed_m_s, 0.0)
+
+    def _creeping(self, corners: Floats, behind_m: Floats, body: SteeredBody, now_s: float) -> Floats:
+        """The hazards of a lost person, who is at least so far behind each of some corners (n, 2)."""
+        behind_m, creep_m_s, speed_m_s = np.maximum(behind_m, 0.0), CREEP_M / self._period_s, self._speed_m_s
+        walking = self._rows(corners, behind_m, self._period_s, -speed_m_s, speed_m_s, creep_m_s)
+        if now_s < self._left_s + GONE_S or not body.late_s:
+            return walking
+        slowest_m_s = CREEP_M / (self._period_s + body.stopping_m(0.5 * creep_m_s) / (0.5 * creep_m_s))
+        return np.vstack([walking, self._rows(corners, behind_m, 0.0, 0.0, 0.0, slowest_m_s)])
+
+    def _around(self, position: Point) -> Floats:
+        """The hazards of a person who may be right beside the robot."""
+        return self._rows(position + _AROUND, 0.0, 0.0, -self._speed_m_s, self._speed_m_s, 0.0)
+
+    def _rows(
+        self, places: Floats | Sequence[Point], behind_m: Floats | float, age_s: float, away_m_s: Floats | float,
+        top_m_s: float, creep_m_s: float,
+    ) -> Floats:  # fmt: skip
+        rows = np.empty((len(places), 7))
+        rows[:, :2], rows[:, 2] = places, self._touch_m + self._pose_error_m - behind_m
+        rows[:, 3], rows[:, 4], rows[:, 5], rows[:, 6] = max(age_s, 0.0), away_m_s, top_m_s, creep_m_s
+        return rows

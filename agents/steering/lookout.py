@@ -1,0 +1,90 @@
+"""A robot's own forecast of one person: a dozen paths for the next seconds, from its track or the announced path."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+
+from agents.mission import Mission
+from agents.steering.body import USUAL_DELAY, SteeredBody
+from agents.steering.snapshot import PersonForecast
+from agents.targets.track import ParticleTrack
+from agents.targets.tracker import AnnouncedTracker, RangedTracker
+from planning.arrays import Floats
+from planning.environment.certain_sight import pulled_inside
+from planning.paths.geodesic_table import GeodesicTable
+from planning.paths.polyline import walk
+from planning.paths.walking_on import walk_on
+from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT
+
+PATHS: Final = 12
+
+TIMES_S: Final[Floats] = STEP_S * np.arange(STEPS + 9, dtype=np.float64)
+"""A forecast is made for these times after its track, because it serves for several control periods."""
+
+GOALS, INSISTENCE = 12, 3.5
+"""A particle tries so many random destinations, and takes one straight ahead e to this power times as often as one at
+right angles."""
+
+LOOKS: Final = 0.07
+"""The track advances at this share of each ranging period. By then the period's ranges have arrived, and one that is
+missing counts as overdue."""
+
+WALKS: Final = 0.3
+"""A particle that is slower than this share of the person's speed stands."""
+
+
+class PersonLookout:
+    """See the module.
+
+    Args:
+        mission: in the view of one robot and one person.
+        tracker: this robot's own, of that person.
+    """
+
+    def __init__(self, mission: Mission, tracker: AnnouncedTracker | RangedTracker) -> None:
+        self._mission, self._tracker, self._period_s = mission, tracker, 1.0 / mission.ranging.rate_hz
+        self._track: ParticleTrack | None = None
+        self._paths: Floats | None = None
+        """(p, t, 2) at :data:`TIMES_S` after that track, the likeliest first."""
+
+    def forecast(self, body: SteeredBody, destinations: GeodesicTable, now_s: float) -> PersonForecast | None:
+        """The forecast for a rollout that begins now; None if nothing is known of the person."""
+        mission, tracker, unaware_s, unsure_m = self._mission, self._tracker, body.late_s + body.lasts_s, 0.0
+        begins_s = now_s + USUAL_DELAY * body.late_s
+        if isinstance(tracker, AnnouncedTracker):
+            if (announced := tracker.motion(now_s)) is None:
+                return None
+            paths = walk(announced[0], announced[1] * (TIMES_S[: STEPS + 1] + begins_s - now_s))[None]
+        else:
+            track = tracker.fresh_track(self._period_s * (math.floor(now_s / self._period_s - LOOKS) + LOOKS))
+            if track is None:
+                return None
+            if track is not self._track or self._paths is None:
+                self._track, self._paths = track, _walk_particles(track, destinations, mission.agent_speed_m_s)
+            first = min(max(round((begins_s - track.time_s) / STEP_S), 0), len(TIMES_S) - STEPS - 1)
+            paths = self._paths[:, first : first + STEPS + 1]
+            unaware_s, unsure_m = unaware_s + 0.5 * self._period_s, mission.ranging.bound_m
+        likely = np.empty((STEPS, 7))
+        likely[:, :2], likely[:, 2:4] = paths[0, :-1], np.diff(paths[0], axis=0) / STEP_S
+        likely[:, 4:] = body.radius_m + mission.agent_radius_m + unsure_m, unaware_s, mission.agent_speed_m_s
+        return PersonForecast(paths[:, STEPS_PER_MOMENT::STEPS_PER_MOMENT].copy(), likely, mission.agent_radius_m)
+
+
+def _walk_particles(track: ParticleTrack, destinations: GeodesicTable, speed_m_s: float) -> Floats:
+    """The paths (PATHS, t, 2) of some particles to destinations ahead of them, the most typical one first."""
+    chance, geodesics = np.random.default_rng(abs(round(1e3 * track.time_s))), destinations.geodesics
+    rows = (np.arange(PATHS) * len(track.places) + chance.integers(len(track.places))) // PATHS
+    places, velocities = pulled_inside(geodesics.environment, track.places[rows]), track.velocities[rows]
+    velocities[np.hypot(*velocities.T) < WALKS * speed_m_s] = 0.0
+    paths = np.repeat(places[:, None], len(TIMES_S), axis=1)
+    goals = chance.integers(len(destinations.places), size=(PATHS, GOALS))
+    least = 1.0 - chance.exponential(1.0 / INSISTENCE, (PATHS, GOALS))
+    triangles = geodesics.environment.triangles
+    walk_on(
+        paths, velocities, goals, least, np.full(PATHS, GOALS), TIMES_S, destinations.onward, triangles, geodesics.paths
+    )
+    soon = paths[:, :12:4].reshape(PATHS, -1)
+    return np.asarray(paths[np.argsort(np.abs(soon[:, None] - soon).sum(axis=(1, 2)), kind="stable")])

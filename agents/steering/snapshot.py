@@ -1,0 +1,92 @@
+"""All that a robot knows in one control period, as immutable values. Positions are metres in the map frame."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from planning.arrays import Floats
+from planning.environment import Environment
+from planning.links.link_model import LinkModel
+from planning.paths.geodesic import GeodesicMap
+from protocol.messages import Point, RobotTask
+
+NO_CAPSULES: Final[Floats] = np.empty((0, 5))
+
+
+@dataclass(frozen=True, eq=False)
+class SteeredFloor:
+    """What a robot needs of one revision of the map."""
+
+    walls: Floats
+    """(w, 5): all that stops wheels, as capsules without a radius."""
+    routes: GeodesicMap
+    """The shortest paths of this robot's centre."""
+    team_links: LinkModel
+    """The links between members that a robot tries to keep, with room to spare."""
+    person_links: LinkModel
+    """The links between a member and a person."""
+    possible: Environment
+    """All that is not known to be wall. Furniture and doors never shrink where a person may be."""
+    corners: Floats
+    """(r, 3, 2): its reflex vertices, each between its neighbours."""
+
+
+class Teammate(NamedTuple):
+    """Another robot."""
+
+    name: str
+    intention: Floats
+    """(MOMENTS, 2): where it wants to be at each moment of a rollout that begins now."""
+    ground_m: float
+    """The radius of the ground that it needs."""
+    stands: bool
+    task: RobotTask | None
+    goes_first: bool
+    """Whether it has the right of way before this robot."""
+
+
+class PersonForecast(NamedTuple):
+    """Where a person will probably walk. It guides the robot, and no limit rests on it."""
+
+    paths: Floats
+    """(p, MOMENTS, 2): the positions at each moment of a rollout that begins now."""
+    likely: Floats
+    """(STEPS, 7): the likeliest path, as :func:`planning.steering.rollouts.roll_out` takes it."""
+    radius_m: float
+
+
+@dataclass(frozen=True, eq=False, kw_only=True)
+class Snapshot:
+    """What the cost terms and the limits of one robot go by."""
+
+    time_s: float
+    position: Point
+    heading_rad: float | None = None
+    """Counter-clockwise from the x axis; None if the driver gives none."""
+    is_bumped: bool = False
+    """Whether something has just stopped the body."""
+    floor: SteeredFloor
+    base: Point
+    task: RobotTask | None
+    """None: the robot is to hold."""
+    lease_s: float
+    """For how much longer the leader's orders are in force."""
+    ground: Floats
+    """(g, 5): the capsules on which the robot may drive."""
+    teammates: Sequence[Teammate] = ()
+    """Those that are heard, or were a moment ago."""
+    silent: Floats = field(default_factory=lambda: NO_CAPSULES)
+    """(s, 5): the ground of robots that will not make way."""
+    forecasts: Mapping[str, PersonForecast] = field(default_factory=dict)
+    """Of the persons who are near, or whom this robot escorts."""
+    hazards: Mapping[str, Floats] = field(default_factory=dict)
+    """Person → from where they may come, (h, 7), as :func:`planning.steering.stopping.give_way` takes it."""
+    hits: Floats | None = field(default_factory=lambda: NO_CAPSULES)
+    """(n, 5): discs around the hits of the last scan that the robot's centre has to stay out of. None: the scanner
+    has fallen silent."""
+    things: Floats = field(default_factory=lambda: NO_CAPSULES)
+    """(t, 5): those of the hits that are neither on the map nor on a known body, without a radius."""

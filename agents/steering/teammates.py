@@ -1,0 +1,63 @@
+"""What a robot knows of its teammates' intentions, from their latest reports."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping, Sequence
+from typing import Final
+
+import numpy as np
+
+from agents.steering.snapshot import Teammate
+from planning.arrays import Floats
+from planning.steering.rollouts import MOMENT_S, MOMENTS
+from protocol.messages import Point, RobotTask
+
+FOLLOWED_S: Final = 0.9
+"""A robot that is not heard any more follows its intention for so long, until its ground ends."""
+
+REMEMBERED_S: Final = 8.0
+"""For so long the others try to regain their links with it."""
+
+_MOMENTS: Final = np.arange(1, MOMENTS + 1)
+
+
+class Teammates:
+    """The intentions of one robot's teammates. Positions are metres in the map frame.
+
+    Args:
+        name: of this robot.
+        grounds_m: each other robot → the radius of the ground that it needs.
+    """
+
+    def __init__(self, name: str, grounds_m: Mapping[str, float]) -> None:
+        self._name, self._grounds_m = name, grounds_m
+        self._heard: dict[str, tuple[Point, Sequence[Point], float]] = {}
+
+    def hear(self, robot: str, position: Point, intention: Sequence[Point], now_s: float) -> None:
+        """Take a robot's position, and where it wants to be at each moment from now on."""
+        if robot in self._grounds_m:
+            self._heard[robot] = position, intention, now_s
+
+    def now(self, tasks: Sequence[RobotTask], now_s: float) -> list[Teammate]:
+        """The teammates that were heard lately, given the tasks of all robots by falling right of way."""
+        ranks = {task.robot: (rank, task) for rank, task in enumerate(tasks)}
+        own = ranks.get(self._name, (math.inf,))[0]
+        return [
+            Teammate(
+                name, _shifted(position, intention, now_s - heard_s), self._grounds_m[name], not intention,
+                ranks[name][1] if name in ranks else None, name not in ranks or ranks[name][0] < own,
+            )
+            for name, (position, intention, heard_s) in self._heard.items()
+            if now_s < heard_s + REMEMBERED_S
+        ]  # fmt: skip
+
+
+def _shifted(position: Point, intention: Sequence[Point], age_s: float) -> Floats:
+    """The positions (MOMENTS, 2) of an intention that was published some time ago."""
+    if not intention:
+        return np.full((MOMENTS, 2), position)
+    points, last = np.array((position, *intention)), len(intention)
+    moments = np.minimum(_MOMENTS + age_s / MOMENT_S, last if age_s < MOMENT_S else min(FOLLOWED_S / MOMENT_S, last))
+    before = np.minimum(moments.astype(np.int64), last - 1)
+    return np.asarray(points[before] + (moments - before)[:, None] * (points[before + 1] - points[before]))

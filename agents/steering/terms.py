@@ -1,0 +1,155 @@
+"""The cost terms by which a robot chooses among its rollouts. A new concern is a new function in :data:`TERMS`.
+
+Costs have no unit; only their ratios count. They are preferences: :mod:`agents.steering.limits` keeps the robot safe.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from agents.steering.body import SteeredBody
+from agents.steering.course import Course
+from agents.steering.snapshot import Snapshot
+from planning.arrays import Floats, Ints
+from planning.steering.costs import measure_breaks, measure_nearness, measure_wall_nearness, measure_way_left
+from planning.steering.rollouts import MOMENTS, STEP_S
+
+PROGRESS_S: Final = 2.25
+"""The cost of each second that the robot still has to drive."""
+
+PROGRESS_MOMENTS: Final[Ints] = np.array([2, 5, 7])
+"""The moments of a rollout at which the way left counts."""
+
+METRE, RADIAN = 0.1, 0.04
+"""The costs of driving and of turning."""
+
+WALL_M, WALL = 0.1, 3.0
+"""A robot that has less than this room beyond its limit pays so much for each metre and second."""
+
+CRASH, LATE_CRASH, SOON_STEPS = 12.0, 0.3, 6
+"""The cost of each m/s at which a rollout meets a wall: within so many steps, and later, when it can still turn."""
+
+TEAMMATE_M: Final = 0.25
+TEAMMATE: Final[Floats] = np.full(MOMENTS, 6.0)
+"""The room wanted between the grounds of two robots, and the cost of each metre that it lacks at each moment."""
+
+OUTRANKED: Final[Floats] = TEAMMATE * np.array([1.0, 0.6, 0.3, 0.1, 0.05, 0.05, 0.05, 0.05])
+"""The same for the robot that has the right of way: the other one will have made way by the later moments."""
+
+PERSON: Final = ((0.45, 8.0), (0.95, 0.6))
+"""Room wanted between the discs of robot and person, metres, and the cost of each metre that it lacks at a moment."""
+
+OUT_OF_CONTACT, OUT_OF_SIGHT = 3.0, 1.5
+"""The cost of a moment at which a person is not joined to the base station, and at which nobody sees the person."""
+
+CUT_OFF, MATE_CUT_OFF = 0.5, 0.3
+"""The cost of a moment at which this robot is not joined to the base station, and the same for each teammate."""
+
+LINK_TERMS: Final = ("chain", "in_sight", "joined")
+"""The names of the terms that :func:`price_links` adds."""
+
+
+class Rollouts(NamedTuple):
+    """The c motions that a robot considers, and all that they are judged by."""
+
+    snapshot: Snapshot
+    body: SteeredBody
+    course: Course
+    tracks: Floats
+    """(c, STEPS + 1, 5), as :func:`planning.steering.rollouts.roll_out` returns them."""
+    crashes: Floats
+    """(c, 2), likewise."""
+    enough_m: float
+    """The way to the goal that may be left at no cost."""
+    haste: float
+    """The factor of the cost of progress; above 1 for a robot that insists, or has long been held back."""
+
+
+def progress(rollouts: Rollouts) -> Floats:
+    """The time that the robot still has to drive to its goal, or to its place behind the person."""
+    enough_m = np.full(len(PROGRESS_MOMENTS), rollouts.enough_m)
+    left_m = measure_way_left(rollouts.tracks, rollouts.course.ways, PROGRESS_MOMENTS, enough_m)
+    return np.asarray(rollouts.haste * PROGRESS_S / rollouts.body.top_m_s * (left_m - left_m.min()))
+
+
+def driving(rollouts: Rollouts) -> Floats:
+    """Metres and turns, so that a robot without a reason to move stands."""
+    return np.asarray(np.abs(rollouts.tracks[:, 1:, 3:]).sum(axis=1) @ (STEP_S * METRE, STEP_S * RADIAN))
+
+
+def near_wall(rollouts: Rollouts) -> Floats:
+    """Passing close to walls and things, and running into them."""
+    speeds_m_s, steps = rollouts.crashes.T
+    lacks = measure_wall_nearness(rollouts.tracks, rollouts.course.clearances, rollouts.body.wall_m + WALL_M)
+    return np.asarray(WALL * lacks + speeds_m_s * np.where(steps < SOON_STEPS, CRASH, LATE_CRASH))
+
+
+def near_teammate(rollouts: Rollouts) -> Floats | None:
+    """Coming near to the intention of a teammate. So a robot makes way for another that wants to pass."""
+    mates = rollouts.snapshot.teammates
+    if not mates:
+        return None
+    wanted_m = np.array([rollouts.body.ground_m + one.ground_m + TEAMMATE_M for one in mates])
+    weights = np.array([TEAMMATE if one.goes_first or one.stands else OUTRANKED for one in mates])
+    return measure_nearness(rollouts.tracks, np.array([one.intention for one in mates]), wanted_m, weights)
+
+
+def near_person(rollouts: Rollouts) -> Floats | None:
+    """Coming near to a path on which a person may walk. So a person who turns round sweeps the robots aside."""
+    costs = [
+        measure_nearness(
+            rollouts.tracks,
+            one.paths,
+            np.full(len(one.paths), rollouts.body.radius_m + one.radius_m + room_m),
+            np.full((len(one.paths), MOMENTS), weight / len(one.paths)),
+        )
+        for one in rollouts.snapshot.forecasts.values()
+        for room_m, weight in PERSON
+    ]
+    return np.sum(costs, axis=0) if costs else None
+
+
+TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
+    progress,
+    driving,
+    near_wall,
+    near_teammate,
+    near_person,
+)
+"""Each returns the cost (c,) of every rollout, or None if it does not apply. The recording shows its name."""
+
+
+def price(rollouts: Rollouts, exact: int, cheapest: int) -> Mapping[str, Floats]:
+    """The costs (c,) of all terms that apply, by name.
+
+    Lines of sight are dear, so the costs of links come last. They are exact for the first ``exact`` rollouts and for
+    the ``cheapest`` of the others, and may be infinite for the rest.
+    """
+    costs = {term.__name__: cost for term in TERMS if (cost := term(rollouts)) is not None}
+    so_far = np.sum([*costs.values()], axis=0)
+    so_far[:exact] = -np.inf
+    return costs | dict(zip(LINK_TERMS, price_links(rollouts, so_far, cheapest).T, strict=True))
+
+
+def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
+    """The costs (c, 3) of :data:`LINK_TERMS`, given the teammates' intentions.
+
+    So a relay leaves only when others cover for it, and an escort takes a corner on the line that keeps sight. A robot
+    that has no forecast of a person takes that person's first escort for the end of the chain.
+    """
+    snapshot = rollouts.snapshot
+    mates, forecasts, floor = snapshot.teammates, snapshot.forecasts, snapshot.floor
+    members = np.array([np.full((MOMENTS, 2), snapshot.base), *(one.intention for one in mates)])
+    ends = (
+        one.task is not None and not one.task.behind and one.task.escorts not in (None, *forecasts) for one in mates
+    )
+    weights = [0.0, *(OUT_OF_CONTACT if is_end else MATE_CUT_OFF for is_end in ends), CUT_OFF]
+    paths = np.concatenate([np.empty((0, MOMENTS, 2)), *(one.paths for one in forecasts.values())])
+    chances = np.array([1.0 / len(one.paths) for one in forecasts.values() for _ in one.paths])
+    return measure_breaks(
+        rollouts.tracks, so_far, members, paths, chances, np.array([*weights, OUT_OF_CONTACT, OUT_OF_SIGHT]),
+        floor.team_links.tables, floor.person_links.tables, cheapest,
+    )  # fmt: skip

@@ -1,0 +1,1 @@
+"""How does one robot choose its next two seconds? Rollouts, their costs, and whether it can still stop."""

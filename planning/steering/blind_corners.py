@@ -1,0 +1,30 @@
+"""The corners round which somebody whom a robot does not see has to come."""
+
+from __future__ import annotations
+
+import numpy as np
+
+from planning.arrays import Floats
+from planning.environment.line_of_sight import points_see
+from planning.environment.triangulation import Triangulation
+from planning.kernel import kernel
+from planning.paths.legs import is_tangent
+
+
+@kernel
+def find_blind_corners(x: float, y: float, reach_m: float, corners: Floats, triangles: Triangulation) -> Floats:
+    """The reflex vertices (n, 2) within reach that a position sees, and that hide something from it.
+
+    Every shortest path from the position to a hidden one bends first at such a vertex. ``corners`` (r, 3, 2) has each
+    reflex vertex between its neighbours. All positions are metres in the map frame.
+    """
+    found, count = np.empty((len(corners), 2)), 0
+    for i in range(len(corners)):
+        u, v = corners[i, 1, 0], corners[i, 1, 1]
+        if (
+            (u - x) ** 2 + (v - y) ** 2 <= reach_m**2
+            and is_tangent(x, y, corners, i, triangles[4])
+            and points_see(x, y, u, v, triangles)
+        ):
+            found[count, 0], found[count, 1], count = u, v, count + 1
+    return found[:count]

@@ -1,0 +1,160 @@
+"""The kernels of a robot's cost terms. Each measures c rollouts, and knows no weight.
+
+``tracks`` is (c, STEPS + 1, 5), as :func:`planning.steering.rollouts.roll_out` returns it. Positions are metres in the
+map frame. Later moments count less, since forecasts and intentions will have changed by then.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+
+from planning.arrays import Floats, Ints
+from planning.kernel import kernel
+from planning.links.link_kernels import LinkTables, linked_from, locate
+from planning.steering.rollouts import MOMENTS, STEP_S, STEPS, STEPS_PER_MOMENT
+from planning.steering.window import Grid, interpolate, look_up_way
+
+FADING: Final = 0.92
+"""Each moment counts so much beside the one before."""
+
+
+@kernel
+def measure_way_left(tracks: Floats, ways: Grid, moments: Ints, enough_m: Floats) -> Floats:
+    """The mean way left (c,) at some moments (k,), metres, less what is near enough (k,) at each."""
+    values, x0, y0, cell_m = ways
+    left_m = np.zeros(len(tracks))
+    for c in range(len(tracks)):
+        for k in range(len(moments)):
+            step = STEPS_PER_MOMENT * (moments[k] + 1)
+            way_m = look_up_way(values, x0, y0, cell_m, tracks[c, step, 0], tracks[c, step, 1])
+            left_m[c] += max(way_m - enough_m[k], 0.0) / len(moments)
+    return left_m
+
+
+@kernel
+def measure_wall_nearness(tracks: Floats, clearances: Grid, wanted_m: float) -> Floats:
+    """The clearance that each rollout lacks, times the time for which it does: (c,), metre-seconds."""
+    values, x0, y0, cell_m = clearances
+    lacks = np.zeros(len(tracks))
+    for c in range(len(tracks)):
+        for step in range(2, STEPS + 1, 2):
+            clearance = interpolate(values, x0, y0, cell_m, tracks[c, step, 0], tracks[c, step, 1])
+            lacks[c] += 2.0 * STEP_S * max(wanted_m - clearance, 0.0)
+    return lacks
+
+
+@kernel
+def measure_nearness(tracks: Floats, others: Floats, wanted_m: Floats, weights: Floats) -> Floats:
+    """The distance (c,) that each rollout lacks from some bodies (n, MOMENTS, 2), summed over moments and bodies.
+
+    ``wanted_m`` (n,) is the distance to keep from each, and ``weights`` (n, MOMENTS) how much each counts when.
+    """
+    lacks = np.zeros(len(tracks))
+    for c in range(len(tracks)):
+        fades = 1.0
+        for k in range(MOMENTS):
+            x, y = tracks[c, STEPS_PER_MOMENT * (k + 1), 0], tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
+            for o in range(len(others)):
+                square = (others[o, k, 0] - x) ** 2 + (others[o, k, 1] - y) ** 2
+                if square < wanted_m[o] ** 2:
+                    lacks[c] += fades * weights[o, k] * (wanted_m[o] - math.sqrt(square))
+            fades *= FADING
+    return lacks
+
+
+@kernel
+def _find_groups(members: Floats, k: int, links: LinkTables) -> Ints:
+    """For each member, the first member that it is joined to at a moment."""
+    groups = np.arange(len(members))
+    for i in range(1, len(members)):
+        located = locate(members[i, k, 0], members[i, k, 1], links)
+        for j in range(i - 1, -1, -1):
+            if groups[j] != groups[i] and linked_from(
+                located, members[i, k, 0], members[i, k, 1], members[j, k, 0], members[j, k, 1], links
+            ):
+                low, high = min(groups[i], groups[j]), max(groups[i], groups[j])
+                for other in range(i + 1):
+                    groups[other] = low if groups[other] == high else groups[other]
+    return groups
+
+
+@kernel
+def measure_breaks(
+    tracks: Floats, so_far: Floats, members: Floats, paths: Floats, chances: Floats, weights: Floats,
+    team_links: LinkTables, person_links: LinkTables, wanted: int,
+) -> Floats:  # fmt: skip
+    """The costs (c, 3) of broken links: persons out of contact, persons out of sight, and robots that are cut off.
+
+    Only the cheapest rollouts get exact costs. The others are added up until they are dearer, and then get infinity.
+
+    Args:
+        tracks: of the rollouts.
+        so_far: (c,): their other costs; minus infinity for one that has to be exact.
+        members: (n, MOMENTS, 2), n ≤ 62: the base station, then the intentions of the teammates.
+        paths: (p, MOMENTS, 2): where persons may walk.
+        chances: (p,): of these paths.
+        weights: (n + 3,): the cost of a moment for which each member is cut off, then this robot; then that of a
+            moment for which a person is out of contact, and out of everybody's sight.
+        team_links: between members.
+        person_links: between a member and a person.
+        wanted: how many rollouts count as the cheapest.
+
+    Complexity: O(n² + n p + c (n + p)) lines of sight for each moment.
+    """
+    n = len(members)
+    groups, watching = np.empty((MOMENTS, n), np.int64), np.zeros((MOMENTS, len(paths)), np.int64)
+    seen_from = np.empty((MOMENTS, len(paths), 2), np.int64)
+    for k in range(MOMENTS):
+        found = _find_groups(members, k, team_links)
+        for o in range(n):
+            groups[k, o] = found[o]
+        for p in range(len(paths)):
+            located = locate(paths[p, k, 0], paths[p, k, 1], person_links)
+            seen_from[k, p, 0], seen_from[k, p, 1] = located
+            for o in range(n):  # bit g of `watching`: group g sees the person
+                if not watching[k, p] & (1 | 1 << found[o]) and linked_from(
+                    located, paths[p, k, 0], paths[p, k, 1], members[o, k, 0], members[o, k, 1], person_links
+                ):
+                    watching[k, p] |= 1 << found[o]
+    costs, cheapest, waiting = np.zeros((len(tracks), 3)), np.full(wanted, math.inf), so_far.copy()
+    first = np.zeros(MOMENTS, np.int64)  # the member that was linked last is tried first
+    for _ in range(len(tracks)):
+        c = int(np.argmin(waiting))
+        total, waiting[c], fades = so_far[c], math.inf, 1.0
+        for k in range(MOMENTS):
+            if total >= cheapest[wanted - 1]:
+                costs[c, 0] = math.inf
+                break
+            x, y = tracks[c, STEPS_PER_MOMENT * (k + 1), 0], tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
+            located, joined, start = locate(x, y, team_links), 0, first[k]
+            for turn in range(n):
+                o = (start + turn) % n
+                if not joined >> groups[k, o] & 1 and linked_from(
+                    located, x, y, members[o, k, 0], members[o, k, 1], team_links
+                ):
+                    joined |= 1 << groups[k, o]
+                    first[k] = o if groups[k, o] == 0 else first[k]
+            reached, out, unseen = joined if joined & 1 else 1, 0.0, 0.0
+            cut_off = 0.0 if joined & 1 else weights[n]
+            for o in range(n):
+                cut_off += 0.0 if reached >> groups[k, o] & 1 else weights[o]
+            for p in range(len(paths)):
+                if watching[k, p] & reached:
+                    continue
+                sees = (joined & 1 or not watching[k, p]) and linked_from(
+                    (seen_from[k, p, 0], seen_from[k, p, 1]), paths[p, k, 0], paths[p, k, 1], x, y, person_links
+                )
+                out += 0.0 if sees and joined & 1 else chances[p] * weights[n + 1]
+                unseen += 0.0 if sees or watching[k, p] else chances[p] * weights[n + 2]
+            costs[c, 0] += fades * out
+            costs[c, 1] += fades * unseen
+            costs[c, 2] += fades * cut_off
+            total, fades = total + fades * (out + unseen + cut_off), fades * FADING
+        if costs[c, 0] < math.inf and so_far[c] > -math.inf:
+            for rank in range(wanted):
+                if total < cheapest[rank]:
+                    cheapest[rank], total = total, cheapest[rank]
+    return costs

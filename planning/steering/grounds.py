@@ -1,0 +1,126 @@
+"""The geometry of ground: how much of a claim is free, and which capsules a robot still needs.
+
+Ground is an array of capsules (:mod:`planning.steering.segments`), in metres in the map frame.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+
+from planning.arrays import Bools, Floats
+from planning.kernel import kernel
+from planning.steering.segments import distance_to_capsules, distance_to_segment, gaps_to_capsules
+
+LEEWAY_M: Final = 0.15
+"""Where it is free, a robot is granted so much on either side of its claim, so that it can change its mind."""
+
+LEAST_LEEWAY_M: Final = 0.04
+"""With less, a robot with a noisy pose could not use a grant."""
+
+
+@kernel
+def grant_claim(claim: Floats, radius_m: float, spare_m: float, taken: Floats, bounds: Floats) -> Floats:
+    """The capsules (g, 5) of the first part of a claim that is free.
+
+    A robot that is too near to the ground of another already, as after a push, is granted a way out: the part of its
+    claim that leads no nearer.
+
+    Args:
+        claim: (k, 2), k ≥ 2: a path from the robot's position on.
+        radius_m: of the ground that the robot needs around each position.
+        spare_m: by how much that exceeds its disc.
+        taken: (t, 5): the ground of all other robots.
+        bounds: (b, 5): capsules, each of which has to contain all that is granted.
+    """
+    granted = np.empty((len(claim) - 1, 5))
+    at_start = gaps_to_capsules(claim[0, 0], claim[0, 1], claim[0, 0], claim[0, 1], taken) - radius_m
+    for k in range(len(granted)):
+        ax, ay, bx, by = claim[k, 0], claim[k, 1], claim[k + 1, 0], claim[k + 1, 1]
+        leeway_m = _find_leeway(ax, ay, bx, by, radius_m, spare_m, taken, at_start, bounds)
+        cuts = 0
+        while leeway_m < 0.0 and cuts < 2:
+            bx, by, cuts = 0.5 * (ax + bx), 0.5 * (ay + by), cuts + 1
+            leeway_m = _find_leeway(ax, ay, bx, by, radius_m, spare_m, taken, at_start, bounds)
+        granted[k, 0], granted[k, 1], granted[k, 2], granted[k, 3] = ax, ay, bx, by
+        granted[k, 4] = math.floor(1e3 * (radius_m + leeway_m)) / 1e3
+        if cuts:
+            return granted[: k + (leeway_m >= 0.0)]
+    return granted
+
+
+@kernel
+def _find_leeway(
+    ax: float, ay: float, bx: float, by: float, radius_m: float, spare_m: float, taken: Floats, at_start: Floats,
+    bounds: Floats,
+) -> float:  # fmt: skip
+    """The leeway that can be granted around a segment; below 0 if the segment is not free."""
+    leeway_m = LEEWAY_M
+    gaps = gaps_to_capsules(ax, ay, bx, by, taken) - radius_m
+    for t in range(len(taken)):
+        if gaps[t] < min(LEAST_LEEWAY_M, at_start[t] - 0.001):
+            return -1.0
+        way_out_m = min(max(0.5 * (gaps[t] + spare_m), 0.01), LEAST_LEEWAY_M)
+        leeway_m = min(leeway_m, max(gaps[t] - LEAST_LEEWAY_M, way_out_m))
+    for b in range(len(bounds)):
+        inside_m = -max(
+            distance_to_capsules(ax, ay, bounds[b : b + 1]), distance_to_capsules(bx, by, bounds[b : b + 1])
+        )
+        if inside_m < radius_m + LEAST_LEEWAY_M:
+            return -1.0
+        leeway_m = min(leeway_m, inside_m - radius_m)
+    return leeway_m
+
+
+@kernel
+def enclose(capsules: Floats) -> Floats:
+    """One capsule (5,) that contains some others (n, 5), n ≥ 1. Its ends are rounded to centimetres."""
+    around, longest = np.zeros(5), -1.0
+    for i in range(2 * len(capsules)):
+        for j in range(i + 1):
+            ax, ay = capsules[i // 2, 2 * (i % 2)], capsules[i // 2, 2 * (i % 2) + 1]
+            bx, by = capsules[j // 2, 2 * (j % 2)], capsules[j // 2, 2 * (j % 2) + 1]
+            if (ax - bx) ** 2 + (ay - by) ** 2 > longest:
+                longest = (ax - bx) ** 2 + (ay - by) ** 2
+                around[0], around[1], around[2], around[3] = ax, ay, bx, by
+    for k in range(4):
+        around[k] = math.floor(100.0 * around[k] + 0.5) / 100.0
+    for i in range(2 * len(capsules)):
+        x, y = capsules[i // 2, 2 * (i % 2)], capsules[i // 2, 2 * (i % 2) + 1]
+        off_m = distance_to_segment(x, y, around[0], around[1], around[2], around[3])
+        around[4] = max(around[4], math.ceil(100.0 * (off_m + capsules[i // 2, 4])) / 100.0)
+    return around
+
+
+@kernel
+def from_here_on(chain: Floats, x: float, y: float) -> Floats:
+    """The rest of a chain of capsules (n, 5) from the point of its axis that is nearest to a position."""
+    first, least = 0, math.inf
+    for i in range(len(chain)):
+        off_m = distance_to_segment(x, y, chain[i, 0], chain[i, 1], chain[i, 2], chain[i, 3])
+        if off_m < least - 1e-9:
+            first, least = i, off_m
+    rest = chain[first:].copy()
+    if len(rest):
+        u, v = rest[0, 2] - rest[0, 0], rest[0, 3] - rest[0, 1]
+        share = min(max((u * (x - rest[0, 0]) + v * (y - rest[0, 1])) / max(u * u + v * v, 1e-18), 0.0), 1.0)
+        rest[0, 0], rest[0, 1] = rest[0, 0] + share * u, rest[0, 1] + share * v
+    return rest
+
+
+@kernel
+def needed_capsules(track: Floats, x: float, y: float, capsules: Floats, radius_m: float) -> Bools:
+    """Which capsules (n,) a disc needs on the rest of a track (m, 2) from a position on. Earlier ones are preferred."""
+    needed, first, least = np.zeros(len(capsules), np.bool_), 0, math.inf
+    for k in range(len(track)):
+        square = (track[k, 0] - x) ** 2 + (track[k, 1] - y) ** 2
+        if square < least:
+            first, least = k, square
+    for k in range(first, len(track)):
+        for i in range(len(capsules)):
+            if distance_to_capsules(track[k, 0], track[k, 1], capsules[i : i + 1]) <= 1e-9 - radius_m:
+                needed[i] = True
+                break
+    return needed

@@ -1,0 +1,231 @@
+"""Rollouts: where a robot would be during the next 2.4 s if it aimed at one heading and speed, and then at another.
+
+Positions are metres in the map frame, and headings are radians counter-clockwise from its x axis. Sampling and pricing
+rollouts follows G. Williams et al., "Aggressive driving with model predictive path integral control" (ICRA 2016), but
+the cheapest rollout is taken as it is: the mean of two ways round a pillar leads into it.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final, TypeAlias
+
+import numpy as np
+
+from planning.arrays import Floats
+from planning.kernel import kernel
+from planning.steering.window import Grid, interpolate, look_up_way
+
+Dynamics: TypeAlias = tuple[float, float, float, float, float, float]
+"""Of a body: greatest speed forward and in reverse (m/s), acceleration (m/s²), turning rate (rad/s) and its change
+(rad/s²), and the time between two commands (s). A body with infinite acceleration takes any velocity
+at once."""
+
+BodyState: TypeAlias = tuple[float, float, float, float, float]
+"""x, y, heading, speed along the heading (m/s), and turning rate (rad/s)."""
+
+STEP_S: Final = 0.1
+STEPS: Final = 24
+"""A rollout has so many steps."""
+
+STEPS_PER_MOMENT: Final = 3
+MOMENTS: Final = STEPS // STEPS_PER_MOMENT
+MOMENT_S: Final = STEP_S * STEPS_PER_MOMENT
+"""Most costs are judged at the end of every third step, and an intention has the positions of these moments."""
+
+ALONG_ROUTE: Final = 100.0
+"""In place of a heading: pursue the route."""
+
+PERSON_M_S2: Final = 6.0
+"""Greatest acceleration of a person: twice what walkers need, who take most of a second to turn round."""
+
+TURN_SHARE: Final = 0.4
+"""A robot turns so fast that it takes out this share of the error of its heading in each period."""
+
+
+@kernel
+def approach_m(away_m_s: float, top_m_s: float, within_s: float) -> float:
+    """How much nearer a person can be after some time, who walks away at a speed now; 0 if they cannot be back."""
+    away_m_s = max(-top_m_s, min(away_m_s, top_m_s))
+    turns_s = min(within_s, (away_m_s + top_m_s) / PERSON_M_S2)
+    return max((0.5 * PERSON_M_S2 * turns_s - away_m_s) * turns_s + top_m_s * (within_s - turns_s), 0.0)
+
+
+@kernel
+def advance(state: BodyState, speed: float, turning: float, for_s: float, dynamics: Dynamics) -> BodyState:
+    """The state of a body on wheels that has been told a speed and a turning rate for a short time."""
+    x, y, heading, v, w = state
+    gain, turn_gain = dynamics[2] * for_s, dynamics[4] * for_s
+    next_v, next_w = v + max(-gain, min(gain, speed - v)), w + max(-turn_gain, min(turn_gain, turning - w))
+    middle, forth = heading + 0.25 * (w + next_w) * for_s, 0.5 * (v + next_v) * for_s
+    return x + forth * math.cos(middle), y + forth * math.sin(middle), 2.0 * middle - heading, next_v, next_w
+
+
+@kernel
+def sample_aims(state: BodyState, dynamics: Dynamics, kept: Floats, ways: Grid, draws: Floats) -> Floats:
+    """The aims of c rollouts, (c, 5): first heading and speed, second heading and speed, and the time of the change.
+
+    The first rows are the kept aims, then standing, then pursuing the route. The others are random: near the first
+    kept aim, near the robot's heading, near the way downhill, or anywhere.
+
+    Args:
+        state: of the robot.
+        dynamics: of the robot.
+        kept: (k, 5): aims that were good at the last choice; k ≥ 1.
+        ways: the way left to the goal.
+        draws: (c, 8), uniform from 0 to 1; c ≥ k + 3.
+    """
+    x, y, heading, top, reverse = state[0], state[1], state[2], dynamics[0], dynamics[1]
+    downhill, least = heading, math.inf
+    for turn in range(16):
+        angle = turn * math.pi / 8.0
+        way = look_up_way(ways[0], ways[1], ways[2], ways[3], x + 0.3 * math.cos(angle), y + 0.3 * math.sin(angle))
+        if way < least:
+            downhill, least = angle, way
+    aims = np.empty((len(draws), 5))
+    for c in range(len(draws)):
+        draw, kind = draws[c], c - len(kept)
+        if kind < 0 or (kind > 2 and c % 3 == 0):
+            for k, size in enumerate((0.35, 0.3 * top, 0.6, 0.3 * top, 0.35)):
+                before = kept[c if kind < 0 else 0, k]
+                aims[c, k] = before if kind < 0 or before == ALONG_ROUTE else before + size * (2.0 * draw[k] - 1.0)
+        elif kind <= 2:
+            aims[c, 0] = aims[c, 2] = ALONG_ROUTE if kind else heading
+            aims[c, 1] = aims[c, 3] = top / kind if kind else 0.0
+            aims[c, 4] = 1.0
+        else:
+            spread = 2.0 * math.pi * draw[0] if c % 9 == 1 else 1.1 * (draw[0] - draw[1])
+            aims[c, 0] = (heading if c % 3 == 1 else downhill) + spread
+            aims[c, 1] = (top, top, top, 0.8 * top, 0.55 * top, 0.25 * top, 0.0, -reverse)[int(8.0 * draw[2])]
+            aims[c, 2] = ALONG_ROUTE if draw[3] < 0.35 else aims[c, 0] + 2.2 * (draw[4] - draw[5])
+            aims[c, 3] = (top, top, 0.6 * top, 0.0)[int(4.0 * draw[6])]
+            aims[c, 4] = 0.2 + 1.4 * draw[7]
+        aims[c, 1], aims[c, 3] = max(-reverse, min(top, aims[c, 1])), max(-reverse, min(top, aims[c, 3]))
+    return aims
+
+
+@kernel
+def _is_in_sight(clearances: Grid, x: float, y: float, u: float, v: float, length_m: float) -> bool:
+    """Whether no wall lies on the segment from (x, y) along the unit vector (u, v)."""
+    values, x0, y0, cell_m = clearances
+    gone_m = 0.0
+    while gone_m < length_m:
+        clearance = interpolate(values, x0, y0, cell_m, x + gone_m * u, y + gone_m * v)
+        if clearance < 0.6 * cell_m:
+            return False
+        gone_m += clearance
+    return True
+
+
+@kernel
+def _pace_behind(
+    x: float, y: float, heading: float, persons: Floats, step: int, dynamics: Dynamics, clearances: Grid
+) -> float:
+    """About the speed to which the limit of the persons would hold a robot that drives in a direction."""
+    top, allowed = dynamics[0], dynamics[0]
+    for p in range(len(persons)):
+        u, v = persons[p, step, 0] - x, persons[p, step, 1] - y
+        apart_m, unaware_s, walks_m_s = persons[p, step, 4], persons[p, step, 5], persons[p, step, 6]
+        gap_m, brakes_s = math.sqrt(u * u + v * v) + 1e-9, top / dynamics[2]
+        if gap_m > apart_m + (top + walks_m_s) * (unaware_s + brakes_s):
+            continue
+        u, v = u / gap_m, v / gap_m
+        towards, away = u * math.cos(heading) + v * math.sin(heading), persons[p, step, 2] * u + persons[p, step, 3] * v
+        stands_m = apart_m + approach_m(away, walks_m_s, unaware_s)
+        drives_m = max(towards, 0.0) * top * (unaware_s + 0.5 * brakes_s)
+        free_m = apart_m + drives_m + approach_m(away, walks_m_s, unaware_s + brakes_s)
+        if towards > -0.3 and gap_m < free_m and _is_in_sight(clearances, x, y, u, v, gap_m - 0.1):
+            allowed = min(allowed, top * max(gap_m - stands_m, 0.0) / (free_m - stands_m + 1e-9))
+    return allowed
+
+
+@kernel
+def roll_out(
+    state: BodyState, dynamics: Dynamics, aims: Floats, route: Floats, clearances: Grid,
+    room: tuple[float, float, float], persons: Floats,
+) -> tuple[Floats, Floats, Floats]:  # fmt: skip
+    """Drive c rollouts. A rollout ends where it would come too near to a wall.
+
+    Args:
+        state: where they begin.
+        dynamics: of the robot.
+        aims: (c, 5), as :func:`sample_aims` returns them.
+        route: (m, 2), m ≥ 1: evenly spaced points from the robot on.
+        clearances: the distances to walls.
+        room: the least clearance, metres; the clearance below which the robot crawls; and its speed there.
+        persons: (p, STEPS, 7): for each person and step the likely position and velocity, the distance at which the
+            robot has to stand, the time for which it would not react, and the person's greatest speed.
+
+    Returns:
+        The tracks (c, STEPS + 1, 5), each a :data:`BodyState` from the start on. The commands (c, 3) of the first
+        step: speed, turning rate, and the heading aimed at. For each rollout the speed at which it has met a wall and
+        the step of that, (c, 2); zeros if it has met none.
+    """
+    tracks, commands = np.empty((len(aims), STEPS + 1, 5)), np.zeros((len(aims), 3))
+    crashes, (values, x0, y0, cell_m) = np.zeros((len(aims), 2)), clearances
+    at_start = interpolate(values, x0, y0, cell_m, state[0], state[1])
+    least_m, is_nimble = min(room[0], at_start - 0.002), dynamics[2] == math.inf
+    period_s = max(dynamics[5], STEP_S)  # with fewer commands, each has to be gentler
+    for c in range(len(aims)):
+        now, nearest, clearance = state, 0, at_start
+        for step in range(STEPS + 1):
+            for k in range(5):
+                tracks[c, step, k] = now[k]
+            if step == STEPS or crashes[c, 0] > 0.0:
+                continue
+            column = 2 if step * STEP_S >= max(aims[c, 4], STEP_S) else 0
+            x, y, aim, speed = now[0], now[1], aims[c, column], aims[c, column + 1]
+            if aim == ALONG_ROUTE:
+                ahead_m = 1.2 * period_s * abs(speed) if is_nimble else 0.25 + 0.3 * abs(now[3])
+                nearest, aim, left_m = _pursue(route, nearest, x, y, ahead_m)
+                speed = min(abs(speed), math.sqrt(dynamics[2] * left_m + 1e-9) if left_m else 0.0)
+                speed = min(speed, (1.0 if is_nimble else 0.6) * left_m / period_s)
+                aim = aim if left_m > 0.03 or is_nimble else now[2]
+            if clearance < room[1]:
+                speed = max(-room[2], min(speed, room[2]))
+            off = (aim - now[2] + math.pi) % (2.0 * math.pi) - math.pi
+            turning = 0.0 if is_nimble else max(-dynamics[3], min(dynamics[3], TURN_SHARE * off / period_s))
+            speed *= 1.0 if is_nimble else max(0.0, 1.0 - 0.45 * off * off)
+            if not is_nimble:  # as the limit of the walls would, it brakes for a wall straight ahead, and turns on
+                ahead_m = math.copysign(0.05 + 0.5 * now[3] ** 2 / dynamics[2], speed) + STEP_S * now[3]
+                course = now[2] + 0.5 * STEP_S * now[4] * abs(now[3])
+                ahead = interpolate(
+                    values, x0, y0, cell_m, x + ahead_m * math.cos(course), y + ahead_m * math.sin(course)
+                )
+                speed = 0.0 if ahead < min(least_m + 0.01, clearance) and abs(off) > 0.05 else speed
+            if len(persons) and speed != 0.0:
+                course = (aim if is_nimble else now[2]) + (math.pi if speed < 0.0 else 0.0)
+                allowed = _pace_behind(x, y, course, persons, step, dynamics, clearances)
+                commands[c, 0] = speed if step == 0 else commands[c, 0]  # the limit itself decides on the first step
+                speed = max(-allowed, min(speed, allowed))
+            elif step == 0:
+                commands[c, 0] = speed
+            if step == 0:
+                commands[c, 1], commands[c, 2] = turning, aim
+            after = advance((x, y, aim, speed, 0.0) if is_nimble else now, speed, turning, STEP_S, dynamics)
+            clearance = interpolate(values, x0, y0, cell_m, after[0], after[1])
+            if clearance < least_m and abs(now[3]) + abs(after[3]) > 0.0:
+                crashes[c, 0], crashes[c, 1] = max(abs(after[3]), 0.05), step
+                now = (x, y, now[2], 0.0, 0.0)
+            else:
+                now = after
+    return tracks, commands, crashes
+
+
+@kernel
+def _pursue(route: Floats, nearest: int, x: float, y: float, ahead_m: float) -> tuple[int, float, float]:
+    """The route's nearest point from an earlier one on, the heading to a point farther on, and the way left."""
+    least = (route[nearest, 0] - x) ** 2 + (route[nearest, 1] - y) ** 2
+    for k in range(nearest + 1, len(route)):
+        square = (route[k, 0] - x) ** 2 + (route[k, 1] - y) ** 2
+        if square < least:
+            nearest, least = k, square
+        elif k > nearest + 3:
+            break
+    aim = nearest
+    while aim < len(route) - 1 and (aim == nearest or math.hypot(route[aim, 0] - x, route[aim, 1] - y) < ahead_m):
+        aim += 1
+    left_m = math.hypot(route[aim, 0] - x, route[aim, 1] - y)
+    if aim < len(route) - 1:
+        left_m += (len(route) - 1 - aim) * math.hypot(route[-1, 0] - route[-2, 0], route[-1, 1] - route[-2, 1])
+    return nearest, math.atan2(route[aim, 1] - y, route[aim, 0] - x), left_m

@@ -1,0 +1,51 @@
+"""Distances between points, segments and capsules. All lengths are metres.
+
+A *capsule* is all that lies within a radius of a segment. An array of capsules is (n, 5) float: x and y of one end, x
+and y of the other, and the radius. A disc is a capsule whose ends coincide.
+"""
+
+from __future__ import annotations
+
+import math
+
+import numpy as np
+
+from planning.arrays import Floats
+from planning.kernel import kernel
+
+
+@kernel
+def distance_to_segment(x: float, y: float, ax: float, ay: float, bx: float, by: float) -> float:
+    """The distance of the point (x, y) from the segment between a and b."""
+    u, v, x, y = bx - ax, by - ay, x - ax, y - ay
+    share = min(max((u * x + v * y) / max(u * u + v * v, 1e-18), 0.0), 1.0)
+    x, y = x - share * u, y - share * v
+    return math.sqrt(x * x + y * y)
+
+
+@kernel
+def distance_to_capsules(x: float, y: float, capsules: Floats) -> float:
+    """The distance of a point from the nearest capsule; below 0 inside one, and infinite if there is none."""
+    least = math.inf
+    for i in range(len(capsules)):
+        off = distance_to_segment(x, y, capsules[i, 0], capsules[i, 1], capsules[i, 2], capsules[i, 3])
+        least = min(least, off - capsules[i, 4])
+    return least
+
+
+@kernel
+def gaps_to_capsules(ax: float, ay: float, bx: float, by: float, capsules: Floats) -> Floats:
+    """The distance (n,) of the segment between a and b from each capsule; below 0 where it enters one."""
+    gaps = np.empty(len(capsules))
+    for i in range(len(capsules)):
+        cx, cy, dx, dy = capsules[i, 0], capsules[i, 1], capsules[i, 2], capsules[i, 3]
+        c_side, d_side = (bx - ax) * (cy - ay) - (by - ay) * (cx - ax), (bx - ax) * (dy - ay) - (by - ay) * (dx - ax)
+        a_side, b_side = (dx - cx) * (ay - cy) - (dy - cy) * (ax - cx), (dx - cx) * (by - cy) - (dy - cy) * (bx - cx)
+        apart = 0.0
+        if c_side * d_side >= 0.0 or a_side * b_side >= 0.0:
+            apart = min(
+                min(distance_to_segment(ax, ay, cx, cy, dx, dy), distance_to_segment(bx, by, cx, cy, dx, dy)),
+                min(distance_to_segment(cx, cy, ax, ay, bx, by), distance_to_segment(dx, dy, ax, ay, bx, by)),
+            )
+        gaps[i] = apart - capsules[i, 4]
+    return gaps

@@ -1,0 +1,59 @@
+"""Messages about ground: what robots hold and claim, and what the leader grants them (docs/motion.md)."""
+
+from __future__ import annotations
+
+from typing import Annotated, TypeAlias
+
+import msgspec
+
+from protocol.messages.leading import Authority
+from protocol.messages.wire_types import Coordinate, Count, Extent, MessageBody, Name, Point
+
+Capsule: TypeAlias = tuple[Coordinate, Coordinate, Coordinate, Coordinate, Extent]
+"""All positions within a radius of a segment: x and y of one end, x and y of the other, and the radius, in metres."""
+
+Capsules: TypeAlias = Annotated[tuple[Capsule, ...], msgspec.Meta(max_length=64)]
+"""A piece of ground: the union of some capsules."""
+
+
+class Holding(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """The leader's summary of one robot's ground."""
+
+    robot: Name
+    within: Capsule
+    """Contains all ground that the robot holds, and all that it can be granted until a majority has heard a later
+    message. A new leader assumes this for a robot that it does not hear."""
+    granted: Capsules = ()
+    """New ground, which the robot may use from now on; empty if it has claimed none, or none is free."""
+    incarnation: Count = 0
+    """The process of the robot whose claim ``granted`` answers. Any other process ignores the grant."""
+    silent: bool = False
+    """True if the robot has not answered the leader for some seconds. It keeps its ground, and is granted no more."""
+    way_back: Capsules = ()
+    """Ground that the leader keeps clear, so that a silent robot can retreat on it."""
+
+
+class Grants(MessageBody, frozen=True, kw_only=True, tag="grants"):
+    """The leader's answer to all claims. No two robots hold the same ground.
+
+    A robot uses a grant only while it obeys this leader.
+    """
+
+    authority: Authority
+    """Its ``sequence`` numbers the ``grants`` messages of one epoch."""
+    holdings: Annotated[tuple[Holding, ...], msgspec.Meta(max_length=64)]
+    """One for each robot on the roster. Empty while a new leader waits for the reports of a majority."""
+
+
+class GroundReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """What a peer holds and claims."""
+
+    heard: Authority | None = None
+    """The latest ``grants`` message that the peer has taken; null if it has taken none."""
+    holds: Capsules = ()
+    """All ground that the robot keeps of the grants up to ``heard``, and the ground on which it stands. The leader may
+    grant the rest to others."""
+    claim: Annotated[tuple[Point, ...], msgspec.Meta(max_length=32)] = ()
+    """The path on which the robot wants to drive next, from its position on; empty if it wants to stand."""
+    earlier: Grants | None = None
+    """The last ``grants`` of an earlier leader. It is included until the present leader has heard this report."""
