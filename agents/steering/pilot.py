@@ -14,16 +14,14 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from agents.role import Drive
-from agents.steering.body import CRAWL_M_S, USUAL_DELAY, CommandLog, SteeredBody
+from agents.steering.body import CRAWL_M_S, SteeredBody
+from agents.steering.commander import Commander
 from agents.steering.course import Course, CourseKeeper
-from agents.steering.limits import LIMITS
 from agents.steering.snapshot import NO_CAPSULES, Snapshot
 from agents.steering.terms import Rollouts, price
-from planning.arrays import Floats, Ints
+from planning.arrays import Floats
 from planning.paths.polyline import length, walk
 from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT, BodyState, roll_out, sample_aims
-from planning.steering.segments import distance_to_capsules
-from planning.steering.stopping import SPEEDS, STANDS_M_S, list_speeds, stop_along, stop_on_wheels
 from protocol.messages import Point, RobotTask
 
 TRIES: Final = (100, 50)
@@ -31,9 +29,6 @@ TRIES: Final = (100, 50)
 
 OPTIONS: Final = 3
 """So many of the cheapest rollouts are put before the limits, besides the two of the last period."""
-
-SLOWED: Final = 1.5
-"""The cost of a command that the limits slow from the robot's greatest speed to a standstill."""
 
 ESCORT_M, FILE_M = 1.0, 1.4
 """The first escort wants to be so near to its person's next position, and each further one so much farther."""
@@ -95,11 +90,9 @@ class Pilot:
 
     def __init__(self, body: SteeredBody, seed: list[int]) -> None:
         self.body = body
-        self._chance, self._log, self._courses = np.random.default_rng(seed), CommandLog(body), CourseKeeper(body)
+        self._chance, self._commander, self._courses = np.random.default_rng(seed), Commander(body), CourseKeeper(body)
         self._kept = np.zeros((2, 5))
         """The aims of the last wish, and of the last rollout that was driven."""
-        self._heading_rad = 0.0
-        """Stands in for the heading of a body that gives none."""
         self._chosen_s, self._delay = -math.inf, 0
         self._rest: tuple[object, Manoeuvre] | None = None
         """The task and the manoeuvre of a robot that wishes to stand."""
@@ -107,12 +100,10 @@ class Pilot:
     def steer(self, snapshot: Snapshot, haste: float = 1.0) -> Manoeuvre:
         """The manoeuvre of this period. ``haste`` above 1 makes progress count more against links and room."""
         body, task, now_s = self.body, snapshot.task, snapshot.time_s
-        if snapshot.is_bumped:
-            self._log.bump()
-        heading_rad = self._heading_rad if snapshot.heading_rad is None else snapshot.heading_rad
-        state = self._log.foresee(snapshot.position, heading_rad, now_s)
+        state = self._commander.foresee(snapshot)
         if task is None or snapshot.lease_s <= 0.0:
-            return Manoeuvre(self.halt(now_s), limit="lease" if snapshot.lease_s <= 0.0 else "operator")
+            self._rest = None
+            return Manoeuvre(self._commander.halt(now_s), limit="lease" if snapshot.lease_s <= 0.0 else "operator")
         if self._rest is not None and self._rest[0] == task and now_s < self._chosen_s + RESTS_S - 0.01:
             return self._rest[1]
         goal, enough_m = _find_goal(snapshot, task, body)
@@ -123,7 +114,9 @@ class Pilot:
         totals = np.sum([*costs.values()], axis=0)
         options = np.unique(np.append(np.argsort(totals)[:OPTIONS], (0, 1)))
         options = options[np.argsort(totals[options], kind="stable")]
-        manoeuvre, driven = self._drive(snapshot, state, options, totals, tracks, commands)
+        command = self._commander.choose(snapshot, state, totals[options], tracks[options], commands[options])
+        manoeuvre = Manoeuvre(command.drive, command.track, limit=command.limit, because_of=command.because_of)
+        driven = int(options[command.row])
         wish, self._kept, self._chosen_s = int(options[0]), aims[[options[0], driven]], now_s
         stays = float(np.abs(tracks[wish, :, :2] - tracks[wish, 0, :2]).max()) < 0.02
         is_held = manoeuvre.limit and math.hypot(*manoeuvre.command.velocity) < 0.3 * body.top_m_s
@@ -140,15 +133,6 @@ class Pilot:
         self._rest = (task, manoeuvre) if rests else None
         return manoeuvre
 
-    def halt(self, now_s: float) -> Drive:
-        """The command to stand. A body that turns goes on turning as its last stopping track has it."""
-        turning_rad_s, for_s = self._log.rest_of_turn(now_s)
-        self._log.tell(0.0, turning_rad_s, for_s, now_s)
-        self._rest = None
-        if self.body.takes == "velocities" and turning_rad_s:
-            return Drive((0.0, 0.0), for_s, wheels=(0.0, turning_rad_s))
-        return Drive((0.0, 0.0), self.body.lasts_s)
-
     def _roll_out(self, snapshot: Snapshot, state: BodyState, course: Course) -> tuple[Floats, Floats, Floats, Floats]:
         body, kept = self.body, self._kept.copy()
         kept[:, 4] -= min(snapshot.time_s - self._chosen_s, 1.0)
@@ -160,60 +144,6 @@ class Pilot:
         persons = np.array([one.likely for one in snapshot.forecasts.values()]).reshape(-1, STEPS, 7)
         room = body.door_m, body.wall_m if body.door_m < body.wall_m else 0.0, CRAWL_M_S
         return aims, *roll_out(state, body.dynamics, aims, course.route, course.clearances, room, persons)
-
-    def _drive(
-        self, snapshot: Snapshot, state: BodyState, options: Ints, totals: Floats, tracks: Floats, commands: Floats
-    ) -> tuple[Manoeuvre, int]:
-        """The best command that the limits permit among some rollouts, of which the first is the wish; and its row."""
-        body, now_s = self.body, snapshot.time_s
-        speeds, stops, paths = self._stop(snapshot, state, tracks[options], commands[options])
-        permits = [(limit.__name__, one) for limit in LIMITS for one in limit(snapshot, body, stops)]
-        permitted = np.all([one.speeds for _, one in permits], axis=0)
-        permitted |= stops[..., 3].max(axis=2) <= (STANDS_M_S if body.takes == "velocities" else 0.0)
-        levels = np.where(permitted.any(axis=1), permitted.argmax(axis=1), SPEEDS)
-        allowed = np.where(levels < SPEEDS, speeds[np.arange(len(options)), levels % SPEEDS], 0.0)
-        best = int(np.argmin(totals[options] + SLOWED * np.abs(speeds[:, 0] - allowed) / body.top_m_s))
-        limit, because_of = "", None
-        if levels[best] or (best and levels[0]):
-            row = best if levels[best] else 0
-            limit, (_, because_of) = max(permits, key=lambda one: np.append(one[1].speeds[row], True).argmax())
-        speed_m_s, turning_rad_s = float(allowed[best]), float(commands[options[best], 1])
-        for_s = min(body.lasts_s, snapshot.lease_s)
-        if levels[best] == SPEEDS or speed_m_s == 0.0:
-            turns = body.takes == "velocities" and abs(turning_rad_s) > 0.05
-            if not turns or (levels[best] == SPEEDS and abs(state[3]) > STANDS_M_S):
-                return Manoeuvre(self.halt(now_s), limit=limit, because_of=because_of), int(options[best])
-        self._log.tell(speed_m_s, turning_rad_s, for_s, now_s)
-        track = stops[best, levels[best], :, :2].copy() if levels[best] < SPEEDS else None
-        if body.takes == "velocities":
-            command = Drive(_velocity(speed_m_s, state[2]), for_s, wheels=(speed_m_s, turning_rad_s))
-        elif body.takes == "steps":
-            self._heading_rad = float(commands[options[best], 2])
-            command = Drive(_velocity(speed_m_s, self._heading_rad), for_s)
-        else:
-            self._heading_rad, track = float(tracks[options[best], 1, 2]), _on_ground(paths[best], snapshot, body)
-            way = tuple((x, y) for x, y in track[1:].tolist())
-            command = Drive(_velocity(speed_m_s, self._heading_rad), for_s, way)
-        return Manoeuvre(command, track, limit=limit, because_of=because_of), int(options[best])
-
-    def _stop(
-        self, snapshot: Snapshot, state: BodyState, tracks: Floats, commands: Floats
-    ) -> tuple[Floats, Floats, Floats]:
-        """For n rollouts: the speeds to try, their stopping tracks, and the paths (n, m, 2) that a driver would get."""
-        body, gain_m_s2 = self.body, self.body.dynamics[2]
-        paths, wished = tracks[:, :, :2].copy(), commands[:, 0].copy()
-        if body.takes == "velocities":
-            speeds, late_s = list_speeds(state[3], wished, gain_m_s2 * body.lasts_s), USUAL_DELAY * body.late_s
-            lasts_s = body.late_s - late_s + body.lasts_s
-            return speeds, stop_on_wheels(state, body.dynamics, speeds, commands[:, 1].copy(), late_s, lasts_s), paths
-        if body.takes == "steps":
-            paths = np.repeat(paths[:, :1], 2, axis=1)
-            paths[:, 1] += body.top_m_s * np.column_stack([np.cos(commands[:, 2]), np.sin(commands[:, 2])])
-        else:
-            # The driver turns and gains speed by itself, so it gets the speed of the rollout a moment later.
-            paths[:, 0], wished = snapshot.position, tracks[:, 1 : STEPS // 2, 3].max(axis=1)
-        speeds = list_speeds(state[3], wished, gain_m_s2 * (body.late_s + 2.0 * body.lasts_s))
-        return speeds, stop_along(paths, abs(state[3]), gain_m_s2, speeds, body.late_s + body.lasts_s), paths
 
     def _claim(self, snapshot: Snapshot, wish: Floats) -> Floats:
         """The first part of a rollout: long enough to drive on until the next answer, and longer where that is free."""
@@ -239,20 +169,9 @@ def _find_goal(snapshot: Snapshot, task: RobotTask, body: SteeredBody) -> tuple[
     return task.goal, 0.0 if body.takes == "steps" else 0.5 * (body.clear_m - body.radius_m)
 
 
-def _velocity(speed_m_s: float, heading_rad: float) -> Point:
-    return speed_m_s * math.cos(heading_rad), speed_m_s * math.sin(heading_rad)
-
-
 def _standing_bodies(snapshot: Snapshot, body: SteeredBody) -> Floats:
     """Discs (o, 5) around the teammates that stand, which the robot's centre has to stay out of."""
     discs = [
         (*one.intention[0], *one.intention[0], one.ground_m + body.ground_m) for one in snapshot.teammates if one.stands
     ]
     return np.array(discs) if discs else NO_CAPSULES
-
-
-def _on_ground(path: Floats, snapshot: Snapshot, body: SteeredBody) -> Floats:
-    """The first part of a path (m, 2) that lies on the robot's ground, in steps that a driver can follow."""
-    points = walk(path, np.append(np.arange(0.0, length(path), 0.1), length(path)))
-    is_off = (distance_to_capsules(x, y, snapshot.ground) > 1e-9 - body.ground_m for x, y in points[1:].tolist())
-    return points[: max(next((row for row, off in enumerate(is_off, 1) if off), len(points)), 2)]
