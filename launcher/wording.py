@@ -18,6 +18,11 @@ def counted(number: int, noun: str) -> str:
     return f"{number} {noun}" + "s" * (number != 1)
 
 
+def text_of_size(sides_m: tuple[float, float]) -> str:
+    """The size of a floor, such as ``38.0 × 22.0 m``."""
+    return f"{sides_m[0]:.1f} × {sides_m[1]:.1f} m"
+
+
 def in_prose(peer: str) -> str:
     """The name of a peer in a sentence, where the peer ``agent`` is called "the person"."""
     return "the person" if peer == "agent" else peer

@@ -32,6 +32,7 @@ class ChangingFloor:
     """
 
     def __init__(self, bare: Environment, things: Sequence[Thing] = ()) -> None:
+        bare = bare.in_sight
         self.bare, self.things = bare, tuple(things)
         self.shapes = np.array([shapely.Polygon(thing.outline) for thing in things], dtype=np.object_)
         """(n,) shapely polygons: the outlines of the things."""
@@ -79,7 +80,10 @@ class ChangingFloor:
         chosen = frozenset(indices)
         if chosen not in self._floors:
             shapes, unwalled = shapely.union_all(self.shapes[sorted(chosen)]), self.bare.unwalled
-            self._floors[chosen] = _cut_out(self.bare, shapes, unwalled and _cut_out(unwalled, shapes, None))
+            floor = _cut_out(self.bare, shapes, unwalled and _cut_out(unwalled, shapes, None))
+            self._floors[chosen] = floor.with_walkable(
+                self.bare.walkable and _cut_out(self.bare.walkable, shapes, None)
+            )
         return self._floors[chosen]
 
 

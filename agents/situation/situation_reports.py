@@ -143,7 +143,7 @@ class SituationReports:
         self._changes = 0 if self._team_links is None else self._team_links.changes
         effects: list[Effect] = []
         if not self._begun and self._allegiance.name == self._base.name:
-            effects.append(Publish(describe_map(self._environment)))
+            effects.append(Publish(describe_map(self._environment.walkable or self._environment)))
         self._begun = True
         is_blind = now_s > self._looked_s + max(BLIND_S, 2.0 / self._mission.control_hz)
         before, self._inside = self._inside, [one for one in self._watches.values() if self._is_inside(one.name, now_s)]

@@ -12,6 +12,7 @@ import typer
 
 from launcher.commands.map_facts import (
     CellForecast,
+    DoubtFacts,
     LeftOut,
     MapDemand,
     MapFacts,
@@ -36,7 +37,7 @@ from launcher.commands.options import (
 from launcher.offline.placements import PlacementOptions, place, price
 from launcher.scenario_file.scenario import ScenarioFault, find_map, packaged
 from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_json, read_point, tell
-from launcher.wording import text_of
+from launcher.wording import text_of, text_of_size
 
 if TYPE_CHECKING:
     from launcher.offline.team_demand import TeamAnswer
@@ -136,14 +137,14 @@ def _list_maps(as_json: bool) -> None:
     import maps
     from planning.environment import Environment
 
-    listed = [_state_facts(name, Environment.load(maps.path(name))) for name in maps.names()]
+    floors = {name: Environment.load(maps.path(name)) for name in maps.names()}
+    listed = [_state_facts(name, floor) for name, floor in floors.items()]
     if as_json:
         print_json(listed)
         return
     table = Table("map", "size", "free area", "vertices", "holes", box=None)
     for facts in listed:
-        x0, y0, x1, y1 = facts.bounds
-        size = f"{x1 - x0:.1f} × {y1 - y0:.1f} m"
+        size = text_of_size(floors[facts.name].sides_m)
         table.add_row(facts.name, size, f"{facts.area_m2:.0f} m²", str(facts.vertices), str(facts.holes))
     out.print(table)
 
@@ -251,6 +252,7 @@ def _describe(
         file=str(file),
         source=environment.source,
         assumptions=environment.assumptions,
+        doubts=tuple(DoubtFacts(kind=it.kind, position=it.position, text=it.text) for it in environment.doubts),
         decomposition=kind,
         forecast=CellForecast(
             cells=forecast.cells,
@@ -277,7 +279,7 @@ def _describe(
     if as_json:
         print_json(facts, demand)
     else:
-        tell_map(facts, demand, price(forecast), picture)
+        tell_map(facts, environment, demand, price(forecast), picture)
 
 
 def _leave_out(forecast: Forecast, patience_s: float) -> LeftOut | None:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Literal
 from msgspec import Struct
 
 from launcher.terminal import tell
-from launcher.wording import counted
+from launcher.wording import counted, text_of_size
 
 if TYPE_CHECKING:
     from launcher.offline.team_demand import TeamDemand
@@ -28,6 +28,15 @@ class MapFacts(Struct, frozen=True, kw_only=True):
     vertices: int
     reflex_vertices: int
     holes: int
+
+
+class DoubtFacts(Struct, frozen=True, kw_only=True):
+    """A place at which a map may differ from the picture that it was read from."""
+
+    kind: str
+    position: tuple[float, float]
+    """Metres, map frame."""
+    text: str
 
 
 class CellForecast(Struct, frozen=True, kw_only=True):
@@ -69,6 +78,8 @@ class MapDemand(Struct, frozen=True, kw_only=True):
     source: str
     assumptions: tuple[str, ...]
     """What was taken for granted when the file was read."""
+    doubts: tuple[DoubtFacts, ...] = ()
+    """Where the map may differ from its picture, the weightiest first."""
     decomposition: Literal["inflection", "aspect"]
     forecast: CellForecast
     cells: int | None
@@ -81,16 +92,16 @@ class MapDemand(Struct, frozen=True, kw_only=True):
 
 def tell_plainly(facts: MapFacts, file: Path, environment: Environment, picture: Path | None) -> None:
     """Say in lines what was read, and what was assumed in reading it."""
-    _tell_floor(facts, str(file), environment.assumptions)
+    _tell_floor(facts, str(file), environment)
     if names := [room.name for room in environment.rooms]:
         more = f", and {len(names) - MOST_NAMED} more" if len(names) > MOST_NAMED else ""
         tell(f"  rooms      {', '.join(names[:MOST_NAMED])}{more}")
     _tell_files(environment.source, picture)
 
 
-def tell_map(facts: MapFacts, demand: MapDemand, cost: str, picture: Path | None) -> None:
+def tell_map(facts: MapFacts, environment: Environment, demand: MapDemand, cost: str, picture: Path | None) -> None:
     """Describe a map in lines; ``cost`` says what planning on it costs."""
-    _tell_floor(facts, demand.file, demand.assumptions)
+    _tell_floor(facts, demand.file, environment)
     tell(
         f"  walls      {facts.vertices} vertices, {facts.reflex_vertices} of them reflex, "
         f"{counted(facts.holes, 'hole')}"
@@ -107,13 +118,19 @@ def tell_map(facts: MapFacts, demand: MapDemand, cost: str, picture: Path | None
     _tell_files(demand.source, picture)
 
 
-def _tell_floor(facts: MapFacts, file: str, assumptions: tuple[str, ...]) -> None:
+def _tell_floor(facts: MapFacts, file: str, environment: Environment) -> None:
+    from planning.environment.plan_doubts import describe_doubts  # loads shapely
+
     x0, y0, x1, y1 = facts.bounds
     tell(f"{facts.name}  ({file})")
-    for assumption in assumptions:
+    for assumption in environment.assumptions:
         tell(f"  assumed    {assumption}")
-    tell(f"  size       {x1 - x0:.1f} × {y1 - y0:.1f} m, x {x0:g} to {x1:g}, y {y0:g} to {y1:g}")
+    tell(f"  size       {text_of_size(environment.sides_m)}, x {x0:g} to {x1:g}, y {y0:g} to {y1:g}")
     tell(f"  free       {facts.area_m2:.1f} m²")
+    if environment.see_through:
+        tell(f"  obstacles  {counted(len(environment.see_through), 'see-through area')}, which sight passes")
+    for line in describe_doubts(environment.doubts):
+        tell(f"  in doubt   {line.removeprefix('doubt ')}", style="yellow")
 
 
 def _tell_files(source: str, picture: Path | None) -> None:

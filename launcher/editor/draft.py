@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import Literal, TypeAlias
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -10,16 +10,27 @@ from msgspec.structs import replace
 from protocol.messages import Point
 
 
-class Stroke(Struct, frozen=True):
+class Stroke(Struct, frozen=True, tag=True):
     """A correction of the floor.
 
     A ``wall`` is the line between the two points. A ``door`` opens the wall that lies nearest to their middle.
-    ``erase`` and ``block`` make floor, or an obstacle, of the box with these corners.
+    ``erase``, ``block`` and ``clear`` make floor, an obstacle, or a see-through obstacle of the box with these corners.
     """
 
-    tool: Literal["wall", "door", "erase", "block"]
+    tool: Literal["wall", "door", "erase", "block", "clear"]
     start: Point
     end: Point
+
+
+class Ruling(Struct, frozen=True, tag=True):
+    """The user's answer to some doubts: what their area becomes. ``keep`` leaves it as it was read."""
+
+    tool: Literal["erase", "block", "clear", "keep"]
+    areas: tuple[tuple[tuple[Point, ...], ...], ...]
+    """Polygons, each with its outer ring first."""
+
+
+FloorCorrection: TypeAlias = Stroke | Ruling
 
 
 class RoomName(Struct, frozen=True):
@@ -41,7 +52,7 @@ class PlanDraft(Struct, frozen=True, kw_only=True):
     """Keys and values behind ``#``. The value of the empty key is passed on as it is."""
     ruler: tuple[Point, Point] | None = None
     """The two points by which the scale was set."""
-    strokes: tuple[Stroke, ...] = ()
+    strokes: tuple[FloorCorrection, ...] = ()
     names: tuple[RoomName, ...] = ()
     """Later names replace earlier ones, and those of the file."""
     base: Point | None = None
@@ -58,10 +69,15 @@ def rescaled(draft: PlanDraft, factor: float) -> PlanDraft:
     def moved(point: Point) -> Point:
         return factor * point[0], factor * point[1]  # the origin is a corner of the picture
 
+    def corrected(one: FloorCorrection) -> FloorCorrection:
+        if isinstance(one, Stroke):
+            return Stroke(one.tool, moved(one.start), moved(one.end))
+        return Ruling(one.tool, tuple(tuple(tuple(map(moved, ring)) for ring in area) for area in one.areas))
+
     return replace(
         draft,
         ruler=draft.ruler and (moved(draft.ruler[0]), moved(draft.ruler[1])),
-        strokes=tuple(Stroke(one.tool, moved(one.start), moved(one.end)) for one in draft.strokes),
+        strokes=tuple(map(corrected, draft.strokes)),
         names=tuple(RoomName(moved(one.position), one.name) for one in draft.names),
         base=draft.base and moved(draft.base),
         start=draft.start and moved(draft.start),

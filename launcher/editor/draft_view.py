@@ -5,12 +5,11 @@ from __future__ import annotations
 import zlib
 from pathlib import Path
 
-import numpy as np
 import shapely
 
 from launcher.editor.draft import PlanDraft
-from launcher.editor.messages import DraftView, FloorView, Rings, RoomView
-from launcher.editor.reading import PlanPicture, read_draft
+from launcher.editor.messages import DoubtView, DraftView, FloorView, ReadingView, Rings, RoomView
+from launcher.editor.reading import PlanPicture, PlanReading, read_draft
 from launcher.editor.survey import FloorSurvey, draw_space, name_rooms, survey_draft
 from launcher.editor.team_choice import complete_team
 from launcher.starter.map_origin import assumptions_of
@@ -40,7 +39,9 @@ def view_draft(draft: PlanDraft, *, with_team: bool) -> DraftView:
         refusal=reading.refusal,
         assumptions=assumptions_of(reading.floor) if reading.floor else [],
         floor=_view_floor(survey) if survey else None,
-        strokes=[(stroke.tool, _rings(shape)) for stroke, shape in zip(draft.strokes, shapes, strict=True)],
+        doubts=_view_doubts(reading, survey) if survey else [],
+        readings=[ReadingView(label=it.label, options=it.choices, rings=_rings(it.floor)) for it in reading.others],
+        strokes=[(one.tool, _rings(shape)) for one, shape in zip(draft.strokes, shapes, strict=True)],
         rooms=_view_rooms(draft, survey) if survey else [],
         team=complete_team(draft, survey.floor) if survey and with_team else None,
     )
@@ -48,16 +49,25 @@ def view_draft(draft: PlanDraft, *, with_team: bool) -> DraftView:
 
 def _view_floor(survey: FloorSurvey) -> FloorView:
     floor, cut_off = survey.floor, shapely.GeometryCollection(survey.cut_off)
-    corners = shapely.get_coordinates(shapely.oriented_envelope(floor.polygon))
-    shorter_m, longer_m = sorted(np.hypot(*np.diff(corners[:3], axis=0).T).tolist())
     return FloorView(
         rings=_rings(floor.polygon),
         area_m2=float(floor.area),
-        sides_m=(longer_m, shorter_m),
+        sides_m=floor.sides_m,
         cut_off=_rings(cut_off),
         cut_off_m2=cut_off.area,
         unexplored=_rings(floor.unwalled.polygon.difference(floor.polygon)) if floor.unwalled else [],
+        see_through=_rings(shapely.GeometryCollection(floor.see_through)),
     )
+
+
+def _view_doubts(reading: PlanReading, survey: FloorSurvey) -> list[DoubtView]:
+    """The open doubts, with the numbers that they have in the reading."""
+    still_open = set(map(id, survey.floor.doubts))
+    return [
+        DoubtView(number=number, kind=it.kind, text=it.text, rings=_rings(it.shape), position=it.position)
+        for number, it in enumerate(reading.floor.doubts if reading.floor else (), 1)
+        if id(it) in still_open
+    ]
 
 
 def _view_rooms(draft: PlanDraft, survey: FloorSurvey) -> list[RoomView]:

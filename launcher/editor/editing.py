@@ -8,8 +8,17 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from launcher.editor.doubts import rule_on
 from launcher.editor.draft import EditRefused, PlanDraft, Stroke, rescaled
-from launcher.editor.messages import AddStroke, ChooseReading, DraftEdit, NameRoom, PlaceSomebody, SetScale
+from launcher.editor.messages import (
+    AddStroke,
+    ChooseReading,
+    DraftEdit,
+    NameRoom,
+    PlaceSomebody,
+    SetScale,
+    SettleDoubts,
+)
 from launcher.editor.reading import SCALE_KEYS, read_draft, scale_key
 from launcher.editor.strokes import THICKEST_M
 from launcher.editor.survey import draw_space, name_rooms, survey_draft
@@ -60,6 +69,8 @@ def edit_draft(draft: PlanDraft, edit: DraftEdit) -> PlanDraft:
         return _set_scale(draft, edit)
     if isinstance(edit, AddStroke):
         return _add_stroke(draft, edit.stroke)
+    if isinstance(edit, SettleDoubts):
+        return _settle(draft, edit)
     if isinstance(edit, NameRoom):
         return _name_room(draft, edit)
     if isinstance(edit, PlaceSomebody):
@@ -108,16 +119,25 @@ def _add_stroke(draft: PlanDraft, stroke: Stroke) -> PlanDraft:
         raise EditRefused(f"A draft holds {MOST_STROKES} strokes. Save the map, and open it again to draw more.")
     strokes = (*draft.strokes, stroke)
     before, after = draw_space(reading, draft.strokes), draw_space(reading, strokes)
-    if abs(after.free.area - before.free.area) < 1e-4:
+    if max(abs(after.free.area - before.free.area), abs(after.see_through.area - before.see_through.area)) < 1e-4:
         raise EditRefused(
             {
                 "wall": "This wall crosses no floor.",
                 "door": f"A door needs a wall of up to {THICKEST_M:g} m with floor on both sides. Click on one.",
                 "erase": "This box holds no wall.",
                 "block": "This box holds no floor.",
+                "clear": "This box is empty, or see-through already.",
             }[stroke.tool]
         )
     return replace(draft, strokes=strokes)
+
+
+def _settle(draft: PlanDraft, edit: SettleDoubts) -> PlanDraft:
+    floor = read_draft(draft).floor
+    doubts = [doubt for number, doubt in enumerate(floor.doubts if floor else (), 1) if number in edit.numbers]
+    if len({doubt.kind for doubt in doubts}) != 1:
+        raise EditRefused("These doubts are no longer open. Look at the plan again.")
+    return replace(draft, strokes=(*draft.strokes, rule_on(doubts, edit.answer)))
 
 
 def _name_room(draft: PlanDraft, edit: NameRoom) -> PlanDraft:

@@ -12,6 +12,7 @@ from msgspec import Meta, Struct
 
 from launcher.editor.draft import RoomName, Stroke
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
+from planning.environment.plan_doubts import DoubtKind
 from protocol.messages import Point
 
 _Text: TypeAlias = Annotated[str, Meta(max_length=1000)]
@@ -46,6 +47,13 @@ class AddStroke(PageRequest, frozen=True, tag="stroke"):
     stroke: Stroke
 
 
+class SettleDoubts(PageRequest, frozen=True, tag="doubts"):
+    """Answer some doubts alike. ``clear`` is what stops wheels but not sight."""
+
+    numbers: tuple[int, ...]
+    answer: Literal["wall", "floor", "clear"]
+
+
 class NameRoom(PageRequest, frozen=True, tag="room"):
     """Give a room a name, or take it away."""
 
@@ -66,7 +74,7 @@ class ChooseRobots(PageRequest, frozen=True, tag="robots"):
     count: Annotated[int, Meta(ge=1, le=MOST_ROBOTS)] | None = None
 
 
-DraftEdit: TypeAlias = ChooseReading | SetScale | AddStroke | NameRoom | PlaceSomebody | ChooseRobots
+DraftEdit: TypeAlias = ChooseReading | SetScale | AddStroke | SettleDoubts | NameRoom | PlaceSomebody | ChooseRobots
 
 
 class BeginUpload(PageRequest, frozen=True, tag="upload"):
@@ -108,10 +116,30 @@ class FloorView(Struct, frozen=True, kw_only=True):
     rings: Rings
     area_m2: float
     sides_m: tuple[float, float]
-    """Of the smallest rectangle around it, the longer first."""
     cut_off: Rings
     cut_off_m2: float
     unexplored: Rings
+    see_through: Rings
+
+
+class DoubtView(Struct, frozen=True, kw_only=True):
+    """A doubt that is still open."""
+
+    number: int
+    kind: DoubtKind
+    text: str
+    rings: Rings
+    position: Point
+
+
+class ReadingView(Struct, frozen=True, kw_only=True):
+    """Another way to read the picture."""
+
+    label: str
+    options: tuple[tuple[str, str], ...]
+    """Those that select it, besides the present ones."""
+    rings: Rings
+    """Its floor, roughly."""
 
 
 class RoomView(Struct, frozen=True, kw_only=True):
@@ -157,6 +185,9 @@ class DraftView(Struct, frozen=True, kw_only=True):
     refusal: str
     assumptions: list[str]
     floor: FloorView | None
+    doubts: list[DoubtView]
+    """The weightiest first."""
+    readings: list[ReadingView]
     strokes: list[tuple[str, Rings]]
     """The tool and the area of each."""
     rooms: list[RoomView]

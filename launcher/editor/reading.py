@@ -12,6 +12,8 @@ from PIL import Image
 
 from launcher.editor.draft import PlanDraft
 from planning.environment import Environment
+from planning.map_files.pictures.other_readings import OtherReading
+from planning.map_files.pictures.picture_file import read_picture
 from planning.map_files.pictures.sheet import open_page, open_picture
 from planning.map_files.pictures.underlay import LONGEST_SIDE, open_underlay
 from planning.map_files.text_file import LevelNeeded, UnreadableMap, is_page, is_plan
@@ -45,6 +47,7 @@ class PlanReading:
     bounds: tuple[float, float, float, float] | None = None
     """Of the picture: (x_min, y_min, x_max, y_max), metres, map frame."""
     needs_scale: bool = False
+    others: tuple[OtherReading, ...] = ()
 
 
 def read_draft(draft: PlanDraft) -> PlanReading:
@@ -69,7 +72,7 @@ def _read(file: Path, level: str, options: tuple[tuple[str, str], ...]) -> PlanR
         return PlanReading(refusal=_without_folder(problem, file))
     pages = _list_pages(file) if file.suffix.lower() == ".pdf" else ()
     has_scale = any(key in SCALE_KEYS for key, _ in options)
-    found = _load(file, [*entries, f"page={page}"] if pages else entries) if has_scale else PlanReading()
+    found = _load_picture(file, [*entries, f"page={page}"] if pages else entries) if has_scale else PlanReading()
     width, height = picture.sides
     try:
         unit_m = float(dict(options)[scale_key(file)].removeprefix("1:"))
@@ -80,7 +83,7 @@ def _read(file: Path, level: str, options: tuple[tuple[str, str], ...]) -> PlanR
     needs_scale = not 0.0 < unit_m * width < 1e6
     unit_m = _UNSCALED_M / max(width, height) if needs_scale else unit_m
     bounds = (0.0, 0.0, unit_m * width, unit_m * height)
-    return PlanReading(found.floor, found.refusal, pages, picture, bounds, needs_scale)
+    return PlanReading(found.floor, found.refusal, pages, picture, bounds, needs_scale, found.others)
 
 
 def _read_map(file: Path, entries: list[str]) -> PlanReading:
@@ -93,6 +96,16 @@ def _read_map(file: Path, entries: list[str]) -> PlanReading:
     except UnreadableMap as problem:
         return PlanReading(found.floor, _without_folder(problem, file))
     return PlanReading(found.floor, found.refusal, (), _for_page(picture, 1.0), plan.bounds)
+
+
+def _load_picture(file: Path, entries: list[str]) -> PlanReading:
+    """A floor in grave doubt is taken all the same, since the user sees it and can correct it."""
+    try:
+        reading = read_picture(file, ",".join(entries))
+    except ValueError as problem:
+        return PlanReading(refusal=_without_folder(problem, file))
+    doubt = reading.grave_doubt and f"This floor is probably wrong: {reading.grave_doubt}"
+    return PlanReading(reading.floor, doubt, others=reading.others)
 
 
 def _load(file: Path, entries: list[str]) -> PlanReading:

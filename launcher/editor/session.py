@@ -21,6 +21,7 @@ from launcher.editor.messages import (
     ChooseRobots,
     DraftEdit,
     DraftFrame,
+    DraftView,
     EditorRequest,
     PlaceSomebody,
     PlainRequest,
@@ -124,6 +125,8 @@ class EditorSession:
             await worker.end()  # nobody should wait for the wrong plan
         async with self._busy(_READING):
             result = await self._ask(WorkerTask(draft=replace(self._named, file=str(plan)), is_new=True))
+            if _is_dead_end(result.view) and self.shown.draft is not None and not _is_dead_end(self.shown.draft):
+                raise EditRefused(f"{result.view.refusal}. Your draft stays as it was.")
             await self._forget_search()
             self._tell(name="")
             self._show(result)
@@ -233,3 +236,8 @@ class EditorSession:
         if self._upload is None:
             raise EditRefused("The files have not arrived. Drop them again.")
         return self._upload
+
+
+def _is_dead_end(view: DraftView) -> bool:
+    """Whether a file gave nothing to go on from: no floor, no picture, no levels, and no option to try."""
+    return not (view.floor or view.bounds or view.levels or f"{view.file}#" in view.refusal)

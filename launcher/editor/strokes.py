@@ -8,7 +8,7 @@ import numpy as np
 import shapely
 from shapely.geometry.base import BaseGeometry
 
-from launcher.editor.draft import Stroke
+from launcher.editor.draft import FloorCorrection, Ruling
 from planning.arrays import Floats
 
 WALL_M: Final = 0.12
@@ -27,8 +27,10 @@ _OVERLAP_M: Final = 0.05
 """Shapes reach this far into what they are to join, because traced walls are not quite straight."""
 
 
-def shape_of(stroke: Stroke, space: BaseGeometry) -> BaseGeometry:
+def shape_of(stroke: FloorCorrection, space: BaseGeometry) -> BaseGeometry:
     """The area that a stroke covers in some free space. It is empty for a door that finds no wall."""
+    if isinstance(stroke, Ruling):
+        return shapely.union_all([shapely.Polygon(outer, holes).buffer(0.0) for outer, *holes in stroke.areas])
     start, end = np.array(stroke.start), np.array(stroke.end)
     if stroke.tool == "door":
         return _door(space, (start + end) / 2, max(DOOR_M, float(np.linalg.norm(end - start))))
@@ -38,8 +40,10 @@ def shape_of(stroke: Stroke, space: BaseGeometry) -> BaseGeometry:
     return shapely.MultiPoint([start, end]).envelope.buffer(0.0)
 
 
-def with_stroke(space: BaseGeometry, stroke: Stroke, shape: BaseGeometry) -> BaseGeometry:
+def with_stroke(space: BaseGeometry, stroke: FloorCorrection, shape: BaseGeometry) -> BaseGeometry:
     """The free space after a stroke that covers ``shape``."""
+    if stroke.tool == "keep":
+        return space
     return space.union(shape) if stroke.tool in ("door", "erase") else space.difference(shape)
 
 

@@ -9,7 +9,8 @@ from typing import Final
 import shapely
 from shapely.geometry.base import BaseGeometry
 
-from launcher.editor.draft import PlanDraft, RoomName, Stroke
+from launcher.editor.doubts import open_doubts
+from launcher.editor.draft import FloorCorrection, PlanDraft, RoomName
 from launcher.editor.reading import PlanReading
 from launcher.editor.strokes import shape_of, with_stroke
 from launcher.starter.map_origin import describe_origin
@@ -22,6 +23,8 @@ from protocol.messages import Point
 _LEAST_M2: Final = 0.5
 """A smaller piece that is cut off is a nook, and is not marked."""
 
+_LEAST_SEE_THROUGH_M2: Final = 1e-3
+
 _CORRECTED: Final = ", corrected by hand"
 
 
@@ -33,6 +36,8 @@ class DrawnSpace:
     """All floor, joined or not."""
     unwalled: BaseGeometry | None
     """The same with unexplored space; None if the map has none."""
+    see_through: BaseGeometry
+    """What stops wheels but not sight."""
     shapes: tuple[BaseGeometry, ...] = ()
     """What each stroke covers."""
 
@@ -42,7 +47,7 @@ class FloorSurvey:
     """The floor of a draft."""
 
     floor: Environment
-    """The part that holds the base station, or else the largest. It has the rooms that the file names."""
+    """The part that holds the base station, or else the largest. It has the file's rooms and the open doubts."""
     cut_off: tuple[BaseGeometry, ...]
     """The other parts."""
 
@@ -61,7 +66,7 @@ def name_rooms(floor: Environment, names: tuple[RoomName, ...]) -> tuple[Room, .
     return tuple(rooms)
 
 
-def draw_space(reading: PlanReading, strokes: tuple[Stroke, ...]) -> DrawnSpace:
+def draw_space(reading: PlanReading, strokes: tuple[FloorCorrection, ...]) -> DrawnSpace:
     """Apply strokes in their order to all floor of a reading."""
     for done in range(len(strokes) + 1):  # from the start, so that each step finds the one before it in the cache
         space = _drawn(reading, strokes[:done])
@@ -69,16 +74,20 @@ def draw_space(reading: PlanReading, strokes: tuple[Stroke, ...]) -> DrawnSpace:
 
 
 @lru_cache(maxsize=2048)
-def _drawn(reading: PlanReading, strokes: tuple[Stroke, ...]) -> DrawnSpace:
+def _drawn(reading: PlanReading, strokes: tuple[FloorCorrection, ...]) -> DrawnSpace:
     if not strokes:
         if (floor := reading.floor) is None:
-            return DrawnSpace(shapely.Polygon(), None)
+            return DrawnSpace(shapely.Polygon(), None, shapely.Polygon())
         free = shapely.union_all([floor.polygon, *floor.cut_off])
-        return DrawnSpace(free, None if floor.unwalled is None else floor.unwalled.polygon.union(free))
+        unwalled = None if floor.unwalled is None else floor.unwalled.polygon.union(free)
+        return DrawnSpace(free, unwalled, shapely.union_all([shapely.Polygon(), *floor.see_through]))
     before, stroke = _drawn(reading, strokes[:-1]), strokes[-1]
     shape = shape_of(stroke, before.free)
     unwalled = None if before.unwalled is None else with_stroke(before.unwalled, stroke, shape)
-    return DrawnSpace(with_stroke(before.free, stroke, shape), unwalled, (*before.shapes, shape))
+    see_through = before.see_through
+    if stroke.tool != "keep":
+        see_through = see_through.union(shape) if stroke.tool == "clear" else see_through.difference(shape)
+    return DrawnSpace(with_stroke(before.free, stroke, shape), unwalled, see_through, (*before.shapes, shape))
 
 
 def survey_draft(draft: PlanDraft, reading: PlanReading) -> FloorSurvey | None:
@@ -87,7 +96,7 @@ def survey_draft(draft: PlanDraft, reading: PlanReading) -> FloorSurvey | None:
 
 
 @lru_cache(maxsize=4)
-def _survey(reading: PlanReading, strokes: tuple[Stroke, ...], base: Point | None) -> FloorSurvey | None:
+def _survey(reading: PlanReading, strokes: tuple[FloorCorrection, ...], base: Point | None) -> FloorSurvey | None:
     read, space = reading.floor, draw_space(reading, strokes)
     if read is not None and not strokes and (base is None or read.polygon.covers(shapely.Point(base))):
         floor = read
@@ -96,6 +105,9 @@ def _survey(reading: PlanReading, strokes: tuple[Stroke, ...], base: Point | Non
             floor = _part_of(space, base, read)
         except NoSpace:
             return None
+        areas = [area for area in shapely.get_parts(space.see_through) if area.area > _LEAST_SEE_THROUGH_M2]
+        doubts = open_doubts(read.doubts if read else (), strokes, space.shapes, space.free)
+        floor = floor.with_see_through(areas).with_doubts(doubts)
     inside = floor.polygon.representative_point()
     others = (part for part in shapely.get_parts(space.free) if part.area > _LEAST_M2 and not part.covers(inside))
     return FloorSurvey(floor, tuple(others))

@@ -8,10 +8,13 @@ from html import escape
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
+import shapely
 
 from launcher.pages.map_sheet import MapSheet
 from launcher.pages.moment_picture import draw_peer
 from launcher.starter.map_origin import assumptions_of
+from launcher.wording import text_of_size
+from planning.environment.plan_doubts import describe_doubts
 
 if TYPE_CHECKING:
     from launcher.scenario_file.scenario import Scenario
@@ -22,6 +25,8 @@ FLOOR_STYLE: Final = """
 .whole { background: var(--solid); border: 1px solid var(--line); border-radius: 6px; max-height: 85vh }
 figure svg.whole { min-width: 0 }
 .whole .peer text { font-size: 10px; font-weight: 700; fill: var(--on) }
+.whole .doubt path { fill: #e8710a; fill-opacity: .3; fill-rule: evenodd; stroke: #e8710a; stroke-width: 1.5 }
+.whole .doubt text { fill: #e8710a; font-size: 13px; font-weight: 700 }
 .whole .bar { stroke: var(--ink); stroke-width: 2; fill: none }
 """
 
@@ -50,9 +55,21 @@ class FloorPicture:
         discs = (draw_peer(name, sheet.point(at), "base" if name == "base" else "agent") for name, at in peers.items())
         return (
             f'<svg class="whole" viewBox="0 0 {sheet.width:.0f} {sheet.height + _BELOW:.0f}" role="img" '
-            f'aria-label="{escape(title)}">{sheet.plan(floor)}{sheet.floor(floor)}{sheet.names(floor)}{marks}'
-            f"{''.join(discs)}{self._bar()}</svg>"
+            f'aria-label="{escape(title)}">{sheet.plan(floor)}{sheet.floor(floor)}{sheet.names(floor)}'
+            f"{self._doubts()}{marks}{''.join(discs)}{self._bar()}</svg>"
         )
+
+    def _doubts(self) -> str:
+        """Each doubt's outline, with its number behind a question mark."""
+        marks = []
+        for number, doubt in enumerate(self._environment.doubts, 1):
+            rings = shapely.get_rings(shapely.get_parts(doubt.shape))
+            x, y = self.sheet.point(doubt.position)
+            marks.append(
+                f'<g class="doubt"><path d="{"".join(self.sheet.line(list(ring.coords)) for ring in rings)}"/>'
+                f'<text x="{x + 4:.1f}" y="{y - 4:.1f}">?{number}</text></g>'
+            )
+        return "".join(marks)
 
     def _bar(self) -> str:
         """A round length, by which a wrong scale is seen at once."""
@@ -69,11 +86,10 @@ class FloorPicture:
 
 
 def describe_floor(environment: Environment) -> list[str]:
-    """The size of a floor, what its reader has assumed, and where it is from, each without a full stop."""
-    x0, y0, x1, y1 = environment.bounds
-    extent = f"{x1 - x0:.1f} × {y1 - y0:.1f} m, with {environment.area:,.0f} m² of floor"
+    """The size of a floor, what its reader doubts and has assumed, and where it is from, each without a full stop."""
+    extent = f"{text_of_size(environment.sides_m)}, with {environment.area:,.0f} m² of floor"
     source = [f"source: {environment.source.rstrip('.')}"] if environment.source else []
-    return [extent, *assumptions_of(environment), *source]
+    return [extent, *describe_doubts(environment.doubts), *assumptions_of(environment), *source]
 
 
 def starts_of(scenario: Scenario) -> dict[str, Point]:

@@ -57,7 +57,7 @@ def save_corrected_map(plan: Environment, corrections: MapCorrections, path: Pat
         path.stem,
         source=f"{plan.source}; {origin}" if plan.source else origin,
         unwalled=_unwalled(shown, shapely.Polygon(part.outer, part.holes), permitted),
-    ).save(path)
+    ).with_see_through(plan.see_through).save(path)
 
 
 def _unwalled(shown: ShownFloor, saved: shapely.Polygon, permitted: shapely.Geometry) -> Environment | None:

@@ -56,6 +56,7 @@ from launcher.scenario_file.true_floor import check_openings, read_true_floor
 from planning.cells.forecast import forecast_cells
 from planning.cells.mutual_visibility import TooManyCells
 from planning.environment import Environment
+from planning.environment.plan_doubts import describe_doubts
 from planning.map_files.grid_file import TURNED
 from planning.placements.placement_points import UnfitSpacing
 from planning.world.world import World
@@ -121,7 +122,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     drivers, policy = checked_drivers(file, scenario), checked_policy(file, scenario)
     placements, steers = scenario.planning.placements, scenario.planning.motion == "steering"
     warm_up(announce, parts_for(placements, announces=scenario.announces, own_policy=True, steers=steers))
-    for assumption in ground.environment.assumptions:
+    for assumption in (*ground.environment.assumptions, *describe_doubts(ground.environment.doubts)):
         announce(f"{Path(scenario.map or '').name}: {assumption}")
     truth = read_true_floor(file, scenario)
     ground, starts = checked_starts(scenario, ground, truth)

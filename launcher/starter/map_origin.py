@@ -22,8 +22,13 @@ def describe_origin(floor: Environment) -> str:
 
 
 def to_save(floor: Environment, name: str) -> Environment:
-    """A floor under a name, with its origin, rooms and plan."""
+    """A floor under a name, with its origin, rooms, plan, doubts and see-through areas."""
     from planning.environment import Environment  # slow to import
 
     saved = Environment(floor.outer, floor.holes, name, source=describe_origin(floor), unwalled=floor.unwalled)
-    return saved.with_rooms(floor.rooms).with_plan(floor.plan)
+    return (
+        saved.with_rooms(floor.rooms)
+        .with_plan(floor.plan)
+        .with_doubts(floor.doubts)
+        .with_see_through(floor.see_through)
+    )

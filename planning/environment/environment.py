@@ -19,6 +19,7 @@ from planning.environment import line_of_sight
 from planning.environment.named_rooms import Room
 from planning.environment.original_plan import OriginalPlan
 from planning.environment.places_in_view import visible_pairs
+from planning.environment.plan_doubts import PlanDoubt
 from planning.environment.polygon_validation import (
     InvalidEnvironment,
     check_rings,
@@ -31,6 +32,9 @@ from planning.environment.polygon_validation import (
 )
 from planning.environment.tiles import KEPT_TILES, Tile, crop, tile_around
 from planning.environment.triangulation import Triangulation, points_are_free, triangulate
+
+_SEAM_M = 1e-6
+"""See-through areas overlap the floor by so much, or rounding would leave a wall between them."""
 
 
 @dataclass(frozen=True, init=False, eq=False, repr=False)
@@ -75,6 +79,12 @@ class Environment:
     """The rooms that have names; see :meth:`with_rooms`. Maps that are derived from this one have none."""
     plan: OriginalPlan | None
     """The picture that the map was made from; see :meth:`with_plan`."""
+    doubts: tuple[PlanDoubt, ...]
+    """Where the map may differ from that picture, the weightiest first; see :meth:`with_doubts`."""
+    see_through: tuple[shapely.Polygon, ...]
+    """The obstacles that stop wheels and feet but not sight, such as stairs, voids and glass. See :attr:`in_sight`."""
+    walkable: Environment | None
+    """Of a map for lines of sight: its part in which bodies can be. None if that is all of it."""
 
     def __init__(
         self,
@@ -106,6 +116,9 @@ class Environment:
         object.__setattr__(self, "tolerance_m", tolerance)
         object.__setattr__(self, "rooms", ())
         object.__setattr__(self, "plan", None)
+        object.__setattr__(self, "doubts", ())
+        object.__setattr__(self, "see_through", ())
+        object.__setattr__(self, "walkable", None)
         if validate:
             check_rings(self.walls, self.ring_starts, tolerance)
 
@@ -114,16 +127,48 @@ class Environment:
 
     def with_rooms(self, rooms: Sequence[Room], assumptions: Sequence[str] = ()) -> Environment:
         """The same map with these named rooms instead of its own, and with further assumptions."""
-        named = copy.copy(self)
-        object.__setattr__(named, "rooms", tuple(rooms))
-        object.__setattr__(named, "assumptions", (*self.assumptions, *assumptions))
-        return named
+        return self._with(rooms=tuple(rooms), assumptions=(*self.assumptions, *assumptions))
 
     def with_plan(self, plan: OriginalPlan | None) -> Environment:
         """The same map with this original plan, or without one."""
-        shown = copy.copy(self)
-        object.__setattr__(shown, "plan", plan)
-        return shown
+        return self._with(plan=plan)
+
+    def with_doubts(self, doubts: Sequence[PlanDoubt]) -> Environment:
+        """The same map with these doubts instead of its own."""
+        return self._with(doubts=tuple(doubts))
+
+    def with_see_through(self, areas: Sequence[shapely.Polygon]) -> Environment:
+        """The same map with these areas as :attr:`see_through`. They lie outside its free space; metres, map frame."""
+        return self._with(see_through=tuple(areas))
+
+    def with_walkable(self, walkable: Environment | None) -> Environment:
+        """The same map with this part of it as :attr:`walkable`."""
+        return self._with(walkable=walkable)
+
+    def _with(self, **fields: object) -> Environment:
+        other = copy.copy(self)
+        other.__dict__.update(fields)
+        other.__dict__.pop("_widened", None)
+        return other
+
+    @property
+    def in_sight(self) -> Environment:
+        """The map for lines of sight: this one with its see-through areas as free space. Itself if it has none."""
+        return self._widened if self.see_through else self
+
+    @cached_property
+    def _widened(self) -> Environment:
+        from planning.map_files.space_parts import find_part
+
+        inside = shapely.get_coordinates(self.polygon.representative_point())[0]
+        areas = shapely.buffer(self.see_through, _SEAM_M, join_style="mitre")
+
+        def widened(floor: Environment, unwalled: Environment | None) -> Environment:
+            part = find_part(shapely.union_all([floor.polygon, *areas]), inside, widen=True)
+            return Environment(part.outer, part.holes, self.name, source=self.source, unwalled=unwalled)
+
+        sight = widened(self, self.unwalled and widened(self.unwalled, None))
+        return sight._with(rooms=self.rooms, plan=self.plan, walkable=self)
 
     @property
     def rings(self) -> tuple[Floats, ...]:
@@ -185,6 +230,16 @@ class Environment:
         """(x_min, y_min, x_max, y_max), metres."""
         (x_min, y_min), (x_max, y_max) = self.outer.min(axis=0), self.outer.max(axis=0)
         return float(x_min), float(y_min), float(x_max), float(y_max)
+
+    @cached_property
+    def sides_m(self) -> tuple[float, float]:
+        """The size of the floor: along x and y, or its length and width if it lies askew in the map frame."""
+        x_min, y_min, x_max, y_max = self.bounds
+        box = shapely.oriented_envelope(self.polygon)
+        if box.area > 0.9 * (x_max - x_min) * (y_max - y_min):
+            return x_max - x_min, y_max - y_min
+        width_m, length_m = sorted(np.hypot(*np.diff(shapely.get_coordinates(box)[:3], axis=0).T).tolist())
+        return length_m, width_m
 
     @cached_property
     def polygon(self) -> shapely.Polygon:

@@ -10,6 +10,7 @@ from shapely.geometry.base import BaseGeometry
 
 from planning.environment.named_rooms import Room
 from planning.environment.original_plan import OriginalPlan
+from planning.environment.plan_doubts import PlanDoubt
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,3 +42,6 @@ class FloorPolygon:
     """Polygons of the file that have names, and may be rooms."""
     cut_off: tuple[shapely.Polygon, ...] = ()
     """Floor that is drawn, and is not connected to this piece."""
+    see_through: tuple[shapely.Polygon, ...] = ()
+    """What stops wheels but not sight. It may overlap the rings."""
+    doubts: tuple[PlanDoubt, ...] = ()

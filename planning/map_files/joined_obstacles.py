@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 import shapely
 
 from planning.arrays import Floats
@@ -40,6 +42,31 @@ def bound_free_space(polygon: FloorPolygon, containing: Floats | None) -> Enviro
         )
     except RingsMeet as fault:
         return _join(polygon, containing, str(fault).partition(": ")[0])
+
+
+def without_see_through(floor: Environment, areas: Sequence[shapely.Polygon], containing: Floats | None) -> Environment:
+    """A floor with some see-through areas (metres, map frame). Where they lie on it, they become obstacles.
+
+    Raises:
+        InvalidEnvironment: they cover all of it.
+    """
+    covered = shapely.union_all(areas)
+    if floor.polygon.intersection(covered).area > 1e-6:  # a saved map has them cut out already
+        try:
+            part = find_part(floor.polygon.difference(covered), containing)
+        except NoSpace:
+            raise InvalidEnvironment('the areas of "see_through" leave no free space: make them smaller') from None
+        split = [f"see-through areas split the floor; this part is {part.share:.0%} of it"] if part.rest else []
+        floor = Environment(
+            part.outer,
+            part.holes,
+            floor.name,
+            source=floor.source,
+            assumptions=(*floor.assumptions, *split),
+            unwalled=floor.unwalled and without_see_through(floor.unwalled, areas, containing).with_see_through(()),
+            cut_off=(*floor.cut_off, *part.rest),
+        )
+    return floor.with_see_through(areas)
 
 
 def _join(polygon: FloorPolygon, containing: Floats | None, fault: str) -> Environment:

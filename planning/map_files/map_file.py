@@ -66,11 +66,12 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
     polygon = read_polygon_file(file, containing, level)
     corners = sum(len(ring) for ring in (polygon.outer, *polygon.holes) if isinstance(ring, list | np.ndarray))
     check_corners(file, corners, "simplify its outlines")
-    from planning.map_files.joined_obstacles import bound_free_space
+    from planning.map_files.joined_obstacles import bound_free_space, without_see_through
     from planning.map_files.names.naming import with_named_polygons, with_own_rooms
 
     try:
-        environment = bound_free_space(polygon, containing)
+        environment = without_see_through(bound_free_space(polygon, containing), polygon.see_through, containing)
     except InvalidEnvironment as error:
         raise InvalidEnvironment(f"{file}: {error}") from None
-    return with_own_rooms(with_named_polygons(environment, polygon.named), polygon.rooms).with_plan(polygon.plan)
+    named = with_own_rooms(with_named_polygons(environment, polygon.named), polygon.rooms)
+    return named.with_plan(polygon.plan).with_doubts(polygon.doubts)

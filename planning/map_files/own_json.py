@@ -2,7 +2,8 @@
 
 They are JSON, ``{"name", "units": "metres", "outer", "holes", "source"}``, with rings as lists of [x, y]. ``unwalled``,
 with ``outer`` and ``holes`` of its own, is floor and unexplored space together. ``rooms`` names rooms, and
-``plan`` names a picture beside the file; `maps/README.md` describes both.
+``plan`` names a picture beside the file; `maps/README.md` describes both. ``see_through`` lists areas, and each of
+the ``doubts`` has some. An area is a ring, or has ``outer`` and ``holes``.
 """
 
 from __future__ import annotations
@@ -12,9 +13,15 @@ import json
 import os
 import reprlib
 import tempfile
+from collections.abc import Iterable
+from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Any, Final, get_args
 
+import shapely
+
+from planning.environment.plan_doubts import DoubtKind, PlanDoubt
+from planning.environment.polygon_validation import read_ring
 from planning.map_files.floor_polygon import FloorPolygon
 from planning.map_files.names.own_rooms import read_plan_field, read_rooms
 from planning.map_files.text_file import UnreadableMap
@@ -24,6 +31,7 @@ if TYPE_CHECKING:
 
 _FIELDS: Final = frozenset(
     {"name", "units", "outer", "holes", "source", "licence", "description", "unwalled", "rooms", "plan"}
+    | {"see_through", "doubts"}
 )
 _METRES: Final = frozenset({"metres", "meters", "metre", "meter", "m"})
 
@@ -61,7 +69,46 @@ def read_own_map(path: Path, content: dict[str, Any]) -> FloorPolygon:
     if plan is not None and not plan.file.is_file():
         assumptions = (f"left out: the original plan, because {plan.file.name} is not beside the map",)
         plan = None
-    return FloorPolygon(name, content["outer"], tuple(holes), source, assumptions, beyond, rooms, plan)
+    floor = FloorPolygon(name, content["outer"], tuple(holes), source, assumptions, beyond, rooms, plan)
+    see_through = _read_areas(path, "see_through", content.get("see_through", []))
+    return replace(floor, see_through=see_through, doubts=_read_doubts(path, content.get("doubts", [])))
+
+
+def _read_areas(path: Path, field: str, entries: Any) -> tuple[shapely.Polygon, ...]:
+    """The areas of a field. Raises UnreadableMap if one is no simple polygon."""
+    if not isinstance(entries, list):
+        raise UnreadableMap(f'{path}: the field "{field}" is not a list of rings: write [] for none')
+    areas = []
+    for number, entry in enumerate(entries, start=1):
+        match entry:
+            case {"outer": outer, "holes": [*holes]}:
+                rings = [outer, *holes]
+            case _:
+                rings = [entry]
+        try:
+            outer, *holes = (read_ring(ring, index) for index, ring in enumerate(rings))
+            area = shapely.Polygon(outer, holes)
+        except ValueError:
+            area = shapely.Polygon()
+        if not area.area or not area.is_valid:
+            raise UnreadableMap(
+                f'{path}: area {number} of "{field}" is no ring: give three or more [x, y] whose sides do not cross'
+            )
+        areas.append(area)
+    return tuple(areas)
+
+
+def _read_doubts(path: Path, entries: Any) -> tuple[PlanDoubt, ...]:
+    doubts = []
+    for entry in entries if isinstance(entries, list) else [None]:
+        match entry:
+            case {"kind": kind, "size": int(size) | float(size), "areas": [_, *_] as areas} if (
+                kind in get_args(DoubtKind) and 0 <= size < 1e9
+            ):
+                doubts.append(PlanDoubt(kind, shapely.MultiPolygon(_read_areas(path, "doubts", areas)), size))
+            case _:
+                raise UnreadableMap(f'{path}: the field "doubts" is not as Sightline has written it: delete it')
+    return tuple(doubts)
 
 
 def write_own_map(path: Path, environment: Environment) -> None:
@@ -76,9 +123,15 @@ def write_own_map(path: Path, environment: Environment) -> None:
         text += f',\n  "unwalled": {{\n{_write_rings(environment.unwalled)}}}'
     if environment.rooms:
         rooms = ({"name": room.name, "outline": room.outline.tolist()} for room in environment.rooms)
-        text += (
-            ',\n  "rooms": [' + ",".join(f"\n    {json.dumps(room, ensure_ascii=False)}" for room in rooms) + "\n  ]"
+        text += _write_list("rooms", rooms)
+    if environment.see_through:
+        text += _write_list("see_through", map(_write_area, environment.see_through))
+    if environment.doubts:
+        doubts = (
+            {"kind": it.kind, "size": round(it.size, 2), "areas": [*map(_write_area, shapely.get_parts(it.shape))]}
+            for it in environment.doubts
         )
+        text += _write_list("doubts", doubts)
     if environment.plan is not None:
         from planning.map_files.pictures.underlay import underlay_as_webp  # Pillow is slow to import
 
@@ -87,6 +140,15 @@ def write_own_map(path: Path, environment: Environment) -> None:
             _write_atomically(picture, underlay_as_webp(environment.plan))
             text += f',\n  "plan": {json.dumps({"picture": picture.name, "bounds": environment.plan.bounds})}'
     _write_atomically(path, f"{text}\n}}\n".encode())
+
+
+def _write_list(field: str, entries: Iterable[object]) -> str:
+    return f',\n  "{field}": [' + ",".join(f"\n    {json.dumps(it, ensure_ascii=False)}" for it in entries) + "\n  ]"
+
+
+def _write_area(area: shapely.Polygon) -> object:
+    outer, *holes = (shapely.get_coordinates(ring)[:-1].tolist() for ring in shapely.get_rings(area))
+    return {"outer": outer, "holes": holes} if holes else outer
 
 
 def _write_atomically(path: Path, content: bytes) -> None:

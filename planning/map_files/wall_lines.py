@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 import numpy as np
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 
@@ -53,12 +54,12 @@ def thicken(walls: Sequence[Floats], half_m: float) -> shapely.Geometry:
     return shapely.union_all(rounded)
 
 
-def close_gaps(shape: shapely.Geometry, reach_m: float) -> shapely.Geometry:
+def close_gaps(shape: shapely.Geometry, reach_m: float) -> BaseGeometry:
     """Fill what no disc of this radius gets into."""
     return shapely.union(shape, widen(widen(shape, reach_m), -reach_m))
 
 
-def widen(shape: shapely.Geometry, distance_m: float) -> shapely.Geometry:
+def widen(shape: shapely.Geometry, distance_m: float) -> BaseGeometry:
     """The shape with its border moved outwards, and its corners kept.
 
     Part by part, for the time grows with the square of what is widened at once.

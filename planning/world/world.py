@@ -25,7 +25,8 @@ class World:
     """An immutable floor. Another floor is another ``World``, so no table that hangs on this one can go stale.
 
     Attributes:
-        free: what is known to be free for sight. Links are promised only here.
+        free: what is known to be free for sight. Links are promised only here. A plan with
+            see-through areas is replaced by its map for lines of sight, and itself becomes ``drivable``.
         anchor: metres, map frame. Where grown walls cut the floor into parts, the part with this position counts.
         revision: epoch and number; a later belief has a greater one. (0, 0) is the plan.
         drivable: the part of ``free`` where robots may drive; None if that is all of it. It lacks what stops only
@@ -44,6 +45,12 @@ class World:
     found: tuple[BaseGeometry, ...] = ()
     _sights: dict[tuple[float, bool], Environment] = field(default_factory=dict, init=False, repr=False)
     _spaces: list[CompiledMap] = field(default_factory=list, init=False, repr=False)
+
+    def __post_init__(self) -> None:
+        if self.free.see_through:
+            object.__setattr__(self, "free", self.free.in_sight)
+        if self.drivable is None:
+            object.__setattr__(self, "drivable", self.free.walkable)
 
     @property
     def is_revised(self) -> bool:
@@ -101,11 +108,14 @@ class World:
                 return known
         from planning.placements.compiled_map import CompiledMap  # loads the planners, which a review does without
 
-        space = CompiledMap(self.likely, radius_m=radius_m, containing=self.anchor, is_passing=self.is_revised)
+        walkable = self.free.walkable
+        space = CompiledMap(
+            walkable or self.likely, radius_m=radius_m, containing=self.anchor, is_passing=self.is_revised
+        )
         with suppress(NothingLeft):
             if is_elsewhere or space.free.contains([start])[0]:
                 self._spaces.append(space)
                 return space
-        space = CompiledMap(self.free, radius_m=radius_m, containing=start)
+        space = CompiledMap(walkable or self.free, radius_m=radius_m, containing=start)
         self._spaces.append(space)
         return space

@@ -1,10 +1,11 @@
 /** Shows the editor's state in the header and the side panel. Whatever users and files have named is written as text. */
 
+import { drawSmall } from "./drawing.js";
 import { fill, keep, part, setText } from "./lists.js";
 import { beside, instruct, isOpen, ORDER, STEPS } from "./steps.js";
 import { listed, sentence } from "./words.js";
 
-/** @import {Draft, Team, Work} from "./drafts.js" */
+/** @import {Draft, Reading, Team, Work} from "./drafts.js" */
 /** @import {Editor} from "./editor.js" */
 
 /** @param {string} id of an input, a select or a button */
@@ -27,6 +28,7 @@ export function showControls(editor) {
   showPlan(editor);
   showLegend(editor);
   showRooms(editor);
+  showReadings(editor);
   if (draft?.team) showTeam(editor, draft.team);
   if (work) showWork(work, draft?.team ?? null);
 }
@@ -109,6 +111,8 @@ function showLegend({ draft, step, work }) {
   const entries = [
     isChecked && ["floor", "floor"],
     isChecked && draft?.bounds && ["left-out", "wall or left out"],
+    isChecked && draft?.doubts.length && ["doubt", "in doubt"],
+    floor?.see_through.length && ["see-through", "see-through"],
     floor?.cut_off.length && ["cut-off", "cut off"],
     floor?.unexplored.length && ["unexplored", "unexplored"],
     isChecked && draft?.strokes.length && ["drawn", "drawn by you"],
@@ -120,6 +124,23 @@ function showLegend({ draft, step, work }) {
       ["span", text],
     ]);
     entry.children[0].className = look;
+  });
+}
+
+/** @param {Editor} editor */
+function showReadings(editor) {
+  const { draft, picture, sheet } = editor;
+  part("other-readings").hidden = !draft?.readings.length;
+  if (!draft) return;
+  const key = (/** @type {Reading} */ { label }) => `${draft.picture} ${picture.complete} ${draft.options} ${label}`;
+  keep(part("readings"), draft.readings, key, (entry, { label, options, rings }) => {
+    if (entry.children.length) return;
+    const button = buttonOf(entry, () => editor.readWith(options));
+    fill(button, [
+      ["canvas", ""],
+      ["span", sentence(label).slice(0, -1)],
+    ]);
+    drawSmall(/** @type {HTMLCanvasElement} */ (button.children[0]), draft, picture, rings, sheet.colours);
   });
 }
 

@@ -5,7 +5,7 @@ import type { Point } from "./types.js";
 export type Rings = Point[][];
 export type Option = [key: string, value: string];
 export type Step = "plan" | "scale" | "floor" | "rooms" | "places" | "robots" | "run";
-export type Tool = "move" | "ruler" | "wall" | "door" | "erase" | "block" | "name" | "base" | "start";
+export type Tool = "move" | "ruler" | "wall" | "door" | "erase" | "block" | "clear" | "name" | "base" | "start";
 
 export interface Floor {
   rings: Rings;
@@ -14,6 +14,21 @@ export interface Floor {
   cut_off: Rings;
   cut_off_m2: number;
   unexplored: Rings;
+  see_through: Rings;
+}
+
+export interface Doubt {
+  number: number;
+  kind: "line" | "stairs" | "shade" | "swing" | "door" | "area" | "obstacle" | "thing";
+  text: string;
+  rings: Rings;
+  position: Point;
+}
+
+export interface Reading {
+  label: string;
+  options: Option[];
+  rings: Rings;
 }
 
 export interface Room {
@@ -46,7 +61,9 @@ export interface Draft {
   refusal: string;
   assumptions: string[];
   floor: Floor | null;
-  strokes: [tool: Tool, area: Rings][];
+  doubts: Doubt[];
+  readings: Reading[];
+  strokes: [tool: Tool | "keep", area: Rings][];
   rooms: Room[];
   team: Team | null;
 }

@@ -3,13 +3,19 @@
 import { drawLabels } from "./map/labels.js";
 import { drawBase, drawPerson, FONT } from "./map/marks.js";
 import { hatching } from "./map/palette.js";
+import { View } from "./map/view.js";
 import { showsTeam } from "./steps.js";
 import { distance_m } from "./words.js";
 
-/** @import {Draft, Rings, Sizing, Step} from "./drafts.js" */
+/** @import {Doubt, Draft, Rings, Sizing, Step} from "./drafts.js" */
 /** @import {Label} from "./map/labels.js" */
+/** @import {Palette} from "./map/palette.js" */
 /** @import {Sheet} from "./sheet.js" */
 /** @import {Point} from "./types.js" */
+
+const DOUBTED = "#e8710a";
+/** @type {Point} */
+const SMALL_PX = [480, 360];
 
 /** @typedef {CanvasRenderingContext2D} Context */
 
@@ -20,10 +26,11 @@ import { distance_m } from "./words.js";
  * @property {HTMLImageElement} picture of the plan; it may still be loading
  * @property {[Point, Point] | null} ruler
  * @property {Sizing | null} sizing
+ * @property {Doubt | undefined} asked
  */
 
 /** @param {Context} context @param {Sheet} sheet @param {Scene} scene */
-export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing }) {
+export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing, asked }) {
   const { view, colours } = sheet;
   if (draft.bounds && picture.complete && picture.naturalWidth) {
     const [left, top] = view.toScreen([draft.bounds[0], draft.bounds[3]]);
@@ -37,6 +44,7 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing 
     context.restore();
   }
   if (!draft.bounds || !["plan", "scale"].includes(step)) drawFloor(context, sheet, draft, step);
+  if (step === "floor") drawDoubts(context, sheet, draft.doubts, asked);
   /** @type {Label[]} */
   const labels = [];
   if (showsTeam(step) && draft.team) {
@@ -60,12 +68,7 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing 
 function drawFloor(context, { view, colours }, { floor, strokes, rooms, bounds }, step) {
   /** @param {Rings} rings @param {string | CanvasPattern} fill @param {number} opacity @param {string} [line] */
   const paint = (rings, fill, opacity, line) => {
-    const path = new Path2D();
-    for (const ring of rings) {
-      path.moveTo(...view.toScreen(ring[0]));
-      for (const corner of ring) path.lineTo(...view.toScreen(corner));
-      path.closePath();
-    }
+    const path = pathOf(rings, (point) => view.toScreen(point));
     context.save();
     [context.fillStyle, context.globalAlpha] = [fill, opacity];
     context.fill(path, "evenodd");
@@ -82,10 +85,12 @@ function drawFloor(context, { view, colours }, { floor, strokes, rooms, bounds }
   paint(floor.rings, colours.held, step === "floor" ? 0.22 : 0.1, step === "floor" ? colours.held : colours.wall);
   paint(floor.cut_off, hatching(context, colours.broken), 0.7, colours.broken);
   for (const [tool, area] of strokes) {
+    if (tool === "keep" || tool === "clear") continue;
     const isSolid = tool === "wall" || tool === "block";
     if (step === "floor") paint(area, colours.ordered, isSolid ? 0.8 : 0.2, colours.ordered);
     else if (isSolid) paint(area, colours.wall, 0.5);
   }
+  paint(floor.see_through, colours.robot, 0.3, colours.robot);
   if (step === "floor" || step === "plan") return;
   for (const { outline } of step === "rooms" ? rooms : []) paint([outline], colours.robot, 0.2, colours.robot);
   for (const { name, outline, middle } of rooms) {
@@ -97,6 +102,63 @@ function drawFloor(context, { view, colours }, { floor, strokes, rooms, bounds }
   }
 }
 
+/** @param {Context} context @param {Sheet} sheet @param {Doubt[]} doubts @param {Doubt | undefined} asked */
+function drawDoubts(context, { view, colours }, doubts, asked) {
+  context.save();
+  for (const doubt of doubts) {
+    const path = pathOf(doubt.rings, (point) => view.toScreen(point));
+    [context.fillStyle, context.strokeStyle, context.lineWidth] = [DOUBTED, DOUBTED, doubt === asked ? 4 : 1.5];
+    context.globalAlpha = 0.25;
+    context.fill(path, "evenodd");
+    context.globalAlpha = 1;
+    context.stroke(path);
+  }
+  context.restore();
+  if (!asked) return;
+  const [x, y] = asked.rings.flat().reduce((highest, point) => (point[1] > highest[1] ? point : highest));
+  const [left, top] = view.toScreen([x, y]);
+  drawTag(context, `${asked.number}?`, [left, top - 16], colours.shaky, colours["on-solid"]);
+}
+
+/**
+ * Draw the floor of another reading over the plan, as a small picture.
+ * @param {HTMLCanvasElement} canvas
+ * @param {Draft} draft
+ * @param {HTMLImageElement} picture
+ * @param {Rings} rings
+ * @param {Palette} colours
+ */
+export function drawSmall(canvas, { bounds, floor }, picture, rings, colours) {
+  const context = canvas.getContext("2d");
+  if (!context || !bounds) return;
+  const corners = [...rings.flat(), ...(floor?.rings[0] ?? []), ...(floor?.cut_off.flat() ?? [])];
+  const view = new View();
+  view.setBounds(corners, false);
+  view.resize(...SMALL_PX);
+  view.zoom(1.1);
+  view.center[1] -= 14 / view.scale; // no buttons lie over this map
+  [canvas.width, canvas.height] = SMALL_PX;
+  const [[left, top], [right, bottom]] = [view.toScreen([bounds[0], bounds[3]]), view.toScreen([bounds[2], bounds[1]])];
+  [context.imageSmoothingQuality, context.globalAlpha] = ["high", 0.4];
+  if (picture.complete && picture.naturalWidth) context.drawImage(picture, left, top, right - left, bottom - top);
+  [context.fillStyle, context.globalAlpha] = [colours.held, 0.65];
+  context.fill(
+    pathOf(rings, (point) => view.toScreen(point)),
+    "evenodd",
+  );
+}
+
+/** @param {Rings} rings @param {(point: Point) => Point} toScreen */
+function pathOf(rings, toScreen) {
+  const path = new Path2D();
+  for (const ring of rings) {
+    path.moveTo(...toScreen(ring[0]));
+    for (const corner of ring) path.lineTo(...toScreen(corner));
+    path.closePath();
+  }
+  return path;
+}
+
 /**
  * @param {Context} context
  * @param {Sheet} sheet
@@ -105,7 +167,7 @@ function drawFloor(context, { view, colours }, { floor, strokes, rooms, bounds }
  */
 function drawSketch(context, { view, colours, tool }, [start, end], isToScale) {
   const [[x0, y0], [x1, y1]] = [view.toScreen(start), view.toScreen(end)];
-  const isBox = tool === "erase" || tool === "block";
+  const isBox = tool === "erase" || tool === "block" || tool === "clear";
   const colour = tool === "ruler" ? colours.person : colours.ordered;
   context.save();
   [context.strokeStyle, context.lineWidth] = [colour, 3];

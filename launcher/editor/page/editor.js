@@ -1,6 +1,7 @@
 /** The editor's page. The server keeps the draft; the page keeps only the step, the view and unfinished gestures. */
 
 import { field, fillForms, readingField, showControls } from "./controls.js";
+import { Doubts } from "./doubts.js";
 import { drawDraft } from "./drawing.js";
 import { Feed } from "./feed.js";
 import { fill, part } from "./lists.js";
@@ -40,7 +41,8 @@ export class Editor {
     },
     () => {},
   );
-  #picture = new Image();
+  picture = new Image();
+  #doubts = new Doubts(this);
   /** @type {Point | null} in the room whose name is being typed */
   #naming = null;
   /** @type {"watch" | "size" | null} what was to follow the last saving */
@@ -48,7 +50,8 @@ export class Editor {
   #asksTeam = false;
 
   begin() {
-    this.#picture.onload = () => this.sheet.touch();
+    this.picture.onload = () => this.#show();
+    this.#doubts.listen();
     this.#listenToFiles();
     this.#listenToTools();
     this.#listenToForms();
@@ -70,6 +73,14 @@ export class Editor {
   async send(request) {
     part("notes").replaceChildren();
     return this.#note(await this.#feed.request(request));
+  }
+
+  /** Read the plan with some options instead of those with the same keys. @param {Option[]} chosen */
+  readWith(chosen) {
+    if (!this.draft) return;
+    const kept = this.draft.options.filter(([key]) => !chosen.some(([other]) => other === key));
+    const options = [...kept, ...chosen.filter(([, value]) => value)];
+    this.send({ kind: "reading", level: field("level").value || this.draft.level, options });
   }
 
   /** @param {Pick<Answer, "accepted" | "text">} answer */
@@ -96,10 +107,11 @@ export class Editor {
     const reading = (/** @type {Draft | null} */ one) => JSON.stringify([one?.file, one?.level, one?.options]);
     if (reading(draft) !== reading(before)) {
       fillForms(draft);
+      this.#doubts.restart();
       field("name").value = this.work?.name || field("name").value;
       [this.ruler, this.sheet.view.whole] = [null, true];
     }
-    if (draft.picture && draft.picture !== before?.picture) this.#picture.src = draft.picture;
+    if (draft.picture && draft.picture !== before?.picture) this.picture.src = draft.picture;
     const reloaded = ORDER.find((step) => `#${step}` === location.hash && step !== "plan");
     const step = before ? this.step : reloaded;
     if (!step || !isOpen(step, draft)) return this.goTo(firstStep(draft));
@@ -120,6 +132,7 @@ export class Editor {
 
   #show() {
     showControls(this);
+    this.#doubts.show();
     this.sheet.touch();
     if (showsTeam(this.step) && this.connected && this.draft?.floor && !this.draft.team && !this.#asksTeam) {
       this.#asksTeam = true;
@@ -134,7 +147,7 @@ export class Editor {
     if (!draft) return;
     showScale(part("scale"), sheet.view.scale);
     const [ruler, sizing] = [this.ruler ?? draft.ruler, this.work?.sizing ?? null];
-    drawDraft(context, sheet, { draft, step, picture: this.#picture, ruler, sizing });
+    drawDraft(context, sheet, { draft, step, picture: this.picture, ruler, sizing, asked: this.#doubts.asked });
     if (!this.#naming) return;
     const [x, y] = sheet.view.toScreen(this.#naming);
     const left = Math.min(Math.max(x, 100), sheet.view.width - 100);
@@ -278,13 +291,7 @@ export class Editor {
   #readAgain() {
     if (!this.draft) return;
     const keys = this.draft.is_picture ? ["walls", "colour", "frame"] : [""];
-    /** @type {Option[]} */
-    const chosen = keys.map((key) => [key, readingField(key || "text").value.trim()]);
-    const options = [
-      ...this.draft.options.filter(([key]) => !keys.includes(key)),
-      ...chosen.filter(([, value]) => value),
-    ];
-    this.send({ kind: "reading", level: field("level").value || this.draft.level, options });
+    this.readWith(keys.map((key) => [key, readingField(key || "text").value.trim()]));
   }
 }
 

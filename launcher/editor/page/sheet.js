@@ -10,14 +10,16 @@ import { distance_m } from "./words.js";
 /** A pointer that moves less has clicked. */
 const TAP_PX = 6;
 const KEY_PX = 20;
+/** What is looked at is shown with so much of the plan around it. */
+const AROUND_M = 10;
 
 /** A line that is less askew is made level or upright: the tangent of 2°. */
 const ASKEW = 0.035;
 
 /** @type {Tool[]} These draw by dragging. With the others, dragging moves the view. */
-const DRAGGED = ["wall", "door", "erase", "block"];
+const DRAGGED = ["wall", "door", "erase", "block", "clear"];
 /** @type {Tool[]} These need two points. */
-const PAIRED = ["ruler", "wall", "erase", "block"];
+const PAIRED = ["ruler", "wall", "erase", "block", "clear"];
 
 /** @type {Record<string, Point>} right and down */
 const ARROWS = { ArrowLeft: [1, 0], ArrowRight: [-1, 0], ArrowUp: [0, 1], ArrowDown: [0, -1] };
@@ -68,6 +70,20 @@ export class Sheet {
   /** @param {number} factor @param {Point} [at] pixels */
   zoom(factor, at) {
     this.#change(() => this.view.zoom(factor, at));
+  }
+
+  /** Show some points with their surroundings. @param {Point[]} points metres */
+  lookAt(points) {
+    const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)];
+    const [left, right, bottom, top] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)];
+    const { view } = this;
+    const scale = Math.min(view.width / (right - left + AROUND_M), view.height / (top - bottom + AROUND_M));
+    view.fit();
+    if (scale > 1.3 * view.scale) {
+      view.zoom(scale / view.scale);
+      view.center = [(left + right) / 2, (bottom + top) / 2];
+    }
+    this.touch();
   }
 
   fit() {

@@ -35,7 +35,8 @@ const HINTS = {
   wall: "Drag along the wall that is missing, or click its two ends.",
   door: "Click on a wall to open a door of 1 m. Drag along the wall for a wider one.",
   erase: "Drag a box over what is no wall. All of the box becomes floor.",
-  block: "Drag a box over stairs, a void or furniture. Nobody walks or sees through it.",
+  block: "Drag a box over a shaft or tall furniture. Nobody walks or sees through it.",
+  clear: "Drag a box over stairs, a void or glass. It stops wheels, but not sight.",
   name: "Click in a room and type its name. Alarms and reports will use it.",
   base: "Click where the base station stands, or keep the suggestion.",
   start: "Click where the person starts, or keep the suggestion.",
@@ -55,6 +56,9 @@ export function instruct(step, tool, draft) {
   }
   if (step === "floor" && tool === "move" && !draft?.floor) {
     return "No floor was found. Check the scale, read the plan differently, or draw the floor with “Erase”.";
+  }
+  if (step === "floor" && tool === "move" && draft?.doubts.length) {
+    return "Green is floor, and orange is in doubt. Answer each question with one click.";
   }
   return STEPS[step].detail ?? HINTS[tool];
 }

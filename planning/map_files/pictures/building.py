@@ -37,7 +37,7 @@ def without_frames(ink: Bools, cell_m: float) -> tuple[Bools, bool]:
     sheet = np.array(ink.shape)
     border = np.concatenate([blots.labels[0], blots.labels[-1], blots.labels[:, 0], blots.labels[:, -1]])
     # The table under a photographed sheet is ragged, and a frame that the picture cuts off falls into pieces.
-    is_cut = np.isin(np.arange(len(is_kept)), border)
+    is_cut = blots.at_border()
     is_wall = np.mean(border > 0) < 0.1 and usual_width(blots.cells(is_cut)) * cell_m > _BROADEST_FRAME_M
     if (is_cut & is_kept).any() and not is_wall:
         rest = Layout(blots.cells(is_kept & ~is_cut), cell_m)

@@ -8,7 +8,7 @@ import numpy as np
 from scipy import ndimage
 
 from planning.arrays import Bools
-from planning.map_files.pictures.strokes import Blots, at_least, grown
+from planning.map_files.pictures.strokes import Blots, at_least, closed, grown, opened, pen_width, straight
 
 THICKEST_M: Final = 0.45
 """Paper between two lines is the inside of a wall if it is nowhere wider."""
@@ -18,6 +18,10 @@ _LEAST_DRAWING_M: Final = 1.5
 """Smaller blots are letters and signs, whose loops are no walls."""
 _TALLEST_WORD_M: Final = 0.9
 _TILED_M: Final = 0.8
+_HATCHED_M: Final = 2.6
+_DOUBLE_M: Final = 0.25
+"""Two long lines that are nearer to each other are a wall, even if its ends are open."""
+_SHORTEST_PAIR_M: Final = 1.0
 _SOLID_M: Final = 0.09
 
 
@@ -37,13 +41,49 @@ def fill_walls(ink: Bools, cell_m: float) -> tuple[Bools, Bools]:
     is_small &= paper.shares(grown(blots.cells(is_word), 1)) == 0.0
     small = paper.cells(is_small)
     reach = round(_TILED_M / cell_m / 2)
-    is_small &= paper.shares(grown(~grown(~(small | drawing), reach), reach)) < 0.5
+    is_small &= paper.shares(opened(small | drawing, reach)) < 0.5
+    # Strips are the inside of a wall or the treads of stairs, but hatching where they cover a room.
+    strips = closed(paper.cells(is_strip | is_small), max(2, round(0.06 / cell_m)))
+    hatched = grown(opened(strips, round(_HATCHED_M / cell_m / 2)), width) & strips
+    hatching, wiped = _wipe_hatching(ink, hatched, cell_m)
+    is_hatching = paper.shares(wiped) > 0.5
+    is_strip, is_small = is_strip & ~is_hatching, is_small & ~is_hatching
+    ink = ink & ~hatching
     solid = at_least(drawing, max(3, round(_SOLID_M / cell_m)))
     is_pane = np.zeros_like(is_strip)
     for strip in np.flatnonzero(is_strip & (paper.lengths * cell_m < _DOORS_M[1])).tolist():
         box, mask = paper.around(strip, 3)
         is_pane[strip] = ndimage.label(grown(mask, 2) & solid[box], np.ones((3, 3)))[1] >= 2
-    return ink | paper.cells(is_small | (is_strip & ~is_pane)), paper.cells(is_pane)
+    filled = ink | paper.cells(is_small | (is_strip & ~is_pane))
+    thin = ink & ~grown(at_least(filled, max(4, round(_SOLID_M / cell_m))) | hatched, 1)
+    return filled | (_between_lines(thin, cell_m) & ~paper.cells(is_pane)), paper.cells(is_pane)
+
+
+def _wipe_hatching(ink: Bools, hatched: Bools, cell_m: float) -> tuple[Bools, Bools]:
+    """The lines of some hatched areas (h, w), and the areas in which these can be told from the walls by their width.
+
+    The other areas stay solid.
+    """
+    lines, wiped = np.zeros_like(ink), np.zeros_like(ink)
+    if not hatched.any():
+        return lines, wiped
+    areas, walls_width = Blots(hatched), pen_width(ink & ~hatched, cell_m, 0.75)
+    for area in range(1, len(areas.areas)):
+        box, mask = areas.around(area, round(THICKEST_M / cell_m))
+        width = round(pen_width(ink[box] & mask, cell_m, 0.5)) + 1
+        broad = at_least(ink[box], width)
+        if width <= walls_width and np.count_nonzero(broad & mask) < 0.05 * np.count_nonzero(mask):
+            lines[box] |= mask & ink[box] & ~broad
+            wiped[box] |= mask
+    return lines, wiped
+
+
+def _between_lines(thin: Bools, cell_m: float) -> Bools:
+    """The paper between the pairs of long parallel lines among some thin ink (h, w)."""
+    length = round(_SHORTEST_PAIR_M / cell_m)
+    lines = straight(thin, thin, length)
+    between = Blots(closed(lines, round(_DOUBLE_M / 2 / cell_m)) & ~lines)
+    return between.cells(between.lengths > length)
 
 
 def with_windows(walls: Bools, panes: Bools, inside: Bools, cell_m: float) -> Bools:

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
 from typing import Final
 
 import numpy as np
+from numpy.typing import NDArray
 from scipy import ndimage
 
 from planning.arrays import Bools, Bytes
+from planning.map_files.pictures.strokes import Blots, closed, grown, swept
 
 TINT_M: Final = 1.1
 """A shade that is wider than this is the paper's own there: a tinted room, or a shadow."""
@@ -17,45 +19,55 @@ _DARKEST_PAPER: Final = 0.4
 """As a share of the brightest paper. What is darker is ink, however wide it is."""
 _DARK: Final = 0.3
 """Ink takes at least this share of the paper's light,"""
-_FAINT: Final = 0.13
+_HAIRLINE: Final = 0.13
 """and a hairline this share more than what lies on both sides of it."""
+_FAINT: Final = 0.06
+"""A line that takes less is noise."""
 _COLOURED: Final = 0.27
 """Least difference between the shares of red, green and blue that coloured ink gives back."""
+_GREY: Final = 0.14
+"""Greatest such difference of a grey."""
 
 
 @dataclass(frozen=True, slots=True)
 class Ink:
-    """The cells of a sheet that are printed on; each (h, w) bool."""
+    """The cells of a sheet that are printed on; each (h, w) bool unless it says otherwise."""
 
     black: Bools
     """Black, grey, or nearly so."""
     coloured: Bools
     of_main_colour: Bools
     """The coloured cells of the most frequent hue."""
+    faint: Bools
+    """Hairlines, also those that are too pale to be walls."""
+    greys: Bytes
+    """(h, w) from 0 for black to 255 for white paper. Colours count as white."""
+
+    def within(self, box: tuple[slice, slice]) -> Ink:
+        """The ink in some rows and columns."""
+        return Ink(*(getattr(self, field.name)[box] for field in fields(self)))
 
 
 def find_ink(colours: Bytes, cell_m: float) -> Ink:
     """The ink on a sheet (h, w, 3) of red, green and blue. Light lines on a dark ground are ink, too."""
+    if _has_light_lines(colours, cell_m):
+        colours = 255 - colours
     height, width, _ = colours.shape
     centre = slice(height // 5, height - height // 5), slice(width // 5, width - width // 5)
-    middle = colours[centre].mean(axis=2, dtype=np.float32)
-    darkest, usual, brightest = np.quantile(middle, [0.005, 0.5, 0.995])
-    if brightest - usual > 2 * (usual - darkest):
-        colours = 255 - colours
-    window = 2 * round(TINT_M / cell_m / 2) + 1
-    shares = np.empty((3, height, width), dtype=np.float32)
-    for channel, share in enumerate(shares):
-        paper = ndimage.grey_closing(ndimage.uniform_filter(colours[..., channel], 3), size=(window, window))
-        least = max(1.0, _DARKEST_PAPER * float(np.quantile(paper[::4, ::4], 0.9)))
-        np.divide(colours[..., channel], np.maximum(paper, np.float32(least)), out=share)
-    np.minimum(shares, 1.0, out=shares)
+    shares = np.stack([_share_of_paper(colours[..., channel], cell_m) for channel in range(3)])
     light = shares.mean(axis=0)
-    is_ink = (light < 1.0 - _DARK) | (ndimage.grey_closing(light, size=(5, 5)) - light > _FAINT) & (
-        light < ndimage.minimum_filter(light, 3) + _FAINT / 2
-    )
+    ground = swept(swept(light, 2, np.maximum), 2, np.minimum)
+    ridges = np.where(light < swept(light, 1, np.minimum) + _HAIRLINE / 2, ground - light, 0.0)
+    is_ink = (light < 1.0 - _DARK) | (ridges > _HAIRLINE)
+    if _is_pale(is_ink | (ridges > _FAINT), light < 1.0 - _DARK, cell_m):
+        is_ink = closed(is_ink | (ground - light > _FAINT), 1)
     coloured = is_ink & (np.ptp(shares, axis=0) > _COLOURED)
     # The rim of a coloured sign is paler, and would pass for grey.
-    coloured |= is_ink & (light > 0.45) & ndimage.maximum_filter(coloured, 3)
+    coloured |= is_ink & (light > 0.45) & grown(coloured, 1)
+    # Against a coloured fill, a grey wall is neither dark nor grey. Against white it is both.
+    greys, is_colour = _without_colours(colours)
+    beside_colour = grown(is_colour, round(TINT_M / cell_m / 2)) & (_share_of_paper(greys, cell_m) < 1.0 - _DARK)
+    coloured &= ~beside_colour
     red, green, blue = shares[:, coloured]
     hues = np.arctan2(np.sqrt(3) * (green - blue), 2 * red - green - blue)
     # Walls are darker than signs, and the table under a sheet lies at the border.
@@ -63,4 +75,41 @@ def find_ink(colours: Bytes, cell_m: float) -> Ink:
     counts, edges = np.histogram(hues, bins=24, range=(-np.pi, np.pi), weights=weights)
     main = coloured.copy()
     main[coloured] = np.cos(hues - edges[counts.argmax()] - np.pi / 24) > np.cos(np.pi / 6)
-    return Ink(is_ink & ~coloured, coloured, main)
+    return Ink((is_ink | beside_colour) & ~coloured, coloured, main, ridges > _FAINT, greys)
+
+
+def _has_light_lines(colours: Bytes, cell_m: float) -> bool:
+    """Whether the lines are lighter than their ground. Areas do not tell, as a solid core may fill half a sheet."""
+    greys, reach = colours.astype(np.int16), max(2, round(0.3 / cell_m))
+    lighter = darker = 0.0
+    for lines in (greys[::8].sum(axis=2), greys[:, ::8].sum(axis=2).T):
+        above = (lines - ndimage.median_filter(lines, size=(1, 4 * reach + 1))).astype(np.float32)
+        lighter, darker = lighter + np.square(above[above > 0]).sum(), darker + np.square(above[above < 0]).sum()
+    return bool(lighter > 1.5 * darker)
+
+
+def _is_pale(lines: Bools, dark: Bools, cell_m: float) -> bool:
+    """Whether a plan is printed in hairlines throughout, so that its walls are as pale as its other lines."""
+    blots = Blots(lines)
+    is_long = blots.lengths * cell_m > 3.0  # letters are dark in any print
+    return bool(is_long.any() and np.average(blots.shares(dark)[is_long], weights=blots.areas[is_long]) < 0.25)
+
+
+def _share_of_paper(shades: Bytes, cell_m: float) -> NDArray[np.float32]:
+    """How much of the light of the paper around it each cell (h, w) gives back, from 0 to 1."""
+    reach = round(TINT_M / cell_m / 2)
+    paper = swept(swept(ndimage.uniform_filter(shades, 3), reach, np.maximum), reach, np.minimum)
+    least = max(1.0, _DARKEST_PAPER * float(np.quantile(paper[::4, ::4], 0.9)))
+    return np.minimum(shades / np.maximum(paper, np.float32(least)), np.float32(1.0))
+
+
+def _without_colours(colours: Bytes) -> tuple[Bytes, Bools]:
+    """The greys (h, w) of a sheet with white paper and without its colours; and where these were."""
+    sample = colours[::4, ::4].reshape(-1, 3)
+    brightness = sample.sum(axis=1)
+    white = np.maximum(np.median(sample[brightness >= np.quantile(brightness, 0.95)], axis=0), 1.0)
+    tables = np.minimum(np.arange(256) * 255 / white[:, None], 255).astype(np.uint8)
+    red, green, blue = (table[colours[..., channel]] for channel, table in enumerate(tables))
+    most, least = np.maximum(np.maximum(red, green), blue), np.minimum(np.minimum(red, green), blue)
+    is_colour = most - least > 255 * _GREY
+    return np.where(is_colour, np.uint8(255), green), is_colour

@@ -8,7 +8,7 @@ import numpy as np
 from scipy import ndimage
 
 from planning.arrays import Bools
-from planning.map_files.pictures.strokes import Blots
+from planning.map_files.pictures.strokes import Blots, coarse
 
 _CELL_M: Final = 0.1
 _GATE_M: Final = 4.0
@@ -32,16 +32,15 @@ class Layout:
         self._step = step = max(1, round(_CELL_M / cell_m))
         self._shape, coarse_m = walls.shape, step * cell_m
         self._margin = margin = round(_GATE_M / 2 / coarse_m) + 2
-        padded = np.pad(walls, [(0, -side % step) for side in walls.shape])
-        rows = np.logical_or.reduce([padded[first::step] for first in range(step)])
-        coarse = np.pad(np.logical_or.reduce([rows[:, first::step] for first in range(step)]), margin)
-        clear_m = ndimage.distance_transform_edt(~coarse) * coarse_m
+        blocked = np.pad(coarse(walls, step), margin)
+        clear_m = ndimage.distance_transform_edt(~blocked) * coarse_m
         open_air, _ = ndimage.label(clear_m > _GATE_M / 2)
         buildings = Blots(ndimage.distance_transform_edt(open_air != open_air[0, 0]) * coarse_m > _GATE_M / 2)
-        self._inside = buildings.cells(buildings.areas == buildings.areas.max()) & coarse.any()
+        self._inside = buildings.cells(buildings.areas == buildings.areas.max()) & blocked.any()
         self.area_m2 = float(np.count_nonzero(self._inside) * coarse_m**2)
         parts = Blots(self._inside & (clear_m > _SLIT_M / 2), diagonal=False)
         self.joined = float(parts.areas.max() / max(parts.areas.sum(), 1))
+        self._floor, self._coarse_m = parts.cells(parts.areas == parts.areas.max()), coarse_m
         cores = Blots(self._inside & (clear_m > _DOOR_M / 2), diagonal=False)
         is_room = cores.areas * coarse_m**2 > 0.5
         self._rooms = np.where(cores.cells(is_room), cores.labels, 0)
@@ -49,8 +48,12 @@ class Layout:
 
     def inside(self) -> Bools:
         """(h, w) bool: the cells of the building."""
-        coarse = self._inside[self._margin :, self._margin :]
-        return coarse[np.ix_(np.arange(self._shape[0]) // self._step, np.arange(self._shape[1]) // self._step)]
+        inside = self._inside[self._margin :, self._margin :]
+        return inside[np.ix_(np.arange(self._shape[0]) // self._step, np.arange(self._shape[1]) // self._step)]
+
+    def floor(self) -> tuple[Bools, float]:
+        """The connected floor in coarse cells from the first cell of the walls on, and their side in metres."""
+        return self._floor[self._margin :, self._margin :], self._coarse_m
 
     def merged_since(self, before: Layout) -> float:
         """The share of the area of rooms that had more walls before, and are now a part of a larger room."""

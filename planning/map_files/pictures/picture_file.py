@@ -6,16 +6,18 @@ user gives one behind its name: ``plan.png#resolution=0.025``, ``plan.jpg#length
 
 from __future__ import annotations
 
+import shlex
+from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Final, cast
+from typing import TYPE_CHECKING, Final
 
 import numpy as np
 import shapely
 from PIL import Image
 
-from planning.arrays import Bools, Floats, Ints
+from planning.arrays import Floats
 from planning.environment.original_plan import OriginalPlan
-from planning.map_files.choices import Choices
+from planning.map_files.choices import LEAST_SHARE, Choices
 from planning.map_files.floor_polygon import Label
 from planning.map_files.names.naming import with_lettered_rooms
 from planning.map_files.names.pdf_labels import read_pdf_labels
@@ -24,27 +26,44 @@ from planning.map_files.pictures.sheet import in_cells, open_page, open_picture
 from planning.map_files.pictures.svg_drawing import SvgDrawing
 from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.text_file import COMPARE_WITH_PLAN, UnreadableMap, check_corners, is_page
-from planning.map_files.wall_lines import close_gaps, widen
 
 if TYPE_CHECKING:
+    from shapely.geometry.base import BaseGeometry
+
     from planning.environment.environment import Environment
+    from planning.environment.plan_doubts import PlanDoubt
+    from planning.map_files.pictures.other_readings import OtherReading
     from planning.map_files.pictures.walls import PrintedWalls
 
 SHEETS_M: Final = (3.0, 600.0)
 """Least and greatest length of what a sheet shows."""
 
-GAP_M: Final = 0.3
-"""Narrower gaps and nooks are no floor."""
-
 _KEYS: Final = ("resolution", "length", "scale", "page", "walls", "colour", "frame")
-_LEAST_ROOM_M2: Final = 1.5
 _LEAST_OF_SHEET: Final = 0.1
 """Walls that enclose a smaller share of the sheet may be a legend, beside a building that is too faint."""
+_MOST_MISSED: Final = 0.5
+"""A floor is refused if the lines on it that may be walls are longer than this share of its own walls."""
 
 
-@np.errstate(invalid="ignore", divide="ignore")  # raised within buffers whose result is right
+@dataclass(frozen=True, eq=False)
+class PictureReading:
+    """What a picture gave.
+
+    Attributes:
+        floor: with its doubts.
+        grave_doubt: why the floor is probably wrong as a whole, as a sentence without a full stop; else empty.
+        remedy: the choices that may mend a grave doubt, as the start of a list; or empty.
+        others: the other ways of reading that were tried.
+    """
+
+    floor: Environment
+    grave_doubt: str
+    remedy: str
+    others: tuple[OtherReading, ...]
+
+
 def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Environment:
-    """The floor of the largest building in a picture.
+    """The floor of the largest building in a picture, with the places at which it is in doubt.
 
     Args:
         path: an image, a PDF or an SVG.
@@ -55,47 +74,84 @@ def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Envi
         UnreadableMap: the file cannot be read, has no scale, or shows no building; or the floor is far smaller or
             emptier than the drawing.
     """
+    reading = read_picture(path, wanted, containing)
+    if reading.grave_doubt:
+        choices = Choices(path, wanted, *_KEYS)
+        raise UnreadableMap(
+            f"{path}: {reading.grave_doubt}: {reading.remedy}correct the floor by clicks with `sightline new "
+            f"{shlex.quote(choices.spell())}`, or take it as it is with {choices.spell(part='largest')}"
+        )
+    return reading.floor
+
+
+@np.errstate(invalid="ignore", divide="ignore")  # raised within buffers whose result is right
+def read_picture(path: Path, wanted: str | None, containing: Floats | None = None) -> PictureReading:
+    """As :func:`read_plan`, but a floor that is in grave doubt is a result, for a user who will correct it."""
     choices = Choices(path, wanted, *_KEYS)
     picture, pixel_m, said = open_to_scale(path, wanted)
     from planning.environment.environment import Environment  # slow to import
+    from planning.map_files.pictures.printed_floor import GAP_M, floor_within
+    from planning.map_files.pictures.self_check import find_doubts
 
-    walls, solid, cell_m = _read_walls(choices, picture, pixel_m)
-    footprint, openings = enclose(solid)
-    space = widen(widen(shapely.difference(footprint, solid), -GAP_M / 2), GAP_M / 2)
-    rooms = shapely.get_parts(shapely.simplify(shapely.difference(space, solid), 1.5 * cell_m))
-    space = shapely.union_all(shapely.make_valid(rooms[shapely.area(rooms) > _LEAST_ROOM_M2]))
-    check_corners(path, int(shapely.get_num_coordinates(space)), "cut out the part of the plan that you need")
+    walls, solid = _read_walls(choices, picture, pixel_m)
+    printed = floor_within(walls, solid)
+    check_corners(path, int(shapely.get_num_coordinates(printed.space)), "cut out the part of the plan that you need")
     try:
-        part = find_part(space, containing, least_width_m=2 * GAP_M)
+        part = find_part(printed.space, containing, least_width_m=2 * GAP_M)
     except NoSpace:
         raise _no_building(choices) from None
-    area_m2 = shapely.Polygon(part.outer, part.holes).area
-    drawn_m2 = area_m2 / part.share + max(walls.beyond_m2, 0.0)
-    thicker = choices.spell(walls=f"{walls.thinnest_m + 2 * cell_m:.2g}")
-    choices.question_part(
-        area_m2, drawn_m2, containing, f"check the scale, take only broader lines for walls with {thicker}"
-    )
-    sheet_m2 = picture.width * picture.height * pixel_m**2
-    if drawn_m2 + walls.other_m2 < _LEAST_OF_SHEET * sheet_m2 and not choices.accepts_part:
-        raise UnreadableMap(
-            f"{path}: the walls that were found enclose only {drawn_m2 / sheet_m2:.0%} of the sheet: give a sharper "
-            f"picture of the building alone, or take these {area_m2:,.0f} m² with {choices.spell(part='largest')}"
-        )
-    if walls.is_emptied and not choices.number("walls", "") and not choices.accepts_part:
-        raise UnreadableMap(
-            f"{path}: its walls make an empty hall of {area_m2:,.0f} m², and other lines draw rooms in it: write "
-            f"{choices.spell(walls=f'{cell_m:.2g}', colour='walls')} if these are walls, or "
-            f"{choices.spell(walls=f'{walls.thinnest_m:.2g}')} if not"
-        )
-    assumptions = [f"{said}; the building is {' × '.join(f'{side:.1f}' for side in _sides(footprint))} m"]
-    assumptions += _describe(walls, cell_m, area_m2, part.share) + describe_openings(openings)
-    environment = Environment(
+    area = shapely.Polygon(part.outer, part.holes)
+    assumptions = [said, *_describe(walls, area.area, part.share), *describe_openings(printed.openings)]
+    floor = Environment(
         part.outer, part.holes, path.stem, source=f"plan {path.name}", assumptions=assumptions, cut_off=part.rest
-    )
+    ).with_doubts(find_doubts(walls, printed, area, part.rest))
     page = choices.number("page", "its number")
     bounds = (0.0, 0.0, picture.width * pixel_m, picture.height * pixel_m)
     plan = OriginalPlan(path.absolute(), bounds, None if page is None else int(page))
-    return with_lettered_rooms(environment, _read_labels(plan), are_names=False).with_plan(plan)
+    floor = with_lettered_rooms(floor, _read_labels(plan), are_names=False).with_plan(plan)
+    grave = None if choices.accepts_part else _doubt_gravely(choices, walls, floor, containing, bounds[2] * bounds[3])
+    return PictureReading(floor, *(grave or ("", "")), walls.others)
+
+
+def _doubt_gravely(
+    choices: Choices, walls: PrintedWalls, floor: Environment, containing: Floats | None, sheet_m2: float
+) -> tuple[str, str] | None:
+    """Why a floor cannot be right, and which choices may mend it; None if it may be right."""
+    cell_m = walls.grid.cell_m
+    drawn_m2 = floor.area + sum(part.area for part in floor.cut_off)
+    drawn_m2 += max(walls.beyond_m2, sum(it.size for it in floor.doubts if it.kind == "area" and _is_beside(it, floor)))
+    if containing is None and floor.area < LEAST_SHARE * drawn_m2:
+        thicker = choices.spell(walls=f"{walls.thinnest_m + 2 * cell_m:.2g}")
+        return (
+            f"the largest connected floor has only {floor.area:,.0f} m² of the {drawn_m2:,.0f} m² that are drawn",
+            f"check the scale, take only broader lines for walls with {thicker}, ",
+        )
+    if drawn_m2 + walls.other_m2 < _LEAST_OF_SHEET * sheet_m2:
+        return (
+            f"the walls that were found enclose only {drawn_m2 / sheet_m2:.0%} of the sheet",
+            "give a sharper picture of the building alone, ",
+        )
+    if choices.number("walls", ""):  # the user has said which lines are walls
+        return None
+    every_line = choices.spell(walls=f"{cell_m:.2g}", colour="walls")
+    if walls.is_emptied:
+        return (
+            f"its walls make an empty hall of {floor.area:,.0f} m², and other lines draw rooms in it",
+            f"write {every_line} if these are walls, ",
+        )
+    missed = [doubt for doubt in floor.doubts if doubt.kind == "line"]
+    if (missed_m := sum(doubt.size for doubt in missed)) > _MOST_MISSED * floor.polygon.length / 2:
+        x, y = missed[0].position
+        return (
+            f"{missed_m:,.0f} m of lines that look like walls lie on its floor, the longest at ({x:.1f}, {y:.1f})",
+            f"write {every_line} if these are walls, ",
+        )
+    return None
+
+
+def _is_beside(doubt: PlanDoubt, floor: Environment) -> bool:
+    """Whether an area lies outside a floor, and not in a hole of it, as a solid core does."""
+    return not shapely.Polygon(floor.outer).contains(shapely.Point(doubt.position))
 
 
 @np.errstate(invalid="ignore", divide="ignore")
@@ -127,7 +183,7 @@ def open_to_scale(path: Path, wanted: str | None) -> tuple[Image.Image, float, s
         )
     if length_m is not None:  # a first reading at a guessed scale tells how much of the sheet the building takes
         footprint, _ = enclose(_read_walls(choices, picture, pixel_m)[1])
-        pixel_m *= length_m / _sides(max(shapely.get_parts(footprint), key=shapely.area))[0]
+        pixel_m *= length_m / _length_of(max(shapely.get_parts(footprint), key=shapely.area))
     return picture, pixel_m, f"scale 1:{pixel_m / unit:.4g}" if on_paper else f"{pixel_m / unit:.4g} m per pixel"
 
 
@@ -138,9 +194,10 @@ def _read_labels(plan: OriginalPlan) -> list[Label]:
     return read_pdf_labels(plan) if is_page(plan.file) else []
 
 
-def _read_walls(choices: Choices, picture: Image.Image, pixel_m: float) -> tuple[PrintedWalls, shapely.Geometry, float]:
-    """The walls as cells and as polygons in metres, and the side of a cell."""
+def _read_walls(choices: Choices, picture: Image.Image, pixel_m: float) -> tuple[PrintedWalls, BaseGeometry]:
+    """The walls as cells, and as an area in metres."""
     from planning.map_files.pictures.ink import find_ink  # scipy is slow to import, and refusals need none
+    from planning.map_files.pictures.printed_floor import make_solid
     from planning.map_files.pictures.walls import find_walls
 
     colour = choices.word("colour", "walls", "signs")
@@ -149,36 +206,26 @@ def _read_walls(choices: Choices, picture: Image.Image, pixel_m: float) -> tuple
     colours, cell_m = in_cells(picture, pixel_m)
     is_coloured = None if colour is None else colour == "walls"
     walls = find_walls(find_ink(colours, cell_m), cell_m, thinnest_m, colour=is_coloured, frame=frame)
-    if not walls.cells.any():
+    if walls is None:
         raise _no_building(choices)
-    outlines = _outlines(walls.cells, cell_m)
+    outlines = walls.grid.outlines(walls.cells)
     check_corners(choices.path, int(shapely.get_num_coordinates(outlines).sum()), "name a plan with less detail")
-    return walls, close_gaps(shapely.union_all(outlines), GAP_M / 2), cell_m
+    return walls, make_solid(outlines)
 
 
-def _outlines(cells: Bools, cell_m: float) -> list[shapely.Geometry]:
-    """Cells (h, w), highest row first, as polygons in metres without the steps of the raster."""
-    from contourpy import contour_generator
-
-    padded = np.pad(cells[::-1], 1).astype(np.float32)
-    filled = contour_generator(z=padded, fill_type="OuterOffset").filled(0.5, 2.0)
-    points, offsets = cast("tuple[list[Floats], list[Ints]]", filled)
-    rings = (np.split((corners - 0.5) * cell_m, ends[1:-1]) for corners, ends in zip(points, offsets, strict=True))
-    return [shapely.make_valid(shapely.Polygon(outer, holes).simplify(1.2 * cell_m)) for outer, *holes in rings]
-
-
-def _sides(shape: shapely.Geometry) -> list[float]:
-    """The sides of the smallest rectangle around a shape, the longer first."""
+def _length_of(shape: shapely.Geometry) -> float:
+    """The longer side of the smallest rectangle around a shape."""
     corners = shapely.get_coordinates(shapely.oriented_envelope(shape))
-    return sorted(np.hypot(*np.diff(corners[:3], axis=0).T).tolist(), reverse=True)
+    return float(np.hypot(*np.diff(corners[:3], axis=0).T).max())
 
 
 def _no_building(choices: Choices) -> UnreadableMap:
     return UnreadableMap(f"{choices.path}: no walls in it enclose a floor: check the scale, and that it shows a plan")
 
 
-def _describe(walls: PrintedWalls, cell_m: float, area_m2: float, share: float) -> list[str]:
+def _describe(walls: PrintedWalls, area_m2: float, share: float) -> list[str]:
     """Lines about what was taken for walls, and what was left out."""
+    cell_m = walls.grid.cell_m
     kind = "lines" if walls.has_colour else "black and grey lines"
     if walls.thinnest_m > cell_m:
         kind += f" of {walls.thinnest_m:.2g} m and wider"

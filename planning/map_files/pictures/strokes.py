@@ -3,15 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Final
+from typing import Final, TypeVar
 
 import numpy as np
 import shapely
+from numpy.typing import NDArray
 from scipy import ndimage
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Bools, Floats
 
 _DIRECTIONS: Final = 60
+_BROADEST_M: Final = 0.6
+
+_Value = TypeVar("_Value", bound=np.generic)
 
 
 class Blots:
@@ -37,18 +42,29 @@ class Blots:
 
     def cells(self, chosen: Bools) -> Bools:
         """The mask of the parts that are chosen, (n + 1,) bool."""
-        return np.asarray((chosen & (self.areas > 0))[self.labels])
+        chosen = chosen & (self.areas > 0)
+        if (parts := np.flatnonzero(chosen)).size > 200 or self.spans[parts].prod(axis=1).sum() > self.labels.size:
+            return np.asarray(chosen[self.labels])
+        mask = np.zeros(self.labels.shape, dtype=np.bool_)
+        for part in parts.tolist():  # ten times as fast as a look-up for each cell
+            mask[self._boxes[part]] |= self.labels[self._boxes[part]] == part
+        return mask
 
     def shares(self, mask: Bools) -> Floats:
         """(n + 1,) float: how much of each part lies in a mask."""
         return np.asarray(np.bincount(self.labels[mask], minlength=len(self.areas)) / np.maximum(self.areas, 1))
+
+    def at_border(self) -> Bools:
+        """(n + 1,) bool: which parts touch the border of the mask."""
+        border = [self.labels[0], self.labels[-1], self.labels[:, 0], self.labels[:, -1]]
+        return np.isin(np.arange(len(self.areas)), np.concatenate(border))
 
     def around(self, part: int, margin: int = 0) -> tuple[tuple[slice, slice], Bools]:
         """The bounding box of a part with a margin, and the part's mask within it."""
         rows, columns = (slice(max(side.start - margin, 0), side.stop + margin) for side in self._boxes[part])
         return (rows, columns), self.labels[rows, columns] == part
 
-    def hull(self, part: int) -> shapely.Geometry:
+    def hull(self, part: int) -> BaseGeometry:
         """The convex hull of a part; x is the column, y the row."""
         (rows, columns), mask = self.around(part)
         ends = np.concatenate([mask.argmax(axis=1), mask.shape[1] - mask[:, ::-1].argmax(axis=1)]) + columns.start
@@ -75,7 +91,39 @@ def at_least(mask: Bools, width: int) -> Bools:
 
 def grown(mask: Bools, reach: int) -> Bools:
     """The mask with all cells that are at most so many rows and columns away."""
-    return np.asarray(ndimage.maximum_filter(mask, 2 * reach + 1))
+    return swept(mask, reach, np.logical_or)
+
+
+def opened(mask: Bools, reach: int) -> Bools:
+    """The parts of a mask that hold a square of ``2 * reach + 1`` cells."""
+    return grown(~grown(~mask, reach), reach)
+
+
+def closed(mask: Bools, reach: int) -> Bools:
+    """The mask with the gaps that hold no square of ``2 * reach + 1`` cells."""
+    return ~opened(~mask, reach)
+
+
+def swept(values: NDArray[_Value], reach: int, pick: np.ufunc) -> NDArray[_Value]:
+    """The greatest or least of the values (h, w) within some rows and columns of each cell, in O(log reach) passes."""
+    values, spare = values.copy(), np.empty(values.shape, values.dtype)
+    for lines, shifted in ((values, spare), (values.T, spare.T)):
+        done = 0
+        while done < reach:
+            step = min(done + 1, reach - done)
+            pick(lines[step:], lines[:-step], out=shifted[step:])
+            shifted[:step] = lines[:step]
+            pick(shifted[:-step], shifted[step:], out=lines[:-step])
+            lines[-step:] = shifted[-step:]
+            done += step
+    return values
+
+
+def coarse(mask: Bools, step: int) -> Bools:
+    """The mask in cells that are so many times as wide. A cell is set if any part of it is."""
+    padded = np.pad(mask, [(0, -side % step) for side in mask.shape])
+    rows = np.logical_or.reduce([padded[first::step] for first in range(step)])
+    return np.asarray(np.logical_or.reduce([rows[:, first::step] for first in range(step)]))
 
 
 def straight(mask: Bools, among: Bools, length: int) -> Bools:
@@ -102,3 +150,14 @@ def usual_width(mask: Bools) -> float:
     """The mean width of the strokes of a mask: twice their area by their outline."""
     outline = np.count_nonzero(mask[1:] != mask[:-1]) + np.count_nonzero(mask[:, 1:] != mask[:, :-1])
     return 2 * int(np.count_nonzero(mask)) / max(int(outline), 1)
+
+
+def pen_width(mask: Bools, cell_m: float, share: float) -> float:
+    """The width in cells that a share of the length of some strokes does not exceed."""
+    cuts = []
+    for lines in (mask[::3], mask[:, ::3].T):
+        edges = np.flatnonzero(np.diff(lines, axis=1, prepend=False, append=False))
+        cuts.append(edges[1::2] - edges[::2])
+    widths = np.concatenate(cuts)
+    widths = widths[widths * cell_m < _BROADEST_M]
+    return float(np.quantile(widths, share)) if len(widths) else _BROADEST_M / cell_m

@@ -15,10 +15,13 @@ from scipy import ndimage
 
 from planning.arrays import Bools
 from planning.map_files.pictures.building import LARGE_M, main_building, without_frames
+from planning.map_files.pictures.cell_grid import SheetGrid
 from planning.map_files.pictures.hollow_walls import fill_walls, with_windows
 from planning.map_files.pictures.ink import Ink
 from planning.map_files.pictures.layout import Layout
-from planning.map_files.pictures.strokes import Blots, at_least, grown, straight
+from planning.map_files.pictures.mending import with_cores, with_pieces
+from planning.map_files.pictures.other_readings import OtherReading, pick_readings
+from planning.map_files.pictures.strokes import Blots, at_least, grown, opened, straight
 
 BROAD_M: Final = 0.14
 """A stroke of this width is a wall, also if it is short or bent."""
@@ -37,35 +40,47 @@ _TALLEST_LETTER_M: Final = 0.6
 _COLUMN_M: Final = 0.35
 """No letter holds a square of this side."""
 _SIGN_M: Final = 1.5
+_MARGIN_M: Final = 2.5
+"""Of the sheet around the building, so much is kept."""
 
 
 @dataclass(frozen=True, slots=True)
 class PrintedWalls:
-    """The walls of a plan, and what was decided on the way.
+    """The walls of a plan, and what was decided on the way. All masks are (h, w) bool, and cover only the building.
 
     Attributes:
-        cells: (h, w) bool.
+        grid: of the masks.
+        cells: the walls.
+        ink: all ink.
+        drawn: the ink of the walls' colours, with hollow walls filled.
+        lines: all that is drawn, in any colour and however faint, but no coloured areas.
         thinnest_m: thinner strokes were left out.
         has_frame: whether a frame was left out.
         has_colour: whether walls may be coloured.
         beyond_m2: area beside the building that only thinner strokes enclose.
         is_emptied: whether the walls make a hall or two, where all the ink makes many rooms.
         other_m2: area of a second building or storey on the sheet; 0 if there is none.
+        others: other readings, whose floors differ.
     """
 
+    grid: SheetGrid
     cells: Bools
+    ink: Ink
+    drawn: Bools
+    lines: Bools
     thinnest_m: float
     has_frame: bool
     has_colour: bool
     beyond_m2: float
     is_emptied: bool
     other_m2: float
+    others: tuple[OtherReading, ...]
 
 
 def find_walls(
     ink: Ink, cell_m: float, thinnest_m: float | None = None, *, colour: bool | None = None, frame: bool = True
-) -> PrintedWalls:
-    """The walls of the largest building on a sheet.
+) -> PrintedWalls | None:
+    """The walls of the largest building on a sheet; None if it has none.
 
     Args:
         ink: of the sheet.
@@ -74,29 +89,58 @@ def find_walls(
         colour: whether walls are drawn in colour, too; None: if black ink alone makes no building with rooms.
         frame: whether to look for a frame.
     """
-    drawing = _Drawing(ink.black | ink.coloured if colour else _under_signs(ink, cell_m), cell_m, frame)
-    if colour is None and Blots(ink.of_main_colour).lengths.max() * cell_m > LARGE_M:
-        coloured = _Drawing(ink.black | ink.of_main_colour, cell_m, frame)
+    strokes = ink.coloured & ~grown(opened(ink.coloured, round(_SIGN_M / 2 / cell_m)), 2)  # without filled rooms
+    drawing = _Drawing(ink.black | strokes if colour else _under_signs(ink, cell_m), cell_m, frame)
+    others = []
+    if colour is None and Blots(ink.of_main_colour & strokes).lengths.max() * cell_m > LARGE_M:
+        coloured = _Drawing(ink.black | (ink.of_main_colour & strokes), cell_m, frame)
         black, both = drawing.reading(2)[1], coloured.reading(2)[1]
         colour = both.area_m2 > 2 * black.area_m2 or (both.rooms > 2 * black.rooms and both.joined > _JOINED)
         drawing = coloured if colour else drawing
+        word, layout = ("signs", black) if colour else ("walls", both)
+        others.append((f"coloured lines are {word}", "colour", word, layout))
     width = drawing.choose_width() if thinnest_m is None else min(max(1, round(thinnest_m / cell_m)), 25)
     walls, layout = drawing.reading(width)
-    walls = with_windows(walls, drawing.panes & grown(layout.inside(), round(0.3 / cell_m)), layout.inside(), cell_m)
-    beyond_m2 = drawing.reading(1)[1].area_m2 - layout.area_m2
-    is_emptied = (
-        layout.rooms <= 3 and Layout((ink.black | ink.coloured) & layout.inside(), cell_m).rooms > 3 * layout.rooms + 1
+    if not walls.any():
+        return None
+    inside, whole = layout.inside(), drawing.reading(1)[1]
+    is_emptied = layout.rooms <= 3 and Layout((ink.black | ink.coloured) & inside, cell_m).rooms > 3 * layout.rooms + 1
+    other = Layout(drawing.large & ~grown(whole.inside(), round(0.5 / cell_m)), cell_m)
+    drawing.reading(width + 2)  # to be offered
+    for tried, enclosed in sorted(drawing.tried(), key=lambda it: abs(it[0] - width)):
+        others.append((f"walls from {100 * tried * cell_m:.0f} cm", "walls", f"{tried * cell_m:.3g}", enclosed))
+    top_m = len(walls) * cell_m
+    box = _box_around(walls | inside, round(_MARGIN_M / cell_m))
+    walls, inside, ink, drawn = walls[box], inside[box], ink.within(box), drawing.filled[box]
+    walls = with_windows(walls, drawing.panes[box] & grown(inside, round(0.3 / cell_m)), inside, cell_m)
+    return PrintedWalls(
+        SheetGrid(drawing.large.shape, cell_m, 0.0, top_m).within(box),
+        with_cores(with_pieces(walls, drawn, inside, cell_m), ink.greys, inside, cell_m),
+        ink,
+        drawn,
+        ink.black | ink.faint | strokes[box],
+        width * cell_m,
+        drawing.has_frame,
+        bool(colour),
+        whole.area_m2 - layout.area_m2,
+        is_emptied,
+        other.area_m2 if other.rooms >= 3 and other.area_m2 > 0.2 * layout.area_m2 else 0.0,
+        pick_readings(layout, others, top_m),
     )
-    other = Layout(drawing.large & ~grown(drawing.reading(1)[1].inside(), round(0.5 / cell_m)), cell_m)
-    other_m2 = other.area_m2 if other.rooms >= 3 and other.area_m2 > 0.2 * layout.area_m2 else 0.0
-    return PrintedWalls(walls, width * cell_m, drawing.has_frame, bool(colour), beyond_m2, is_emptied, other_m2)
+
+
+def _box_around(mask: Bools, margin: int) -> tuple[slice, slice]:
+    """The rows and columns of a mask that is not empty, with a margin."""
+    rows, columns = (np.flatnonzero(mask.any(axis=axis)).tolist() for axis in (1, 0))
+    return slice(max(rows[0] - margin, 0), rows[-1] + margin), slice(max(columns[0] - margin, 0), columns[-1] + margin)
 
 
 def _under_signs(ink: Ink, cell_m: float) -> Bools:
     """The black ink, and the coloured signs that are printed over a wall, as they would leave a gap in it."""
     signs = Blots(ink.coloured)
     hides_wall = np.zeros(len(signs.areas), dtype=np.bool_)
-    for sign in np.flatnonzero((signs.lengths * cell_m < _SIGN_M) & (signs.areas * cell_m**2 > 0.05)).tolist():
+    is_sign = (signs.lengths * cell_m < _SIGN_M) & (signs.areas * cell_m**2 > 0.05)
+    for sign in np.flatnonzero(is_sign & (signs.areas > 0.2 * signs.lengths**2)).tolist():  # and no line of hatching
         box, mask = signs.around(sign, 8)
         touching = grown(mask, 4) & at_least(ink.black[box] & ~grown(mask, 1), 3)
         hides_wall[sign] = ndimage.label(touching, np.ones((3, 3)))[1] >= 2
@@ -114,7 +158,7 @@ def _lettering(marks: Bools, broad: Bools, cell_m: float) -> Bools:
     reach = round(_COLUMN_M / 2 / cell_m)
     strokes = Blots(marks & broad)
     low = strokes.cells((strokes.spans.min(axis=1) * cell_m < _TALLEST_LETTER_M) & (strokes.lengths * cell_m < _SIGN_M))
-    return marks & grown(low, 1) & groups.cells(is_word) & ~grown(~grown(~marks, reach), reach)
+    return marks & grown(low, 1) & groups.cells(is_word) & ~opened(marks, reach)
 
 
 class _Drawing:
@@ -123,19 +167,19 @@ class _Drawing:
     def __init__(self, ink: Bools, cell_m: float, frame: bool) -> None:
         self._cell_m = cell_m
         self._ink, self.has_frame = without_frames(ink, cell_m) if frame else (ink, False)
-        self._filled, self.panes = fill_walls(self._ink, cell_m)
-        self._blots = Blots(self._filled)
+        self.filled, self.panes = fill_walls(self._ink, cell_m)
+        self._blots = Blots(self.filled)
         self._broadest = max(3, round(BROAD_M / cell_m))
-        self._broad = at_least(self._filled, self._broadest)
+        self._broad = at_least(self.filled, self._broadest)
         self.large = self._blots.cells(self._blots.lengths * cell_m > LARGE_M)
-        self._filled &= ~_lettering(self._filled & ~self.large, self._broad, cell_m)
+        self.filled &= ~_lettering(self.filled & ~self.large, self._broad, cell_m)
         self._readings: dict[int, tuple[Bools, Layout]] = {}
 
     def reading(self, width: int) -> tuple[Bools, Layout]:
         """The walls, and what they enclose."""
         if width not in self._readings:
             cell_m = self._cell_m
-            wide = at_least(self._filled, width)
+            wide = at_least(self.filled, width)
             blots = Blots(wide)
             wide = blots.cells(self._may_be_walls(blots))
             broad = wide & grown(self._broad, 1)
@@ -144,6 +188,10 @@ class _Drawing:
             walls = main_building(blots.cells(self._may_be_walls(blots)), self._blots, cell_m)
             self._readings[width] = walls, Layout(walls, cell_m)
         return self._readings[width]
+
+    def tried(self) -> list[tuple[int, Layout]]:
+        """The widths that have been read so far, with what the walls enclose at each."""
+        return [(width, layout) for width, (_, layout) in sorted(self._readings.items())]
 
     def _may_be_walls(self, blots: Blots) -> Bools:
         """Which blots are large, or pieces of a large drawing, or free-standing columns and short walls."""
@@ -168,7 +216,7 @@ class _Drawing:
                 break
         first = next(width for width, share in joined.items() if share >= _JOINED * max(joined.values()))
         # The thin strokes end where the first peak of the lengths of strokes, by their width, is over.
-        areas = [np.count_nonzero(at_least(self._filled, width)) for width in range(1, self._broadest + 2)]
+        areas = [np.count_nonzero(at_least(self.filled, width)) for width in range(1, self._broadest + 2)]
         lengths = np.array([(more - less) / width for width, (more, less) in zip(widths, pairwise(areas), strict=True)])
         peak = int(np.argmax(lengths >= 0.5 * lengths.max()))
         valley = peak + 1

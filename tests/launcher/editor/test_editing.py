@@ -14,12 +14,20 @@ from launcher.editor.draft import EditRefused, PlanDraft, RoomName, Stroke
 from launcher.editor.draft_files import make_files
 from launcher.editor.draft_view import view_draft
 from launcher.editor.editing import edit_draft, first_draft, floor_of
-from launcher.editor.messages import AddStroke, ChooseReading, ChooseRobots, NameRoom, PlaceSomebody, SetScale
+from launcher.editor.messages import (
+    AddStroke,
+    ChooseReading,
+    ChooseRobots,
+    NameRoom,
+    PlaceSomebody,
+    SetScale,
+    SettleDoubts,
+)
 from launcher.editor.reading import read_draft
 from launcher.editor.saving import SavedFiles
 from launcher.editor.strokes import shape_of
 from planning.environment import Environment
-from tests.planning.map_files.printed_plans import SHEET_M, Style, draw
+from tests.planning.map_files.printed_plans import SHEET_M, Style, doubtful, draw
 from tests.planning.map_files.printed_plans import floor_of as printed_floor
 
 WALL = AddStroke(stroke=Stroke("wall", (8.0, 0.3), (8.0, 5.7)))
@@ -141,3 +149,39 @@ def test_a_saved_draft_is_opened_again_with_rooms_team_and_edits_by_hand(hall: P
     again = opened(tmp_path / "site.json")
     assert (again.base, again.robot, again.count) == ((2.0, 2.0), "turtlebot4", 3)
     assert make_files(again, "site", tmp_path) == {file.name: file.read_bytes() for file in tmp_path.glob("site.*")}
+
+
+def test_a_see_through_box_stops_wheels_but_not_sight_and_is_saved(hall: PlanDraft, tmp_path: Path) -> None:
+    draft = edit_draft(edit_draft(hall, WALL), DOOR)
+    for corners in (((2, 2), (4, 4)), ((7.9, 0), (8.1, 2))):  # a void, and glass in the wall
+        draft = edit_draft(draft, AddStroke(stroke=Stroke("clear", *corners)))
+    draft = edit_draft(draft, AddStroke(stroke=Stroke("block", (2, 3.5), (4, 4))))
+    (tmp_path / "saved.json").write_bytes(make_files(draft, "saved", tmp_path)["saved.json"])
+    for floor in (floor_of(draft), floor_of(opened(tmp_path / "saved.json"))):
+        assert floor.area == pytest.approx(72 - 4 - 0.2 * 2 - 0.12 * 3)
+        assert not floor.contains([(3, 3)])[0]
+        seen = floor.in_sight.line_of_sight([(1, 3), (7, 1), (1, 3.8), (7, 5)], [(5, 3), (9, 1), (5, 3.8), (9, 5)])
+        assert seen.tolist() == [True, True, False, False]
+
+
+@pytest.mark.long
+def test_one_answer_settles_each_doubt_and_the_open_ones_are_saved(tmp_path: Path) -> None:
+    doubtful().save(tmp_path / "plan.png")
+    draft = opened(tmp_path / "plan.png#resolution=0.025")
+    numbers = {doubt.kind: doubt.number for doubt in view_draft(draft, with_team=False).doubts}
+    assert numbers.keys() == {"door", "line", "stairs"}
+    room, across_line, on_stairs = [(13, 14)], [(12.5, 5), (12.5, 8)], [(19.5, 7.5)]
+    assert not floor_of(draft).contains(room)[0]
+    draft = edit_draft(draft, SettleDoubts(numbers=(numbers["door"],), answer="floor"))
+    assert floor_of(draft).inflated(0.3).contains(room)[0]
+
+    (tmp_path / "saved.json").write_bytes(make_files(draft, "saved", tmp_path / "plan.png")["saved.json"])
+    again = view_draft(opened(tmp_path / "saved.json"), with_team=False)
+    assert {doubt.kind for doubt in again.doubts} == {"line", "stairs"}
+
+    for answer, sees in (("floor", True), ("wall", False)):
+        answered = edit_draft(draft, SettleDoubts(numbers=(numbers["line"],), answer=answer))
+        assert [doubt.kind for doubt in floor_of(answered).doubts] == ["stairs"]
+        assert floor_of(answered).line_of_sight(*across_line) == sees
+    floor = floor_of(edit_draft(draft, SettleDoubts(numbers=(numbers["stairs"],), answer="clear")))
+    assert (floor.contains(on_stairs)[0], floor.in_sight.contains(on_stairs)[0]) == (False, True)

@@ -18,7 +18,7 @@ from playwright.sync_api import Page, expect
 from planning.environment import Environment
 from tests.launcher.console.page.conftest import PATIENCE_MS, browser, page  # noqa: F401
 from tests.places import ROOT
-from tests.planning.map_files.printed_plans import SHEET_M, Style, draw, floor_of
+from tests.planning.map_files.printed_plans import SHEET_M, Style, doubtful, draw, floor_of
 
 pytestmark = pytest.mark.processes
 
@@ -27,9 +27,9 @@ SITE = "town_hall_ground_floor"
 
 
 @contextlib.contextmanager
-def running(folder: Path) -> Iterator[subprocess.Popen[str]]:
+def running(folder: Path, *plan: str) -> Iterator[subprocess.Popen[str]]:
     """``sightline new`` in a folder, which also takes its temporary files."""
-    words = [sys.executable, "-m", "launcher.cli", "new", "--browser"]
+    words = [sys.executable, "-m", "launcher.cli", "new", "--browser", *plan]
     variables = os.environ | {"PYTHONPATH": str(ROOT), "TMPDIR": str(folder), "DISPLAY": "", "WAYLAND_DISPLAY": ""}
     with subprocess.Popen(words, cwd=folder, env=variables, stdout=subprocess.PIPE, text=True) as command:
         try:
@@ -148,3 +148,28 @@ def test_a_picture_becomes_a_running_mission_by_clicks(page: Page, tmp_path: Pat
         assert len(working_in(tmp_path)) >= 3  # the command, its worker and the mission
     while working_in(tmp_path):  # the command was killed, and had no time to end its children
         time.sleep(0.05)
+
+
+@pytest.mark.long
+def test_the_page_leads_through_the_doubts_and_keeps_them_from_a_damaged_file(page: Page, tmp_path: Path) -> None:  # noqa: F811
+    def shows(selector: str, text: str) -> None:
+        expect(page.locator(selector)).to_contain_text(text, timeout=2 * PATIENCE_MS)
+
+    doubtful().save(tmp_path / "plan.png")
+    (tmp_path / "damaged.png").write_bytes((tmp_path / "plan.png").read_bytes()[:500])
+    with running(tmp_path, "plan.png#resolution=0.025") as command:
+        assert command.stdout is not None
+        page.goto(command.stdout.readline().split()[-1])
+        for question, answer in (("Wall or door? 3", "Door"), ("Wall or not? 2", "No wall"), ("Stairs or", "Stairs")):
+            shows("#doubt-title", question)
+            page.locator("#answers").get_by_text(answer, exact=True).click()
+        expect(page.locator("#doubt")).to_be_hidden(timeout=PATIENCE_MS)
+        expect(page.locator("#cut-off")).to_be_hidden()
+        shows("#legend", "see-through")
+
+        page.set_input_files("#files", tmp_path / "damaged.png")
+        shows("#notes", "Your draft stays as it was")
+        shows("#legend", "see-through")
+
+        page.locator("#readings button").first.click()
+        expect(page.locator("input[name=walls]")).not_to_have_value("", timeout=2 * PATIENCE_MS)

@@ -121,6 +121,22 @@ def draw(style: Style, pixel_m: float = 0.025) -> Image.Image:
     return sheet.reduce(2)
 
 
+def doubtful(pixel_m: float = 0.025) -> Image.Image:
+    """The plain sheet with a room that has no door, a thin line across another, and stairs in colour."""
+    sheet = draw(Style(), pixel_m)
+    pen = ImageDraw.Draw(sheet)
+
+    def box(x0: float, y0: float, x1: float, y1: float) -> list[float]:
+        return [x0 / pixel_m, (SHEET_M[1] - y1) / pixel_m, x1 / pixel_m, (SHEET_M[1] - y0) / pixel_m]
+
+    pen.rectangle(box(11.9, 11.08, 13.2, 12.2), "white")
+    pen.rectangle(box(11.9, 10.93, 13.1, 11.07), "black")
+    pen.line(box(12, 6.6, 17, 6.6), "black")
+    for y in np.arange(6.6, 8.5, 0.28):
+        pen.rectangle(box(19.3, y, 20.5, y + 0.28), outline="#2060e0")
+    return sheet
+
+
 def turned(sheet: Image.Image, degrees: float) -> Image.Image:
     """The sheet, turned about its middle."""
     return sheet.rotate(degrees, Image.Resampling.BICUBIC, fillcolor=sheet.getpixel((0, 0)))

@@ -33,7 +33,9 @@ def test_a_fire_escape_plan_gives_its_rooms_and_a_picture_of_them(tmp_path: Path
     assert "escape.png#resolution=0.025" in asked.output
     picture = tmp_path / "floor.png"
     done = CliRunner().invoke(app, ["map", str(ESCAPE), "--resolution", "0.025", "--picture", str(picture)])
-    assert "the building is 30.0 × 16.0 m" in done.output
+    sides_m = done.output.partition("size ")[2].split()[:3:2]
+    assert [*map(float, sides_m)] == pytest.approx([29.8, 15.6], abs=0.11), "within outer walls of 0.2 m"
+    assert "doubt" not in done.output
     assert float(done.output.partition("free ")[2].split()[0]) == pytest.approx(440, rel=0.01)
     red, _, blue = np.asarray(Image.open(picture).convert("RGB")).astype(int).T
     assert 0.3 < np.mean(blue - red > 50) < 0.6

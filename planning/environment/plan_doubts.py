@@ -1,0 +1,66 @@
+"""Places at which a map may differ from the picture that it was read from."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final, Literal, TypeAlias
+
+import shapely
+
+DoubtKind: TypeAlias = Literal["line", "stairs", "shade", "swing", "door", "area", "obstacle", "thing"]
+
+_SENTENCES: Final[dict[DoubtKind, str]] = {
+    "line": "a line of {:.1f} m may be a wall, and was taken for floor",
+    "stairs": "{:.0f} m² look like stairs, and were taken for floor",
+    "shade": "a shaded area of {:.0f} m² may be solid or a void, and was taken for floor",
+    "swing": "an arc was taken for a door, through which {:.0f} m² became floor",
+    "door": "a room of {:.0f} m² has no door, and was left out",
+    "area": "an area of {:.0f} m² may be a room, and was left out",
+    "obstacle": "a line of {:.1f} m may be furniture or a mark, and was taken for a wall",
+    "thing": "an obstacle of {:.1f} m² may be lettering or furniture, and was taken for a pillar",
+}
+
+MOST_NAMED: Final = 8
+"""Doubts that a text lists. Pictures and the editor show all."""
+
+
+@dataclass(frozen=True, slots=True)
+class PlanDoubt:
+    """A question "wall or not?" about an area of a plan.
+
+    Attributes:
+        kind: what the reader saw there.
+        shape: the area that the answer turns into wall or into floor; metres, map frame. For a room without a door,
+            it is the likeliest place of that door.
+        size: of what is in doubt: metres for the kinds ``line`` and ``obstacle``, else square metres.
+    """
+
+    kind: DoubtKind
+    shape: shapely.Polygon | shapely.MultiPolygon
+    size: float
+
+    @property
+    def is_floor(self) -> bool:
+        """Whether the reader has taken the area for floor."""
+        return self.kind in ("line", "stairs", "shade", "swing")
+
+    @property
+    def position(self) -> tuple[float, float]:
+        """A point of the area; metres, map frame."""
+        point = self.shape.representative_point()
+        return point.x, point.y
+
+    @property
+    def text(self) -> str:
+        """The doubt as a sentence without its position, and without a full stop."""
+        return _SENTENCES[self.kind].format(self.size)
+
+
+def describe_doubts(doubts: Sequence[PlanDoubt]) -> list[str]:
+    """A line for each of the first doubts, numbered as in pictures, and a line that says how to settle them."""
+    named = ((doubt.position, doubt.text) for doubt in doubts[:MOST_NAMED])
+    lines = [f"doubt {number} at ({x:.1f}, {y:.1f}): {text}" for number, ((x, y), text) in enumerate(named, 1)]
+    if len(doubts) > MOST_NAMED:
+        lines.append(f"there are {len(doubts)} doubts in all")
+    return [*lines, "`sightline new` with this map asks about each doubt"] if doubts else []

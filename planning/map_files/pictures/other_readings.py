@@ -1,0 +1,56 @@
+"""Picks the ways of reading a picture that are worth offering besides the one that was taken."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final
+
+import numpy as np
+import shapely
+
+from planning.map_files.pictures.cell_grid import SheetGrid
+from planning.map_files.pictures.layout import Layout
+
+MOST_OFFERED: Final = 4
+
+_DIFFERENT: Final = 0.03
+"""Two floors differ if this share of them does."""
+
+
+@dataclass(frozen=True, slots=True)
+class OtherReading:
+    """Another way to read a picture.
+
+    Attributes:
+        label: how it differs, for people.
+        choices: the keys and values behind ``#`` that select it.
+        floor: its connected floor, to about 0.2 m; metres, map frame.
+    """
+
+    label: str
+    choices: tuple[tuple[str, str], ...]
+    floor: shapely.Geometry
+
+
+def pick_readings(
+    taken: Layout, tried: Sequence[tuple[str, str, str, Layout]], top_m: float
+) -> tuple[OtherReading, ...]:
+    """The readings whose floors differ from the one taken and from each other, and are not much smaller.
+
+    Args:
+        taken: what the chosen walls enclose.
+        tried: the label, the key, the value and the layout of each other reading, the most promising first.
+        top_m: the height of the sheet.
+    """
+    floors = [taken.floor()[0]]
+    readings: list[OtherReading] = []
+    for label, key, value, layout in tried:
+        floor, cell_m = layout.floor()
+        area = np.count_nonzero(floor)
+        is_new = all(np.count_nonzero(floor != other) > _DIFFERENT * area for other in floors)
+        if is_new and area > 0.3 * np.count_nonzero(floors[0]) and len(readings) < MOST_OFFERED:
+            floors.append(floor)
+            outlines = SheetGrid(floor.shape, cell_m, 0.0, top_m).outlines(floor)
+            readings.append(OtherReading(label, ((key, value),), shapely.union_all(outlines)))
+    return tuple(readings)

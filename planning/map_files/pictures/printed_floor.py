@@ -1,0 +1,60 @@
+"""Makes the floor between the walls of a printed plan."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final
+
+import shapely
+from shapely.geometry.base import BaseGeometry
+
+from planning.map_files.outer_walls import WideOpening, enclose
+from planning.map_files.pictures.outer_rooms import find_outer_rooms
+from planning.map_files.pictures.shut_rooms import find_swung_doors
+from planning.map_files.pictures.walls import PrintedWalls
+from planning.map_files.wall_lines import close_gaps, widen
+
+GAP_M: Final = 0.3
+"""Narrower gaps and nooks are no floor."""
+
+_LEAST_ROOM_M2: Final = 1.5
+
+
+@dataclass(frozen=True, slots=True)
+class PrintedFloor:
+    """The floor of a plan; all areas are in metres, map frame.
+
+    Attributes:
+        space: all floor, connected or not.
+        openings: the gaps in the outer walls at which it ends.
+        beside: areas outside the walls that may be rooms, too.
+        opened: the doors that are drawn shut, each with the square metres behind it.
+    """
+
+    space: BaseGeometry
+    openings: list[WideOpening]
+    beside: list[BaseGeometry]
+    opened: list[tuple[shapely.Polygon, float]]
+
+
+def make_solid(outlines: list[BaseGeometry]) -> BaseGeometry:
+    """The walls as one area without narrow gaps, from their polygons in metres."""
+    return close_gaps(shapely.union_all(outlines), GAP_M / 2)
+
+
+def floor_within(walls: PrintedWalls, solid: BaseGeometry) -> PrintedFloor:
+    """The floor that some walls enclose, given as cells and as an area in metres."""
+    grid = walls.grid
+    footprint, openings = enclose(solid)
+    if shapely.is_empty(footprint):
+        return PrintedFloor(shapely.Polygon(), [], [], [])
+    rooms, beside = find_outer_rooms(grid, walls.lines, walls.cells, footprint)
+    space = shapely.difference(shapely.union_all([footprint, *rooms]), solid)
+    space = widen(widen(space, -GAP_M / 2), GAP_M / 2)
+    pieces = shapely.get_parts(shapely.simplify(shapely.difference(space, solid), 1.5 * grid.cell_m))
+    parts = sorted(shapely.make_valid(pieces[shapely.area(pieces) > _LEAST_ROOM_M2]), key=lambda part: -part.area)
+    doors = find_swung_doors(grid, walls.lines, walls.cells, parts)
+    space = shapely.union_all([*parts, *(door for door, _ in doors)])
+    inner = widen(shapely.union_all(rooms), GAP_M)
+    openings = [it for it in openings if not inner.contains(shapely.Point(it.x, it.y))]
+    return PrintedFloor(space, openings, beside, doors)

@@ -1,0 +1,146 @@
+"""Finds the ways into rooms that are shut: doors that are drawn with their swing, or else the likeliest place."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+import numpy as np
+import shapely
+from shapely.geometry.base import BaseGeometry
+
+from planning.arrays import Bools, Floats, Ints
+from planning.map_files.pictures.cell_grid import SheetGrid
+from planning.map_files.pictures.strokes import grown
+
+DOOR_M: Final = 0.9
+"""Width of a door that is suggested."""
+
+_THICKEST_M: Final = 0.7
+_LEAVES_M: Final = np.arange(0.6, 1.25, 0.05)
+_RAYS: Final = 48
+"""Directions around a hinge; a quarter of them span a swing."""
+_MOST_HINGES: Final = 20_000
+_OUT_M: Final = (0.02, 0.08, 0.15, 0.24)
+"""A hinge lies so far outside a room."""
+_WITHIN: Final = (0.35, 0.45, 0.55, 0.65, 0.75)
+"""At these shares of its radius, a swing is paper and a leaf is ink."""
+_AHEAD_M: Final = (0.08, 0.14, 0.2, 0.26)
+
+
+def find_swung_doors(
+    grid: SheetGrid, lines: Bools, walls: Bools, parts: Sequence[BaseGeometry]
+) -> list[tuple[shapely.Polygon, float]]:
+    """The doorways, with their swings, that join the parts of a floor; each with the area of the smaller part.
+
+    Areas are in metres, map frame.
+
+    Args:
+        grid: of the masks.
+        lines: (h, w): all that is drawn.
+        walls: (h, w).
+        parts: of the floor, the largest first.
+    """
+    tree, near = shapely.STRtree(parts), grown(lines, 1)
+    doors: list[tuple[shapely.Polygon, float]] = []
+    lines, walls = np.ascontiguousarray(lines), np.ascontiguousarray(walls)
+    for room in parts[1:]:
+        for hinge, jamb, tip in _find_swings(grid, lines, near, walls, room):
+            across = (tip - hinge) / np.hypot(*(tip - hinge))
+            first, last = hinge + 0.04 * (jamb - hinge), jamb - 0.04 * (jamb - hinge)
+            doorway = shapely.MultiPoint([end + depth * across for end in (first, last) for depth in (-0.4, 0.3)])
+            swing = shapely.MultiPoint(
+                [first, last, tip + 0.1 * (jamb - hinge), hinge + 0.8 * (jamb + tip - 2 * hinge)]
+            )
+            door = shapely.union(doorway.convex_hull, swing.convex_hull)
+            joined = tree.query(door, "intersects")
+            is_new = not any(door.intersects(other) for other, _ in doors)
+            if isinstance(door, shapely.Polygon) and is_new and door.intersects(room) and len(joined) > 1:
+                doors.append((door, parts[joined.max()].area))
+    return doors
+
+
+def _find_swings(
+    grid: SheetGrid, lines: Bools, near: Bools, walls: Bools, room: BaseGeometry
+) -> Iterator[tuple[Floats, Floats, Floats]]:
+    """The hinge, the jamb and the tip of the open leaf, each (2,), of the quarter circles at the border of a room."""
+    rings = shapely.boundary(shapely.buffer([room] * len(_OUT_M), _OUT_M, join_style="mitre"))
+    hinges = shapely.get_coordinates(shapely.segmentize(rings, 0.05))
+    hinges = hinges[grid.sample(near, hinges)][:_MOST_HINGES]
+    turns = np.arange(_RAYS) * 2 * np.pi / _RAYS
+    rays, quarter = np.column_stack([np.cos(turns), np.sin(turns)]), _RAYS // 4
+    flat, found = grid.to_cells(hinges).astype(np.int64) @ (1, near.shape[1]), []
+
+    def around(cells: Bools, radius_m: float, hinge: Ints, ray: Ints) -> Bools:
+        offsets = np.rint(radius_m * rays / grid.cell_m).astype(np.int64) @ (1, -near.shape[1])
+        return cells.take(flat[hinge] + offsets[ray % _RAYS], mode="clip")
+
+    for leaf_m in _LEAVES_M.tolist():
+        on_arc = around(near, leaf_m, np.arange(len(flat)), np.arange(_RAYS + quarter)[:, None])
+        first, hinge = np.nonzero(np.logical_and.reduce([on_arc[ray : ray + _RAYS] for ray in range(1, quarter)]))
+        for radius_m in (*(share * leaf_m for share in _WITHIN), leaf_m + 0.16):  # an arc has paper on both sides
+            is_clear = around(lines, radius_m, hinge, first + np.arange(3, quarter - 2)[:, None]).sum(axis=0) <= 1
+            first, hinge = first[is_clear], hinge[is_clear]
+        # The wall goes on beyond the jamb and behind the hinge, and not beyond the tip of the leaf.
+        ends = np.stack([first, first + quarter])
+        ahead = np.mean([around(walls, leaf_m + out_m, hinge, ends) for out_m in _AHEAD_M], axis=0)
+        tips, jambs = np.take_along_axis(ends, ahead.argsort(axis=0), axis=0)
+        is_swing = (np.ptp(ahead, axis=0) > 0.5) & around(walls, _AHEAD_M[0], hinge, jambs + _RAYS // 2)
+        is_swing &= np.all([around(near, share * leaf_m, hinge, tips) for share in _WITHIN], axis=0)
+        for swing in np.flatnonzero(is_swing).tolist():
+            at, arc = hinges[hinge[swing]], rays[(first[swing] + np.arange(2, quarter - 1)) % _RAYS]
+            if (uneven_m := _unevenness(grid, lines, at, arc, leaf_m)) < 0.03 + 1.5 * grid.cell_m:
+                found.append((uneven_m, at, *(at + leaf_m * rays[end[swing] % _RAYS] for end in (jambs, tips))))
+    taken: list[Floats] = []
+    for _, pivot, jamb, tip in sorted(found, key=lambda swing: swing[0]):
+        if all(np.hypot(*(pivot + jamb - other)) > 1.0 for other in taken):
+            taken.append(pivot + jamb)
+            yield pivot, jamb, tip
+
+
+def _unevenness(grid: SheetGrid, lines: Bools, hinge: Floats, rays: Floats, leaf_m: float) -> float:
+    """By how many metres the first ink along some rays (n, 2) from a hinge (2,) departs from a circle."""
+    radii_m = np.arange(0.75 * leaf_m, leaf_m + 0.1, grid.cell_m / 2)
+    return float(np.ptp(radii_m[grid.sample(lines, hinge + radii_m[:, None, None] * rays).argmax(axis=0)]))
+
+
+def suggest_doors(
+    grid: SheetGrid, ink: Bools, floor: BaseGeometry, rooms: Sequence[BaseGeometry]
+) -> list[BaseGeometry | None]:
+    """For each room a doorway towards the floor, where the wall has least ink; None if it has no neighbour.
+
+    Rooms beside the floor get their doors first, then the rooms beside those. Areas are in metres, map frame.
+    """
+    doors: list[BaseGeometry | None] = [None] * len(rooms)
+    reached = [floor]
+    while reached:
+        beyond, reached = grid.cells(shapely.GeometryCollection(shapely.get_parts(reached).tolist())), []
+        for index, room in enumerate(rooms):
+            if doors[index] is None and (door := _weakest_place(grid, ink, room, beyond)) is not None:
+                doors[index] = door
+                reached.append(room)
+    return doors
+
+
+def _weakest_place(grid: SheetGrid, ink: Bools, room: BaseGeometry, beyond: Bools) -> BaseGeometry | None:
+    """The rectangle from a room to the cells ``beyond`` that holds least ink."""
+    ring = max(shapely.get_parts(shapely.orient_polygons(room)), key=shapely.area).exterior
+    along_m = np.arange(0.0, ring.length, 0.1)
+    first, last = (
+        shapely.get_coordinates(shapely.line_interpolate_point(ring, (along_m + ahead_m) % ring.length))
+        for ahead_m in (0.0, DOOR_M)
+    )
+    widths_m = np.maximum(np.hypot(*(last - first).T), 1e-9)
+    outwards = (last - first)[:, ::-1] * (1.0, -1.0) / widths_m[:, None]
+    depths_m = np.arange(0.0, _THICKEST_M, grid.cell_m)
+    starts = first[:, None] + np.linspace(0.1, 0.9, 5)[:, None] * (last - first)[:, None]
+    points = starts[:, :, None] + depths_m[:, None] * outwards[:, None, None]  # (place, ray, depth, 2)
+    arrived = np.logical_or.accumulate(grid.sample(beyond, points), axis=2)
+    is_way = arrived[:, :, -1].all(axis=1) & (widths_m > 0.8 * DOOR_M)
+    if not is_way.any():
+        return None
+    costs = (~arrived * (0.3 + grid.sample(ink, points))).mean(axis=(1, 2))
+    best = int(np.where(is_way, costs, np.inf).argmin())
+    depth_m = depths_m[arrived[best].all(axis=0).argmax()] + 0.1
+    corners = [end + out_m * outwards[best] for end in (first[best], last[best]) for out_m in (-0.1, depth_m)]
+    return shapely.MultiPoint(corners).convex_hull
