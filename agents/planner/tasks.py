@@ -22,6 +22,9 @@ KEEPS_UP: Final = 0.75
 NEAR_M, FILE_M = 4.0, 2.0
 """A spare follows if its goal is so near to the person, and so much farther for each escort before it."""
 
+SOON_S: Final = 0.4
+"""Tasks reach the robots so long after the estimate that they are made from."""
+
 LOYAL_M: Final = 0.6
 """A robot keeps its place in the file until another is so much nearer."""
 
@@ -69,7 +72,7 @@ def _line_up(
     fleet: Fleet,
 ) -> list[RobotTask]:
     """The tasks of those of some robots that escort a person."""
-    person = locate(target)
+    person = _locate(target)
     before = {one.robot: one.behind for one in request.tasks if one.escorts == target.name}
 
     def away_m(name: str, position: Point) -> float:
@@ -85,11 +88,11 @@ def _line_up(
     return file
 
 
-def locate(target: Target) -> Point:
-    """Where a person most likely is, of whom anything is known; metres, map frame."""
+def _locate(target: Target) -> Point:
+    """Where a person will most likely be when the robots get their tasks; metres, map frame."""
     if target.track is None:
         assert target.position is not None
         return target.position
-    places = target.track.places
+    places = target.track.places + SOON_S * target.track.velocities
     x, y = places[np.abs(places - np.median(places, axis=0)).sum(axis=1).argmin()].tolist()
     return x, y

@@ -15,7 +15,7 @@ from protocol.messages import Point
 REVERSE: Final = 0.4
 """A robot that is told velocities reverses at up to this share of its speed."""
 
-LASTS_PERIODS: Final = 1.5
+LASTS_PERIODS: Final = 1.3
 """A velocity is obeyed for so many control periods. The robot has to be able to stop after that."""
 
 PATH_PERIODS: Final = 2.0

@@ -141,8 +141,10 @@ class HazardFinder:
         arms = self._outline(region) - last.anchor
         lengths_m = np.maximum(np.hypot(*arms.T), 1e-6)
         least_m = lengths_m - self._pose_error_m - self._speed_m_s * abs(last.time_s - time_s)
+        if shapely.contains_xy(region.shape, *last.anchor):  # then its outline is the far side of the set
+            least_m = np.zeros(len(arms))
         away_m_s = np.full(len(arms), -self._speed_m_s)
-        if receding is not None:
+        if receding is not None and receding.gap.least_m > 0.0:
             least_m = np.maximum(least_m, receding.gap.least_m)
             there = last.anchor + arms * (receding.gap.least_m / lengths_m)[:, None]
             before = ((one, read_least(one, estimate.radios)) for one in own[:-1])

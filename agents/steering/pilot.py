@@ -18,7 +18,7 @@ from agents.steering.body import CRAWL_M_S, SteeredBody
 from agents.steering.commander import Commander
 from agents.steering.course import Course, CourseKeeper
 from agents.steering.snapshot import NO_CAPSULES, Snapshot
-from agents.steering.terms import Rollouts, price
+from agents.steering.terms import PROGRESS_MOMENTS, Rollouts, price
 from planning.arrays import Floats
 from planning.paths.polyline import length, walk
 from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT, BodyState, roll_out, sample_aims
@@ -30,8 +30,11 @@ TRIES: Final = (100, 50)
 OPTIONS: Final = 3
 """So many of the cheapest rollouts are put before the limits, besides the two of the last period."""
 
+STEADY: Final = 0.05
+"""Another wish has to be so much cheaper than the last one."""
+
 ESCORT_M, FILE_M = 1.0, 1.4
-"""The first escort wants to be so near to its person's next position, and each further one so much farther."""
+"""The first escort wants to be so near to its person, and each further one so much farther."""
 
 LEADING: Final = 2
 """So many escorts follow the person. Each further one follows the escort before it."""
@@ -40,8 +43,8 @@ MOST_DELAY: Final = 15
 """The intention of a robot that its limits hold back begins later, by up to so many steps. Else the others would
 count on links that it does not make."""
 
-AIM_STEP: Final = 8
-"""That next position is the likeliest one at this step of the forecast."""
+AIM_MOMENT: Final = 4
+"""An escort heads for where the one whom it follows will be at this moment."""
 
 INSISTENCE: Final = 12.0
 """The haste of a robot that insists on its goal: enough to break links."""
@@ -112,6 +115,7 @@ class Pilot:
         haste = max(haste, INSISTENCE if task.insists else 1.0)
         costs = price(Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste), len(self._kept), OPTIONS)
         totals = np.sum([*costs.values()], axis=0)
+        totals[0] -= STEADY
         options = np.unique(np.append(np.argsort(totals)[:OPTIONS], (0, 1)))
         options = options[np.argsort(totals[options], kind="stable")]
         command = self._commander.choose(snapshot, state, totals[options], tracks[options], commands[options])
@@ -126,7 +130,7 @@ class Pilot:
             intention=None if stays else tracks[wish, steps, :2],
             claim=None if stays else self._claim(snapshot, tracks[wish]),
             path=course.path,
-            left_m=max(length(course.path) - enough_m, 0.0),
+            left_m=max(length(course.path) - float(enough_m[0]), 0.0),
             costs={name: float(cost[wish]) for name, cost in costs.items()},
         )
         rests = stays and manoeuvre.command.wheels is None and manoeuvre.track is None and not snapshot.hazards
@@ -157,16 +161,22 @@ class Pilot:
         return walk(path, np.linspace(0.0, wanted_m, min(math.ceil(wanted_m / CLAIM_PITCH_M), 12) + 1))
 
 
-def _find_goal(snapshot: Snapshot, task: RobotTask, body: SteeredBody) -> tuple[Point, float]:
-    """Where the robot is heading, and how far from there is near enough, metres."""
+def _find_goal(snapshot: Snapshot, task: RobotTask, body: SteeredBody) -> tuple[Point, Floats]:
+    """Where the robot is heading, and how far from there is near enough at each moment of progress, metres."""
     if task.escorts and task.escorts in snapshot.forecasts and task.behind < LEADING:
-        x, y = snapshot.forecasts[task.escorts].likely[AIM_STEP, :2].tolist()
-        return (x, y), ESCORT_M + FILE_M * task.behind
+        likely = snapshot.forecasts[task.escorts].likely
+        return _behind(likely[STEPS_PER_MOMENT - 1 :: STEPS_PER_MOMENT, :2], ESCORT_M + FILE_M * task.behind)
     for mate in snapshot.teammates if task.escorts else ():
         if mate.task is not None and (mate.task.escorts, mate.task.behind) == (task.escorts, task.behind - 1):
-            x, y = mate.intention[AIM_STEP // STEPS_PER_MOMENT].tolist()
-            return (x, y), FILE_M
-    return task.goal, 0.0 if body.takes == "steps" else 0.5 * (body.clear_m - body.radius_m)
+            return _behind(mate.intention, FILE_M)
+    return task.goal, np.full(len(PROGRESS_MOMENTS), 0.5 * (body.clear_m - body.radius_m))
+
+
+def _behind(path: Floats, gap_m: float) -> tuple[Point, Floats]:
+    """The same for a robot that keeps a gap behind somebody who will be at these positions (MOMENTS, 2)."""
+    x, y = path[AIM_MOMENT].tolist()
+    ahead_m = np.sign(PROGRESS_MOMENTS - AIM_MOMENT) * np.hypot(*(path[PROGRESS_MOMENTS] - (x, y)).T)
+    return (x, y), np.maximum(gap_m - ahead_m, 0.0)
 
 
 def _standing_bodies(snapshot: Snapshot, body: SteeredBody) -> Floats:

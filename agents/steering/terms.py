@@ -14,7 +14,13 @@ from agents.steering.body import SteeredBody
 from agents.steering.course import Course
 from agents.steering.snapshot import Snapshot
 from planning.arrays import Floats, Ints
-from planning.steering.costs import measure_breaks, measure_nearness, measure_wall_nearness, measure_way_left
+from planning.steering.costs import (
+    measure_breaks,
+    measure_facing,
+    measure_nearness,
+    measure_wall_nearness,
+    measure_way_left,
+)
 from planning.steering.rollouts import MOMENTS, STEP_S
 
 PROGRESS_S: Final = 2.25
@@ -25,6 +31,9 @@ PROGRESS_MOMENTS: Final[Ints] = np.array([2, 5, 7])
 
 METRE, RADIAN = 0.1, 0.04
 """The costs of driving and of turning."""
+
+FACING, FACING_MOMENT = 0.25, 3
+"""The cost of facing at right angles to the way at this moment."""
 
 WALL_M, WALL = 0.1, 3.0
 """A robot that has less than this room beyond its limit pays so much for each metre and second."""
@@ -48,6 +57,9 @@ OUT_OF_CONTACT, OUT_OF_SIGHT = 3.0, 1.5
 CUT_OFF, MATE_CUT_OFF = 0.5, 0.3
 """The cost of a moment at which this robot is not joined to the base station, and the same for each teammate."""
 
+TRUSTED_MOMENT: Final = 4
+"""From this moment on an escort counts on the robots behind it. They see its intention, and have time to follow."""
+
 LINK_TERMS: Final = ("chain", "in_sight", "joined")
 """The names of the terms that :func:`price_links` adds."""
 
@@ -62,22 +74,29 @@ class Rollouts(NamedTuple):
     """(c, STEPS + 1, 5), as :func:`planning.steering.rollouts.roll_out` returns them."""
     crashes: Floats
     """(c, 2), likewise."""
-    enough_m: float
-    """The way to the goal that may be left at no cost."""
+    enough_m: Floats
+    """The way to the goal that may be left at no cost, at each of :data:`PROGRESS_MOMENTS`."""
     haste: float
     """The factor of the cost of progress; above 1 for a robot that insists, or has long been held back."""
 
 
 def progress(rollouts: Rollouts) -> Floats:
     """The time that the robot still has to drive to its goal, or to its place behind the person."""
-    enough_m = np.full(len(PROGRESS_MOMENTS), rollouts.enough_m)
-    left_m = measure_way_left(rollouts.tracks, rollouts.course.ways, PROGRESS_MOMENTS, enough_m)
+    left_m = measure_way_left(rollouts.tracks, rollouts.course.ways, PROGRESS_MOMENTS, rollouts.enough_m)
     return np.asarray(rollouts.haste * PROGRESS_S / rollouts.body.top_m_s * (left_m - left_m.min()))
 
 
 def driving(rollouts: Rollouts) -> Floats:
     """Metres and turns, so that a robot without a reason to move stands."""
     return np.asarray(np.abs(rollouts.tracks[:, 1:, 3:]).sum(axis=1) @ (STEP_S * METRE, STEP_S * RADIAN))
+
+
+def facing(rollouts: Rollouts) -> Floats | None:
+    """For an escort on wheels: facing away from its way. So it turns while it waits, and not when it should go."""
+    task = rollouts.snapshot.task
+    if task is None or task.escorts is None or rollouts.body.takes != "velocities":
+        return None
+    return FACING * measure_facing(rollouts.tracks, rollouts.course.ways, FACING_MOMENT)
 
 
 def near_wall(rollouts: Rollouts) -> Floats:
@@ -115,6 +134,7 @@ def near_person(rollouts: Rollouts) -> Floats | None:
 TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
     progress,
     driving,
+    facing,
     near_wall,
     near_teammate,
     near_person,
@@ -149,7 +169,8 @@ def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
     weights = [0.0, *(OUT_OF_CONTACT if is_end else MATE_CUT_OFF for is_end in ends), CUT_OFF]
     paths = np.concatenate([np.empty((0, MOMENTS, 2)), *(one.paths for one in forecasts.values())])
     chances = np.array([1.0 / len(one.paths) for one in forecasts.values() for _ in one.paths])
+    trusted = TRUSTED_MOMENT if snapshot.task is not None and snapshot.task.escorts else MOMENTS
     return measure_breaks(
         rollouts.tracks, so_far, members, paths, chances, np.array([*weights, OUT_OF_CONTACT, OUT_OF_SIGHT]),
-        floor.team_links.tables, floor.person_links.tables, cheapest,
+        floor.team_links.tables, floor.person_links.tables, cheapest, trusted,
     )  # fmt: skip

@@ -35,6 +35,18 @@ def measure_way_left(tracks: Floats, ways: Grid, moments: Ints, enough_m: Floats
 
 
 @kernel
+def measure_facing(tracks: Floats, ways: Grid, moment: int) -> Floats:
+    """How much each rollout (c,) faces away from its goal at a moment: from 0 if it faces it, to about 2."""
+    values, x0, y0, cell_m = ways
+    away, step = np.empty(len(tracks)), STEPS_PER_MOMENT * (moment + 1)
+    for c in range(len(tracks)):
+        x, y, heading = tracks[c, step, 0], tracks[c, step, 1], tracks[c, step, 2]
+        ahead_m = look_up_way(values, x0, y0, cell_m, x + 0.3 * math.cos(heading), y + 0.3 * math.sin(heading))
+        away[c] = min(max((ahead_m - look_up_way(values, x0, y0, cell_m, x, y)) / 0.3 + 1.0, 0.0), 2.0)
+    return away
+
+
+@kernel
 def measure_wall_nearness(tracks: Floats, clearances: Grid, wanted_m: float) -> Floats:
     """The clearance that each rollout lacks, times the time for which it does: (c,), metre-seconds."""
     values, x0, y0, cell_m = clearances
@@ -84,7 +96,7 @@ def _find_groups(members: Floats, k: int, links: LinkTables) -> Ints:
 @kernel
 def measure_breaks(
     tracks: Floats, so_far: Floats, members: Floats, paths: Floats, chances: Floats, weights: Floats,
-    team_links: LinkTables, person_links: LinkTables, wanted: int,
+    team_links: LinkTables, person_links: LinkTables, wanted: int, trusted: int,
 ) -> Floats:  # fmt: skip
     """The costs (c, 3) of broken links: persons out of contact, persons out of sight, and robots that are cut off.
 
@@ -101,6 +113,7 @@ def measure_breaks(
         team_links: between members.
         person_links: between a member and a person.
         wanted: how many rollouts count as the cheapest.
+        trusted: from this moment on, a robot that is still joined to the base station counts on staying so.
 
     Complexity: O(n² + n p + c (n + p)) lines of sight for each moment.
     """
@@ -123,13 +136,13 @@ def measure_breaks(
     first = np.zeros(MOMENTS, np.int64)  # the member that was linked last is tried first
     for _ in range(len(tracks)):
         c = int(np.argmin(waiting))
-        total, waiting[c], fades = so_far[c], math.inf, 1.0
+        total, waiting[c], fades, joined = so_far[c], math.inf, 1.0, 0
         for k in range(MOMENTS):
             if total >= cheapest[wanted - 1]:
                 costs[c, 0] = math.inf
                 break
             x, y = tracks[c, STEPS_PER_MOMENT * (k + 1), 0], tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
-            located, joined, start = locate(x, y, team_links), 0, first[k]
+            located, joined, start = locate(x, y, team_links), joined & 1 if k >= trusted else 0, first[k]
             for turn in range(n):
                 o = (start + turn) % n
                 if not joined >> groups[k, o] & 1 and linked_from(

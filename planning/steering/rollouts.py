@@ -65,15 +65,15 @@ def advance(state: BodyState, speed: float, turning: float, for_s: float, dynami
 def sample_aims(state: BodyState, dynamics: Dynamics, kept: Floats, ways: Grid, draws: Floats) -> Floats:
     """The aims of c rollouts, (c, 5): first heading and speed, second heading and speed, and the time of the change.
 
-    The first rows are the kept aims, then standing, then pursuing the route. The others are random: near the first
-    kept aim, near the robot's heading, near the way downhill, or anywhere.
+    The first rows are the kept aims, then standing, then pursuing the route at three speeds. The others are random:
+    near the first kept aim, near the robot's heading, near the way downhill, or anywhere.
 
     Args:
         state: of the robot.
         dynamics: of the robot.
         kept: (k, 5): aims that were good at the last choice; k ≥ 1.
         ways: the way left to the goal.
-        draws: (c, 8), uniform from 0 to 1; c ≥ k + 3.
+        draws: (c, 8), uniform from 0 to 1; c ≥ k + 4.
     """
     x, y, heading, top, reverse = state[0], state[1], state[2], dynamics[0], dynamics[1]
     downhill, least = heading, math.inf
@@ -85,13 +85,13 @@ def sample_aims(state: BodyState, dynamics: Dynamics, kept: Floats, ways: Grid, 
     aims = np.empty((len(draws), 5))
     for c in range(len(draws)):
         draw, kind = draws[c], c - len(kept)
-        if kind < 0 or (kind > 2 and c % 3 == 0):
+        if kind < 0 or (kind > 3 and c % 3 == 0):
             for k, size in enumerate((0.35, 0.3 * top, 0.6, 0.3 * top, 0.35)):
                 before = kept[c if kind < 0 else 0, k]
                 aims[c, k] = before if kind < 0 or before == ALONG_ROUTE else before + size * (2.0 * draw[k] - 1.0)
-        elif kind <= 2:
+        elif kind <= 3:
             aims[c, 0] = aims[c, 2] = ALONG_ROUTE if kind else heading
-            aims[c, 1] = aims[c, 3] = top / kind if kind else 0.0
+            aims[c, 1] = aims[c, 3] = (0.0, top, 0.5 * top, 0.0)[kind]
             aims[c, 4] = 1.0
         else:
             spread = 2.0 * math.pi * draw[0] if c % 9 == 1 else 1.1 * (draw[0] - draw[1])
