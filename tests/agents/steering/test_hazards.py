@@ -1,0 +1,30 @@
+"""A robot that ranges the person never takes them for farther away, or for leaving faster, than it can know."""
+
+from types import SimpleNamespace
+
+import numpy as np
+import pytest
+import shapely
+
+from agents.sensing.latest_ranges import read_receding
+from agents.steering.body import SteeredBody
+from agents.steering.hazards import HazardFinder
+from estimation.measurements.learned_bounds import LearnedBounds
+from estimation.measurements.range_log import TimedRange
+from launcher.scenario_file.preparation import prepare
+from tests.campaigns.manoeuvres import write_manoeuvre
+
+
+@pytest.mark.parametrize("bound_m", [0.1, 0.3, 1.2])
+@pytest.mark.parametrize("last_m", [0.4, 1.0, 1.6])
+def test_a_person_who_walks_at_a_robot_is_no_nearer_than_its_hazards(tmp_path, bound_m, last_m):
+    """With a wide bound the robot stands within the feasible set, whose outline is then all far away."""
+    mission = prepare(write_manoeuvre("corner", 2.0, 0.0, tmp_path), lambda _: None).mission.for_robot("robot1")
+    own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), last_m + 1.3 * 0.25 * (2 - k), bound_m) for k in range(3)]
+    ring = shapely.Point(0, 0).buffer(last_m + bound_m) - shapely.Point(0, 0).buffer(last_m - bound_m)
+    radios = LearnedBounds(bound_m)
+    estimate = SimpleNamespace(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
+    estimate.where = lambda _: (SimpleNamespace(shape=ring, is_near=lambda *_: True), 0.5)
+    hazards = HazardFinder(mission, estimate, None).find((0.0, 0.0), SteeredBody.of(mission), None, 0.5)
+    assert np.hypot(*hazards[:, :2].T).min() <= last_m
+    assert hazards[:, 4].max() == pytest.approx(-1.3)
