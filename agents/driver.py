@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from random import Random
 from typing import Final, Protocol, TypeAlias, runtime_checkable
 
-from agents.drivers.limits import WheelLimits
+from agents.drivers.limits import WheelLimits as WheelLimits
 from agents.drivers.localisation import Localisation
 from agents.drivers.scanned import Scanned
 from agents.drivers.simulated_scanner import SimulatedScanner
@@ -112,6 +112,20 @@ class Driver(Protocol):
     @abstractmethod
     def stop(self) -> None:
         """Stand as soon as possible, without leaving the way. Called again and again while the robot is to stand."""
+
+    def wheel_limits(self) -> WheelLimits | None:
+        """What the body can do, if it takes :meth:`set_velocity`; None: it takes only paths. Asked once."""
+        return None
+
+    def set_velocity(self, speed_m_s: float, turning_rad_s: float, valid_for_s: float) -> None:
+        """Drive at a velocity, which replaces the command before. Only called if :meth:`wheel_limits` gives some.
+
+        Args:
+            speed_m_s: along the heading; below 0 in reverse.
+            turning_rad_s: counter-clockwise.
+            valid_for_s: then brake, unless there has been another call.
+        """
+        raise NotImplementedError("a driver that gives wheel_limits() needs set_velocity()")
 
     def ranges(self) -> Sequence[Ranged]:
         """Ranges that its radio has measured since the last call."""

@@ -158,7 +158,7 @@ def stop_in_time() -> None:
 
     capsules, speeds = np.ones((1, 5)), stopping.list_speeds(0.0, np.ones(1), 0.5)
     rollouts.advance(STANDING, 1.0, 0.0, 0.1, WHEELS)
-    stopping.stop_along(POINTS[None].copy(), 0.0, 3.0, speeds, 0.2)
+    stopping.stop_along(POINTS[None].copy(), (0.0, 0.0), 3.0, speeds, 0.1, 0.2)
     stops = stopping.stop_on_wheels(STANDING, WHEELS, speeds, np.zeros(1), 0.1, 0.2)
     stopping.stay_within(stops, capsules, 0.2)
     stopping.keep_clear(stops, capsules, 0.0, 0.0)

@@ -11,6 +11,7 @@ hangs, cannot be built, or does not say where the body is   *lost*: others keep 
 says too large an error                                     lost; it stops at once, and may turn on the spot
 says a place that cannot be, or jumps                       lost, until its place has been steady for a while
 fails to drive or stop, or says that the body is blocked    stuck, if it does not get on
+says limits of its wheels that cannot be                    taking only paths
 says ranges that cannot be                                  having no radio
 says scans that cannot be, or no more                       stuck, once it has given a scan
 says a charge that cannot be, or no more                    driving on its last charge, so it is sent home
@@ -24,13 +25,15 @@ from collections.abc import Callable, Sequence
 from concurrent.futures import Future, wait
 from dataclasses import dataclass, fields
 from time import monotonic
-from typing import Any, Final, TypeAlias, cast
+from typing import Any, Final, NamedTuple, cast
 
-from agents.driver import Battery, ClockedDriver, Driver, Ranged, patience_s
+from agents.driver import Battery, ClockedDriver, Driver, Pose, Ranged, patience_s
 from agents.drivers.call_thread import CallThread
 from agents.drivers.checked_answers import BLOCKED, RangeCheckpoint, Wrong, checked_obstacle, checked_qualities, said
 from agents.drivers.checked_battery import checked_battery
+from agents.drivers.checked_limits import checked_limits
 from agents.drivers.checked_scans import checked_scan
+from agents.drivers.limits import WheelLimits
 from agents.drivers.loading import follows_clock
 from agents.drivers.localising_turn import LocalisingTurn
 from agents.drivers.pose_checkpoint import PoseCheckpoint
@@ -59,7 +62,19 @@ ARRIVES_S: Final = 8.0
 BATTERY_S: Final = 10.0
 """A reading of the battery counts for so long."""
 
-_Command: TypeAlias = tuple[tuple[Point, ...], float, float, float]
+STALE_PERIODS: Final = 2.5
+"""The peer itself steers a body that takes velocities. So that stands when its last pose is so many periods old."""
+
+
+class _Command(NamedTuple):
+    """With neither a way nor a turning rate, the body is to turn on the spot to improve its pose."""
+
+    way: tuple[Point, ...]
+    speed_m_s: float
+    for_s: float
+    given_s: float
+    """By this machine's clock."""
+    turning_rad_s: float | None = None
 
 
 class _Missing(Wrong):
@@ -82,7 +97,7 @@ class _Look:
 
 
 class GuardedDriver:
-    """See the module. For its peer it is a :class:`agents.driver.WayDriver`.
+    """See the module. For its peer it is a :class:`agents.driver.WayDriver`, and may be a ``VelocityDriver``.
 
     Args:
         mission: names, speeds, rates and errors.
@@ -96,6 +111,10 @@ class GuardedDriver:
         self.place: Point = mission.entry(name).start
         """Where the body was when it last said so; at first where the mission has it."""
         self.heading_rad: float | None = None
+        self.wheel_limits: WheelLimits | None = None
+        """What the body can do if it takes velocities. That is settled with its first pose."""
+        self._said_limits: Any = None
+        self._stale_s = STALE_PERIODS / mission.control_hz
         self.lost = True
         """Whether nobody knows where the body is now."""
         self.link_qualities: dict[str, float] = {}
@@ -126,8 +145,7 @@ class GuardedDriver:
         self._looked_s = self._now_s = -math.inf
         self._began_s = math.inf
         self._command: _Command | None = None
-        """Way, speed, duration, and when it was given by this machine's clock; None: stand. Without a
-        way: turn on the spot."""
+        """None: stand."""
         self._obeys: Future[None] | None = None
         self._troubles = Troubles(name)
         self._turn = LocalisingTurn(mission, name, self._troubles)
@@ -189,12 +207,19 @@ class GuardedDriver:
         speed_m_s *= self.pace
         self._turning_s(0.0)
         drives = way and speed_m_s > 0.0 and not self._turn.is_unsure
-        self._pass_on((tuple(way), speed_m_s, for_s, monotonic()) if drives else None)
+        self._pass_on(_Command(tuple(way), speed_m_s, for_s, monotonic()) if drives else None)
+
+    def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
+        """Pass on a velocity; without a fresh and certain pose, the command to stand."""
+        self._turning_s(0.0)
+        drives = not self._turn.is_unsure and self._now_s <= self._poses.known_s + self._stale_s
+        command = _Command((), self.pace * speed_m_s, for_s, monotonic(), self.pace * turning_rad_s)
+        self._pass_on(command if drives else None)
 
     def may_turn(self, for_s: float) -> None:
         """Stand, or turn on the spot for at most so long if that may improve the pose."""
         for_s = self._turning_s(for_s)
-        self._pass_on(((), 0.0, for_s, monotonic()) if for_s > 0.0 else None)
+        self._pass_on(_Command((), 0.0, for_s, monotonic()) if for_s > 0.0 else None)
 
     def _turning_s(self, for_s: float) -> float:
         if not hasattr(self._driver, "turn_to_localise"):
@@ -228,6 +253,7 @@ class GuardedDriver:
                 self._does, self._clocked = "begin", cast(ClockedDriver, driver)
                 self._clocked.begin(*self.place)
             self._driver = driver
+            self._said_limits = self._try("wheel_limits") if callable(getattr(driver, "wheel_limits", None)) else None
         if self._clocked is not None:
             self._does = "advance"
             self._clocked.advance(now_s)
@@ -249,9 +275,13 @@ class GuardedDriver:
         if self._driver is None:
             return
         if command is not None:
-            way, speed_m_s, for_s, given_s = command
+            way, speed_m_s, for_s, given_s, turning_rad_s = command
             if not self._virtual:
                 for_s -= monotonic() - given_s
+            if for_s > 0.0 and turning_rad_s is not None:
+                self._does = "set_velocity"
+                self._driver.set_velocity(speed_m_s, turning_rad_s, for_s)
+                return
             if for_s > 0.0 and way:
                 self._does = "drive"
                 self._driver.drive(way, speed_m_s, for_s)
@@ -310,10 +340,14 @@ class GuardedDriver:
 
     def _take_pose(self, answer: Any, at_s: float) -> None:
         begins = self._poses.known_s == -math.inf
+        if self.wheel_limits is not None and isinstance(answer, Pose) and answer.heading_rad is None:
+            answer = Wrong("pose() gave no heading, which set_velocity() needs")
         pose = self._poses.check(answer, at_s)
         if isinstance(pose, Wrong):
             self._lose(pose)
             return
+        if begins:
+            self._take_limits(pose)
         if begins and (off_m := math.dist(self.place, (pose.x_m, pose.y_m))) > self._near_m:
             begun = f"the robot is {off_m:.2f} m from its start position {describe_place(self.place)}"
             remedy = "put it there, or set robots.starts to its position"
@@ -321,6 +355,13 @@ class GuardedDriver:
         self.place, self.heading_rad, self.lost = (pose.x_m, pose.y_m), pose.heading_rad, False
         for subject in ("pose", "place"):
             self._troubles.judge(subject, "", self._now_s)
+
+    def _take_limits(self, first: Pose) -> None:
+        limits = checked_limits(self._said_limits, self._driver, first)
+        if isinstance(limits, Wrong):
+            self._troubles.judge("limits", f"{limits}; {self._name} gets paths instead of velocities", self._now_s)
+        else:
+            self.wheel_limits = limits
 
     def _lose(self, why: str) -> None:
         """Note why there is no pose now. The last one counts for a moment."""

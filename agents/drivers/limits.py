@@ -25,6 +25,8 @@ class WheelLimits:
     """Greatest turning rate."""
     turn_gain_rad_s2: float = TURN_GAIN_RAD_S2
     """Greatest change of the turning rate."""
+    latency_s: float | None = None
+    """The usual time from a command until the pose shows its effect; None: a little less than the scenario's."""
 
 
 BUILT_IN_LIMITS: Final = WheelLimits()

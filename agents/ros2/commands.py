@@ -29,6 +29,9 @@ RENEWED_M: Final = 1.0
 """A path starts anew at the robot after this distance. An aborted goal can then be sent again: Nav2 looks for the robot
 only near the start of a path, by default within half the width of the local costmap."""
 
+SAME_M: Final = 0.02
+"""A path whose waypoints have moved by no more is the same path. Each scan corrects the pose a little."""
+
 
 class Commands(Protocol):
     """Publishes commands to a robot."""
@@ -79,21 +82,22 @@ class VelocityCommands:
         """Publish the velocity that leads along the path."""
         known = (pose.x_m, pose.y_m), pose.heading_rad or 0.0
         place, heading_rad, _ = foresee(*known, self._wheels, self._decided, TICK_S, self._limits)
-        self._publish(steer(way, place, heading_rad, speed_m_s, self._limits))
+        self.publish(steer(way, place, heading_rad, speed_m_s, self._limits))
 
     def stand(self) -> None:
         """Publish a velocity of zero."""
-        self._publish(REST)
+        self.publish(REST)
 
     def turn(self, turning_rad_s: float) -> None:
         """Publish a counter-clockwise turn on the spot, no faster than the robot's limit."""
-        self._publish(Wheels(0.0, min(turning_rad_s, self._limits.turning_rad_s)))
+        self.publish(Wheels(0.0, min(turning_rad_s, self._limits.turning_rad_s)))
 
     def unheard(self) -> str:
         """Why no node receives the velocities; empty if a node does."""
         return self._twists.unheard()
 
-    def _publish(self, wanted: Wheels) -> None:
+    def publish(self, wanted: Wheels) -> None:
+        """Publish a velocity as it is."""
         self._decided.append(wanted)
         self._wheels = self._wheels.approach(self._decided.popleft(), TICK_S, self._limits)
         self._twists.publish(wanted.speed_m_s, wanted.turning_rad_s)
@@ -122,10 +126,13 @@ class WayCommands:
     def tick(self, pose: Pose, way: Sequence[Point], speed_m_s: float) -> None:
         """Publish the path. The message stays the same for :data:`RENEWED_M`, as each new one is a new goal."""
         here = pose.x_m, pose.y_m
-        is_same = self._way and tuple(way[1:]) == self._way[len(self._way) - len(way) + 1 :]
+        pairs = zip(way[:0:-1], self._way[:0:-1], strict=False)
+        is_same = len(way) <= len(self._way) and all(math.dist(new, old) <= SAME_M for new, old in pairs)
         if not is_same or math.dist(here, self._began) > RENEWED_M:
             self._began = here
             self._replace(tuple(way))
+        if speed_m_s < self._speed_m_s and self._speeds is not None and self._ticks % SAID_AGAIN:
+            self._speeds.write(message("std_msgs/Float64", data=speed_m_s))  # a limit cannot wait for the next path
         self._speed_m_s = speed_m_s
         self._repeat()
 

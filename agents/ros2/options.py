@@ -131,7 +131,8 @@ class Ros2Options:
     @property
     def limits(self) -> WheelLimits:
         """What the driver takes the base to be able to do."""
-        return WheelLimits(self.acceleration_m_s2, self.turning_rad_s, self.turning_rad_s2 or 4.0 * self.turning_rad_s)
+        turn_gain_rad_s2 = self.turning_rad_s2 or 4.0 * self.turning_rad_s
+        return WheelLimits(self.acceleration_m_s2, self.turning_rad_s, turn_gain_rad_s2, self.latency_s)
 
     def _check_namespace(self) -> None:
         given = self.namespace

@@ -1,4 +1,4 @@
-"""The driver for ROS 2 robots: it receives poses and scans, and publishes commands, along the released path alone."""
+"""The driver for ROS 2 robots: it receives poses and scans, and publishes velocities or paths."""
 
 from __future__ import annotations
 
@@ -9,6 +9,8 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from agents.driver import Battery, Driver, Pose, Ranged, Scan
+from agents.drivers.limits import WheelLimits
+from agents.drivers.steering import Wheels
 from agents.ros2.battery_state import battery_of
 from agents.ros2.body_place import Place
 from agents.ros2.commands import TICK_S, Commands, VelocityCommands, WayCommands
@@ -51,7 +53,9 @@ class Ros2Driver(Driver):
         options = Ros2Options(name, *values, **named)
         self._lock = threading.Lock()
         self._way: tuple[Point, ...] = ()
-        self._speed_m_s, self._until_s = 0.0, 0.0
+        self._wheels: Wheels | None = None
+        """The velocity that it obeys in place of a way."""
+        self._speed_m_s, self._until_s, self._limits = 0.0, 0.0, options.limits
         self._turned_from: Place | None = None
         """Where by its odometry the robot began to turn on the spot; None: it does not turn."""
         self._unsent = ""
@@ -92,7 +96,20 @@ class Ros2Driver(Driver):
         with self._lock:
             here = self._locator.pose(time.monotonic())
             self._way, self._speed_m_s, self._turned_from = ((here.x_m, here.y_m), *way), speed_m_s, None
+            self._wheels, self._until_s = None, time.monotonic() + valid_for_s
+
+    def wheel_limits(self) -> WheelLimits | None:
+        """Those of the options; None with ``command = "path"``, and for a subclass with a :meth:`drive` of its own."""
+        takes_velocities = isinstance(self._commands, VelocityCommands) and type(self).drive is Ros2Driver.drive
+        return self._limits if takes_velocities else None
+
+    def set_velocity(self, speed_m_s: float, turning_rad_s: float, valid_for_s: float) -> None:
+        """Publish a velocity at once, and again in the thread of this driver until it runs out."""
+        with self._lock:
+            self._way, self._wheels, self._turned_from = (), Wheels(speed_m_s, turning_rad_s), None
             self._until_s = time.monotonic() + valid_for_s
+            if not self._ended.is_set():
+                self._tick(time.monotonic())
 
     def turn_to_localise(self, valid_for_s: float) -> str:
         """Turn on the spot for so long, in the thread of this driver. Returns why not, or nothing."""
@@ -104,7 +121,7 @@ class Ros2Driver(Driver):
                 return 'command = "path" sends no velocities'
             if odometry is None:
                 return "it has no odometry apart from its pose"
-            self._way, self._turned_from = (), self._turned_from or odometry
+            self._way, self._wheels, self._turned_from = (), None, self._turned_from or odometry
             if self._has_strayed():
                 return f"it moved more than {STRAYS_M} m while it turned"
             self._until_s = time.monotonic() + valid_for_s
@@ -113,7 +130,7 @@ class Ros2Driver(Driver):
     def stop(self) -> None:
         """Have the robot stand."""
         with self._lock:
-            self._way, self._turned_from = (), None
+            self._way, self._wheels, self._turned_from = (), None, None
             if not self._ended.is_set():
                 self._commands.stand()
 
@@ -200,6 +217,9 @@ class Ros2Driver(Driver):
         else:
             if now_s < self._until_s and self._way:
                 self._commands.tick(pose, self._way, self._speed_m_s)
+                return
+            if now_s < self._until_s and isinstance(self._commands, VelocityCommands) and self._wheels is not None:
+                self._commands.publish(self._wheels)
                 return
             if now_s < self._until_s and isinstance(self._commands, VelocityCommands) and not self._has_strayed():
                 self._commands.turn(TURNING_RAD_S)

@@ -24,6 +24,12 @@ PATH_PERIODS: Final = 2.0
 USUAL_DELAY: Final = 0.8
 """A command usually takes effect after this share of the longest delay."""
 
+KEEPS_PATH_S: Final = 0.6
+"""A robot whose driver takes paths claims ground for so much longer, so that the driver can keep each for a while."""
+
+PATH_SLACK_M: Final = 0.02
+"""Paths may come so much nearer to walls than routes do, or none would be found through the narrowest door."""
+
 LEAST_SPARE_M: Final = 0.03
 """Even an exact robot holds so much more ground than its disc."""
 
@@ -40,10 +46,14 @@ class SteeredBody:
     dynamics: Dynamics
     late_s: float
     """Longest time until a command takes effect."""
+    usual_s: float
+    """The usual time until then."""
     lasts_s: float
     """Time for which a command is obeyed unless another one follows."""
     radius_m: float
     pose_error_m: float
+    tracking_m: float
+    """Greatest distance from a path that it follows."""
     clear_m: float
     """The distance from walls that routes keep."""
     wall_m: float
@@ -63,8 +73,12 @@ class SteeredBody:
             brakes_s = max(2.0 * (mission.braking_s - mission.braking_m / top_m_s), 1e-3)
             takes, gain_m_s2 = "velocities" if wheels else "paths", top_m_s / brakes_s
             late_s = max(mission.braking_s - brakes_s, 0.0)
-        # Each command begins at the robot's pose, so only half of the tracking error can build up until it stands.
-        wall_m = mission.clear_radius_m - 0.5 * mission.tracking_error_m
+        usual_s = USUAL_DELAY * late_s
+        if takes == "velocities":
+            gain_m_s2, usual_s = min(gain_m_s2, limits.gain_m_s2), limits.latency_s or usual_s
+        # A velocity begins at the robot's pose, so only half of the tracking error can build up until it stands.
+        slack_m = 0.5 * mission.tracking_error_m
+        wall_m = mission.clear_radius_m - (min(slack_m, PATH_SLACK_M) if takes == "paths" else slack_m)
         door_m = mission.door_radii.least_m(mission.clear_radius_m)
         ground_m = mission.clear_radius_m if takes == "paths" else wall_m
         return cls(
@@ -73,10 +87,12 @@ class SteeredBody:
                 float(top_m_s), REVERSE * top_m_s * (takes == "velocities"), gain_m_s2, float(limits.turning_rad_s),
                 float(limits.turn_gain_rad_s2), period_s,
             ),
-            late_s=late_s,
+            late_s=max(late_s, usual_s),
+            usual_s=usual_s,
             lasts_s=(PATH_PERIODS if takes == "paths" else LASTS_PERIODS) * period_s,
             radius_m=mission.robot_radius_m,
             pose_error_m=mission.pose_error_m,
+            tracking_m=mission.tracking_error_m,
             clear_m=mission.clear_radius_m,
             wall_m=wall_m,
             door_m=min(wall_m, 0.5 * (door_m + mission.robot_radius_m)) if door_m < mission.clear_radius_m else wall_m,
@@ -92,6 +108,11 @@ class SteeredBody:
     def period_s(self) -> float:
         """The time between two of its commands."""
         return self.dynamics[5]
+
+    @property
+    def keeps_s(self) -> float:
+        """The time for which its driver should be able to go on without a new path; 0 if it takes none."""
+        return KEEPS_PATH_S if self.takes == "paths" else 0.0
 
     @property
     def stands_after_s(self) -> float:
@@ -135,7 +156,7 @@ class CommandLog:
     def foresee(self, position: Point, heading_rad: float, now_s: float) -> BodyState:
         """The body's state when a command of now takes effect; metres and radians, map frame."""
         self._live(now_s)
-        (x, y), since_s = position, now_s - USUAL_DELAY * self._body.late_s
+        (x, y), since_s = position, now_s - self._body.usual_s
         while self._steps and self._steps[0][0] <= since_s:
             self._steps.popleft()
         for end_s, for_s, speed_m_s, turning_rad_s in self._steps:

@@ -8,18 +8,24 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from agents.role import Drive
-from agents.steering.body import USUAL_DELAY, CommandLog, SteeredBody
+from agents.steering.body import CommandLog, SteeredBody
+from agents.steering.handed_path import HandedPath, on_ground, sampled
 from agents.steering.limits import LIMITS
 from agents.steering.snapshot import Snapshot
 from planning.arrays import Floats
-from planning.paths.polyline import length, walk
-from planning.steering.rollouts import STEPS, BodyState
-from planning.steering.segments import distance_to_capsules
+from planning.steering.rollouts import STEP_S, BodyState
 from planning.steering.stopping import SPEEDS, STANDS_M_S, list_speeds, stop_along, stop_on_wheels
 from protocol.messages import Point
 
 SLOWED: Final = 1.5
 """The cost of a command that the limits slow from the robot's greatest speed to a standstill."""
+
+KEEPING: Final = 0.3
+"""The path that a driver has counts as so much cheaper than the wish if it serves, and else as so much dearer than
+every other option."""
+
+SETS_OFF_M, SETS_OFF_S = 0.3, 0.4
+"""A driver that takes paths gets the greatest speed that a rollout has on so many metres, or within so many seconds."""
 
 
 class Command(NamedTuple):
@@ -36,6 +42,17 @@ class Command(NamedTuple):
     """The person whom that limit is about."""
 
 
+class _Verdict(NamedTuple):
+    """The best of some commands that the limits permit."""
+
+    row: int
+    speed_m_s: float
+    track: Floats | None
+    """(POINTS, 2): its stopping track; None if the limits permit it at no speed."""
+    limit: str
+    because_of: str | None
+
+
 class Commander:
     """Gives all commands of one robot, and so knows what its body is doing.
 
@@ -45,11 +62,14 @@ class Commander:
 
     def __init__(self, body: SteeredBody) -> None:
         self._body, self._log = body, CommandLog(body)
+        self._path = HandedPath(body) if body.takes == "paths" else None
         self._heading_rad = 0.0
         """Stands in for the heading of a body that gives none."""
 
     def foresee(self, snapshot: Snapshot) -> BodyState:
-        """The body's state when a command of this period takes effect. Call it first in each period."""
+        """The body's state when a new choice can take effect. Call it first in each period."""
+        if self._path is not None:
+            return self._path.follow(snapshot.position, snapshot.heading_rad, snapshot.time_s)
         if snapshot.is_bumped:
             self._log.bump()
         heading_rad = self._heading_rad if snapshot.heading_rad is None else snapshot.heading_rad
@@ -57,6 +77,8 @@ class Commander:
 
     def halt(self, now_s: float) -> Drive:
         """The command to stand. A body that turns goes on turning as its last stopping track has it."""
+        if self._path is not None:
+            self._path.tell(0.0, 0.0, now_s)
         turning_rad_s, for_s = self._log.rest_of_turn(now_s)
         self._log.tell(0.0, turning_rad_s, for_s, now_s)
         if self._body.takes == "velocities" and turning_rad_s:
@@ -73,8 +95,80 @@ class Commander:
             tracks: (n, STEPS + 1, 5), as :func:`planning.steering.rollouts.roll_out` returns them.
             commands: (n, 3), likewise.
         """
-        body, now_s = self._body, snapshot.time_s
-        speeds, stops, paths = self._stop(snapshot, state, tracks, commands)
+        for_s = min(self._body.lasts_s, snapshot.lease_s)
+        if self._path is not None:
+            verdict, drive = self._hand_path(self._path, snapshot, totals, tracks, commands, for_s)
+        elif self._body.takes == "velocities":
+            verdict, drive = self._turn_wheels(snapshot, state, totals, commands, for_s)
+        else:
+            verdict, drive = self._step(snapshot, state, totals, commands, for_s)
+        if drive is None:
+            return Command(self.halt(snapshot.time_s), None, verdict.row, verdict.limit, verdict.because_of)
+        return Command(drive, verdict.track, verdict.row, verdict.limit, verdict.because_of)
+
+    def _turn_wheels(
+        self, snapshot: Snapshot, state: BodyState, totals: Floats, commands: Floats, for_s: float
+    ) -> tuple[_Verdict, Drive | None]:
+        body = self._body
+        speeds = list_speeds(state[3], commands[:, 0].copy(), body.dynamics[2] * body.lasts_s)
+        lasts_s = body.late_s - body.usual_s + body.lasts_s
+        stops = stop_on_wheels(state, body.dynamics, speeds, commands[:, 1].copy(), body.usual_s, lasts_s)
+        verdict = self._judge(snapshot, totals, speeds, stops)
+        speed_m_s, turning_rad_s = verdict.speed_m_s, float(commands[verdict.row, 1])
+        if not speed_m_s and (abs(turning_rad_s) <= 0.05 or (verdict.track is None and abs(state[3]) > STANDS_M_S)):
+            return verdict, None
+        self._log.tell(speed_m_s, turning_rad_s, for_s, snapshot.time_s)
+        return verdict, Drive(_velocity(speed_m_s, state[2]), for_s, wheels=(speed_m_s, turning_rad_s))
+
+    def _step(
+        self, snapshot: Snapshot, state: BodyState, totals: Floats, commands: Floats, for_s: float
+    ) -> tuple[_Verdict, Drive | None]:
+        body, paths = self._body, np.full((len(totals), 2, 2), state[:2])
+        paths[:, 1] += body.top_m_s * body.lasts_s * np.column_stack([np.cos(commands[:, 2]), np.sin(commands[:, 2])])
+        speeds = list_speeds(state[3], commands[:, 0].copy(), math.inf)
+        stops = stop_along(paths, (0.0, 0.0), math.inf, speeds, 0.0, body.lasts_s)
+        verdict = self._judge(snapshot, totals, speeds, stops)
+        if not verdict.speed_m_s:
+            return verdict, None
+        self._log.tell(verdict.speed_m_s, 0.0, for_s, snapshot.time_s)
+        self._heading_rad = float(commands[verdict.row, 2])
+        return verdict, Drive(_velocity(verdict.speed_m_s, self._heading_rad), for_s)
+
+    def _hand_path(
+        self, handed: HandedPath, snapshot: Snapshot, totals: Floats, tracks: Floats, commands: Floats, for_s: float
+    ) -> tuple[_Verdict, Drive | None]:
+        """The options are the paths of the rollouts and, in the last row, the path that the driver has."""
+        body, now_s, kept = self._body, snapshot.time_s, len(totals)
+        paths = [*(handed.continued(track[:, :2]) for track in tracks), handed.rest]
+        held = [on_ground(path, snapshot.ground, body.ground_m) for path in paths]
+        wished = np.array([_set_off(track, command) for track, command in zip(tracks, commands, strict=True)])
+        wished = np.append(wished, wished[0]) * [handed.is_worth_driving(path) for path in paths]
+        totals = np.append(totals, totals[0] - KEEPING if handed.serves(held[0], wished[0]) else totals.max() + KEEPING)
+        if not handed.may_change(now_s):
+            totals[:kept] = math.inf
+        elif not handed.is_worth_driving(held[kept]):
+            totals[kept] = math.inf
+        # The driver heads from its own position to the first waypoint. The limit of the ground sees where that ends.
+        ways = [np.vstack([snapshot.position, handed.waypoints(path) if len(path) > 1 else path]) for path in paths]
+        longest = max(map(len, ways))
+        padded = np.array([way[np.minimum(np.arange(longest), len(way) - 1)] for way in ways])
+        speeds = list_speeds(handed.speeds_m_s[1], wished, body.dynamics[2] * (body.late_s + 2.0 * body.lasts_s))
+        stops = stop_along(padded, handed.speeds_m_s, body.dynamics[2], speeds, body.late_s, body.lasts_s)
+        verdict = self._judge(snapshot, totals, speeds, stops)
+        path, verdict = held[verdict.row], verdict._replace(row=verdict.row % kept)
+        if not verdict.speed_m_s:
+            return verdict, None
+        if not handed.is_worth_driving(path):
+            return verdict._replace(limit=verdict.limit or "ground"), None
+        handed.hand(path, now_s)
+        handed.tell(verdict.speed_m_s, for_s, now_s)
+        way = handed.waypoints(path)
+        velocity = _velocity(verdict.speed_m_s, math.atan2(*(way[0] - path[0])[::-1]))
+        return verdict._replace(track=sampled(path)), Drive(velocity, for_s, tuple((x, y) for x, y in way.tolist()))
+
+    def _judge(self, snapshot: Snapshot, totals: Floats, speeds: Floats, stops: Floats) -> _Verdict:
+        """Put n commands before the limits, given their costs (n,), speeds (n, SPEEDS) and stopping tracks."""
+        body = self._body
         permits = [(limit.__name__, one) for limit in LIMITS for one in limit(snapshot, body, stops)]
         permitted = np.all([one.speeds for _, one in permits], axis=0)
         permitted |= stops[..., 3].max(axis=2) <= (STANDS_M_S if body.takes == "velocities" else 0.0)
@@ -85,51 +179,17 @@ class Commander:
         if levels[best] or (best and levels[0]):
             row = best if levels[best] else 0
             limit, (_, because_of) = max(permits, key=lambda one: np.append(one[1].speeds[row], True).argmax())
-        speed_m_s, turning_rad_s = float(allowed[best]), float(commands[best, 1])
-        for_s = min(body.lasts_s, snapshot.lease_s)
-        if levels[best] == SPEEDS or speed_m_s == 0.0:
-            turns = body.takes == "velocities" and abs(turning_rad_s) > 0.05
-            if not turns or (levels[best] == SPEEDS and abs(state[3]) > STANDS_M_S):
-                return Command(self.halt(now_s), None, best, limit, because_of)
-        self._log.tell(speed_m_s, turning_rad_s, for_s, now_s)
         track = stops[best, levels[best], :, :2].copy() if levels[best] < SPEEDS else None
-        if body.takes == "velocities":
-            command = Drive(_velocity(speed_m_s, state[2]), for_s, wheels=(speed_m_s, turning_rad_s))
-        elif body.takes == "steps":
-            self._heading_rad = float(commands[best, 2])
-            command = Drive(_velocity(speed_m_s, self._heading_rad), for_s)
-        else:
-            self._heading_rad, track = float(tracks[best, 1, 2]), _on_ground(paths[best], snapshot, body)
-            way = tuple((x, y) for x, y in track[1:].tolist())
-            command = Drive(_velocity(speed_m_s, self._heading_rad), for_s, way)
-        return Command(command, track, best, limit, because_of)
-
-    def _stop(
-        self, snapshot: Snapshot, state: BodyState, tracks: Floats, commands: Floats
-    ) -> tuple[Floats, Floats, Floats]:
-        """For n rollouts: the speeds to try, their stopping tracks, and the paths (n, m, 2) that a driver would get."""
-        body, gain_m_s2 = self._body, self._body.dynamics[2]
-        paths, wished = tracks[:, :, :2].copy(), commands[:, 0].copy()
-        if body.takes == "velocities":
-            speeds, late_s = list_speeds(state[3], wished, gain_m_s2 * body.lasts_s), USUAL_DELAY * body.late_s
-            lasts_s = body.late_s - late_s + body.lasts_s
-            return speeds, stop_on_wheels(state, body.dynamics, speeds, commands[:, 1].copy(), late_s, lasts_s), paths
-        if body.takes == "steps":
-            paths = np.repeat(paths[:, :1], 2, axis=1)
-            paths[:, 1] += body.top_m_s * np.column_stack([np.cos(commands[:, 2]), np.sin(commands[:, 2])])
-        else:
-            # The driver turns and gains speed by itself, so it gets the speed of the rollout a moment later.
-            paths[:, 0], wished = snapshot.position, tracks[:, 1 : STEPS // 2, 3].max(axis=1)
-        speeds = list_speeds(state[3], wished, gain_m_s2 * (body.late_s + 2.0 * body.lasts_s))
-        return speeds, stop_along(paths, abs(state[3]), gain_m_s2, speeds, body.late_s + body.lasts_s), paths
+        return _Verdict(best, float(allowed[best]), track, limit, because_of)
 
 
 def _velocity(speed_m_s: float, heading_rad: float) -> Point:
     return speed_m_s * math.cos(heading_rad), speed_m_s * math.sin(heading_rad)
 
 
-def _on_ground(path: Floats, snapshot: Snapshot, body: SteeredBody) -> Floats:
-    """The first part of a path (m, 2) that lies on the robot's ground, in steps that a driver can follow."""
-    points = walk(path, np.append(np.arange(0.0, length(path), 0.1), length(path)))
-    is_off = (distance_to_capsules(x, y, snapshot.ground) > 1e-9 - body.ground_m for x, y in points[1:].tolist())
-    return points[: max(next((row for row, off in enumerate(is_off, 1) if off), len(points)), 2)]
+def _set_off(track: Floats, command: Floats) -> float:
+    """The speed for a driver that follows a rollout's path. It turns by itself, so the first speed would be too low."""
+    if command[0] == 0.0 and abs(command[1]) <= 0.05:
+        return 0.0
+    steps = max(int(np.searchsorted(np.cumsum(track[1:, 3]) * STEP_S, SETS_OFF_M)), round(SETS_OFF_S / STEP_S))
+    return max(float(command[0]), float(track[2 : steps + 2, 3].max()))

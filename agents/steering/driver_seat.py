@@ -13,6 +13,7 @@ from typing import Final, NamedTuple, Protocol
 import numpy as np
 from msgspec import structs
 
+from agents.drivers.limits import BUILT_IN_LIMITS
 from agents.mission import Mission
 from agents.role import Drive, Woken
 from agents.steering.activity import ActivityWatch
@@ -82,9 +83,11 @@ class DriverSeat:
         self._seed = [mission.seed, mission.voters.voters.index(name)]
         self._pilot, self._wheels = Pilot(SteeredBody.of(own), self._seed), Woken((0.0, 0.0)).wheels
         others = (robot.name for robot in mission.robots if robot.name != name)
-        self.teammates = Teammates(name, {one: SteeredBody.of(mission.for_robot(one)).wall_m for one in others})
-        self.scans = ScanView(self._pilot.body, needs_scans=needs_scans)
-        self._watch = ActivityWatch(own.pose_error_m, own.robot_speed_m_s)
+        self.teammates = Teammates(
+            name, {one: SteeredBody.of(mission.for_robot(one), BUILT_IN_LIMITS).wall_m for one in others}
+        )
+        self.scans = ScanView(needs_scans=needs_scans)
+        self._watch = ActivityWatch(min(own.pose_error_m, own.margin_m), own.robot_speed_m_s)
         self.manoeuvre = Manoeuvre(Drive((0.0, 0.0)))
         """That of the last period."""
 
@@ -108,11 +111,12 @@ class DriverSeat:
             lease_s=lease_s, ground=self._held.usable,
         )  # fmt: skip
         if task is not None and lease_s > 0.0:
-            snapshot = self._look_around(snapshot, task, tasks)
+            snapshot = self.scans.add_to(self._look_around(snapshot, task, tasks), body)
         manoeuvre = self.manoeuvre = self._pilot.steer(snapshot, self._watch.haste(now_s))
         if manoeuvre.track is not None:
             self._held.commit(manoeuvre.track, body, now_s)
-        self._watch.note(position, None if task is None or task.escorts else task.goal, manoeuvre, now_s)
+        goal = None if task is None or task.escorts else task.goal
+        self._watch.note(position, woken.heading_rad, goal, manoeuvre, now_s)
         command = manoeuvre.command
         if command.way and (dx or dy):  # the driver steers by its own pose
             command = structs.replace(command, way=tuple((x - dx, y - dy) for x, y in command.way))
@@ -133,7 +137,7 @@ class DriverSeat:
                 forecasts |= {} if forecast is None else {name: forecast}
         return replace(
             snapshot, teammates=self.teammates.now(tasks, now_s), silent=self._held.silent, forecasts=forecasts,
-            hazards=hazards, hits=self.scans.hits(now_s), things=self.scans.things,
+            hazards=hazards,
         )  # fmt: skip
 
     def _report(self, snapshot: Snapshot, manoeuvre: Manoeuvre, *, lost: bool) -> State:

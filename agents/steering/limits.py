@@ -40,9 +40,9 @@ def operator(snapshot: Snapshot, _: SteeredBody, stops: Floats) -> Iterator[Perm
 
 
 def walls(snapshot: Snapshot, body: SteeredBody, stops: Floats) -> Iterator[Permit]:
-    """A robot keeps its margin from the walls of the map. With a door margin, it may come nearer at a crawl."""
+    """A robot keeps its margin from the walls of the map. In a narrow door, it may come nearer at a crawl."""
     capsules = snapshot.floor.walls + np.array([0.0, 0.0, 0.0, 0.0, body.wall_m])
-    yield Permit(keep_clear(stops, capsules, body.wall_m - body.door_m, CRAWL_M_S))
+    yield Permit(keep_clear(stops, capsules, snapshot.slack_m, CRAWL_M_S))
 
 
 def scan(snapshot: Snapshot, _: SteeredBody, stops: Floats) -> Iterator[Permit]:

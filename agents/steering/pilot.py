@@ -146,7 +146,7 @@ class Pilot:
         draws = self._chance.random((TRIES[not snapshot.hazards], 8))
         aims = sample_aims(state, body.dynamics, kept, course.ways, draws)
         persons = np.array([one.likely for one in snapshot.forecasts.values()]).reshape(-1, STEPS, 7)
-        room = body.door_m, body.wall_m if body.door_m < body.wall_m else 0.0, CRAWL_M_S
+        room = body.wall_m - snapshot.slack_m, body.wall_m if snapshot.slack_m else 0.0, CRAWL_M_S
         return aims, *roll_out(state, body.dynamics, aims, course.route, course.clearances, room, persons)
 
     def _claim(self, snapshot: Snapshot, wish: Floats) -> Floats:
@@ -154,6 +154,7 @@ class Pilot:
         path = np.vstack([snapshot.position, wish[:, :2]])
         speed_m_s = float(np.abs(wish[: STEPS // 3, 3]).max())
         wanted_m = max(CLAIM_PERIODS * self.body.period_s * speed_m_s + self.body.stopping_m(speed_m_s), CLAIM_PITCH_M)
+        wanted_m += self.body.keeps_s * speed_m_s
         far = path[round(LONG_CLAIM_S / STEP_S)]
         if all(np.hypot(*(one.intention - far).T).min() > 4.0 * self.body.ground_m for one in snapshot.teammates):
             wanted_m = max(wanted_m, min(length(path[: round(LONG_CLAIM_S / STEP_S)]), LONGEST_CLAIM_M))

@@ -88,5 +88,7 @@ class Snapshot:
     hits: Floats | None = field(default_factory=lambda: NO_CAPSULES)
     """(n, 5): discs around the hits of the last scan that the robot's centre has to stay out of. None: the scanner
     has fallen silent."""
+    slack_m: float = 0.0
+    """By how much the robot may come nearer to walls at a crawl, because its scanner shows it a narrow door."""
     things: Floats = field(default_factory=lambda: NO_CAPSULES)
     """(t, 5): those of the hits that are neither on the map nor on a known body, without a radius."""

@@ -71,25 +71,35 @@ def stop_on_wheels(
 
 
 @kernel
-def stop_along(paths: Floats, speed_m_s: float, gain_m_s2: float, speeds: Floats, lasts_s: float) -> Floats:
+def stop_along(
+    paths: Floats, before: tuple[float, float], gain_m_s2: float, speeds: Floats, late_s: float, lasts_s: float
+) -> Floats:
     """The stopping tracks of a body that keeps to a path, and stands at its end at the latest.
 
     Args:
-        paths: (n, m, 2), from the body's position on.
-        speed_m_s: the greatest speed that the body may have now.
+        paths: (n, m, 2), m ≥ 2, from the body's position on.
+        before: the greatest speed of the body until the command takes effect, and at that moment.
         gain_m_s2: its deceleration; infinite if it stands at once.
-        speeds: (n, SPEEDS), m/s.
-        lasts_s: time until it begins to brake, at most.
+        speeds: (n, SPEEDS), m/s, none below 0. The body may gain such a speed at once.
+        late_s: time until the command takes effect, at most.
+        lasts_s: for how long it is obeyed then.
     """
-    stops = np.empty((len(speeds), SPEEDS, POINTS, 4))
+    stops, is_inert = np.empty((len(speeds), SPEEDS, POINTS, 4)), gain_m_s2 < math.inf
     for i in range(len(speeds)):
         for k in range(SPEEDS):
-            fastest = speeds[i, k] if gain_m_s2 == math.inf else max(speeds[i, k], speed_m_s)
-            brakes_s, piece, passed_m = fastest / gain_m_s2, 0, 0.0
+            # The body slows down to the told speed, keeps that, and brakes. Either of the first two may take no time.
+            told, piece, passed_m = speeds[i, k], 0, 0.0
+            first = max(told, before[1]) if is_inert else told
+            slows_s = min((first - told) / gain_m_s2, lasts_s)
+            kept = first - slows_s * gain_m_s2 if is_inert else told
             for point in range(POINTS):
-                time_s = (lasts_s + brakes_s) * point / (POINTS - 1)
-                lost = (time_s - lasts_s) * gain_m_s2 if brakes_s > 0.0 and time_s > lasts_s else 0.0
-                gone_m = fastest * time_s - 0.5 * lost * (time_s - lasts_s)
+                time_s = (late_s + lasts_s + kept / gain_m_s2) * point / (POINTS - 1)
+                obeyed_s, speed = max(time_s - late_s, 0.0), told
+                gone_m = min(time_s, late_s) * max(before[0], told) + obeyed_s * first
+                if is_inert:
+                    slowed_s, braked_s = min(obeyed_s, slows_s), max(obeyed_s - lasts_s, 0.0)
+                    gone_m -= gain_m_s2 * (slowed_s * (obeyed_s - 0.5 * slowed_s) + 0.5 * braked_s**2)
+                    speed = max(before[0], told) if time_s < late_s else first - gain_m_s2 * (slowed_s + braked_s)
                 while True:
                     u, v = paths[i, piece + 1, 0] - paths[i, piece, 0], paths[i, piece + 1, 1] - paths[i, piece, 1]
                     length_m = math.sqrt(u * u + v * v)
@@ -99,7 +109,7 @@ def stop_along(paths: Floats, speed_m_s: float, gain_m_s2: float, speeds: Floats
                 share = min((gone_m - passed_m) / max(length_m, 1e-12), 1.0)
                 stops[i, k, point, 0] = paths[i, piece, 0] + share * u
                 stops[i, k, point, 1] = paths[i, piece, 1] + share * v
-                stops[i, k, point, 2], stops[i, k, point, 3] = time_s, fastest - lost
+                stops[i, k, point, 2], stops[i, k, point, 3] = time_s, max(speed, 0.0)
     return stops
 
 

@@ -70,3 +70,12 @@ def test_a_long_path_always_starts_near_the_robot() -> None:
         commands.tick(Pose(*here), [here, (9.0, 0.0)], 1.0)
         assert math.dist(here, places(node.published[-1][2])[0]) <= RENEWED_M
     assert len({places(path)[0] for _, _, path in node.published}) == 6
+
+
+def test_a_lower_speed_is_published_at_once_and_a_corrected_pose_makes_no_new_goal() -> None:
+    node = FakeNode()
+    commands = WayCommands(node, "/way", "map", "/way/speed")
+    commands.tick(Pose(0.0, 0.0), WAY, 1.0)
+    commands.tick(Pose(0.0, 0.0), [(x + 0.01, y) for x, y in WAY], 0.4)
+    assert [topic for topic, _, _ in node.published] == ["/way/speed", "/way", "/way/speed"]
+    assert node.published[-1][2].data == 0.4
