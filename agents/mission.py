@@ -515,7 +515,9 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             RosterFault: the roster is invalid.
         """
         voters = (self.base_station.name, *(robot.name for robot in self.robots))
-        return Roster(voters, tuple(person.name for person in self.persons))
+        # Robots that steer themselves cannot retreat far, so two halves that lose contact must not both stand.
+        breaks_ties = self.motion == "steering" and self.is_relayed
+        return Roster(voters, tuple(person.name for person in self.persons), breaks_ties)
 
     @property
     def base_station(self) -> RosterEntry:

@@ -143,8 +143,10 @@ class VoterFactory:
         knowing += [*([attendance] if mission.crew else []), meter, team_links, routes]
         link_watch = LinkWatch([entry.name for entry in mission.roster], reports.neighbours, team_links.between)
         map_maker = MapMaker(mission, self.atlas, team_map, allegiance, position_of, link_watch, [*estimates.values()])
-        held = None if mission.motion == "stages" else HeldGround(name, incarnation, lambda: allegiance.followed)
-        knowing += [] if held is None else [held]
+        held = None
+        if mission.motion != "stages":
+            held = HeldGround(name, incarnation, lambda: allegiance.followed, is_restarted=allegiance.is_restarted)
+            knowing.append(held)
         robot: Robot | SteeredRobot | None = None
         body: Robot | SteeredRobot | BaseStation
         if mission.entry(name).role == "robot":

@@ -166,7 +166,7 @@ def stop_in_time() -> None:
     find_blind_corners(1.0, 1.0, 3.0, list_corners(_rooms()), _rooms().triangles)
     segments.distance_to_capsules(0.0, 0.0, capsules)
     segments.gaps_to_capsules(0.0, 0.0, 1.0, 0.0, capsules)
-    grounds.grant_claim(POINTS, 0.2, 0.0, capsules, capsules)
+    grounds.grant_claim(POINTS, 0.2, capsules, capsules)
     grounds.enclose(grounds.from_here_on(capsules, 0.0, 0.0))
     grounds.needed_capsules(POINTS, 0.0, 0.0, capsules, 0.2)
 

@@ -65,7 +65,7 @@ MAY_USE = {
     "agents/sensing": "agents estimation/exact_sets estimation/measurements planning/environment protocol"
     " planning/radio protocol/messages",
     "agents/steering": "agents agents/drivers agents/sensing agents/targets agents/team planning/environment"
-    " planning/links planning/paths planning/steering planning/world protocol/messages",
+    " planning/links planning/paths planning/steering planning/world protocol/election protocol/messages",
     "agents/team": "agents agents/driving planning/environment planning/links protocol protocol/*",
     "agents/bodies": "agents agents/advice agents/driving agents/team planning/environment planning/links"
     " planning/paths protocol/carrying protocol/messages",

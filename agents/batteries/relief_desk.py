@@ -143,7 +143,7 @@ class ReliefDesk:
     def _call_roll(self, found: HomeSurvey, term: Term, now_s: float) -> Iterator[Effect]:
         positions, order = self._positions(), self._orders.latest
         instructions = [] if order is None else [one for one in order.instructions if one.agent is None]
-        held = {one.robot for one in instructions if one.what in ("hold", "leave")}
+        held = {one.robot for one in instructions if one.what in ("hold", "leave", "free")}
         heard = {name: self._heard[name] for name in positions if name in self._heard}
         empty = {name for name, (report, _) in heard.items() if report.charge == 0.0 and not report.charging}
         homes_s = {name: length_m / self._builds[name].robot_speed_m_s for name, length_m in found.lengths_m.items()}
@@ -176,7 +176,7 @@ class ReliefDesk:
             was = before[name].duty if name in before else "in_use"
             if duty != was and not {duty, was} <= {"in_use", "ready"}:
                 yield Record(LogLine(level="warning" if duty == "empty" else "info", text=words.describe_duty(one)))
-        halted = reserves.keys() if None in held else held - {one.robot for one in instructions if one.what == "leave"}
+        halted = reserves.keys() if None in held else held - {one.robot for one in instructions if one.what != "hold"}
         self.concerns = [
             *(words.empty(name, positions[name], self._rooms) for name in sorted(empty)),
             *(

@@ -7,8 +7,9 @@ from collections.abc import Callable, Iterable
 from typing import Final
 
 from agents.mission import Mission
+from agents.records import LogLine
 from agents.rhythm import Rhythm
-from agents.role import Effect, Event, Heard, Publish, Woken
+from agents.role import Effect, Event, Heard, Publish, Record, Woken
 from agents.steering.ground_book import GroundBook, ground_needs
 from agents.steering.held_ground import HeldGround
 from agents.team.allegiance import AT_ONCE_S, Allegiance
@@ -46,6 +47,8 @@ class GroundDesk:
         self._book: GroundBook | None = None
         self._rhythm, self._granted_s = Rhythm(1.0 / mission.control_hz, 0.0), -math.inf
         self._own: GroundReport | None = None
+        self._unbounded: list[str] = []
+        """The robots for which the log says that all others wait."""
 
     @property
     def next_s(self) -> float:
@@ -61,7 +64,7 @@ class GroundDesk:
             self._term, self._book, self._own = term, None, None
             if term is not None:
                 authority = Authority(epoch=term.epoch, leader=term.leader, sequence=0)
-                self._book = GroundBook(authority, ground_needs(self._mission), self._mission.voters.majority, now_s)
+                self._book = GroundBook(authority, ground_needs(self._mission), self._mission.voters, now_s)
         if term is None or (book := self._book) is None:
             return ()
         if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):
@@ -72,8 +75,22 @@ class GroundDesk:
                 self._own = own
                 book.hear(allegiance.name, allegiance.incarnation, own, now_s)
             if book.is_wanted or now_s >= self._granted_s + IDLE_S:
-                orders, self._granted_s = self._orders.in_force(now_s), now_s
-                grants = book.grant([] if orders is None else [task.robot for task in orders.tasks], now_s)
-                self._held.take(grants, term, now_s)
-                return (Publish(grants),)
+                return self._grant(book, term, now_s)
         return ()
+
+    def _grant(self, book: GroundBook, term: Term, now_s: float) -> Iterable[Effect]:
+        orders, self._granted_s = self._orders.in_force(now_s), now_s
+        tasks, instructions = ((), ()) if orders is None else (orders.tasks, orders.instructions)
+        freed = [one.robot for one in instructions if one.what == "free" and one.robot]
+        grants = book.grant([task.robot for task in tasks], now_s, freed)
+        self._held.take(grants, term, now_s)
+        effects: list[Effect] = [Publish(grants)]
+        unbounded, told = [robot for robot in book.unbounded if book.is_silent(robot, now_s)], self._unbounded
+        for robot in (robot for robot in unbounded if robot not in told):
+            text = (
+                f"no robot may drive: {robot} is silent, and the peers that knew its ground have restarted; bring it "
+                f"back, or take it off the floor and give the order `sightline order free {robot}`"
+            )
+            effects.append(Record(LogLine(level="warning", text=text)))
+        self._unbounded = unbounded
+        return effects

@@ -8,7 +8,7 @@ voter in common, so whoever leads next goes on with them.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from typing import Final, Literal
 
 from agents.leading.dispatcher import has_heard
@@ -60,9 +60,9 @@ class OperatorDesk:
         """The order whose place a job looks at, and the term in which it was given."""
         self._allegiance, self._reports = allegiance, reports
         self._agent, self._chains = mission.tracked_agent.name, mission.redundancy
-        self._crew = tuple(mission.crew)
+        self._crew, self._steers = tuple(mission.crew), mission.motion == "steering"
         self._robots = frozenset(robot.name for robot in mission.robots)
-        self._voters, self._majority = mission.voters.voters, mission.voters.majority
+        self._roster = mission.voters
         self._wanted: tuple[Term, tuple[Instruction, ...]] | None = None
         """The instructions that this peer has taken in its term."""
         self._waiting: set[str] = set()
@@ -82,7 +82,7 @@ class OperatorDesk:
     @property
     def excused(self) -> tuple[str, ...]:
         """Robots that take part in no plan."""
-        return tuple(order.robot for order in self.standing if order.robot and order.what in ("hold", "leave"))
+        return tuple(one.robot for one in self.standing if one.robot and one.what in ("hold", "leave", "free"))
 
     @property
     def sent(self) -> dict[str, Point]:
@@ -114,6 +114,15 @@ class OperatorDesk:
         for new in (Instruction(what=what, agent=person) for person in persons if person in self._crew):
             if (term := self._allegiance.term) is not None and new not in self.standing:
                 self._wanted = term, instruct(self.standing, new)
+
+    def note_return(self, robots: Collection[str]) -> None:
+        """Let freed robots that report a position again keep their ground, also when they next fall silent."""
+        for order in self.standing:
+            if order.what == "free" and order.robot in robots and (term := self._allegiance.term) is not None:
+                self._wanted = term, instruct(self.standing, Instruction(what="leave", robot=order.robot))
+
+    def _is_there(self, robot: str) -> bool:
+        return robot == self._allegiance.name or self._reports.state(robot) is not None
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take an order if this peer leads, and answer what can be answered."""
@@ -169,8 +178,12 @@ class OperatorDesk:
             return f"{order.robot} is not a robot of this team: choose one of {', '.join(sorted(self._robots))}"
         if objection := self._object_to_person(order):
             return objection
-        if order.what in ("leave", "go") and order.robot is None and order.agent is None:
+        if order.what in ("leave", "free", "go") and order.robot is None and order.agent is None:
             return f"the order '{order.what}' needs a robot: name one"
+        if order.what == "free" and not self._steers:
+            return "robots that drive in stages hold no ground to free: give the order 'leave'"
+        if order.what == "free" and order.robot is not None and self._is_there(order.robot):
+            return f"{order.robot} still reports its position: take it off the floor and switch it off first"
         if order.what == "meet" and order.robot is not None:
             return "the order 'meet' is for the whole team: name no robot"
         if (order.what in ("go", "meet")) is not (order.place is not None):
@@ -202,9 +215,9 @@ class OperatorDesk:
             return not self.standing
         if known.instructions != self.standing or known.authority.epoch != term.epoch:
             return False
-        others = (self._reports.state(name) for name in self._voters if name != self._allegiance.name)
-        heard = sum(state is not None and has_heard(state, known.authority) for state in others)
-        return 1 + heard >= self._majority
+        others = ((name, self._reports.state(name)) for name in self._roster.voters if name != self._allegiance.name)
+        heard = [name for name, state in others if state is not None and has_heard(state, known.authority)]
+        return self._roster.is_majority([self._allegiance.name, *heard])
 
     def _answer(self, reply: OrderReply) -> Publish:
         self._answers[reply.correlation] = reply

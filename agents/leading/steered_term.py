@@ -140,6 +140,7 @@ class SteeredTerm:
         """Take in what is new, and give the order that is due."""
         self._desk.note("leave", self._requests.departed(now_s))
         self._call_roll(now_s)
+        self._desk.note_return(self._states)
         if self._desk.standing != self._instructions:
             self._instructions, self._urgent, self._order_at_s = self._desk.standing, True, now_s
         if self._nodes.look(self._plan, self._states, now_s):

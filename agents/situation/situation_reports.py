@@ -235,7 +235,7 @@ class SituationReports:
         stood = {robot: places.get(robot, self._reports.heard_at(robot)) for robot in self._robots}
         latest = self._orders.latest
         instructed = () if latest is None else latest.instructions
-        left = {order.robot for order in instructed if order.what == "leave"}
+        left = {order.robot for order in instructed if order.what in ("leave", "free")}
         stood = {robot: place for robot, place in stood.items() if robot not in left}
         stuck = self._leading.aside.keys() - {order.robot for order in instructed}
         everywhere, standing = {**known_routers(self._mission, latest), **places}, self._standstill.look(places, now_s)

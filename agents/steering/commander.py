@@ -171,7 +171,8 @@ class Commander:
         body = self._body
         permits = [(limit.__name__, one) for limit in LIMITS for one in limit(snapshot, body, stops)]
         permitted = np.all([one.speeds for _, one in permits], axis=0)
-        permitted |= stops[..., 3].max(axis=2) <= (STANDS_M_S if body.takes == "velocities" else 0.0)
+        stands = stops[..., 3].max(axis=2) <= (STANDS_M_S if body.takes == "velocities" else 0.0)
+        permitted |= stands & (speeds == 0.0)  # however slowly it crept, it would get anywhere in time
         levels = np.where(permitted.any(axis=1), permitted.argmax(axis=1), SPEEDS)
         allowed = np.where(levels < SPEEDS, speeds[np.arange(len(totals)), levels % SPEEDS], 0.0)
         best = int(np.argmin(totals + SLOWED * np.abs(speeds[:, 0] - allowed) / body.top_m_s))

@@ -25,6 +25,7 @@ from agents.steering.pilot import LEADING, Manoeuvre, Pilot
 from agents.steering.scan_view import ScanView
 from agents.steering.snapshot import PersonForecast, Snapshot, SteeredFloor
 from agents.steering.teammates import Teammates
+from agents.steering.trail import RetreatTrail
 from planning.arrays import Floats
 from planning.paths.geodesic_table import GeodesicTable
 from planning.steering.segments import distance_to_capsules
@@ -88,10 +89,13 @@ class DriverSeat:
         )
         self.scans = ScanView(needs_scans=needs_scans)
         self._watch = ActivityWatch(min(own.pose_error_m, own.margin_m), own.robot_speed_m_s)
+        self._trail = RetreatTrail(own)
         self.manoeuvre = Manoeuvre(Drive((0.0, 0.0)))
         """That of the last period."""
 
-    def drive(self, woken: Woken, tasks: Sequence[RobotTask], lease_s: float, now_s: float) -> tuple[Drive, State]:
+    def drive(
+        self, woken: Woken, tasks: Sequence[RobotTask], lease_s: float, now_s: float, *, may_retreat: bool = True
+    ) -> tuple[Drive, State]:
         """The command for the body, and the robot's report without what only a peer knows.
 
         Args:
@@ -99,12 +103,18 @@ class DriverSeat:
             tasks: of all robots, by falling right of way.
             lease_s: for how much longer these are in force.
             now_s: the present time.
+            may_retreat: False if an operator has told the robot to hold.
         """
         if woken.wheels != self._wheels:
             self._pilot, self._wheels = Pilot(SteeredBody.of(self._own, woken.wheels), self._seed), woken.wheels
         body, (dx, dy) = self._pilot.body, self.scans.shift
         position = woken.position[0] + dx, woken.position[1] + dy
         task = None if woken.lost else next((one for one in tasks if one.robot == self._name), None)
+        is_led, retreats = lease_s > 0.0 and not woken.lost, False
+        if not is_led:
+            self._held.decline()
+            if may_retreat and not woken.lost and (goal := self._trail.lead_back(position, now_s)) is not None:
+                task, lease_s, retreats = RobotTask(robot=self._name, goal=goal, insists=True), body.lasts_s, True
         snapshot = Snapshot(
             time_s=now_s, position=position, heading_rad=woken.heading_rad, is_bumped=woken.blocked,
             floor=self._tables().steered_floor(self._name), base=self._mission.base_station.start, task=task,
@@ -117,10 +127,14 @@ class DriverSeat:
             self._held.commit(manoeuvre.track, body, now_s)
         goal = None if task is None or task.escorts else task.goal
         self._watch.note(position, woken.heading_rad, goal, manoeuvre, now_s)
+        if is_led:
+            trail = self._trail.follow(position, self._held.latest_s, snapshot.teammates, now_s)
+            self._held.let_go(trail, body, now_s, claims=manoeuvre.claim is not None)
         command = manoeuvre.command
         if command.way and (dx or dy):  # the driver steers by its own pose
             command = structs.replace(command, way=tuple((x - dx, y - dy) for x, y in command.way))
-        return command, self._report(snapshot, manoeuvre, lost=woken.lost)
+        state = self._report(snapshot, manoeuvre._replace(claim=None) if retreats else manoeuvre, lost=woken.lost)
+        return command, structs.replace(state, mode="retreating") if retreats else state
 
     def _look_around(self, snapshot: Snapshot, task: RobotTask, tasks: Sequence[RobotTask]) -> Snapshot:
         body, position, now_s = self._pilot.body, snapshot.position, snapshot.time_s
@@ -158,7 +172,7 @@ class DriverSeat:
                 waits_for=waits_for,
                 intention=() if manoeuvre.intention is None else _points(manoeuvre.intention),
             ),
-            ground=self._held.report(position, self._pilot.body, manoeuvre.claim, snapshot.time_s),
+            ground=self._held.report(None if lost else position, self._pilot.body, manoeuvre.claim, snapshot.time_s),
         )
 
     def _holder_ahead(self, claim: Floats | None) -> str | None:

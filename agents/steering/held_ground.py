@@ -1,6 +1,7 @@
 """The ground that one peer holds: what the leader has granted, less what the robot has said that it has left.
 
-A robot keeps the latest grant from its position on, and every older capsule on which a command may still take it.
+A robot keeps the latest grant from its position on, every older capsule on which a command may still take it, and the
+ground under its trail. Its ground outlasts a change of leader.
 The base station holds no ground. It still says which ``grants`` it has heard, because it is part of majorities.
 """
 
@@ -8,15 +9,24 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable, Sequence
+from typing import Final
 
 import numpy as np
+from msgspec import structs
 
 from agents.role import Effect, Event, Heard
 from agents.steering.body import SteeredBody
 from agents.steering.snapshot import NO_CAPSULES
 from planning.arrays import Floats
+from planning.paths.polyline import length, walk
 from planning.steering.grounds import from_here_on, needed_capsules
 from protocol.messages import Authority, Capsule, Grants, GroundReport, Point, Term
+
+MOST_BEHIND: Final = 24
+"""A robot keeps at most so many capsules for its trail, so that its report fits a message."""
+
+TRAIL_PITCH_M: Final = 0.04
+"""Between the positions of the trail for which it keeps ground."""
 
 
 class HeldGround:
@@ -26,12 +36,15 @@ class HeldGround:
         name: of this peer.
         incarnation: of its process.
         followed: returns the term whose leader this peer follows; None if there has been none.
+        is_restarted: whether an earlier process of this peer may have heard ``grants``.
     """
 
     hears = frozenset({"grants"})
     next_s = math.inf
 
-    def __init__(self, name: str, incarnation: int, followed: Callable[[], Term | None]) -> None:
+    def __init__(
+        self, name: str, incarnation: int, followed: Callable[[], Term | None], *, is_restarted: bool = False
+    ) -> None:
         self.latest: Grants | None = None
         """The last message with holdings that it has taken, of whichever leader."""
         self.latest_s = -math.inf
@@ -41,14 +54,18 @@ class HeldGround:
         """(s, 5): the ground of the other robots that do not answer the leader."""
         self._name, self._incarnation, self._followed = name, incarnation, followed
         self._term: Term | None = None
-        self._granted = self._older = NO_CAPSULES
+        self._is_restarted, self._began_s = is_restarted, math.inf
+        self._kept = self._ahead = NO_CAPSULES
+        """All that it holds by its last report, and the rest of the latest grant among that."""
+        self._granted: Floats | None = None
+        """What it has been granted since; None if no message has come."""
         self._tracks: list[tuple[Floats, float]] = []
         """The tracks of the commands that the body may still follow, each with the time until which it may."""
 
     @property
     def usable(self) -> Floats:
-        """(g, 5): the capsules on which the robot may drive while it obeys the leader that it follows."""
-        return np.concatenate([self._granted, self._older]) if self._term == self._followed() else NO_CAPSULES
+        """(g, 5): the capsules on which the robot may drive."""
+        return self._kept if self._granted is None else np.concatenate([self._granted, self._kept])
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take the grants of the leader."""
@@ -67,12 +84,12 @@ class HeldGround:
             return
         own = next((one for one in grants.holdings if one.robot == self._name), None)
         granted = own.granted if own is not None and own.incarnation == self._incarnation else ()
-        self._term, self.heard = term, grants.authority
-        self._granted, self._older = _capsules(granted), np.concatenate([self._granted, self._older])
+        self._term, self.heard, self._granted = term, grants.authority, _capsules(granted)
         if grants.holdings:
             self.latest, self.latest_s = grants, now_s
-            others = (one for one in grants.holdings if one.silent and one.robot != self._name)
-            silent = _capsules([capsule for one in others for capsule in (one.within, *one.way_back)])
+            if own is None:  # an operator has freed its ground
+                self._kept = self._ahead = NO_CAPSULES
+            silent = _capsules([one.within for one in grants.holdings if one.silent and one.robot != self._name])
             self.silent = self.silent if np.array_equal(silent, self.silent) else silent
 
     def commit(self, track: Floats, body: SteeredBody, now_s: float) -> None:
@@ -80,36 +97,60 @@ class HeldGround:
         self._tracks = [(earlier, min(until_s, now_s + body.late_s)) for earlier, until_s in self._tracks]
         self._tracks.append((track, now_s + body.stands_after_s))
 
-    def report(self, position: Point, body: SteeredBody, claim: Floats | None, now_s: float) -> GroundReport:
-        """Let go of the ground that the robot has left, and say what it holds and claims.
+    def decline(self) -> None:
+        """Ignore what has been granted since the last report. A robot that is not led then keeps what it had."""
+        self._granted = None
+
+    def let_go(self, trail: Floats, body: SteeredBody, now_s: float, *, claims: bool) -> None:
+        """Let go of the ground that the robot has left.
 
         Args:
-            position: of the robot; its last known one if it is lost.
+            trail: (n, 2): the robot's position, and the path on which it may retreat from there.
+            body: of the robot.
+            now_s: the present time.
+            claims: whether it wants to drive on.
+        """
+        self._tracks = [(track, until_s) for track, until_s in self._tracks if until_s > now_s]
+        (x, y), granted = trail[0].tolist(), self._ahead if self._granted is None else self._granted
+        ahead = from_here_on(granted, x, y) if claims else NO_CAPSULES
+        pool = np.concatenate([ahead, self.usable])
+        needed = np.zeros(len(pool), dtype=np.bool_)
+        if len(trail) > 2:  # the oldest capsules first, so that the same few serve all the time
+            points = walk(trail, np.arange(0.0, length(trail) + TRAIL_PITCH_M, TRAIL_PITCH_M))
+            behind = needed_capsules(points, x, y, pool[::-1].copy(), body.ground_m)[::-1]
+            needed[np.flatnonzero(behind)[:MOST_BEHIND]] = True
+        for track, _ in self._tracks:
+            needed |= needed_capsules(track, x, y, pool, body.ground_m)
+        needed[: len(ahead)] = True
+        self._kept, self._ahead, self._granted = pool[needed], ahead, None
+
+    def report(self, position: Point | None, body: SteeredBody, claim: Floats | None, now_s: float) -> GroundReport:
+        """Say what the robot holds and claims. Call :meth:`let_go` or :meth:`decline` first.
+
+        A robot that cannot tell where it will stand names no ground, so that the leader frees none: one without a
+        pose, and one whose body may still follow a command of its former process.
+
+        Args:
+            position: of the robot; None if it is lost.
             body: of the robot.
             claim: (k, 2): the path that it wants ground for; None if it wants none.
             now_s: the present time.
         """
-        self._tracks = [(track, until_s) for track, until_s in self._tracks if until_s > now_s]
-        x, y = position
-        ahead = NO_CAPSULES if claim is None else from_here_on(self._granted, x, y)
-        pool = np.concatenate([ahead, self._granted, self._older])
-        needed = np.zeros(len(pool), dtype=np.bool_)
-        for track, _ in self._tracks:
-            needed |= needed_capsules(track, x, y, pool, body.ground_m)
-        needed[: len(ahead)] = False
-        self._granted, self._older = ahead, pool[needed]
+        self._began_s = min(self._began_s, now_s)
+        if position is None or (self._is_restarted and now_s < self._began_s + body.stands_after_s):
+            return self.acknowledge()
         # Rounding outwards keeps all that the robot holds.
-        held = np.vstack([(x, y, x, y, body.ground_m), ahead, self._older]) + np.array([0.0, 0.0, 0.0, 0.0, 0.0013])
-        return GroundReport(
-            heard=self.heard,
+        held = np.vstack([(*position, *position, body.ground_m), self._kept]) + np.array([0.0, 0.0, 0.0, 0.0, 0.0013])
+        return structs.replace(
+            self.acknowledge(),
             holds=tuple(map(tuple, held.round(3).tolist())),
             claim=() if claim is None else tuple(map(tuple, claim.round(2).tolist())),
-            earlier=self._earlier,
         )
 
     def acknowledge(self) -> GroundReport:
-        """The report of the base station."""
-        return GroundReport(heard=self.heard, earlier=self._earlier)
+        """The report of a peer that names no ground, such as the base station."""
+        has_forgotten = self._is_restarted and self.latest is None
+        return GroundReport(heard=self.heard, earlier=self._earlier, has_forgotten=has_forgotten)
 
     @property
     def _earlier(self) -> Grants | None:

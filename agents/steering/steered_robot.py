@@ -22,6 +22,8 @@ from protocol.messages import MapRevision, Point, State
 TURNS_S: Final = 0.5
 """A robot without a pose may turn on the spot for so long on one command."""
 
+RETREATS: Final = "no leader: retreating to where one was last heard"
+
 
 class SteeredRobot:
     """See the module.
@@ -79,7 +81,9 @@ class SteeredRobot:
     def _live(self, woken: Woken, now_s: float) -> list[Effect]:
         orders, latest = self._orders.in_force(now_s), self._orders.latest
         lease_s = 0.0 if orders is None else self._allegiance.obeyed_until_s - now_s
-        command, state = self._seat.drive(woken, () if orders is None else orders.tasks, lease_s, now_s)
+        tasks = () if orders is None else orders.tasks
+        command, state = self._seat.drive(woken, tasks, lease_s, now_s, may_retreat=not self._is_held())
+        turns_back = state.mode == "retreating" and (self.said is None or self.said.mode != "retreating")
         self._steered_s, self._drove_s = now_s, now_s if command.velocity != (0.0, 0.0) else self._drove_s
         if woken.lost and self._may_turn(now_s):
             command = Drive((0.0, 0.0), min(TURNS_S, lease_s), may_turn=True)
@@ -91,18 +95,19 @@ class SteeredRobot:
             person_at=self.person_at,
         )
         self.state = None if woken.lost else state
-        return [command, *self._explain(state), *self._report.due(now_s, state, calm=self._orders.is_calm(now_s))]
+        lines = [Record(LogLine(level="warning", text=RETREATS))] if turns_back else self._explain(state)
+        return [command, *lines, *self._report.due(now_s, state, calm=self._orders.is_calm(now_s))]
 
     def _may_turn(self, now_s: float) -> bool:
         """Whether the body stands, a leader's orders are in force, and no operator holds the team or this robot."""
-        orders = self._orders.in_force(now_s)
-        return (
-            orders is not None
-            and now_s >= self._drove_s + self._braking_s + 2.0 * self._period_s
-            and not any(
-                one.what in ("hold", "leave") and one.agent is None and one.robot in (None, self._name)
-                for one in orders.instructions
-            )
+        stands = now_s >= self._drove_s + self._braking_s + 2.0 * self._period_s
+        return stands and self._orders.in_force(now_s) is not None and not self._is_held()
+
+    def _is_held(self) -> bool:
+        """Whether an operator has stopped the team or this robot, by the last orders that it knows."""
+        return self._orders.latest is not None and any(
+            one.what in ("hold", "leave", "free") and one.agent is None and one.robot in (None, self._name)
+            for one in self._orders.latest.instructions
         )
 
     def _explain(self, state: State) -> list[Effect]:

@@ -73,6 +73,8 @@ class Allegiance:
         now_s: float,
     ) -> None:
         self.name, self.incarnation = name, incarnation
+        self.is_restarted = promise is not None
+        """Whether an earlier process of this voter has taken part in the team."""
         self.election = Election(
             roster, team=team, name=name, incarnation=incarnation, promise=promise, seed=seed, now_s=now_s
         )

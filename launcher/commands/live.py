@@ -59,8 +59,8 @@ def run(
 
 def order(
     what: Annotated[
-        Literal["hold", "go_on", "go", "leave", "prefer", "meet", "close", "open"],
-        typer.Argument(metavar="ORDER", help="hold, go_on, go, leave, prefer, meet, close or open."),
+        Literal["hold", "go_on", "go", "leave", "free", "prefer", "meet", "close", "open"],
+        typer.Argument(metavar="ORDER", help="hold, go_on, go, leave, free, prefer, meet, close or open."),
     ],
     words: Annotated[
         list[str] | None,
@@ -68,6 +68,7 @@ def order(
             metavar="[NAME] [X,Y|ROOM]...",
             help="hold and go_on take a robot, or none for all. leave takes a robot, go a robot and a position, meet a "
             "position. close and open take two opposite corners of a rectangle, or the corners of a polygon. Metres. "
+            "free takes a silent robot that you have taken off the floor, so that others may drive where it was. "
             "The name of a room can stand for a position or an area. "
             "In a crew, prefer and leave take a person, and go_on with that person takes both back.",
         ),

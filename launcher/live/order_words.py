@@ -18,6 +18,7 @@ _TAKES: Final = {
     "hold": ((0, 1), (0,), "one robot or none", "robot3"),
     "go_on": ((0, 1), (0,), "one robot, one person or none", "robot3"),
     "leave": ((1,), (0,), "one robot or one person", "robot3"),
+    "free": ((1,), (0,), "one robot", "robot3"),
     "prefer": ((1,), (0,), "one person", "anna"),
     "go": ((1,), (1,), "one robot and one position", "robot3 12.5,4"),
     "meet": ((0,), (1,), "one position", "12.5,4"),
@@ -26,7 +27,12 @@ _TAKES: Final = {
 }
 """Order → how many names and how many positions it takes, the same in words, and an example."""
 
-_EFFECTS: Final = {"hold": "holds", "leave": "leaves the team", "go_on": "goes on"}
+_EFFECTS: Final = {
+    "hold": "holds",
+    "leave": "leaves the team",
+    "free": "leaves the team, and others may drive where it was",
+    "go_on": "goes on",
+}
 
 _PERSONS_EFFECTS: Final = {
     "prefer": "if the robots are too few, the team keeps {} first",

@@ -302,6 +302,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             *wall_entries(trace, environment),
             *reported_collisions(trace.testimony),
             *bystander_failures(bystanders),
+            *trace.breaches,
             *(failure for name, figures in estimates.items() for failure in failures_of(figures, name)),
             *_failed_jobs(trace),
         ),

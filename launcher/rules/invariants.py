@@ -4,8 +4,9 @@ The rules see more than any peer does: true time, all minds, all disks. They are
 hold to be true; none of them asks the code that they judge whether it did right. Each kind of rule is a class of its
 own: leases and obedience here, orders and motion in :mod:`launcher.rules.order_rules`, trees in
 :mod:`launcher.rules.tree_rules`, bodies in :mod:`launcher.rules.body_rules`, lost robots in
-:mod:`launcher.rules.lost_rules`, what peers know of the agent in :mod:`launcher.rules.set_rules`; how soon a
-team recovers is for :mod:`launcher.rules.recovery_rules`.
+:mod:`launcher.rules.lost_rules`, robots that steer themselves in :mod:`launcher.rules.ground_rules`,
+what peers know of the agent in :mod:`launcher.rules.set_rules`; how soon a team
+recovers is for :mod:`launcher.rules.recovery_rules`.
 """
 
 from __future__ import annotations
@@ -19,6 +20,7 @@ from agents.sensing.shared_estimate import SharedEstimate
 from agents.shell import PeerShell
 from agents.team.allegiance import Allegiance
 from launcher.rules.body_rules import BodyRules
+from launcher.rules.ground_rules import GroundRules
 from launcher.rules.kept_memory import count_kept
 from launcher.rules.lost_rules import LostRules
 from launcher.rules.order_rules import MotionRules, OrderRules
@@ -45,7 +47,9 @@ MOST_KEPT: Final[Mapping[type[object], int]] = {
 """Things in the containers of two parts of a mind, of a whole peer, and of what waits for one that is paused; several
 times what healthy teams keep. A peer has one estimate for each person."""
 
-JUDGED_KINDS: Final = frozenset({"deployment", "topology", "auction", "confirmation", "state", "vote_request"})
+JUDGED_KINDS: Final = frozenset(
+    {"deployment", "topology", "auction", "confirmation", "state", "grants", "vote_request"}
+)
 
 
 class Rules(Protocol):
@@ -73,8 +77,12 @@ class Invariants:
         self._team, self._further_persons = team, len(mission.persons) - 1
         self._rules: Sequence[Rules] = (OfficeRules(team.peers, keeps_disks), OrderRules(keeps_disks))
         if keeps_disks:
+            self._rules += (TreeRules(mission.voters.voters),)
+        if mission.motion == "steering":
+            self._rules += (GroundRules(team, keeps_disks),)
+        elif keeps_disks:
             motions = MotionRules(team.peers, {name: mission.for_robot(name).margin_m for name in team.peers})
-            self._rules += (motions, TreeRules(mission.voters.voters), LostRules(mission, team.peers))
+            self._rules += (motions, LostRules(mission, team.peers))
         if not mission.announces:
             self._rules += (SetRules(mission, team),)
         self._looks = [rules.look for rules in self._rules]

@@ -56,7 +56,8 @@ class RecoveryRules:
         self._led = set[str]()
         """Who has been led since the last fault, if there are parts."""
         if self._parts:
-            self._led_within_s += mission.retreat_after_s + way_back_s
+            # A robot that steers itself retreats only a little, so it may stay cut off. Then the time is only measured.
+            self._led_within_s += mission.retreat_after_s + way_back_s if mission.motion == "stages" else math.inf
         team.time.call_at(LOOK_S, self._look)
 
     def _look(self) -> None:
@@ -119,7 +120,9 @@ class RecoveryRules:
         """Whether orders are in force at a peer that come from a plan of who leads now."""
         part = peer.part(StandingOrders)
         orders = None if part is None else part.in_force(peer.now_s)
-        return orders is not None and orders.motion is not None
+        if orders is None or self._mission.motion == "stages":
+            return orders is not None and orders.motion is not None
+        return bool(orders.tasks)
 
     def _voters(self) -> list[SimulatedPeer]:
         """Those that are there."""

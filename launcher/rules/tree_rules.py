@@ -67,6 +67,8 @@ class TreeRules:
         """By epoch and plan: the last stage that anybody may begin."""
         self._ordered: dict[tuple[int, int, int], OrderedMotion] = {}
         """By epoch, plan and revision: the motion as it was ordered first."""
+        self._named: dict[int, Links] = {}
+        """The epoch of the last order with tasks → its links."""
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
         """Judge the words of leaders by the answers of the others."""
@@ -81,6 +83,8 @@ class TreeRules:
                     self._propose(peer, proposal)
                 if tree is not None and self._committed.get(tree.number) != tree:
                     self._commit(tree)
+            case DeploymentOrder(tasks=tasks) if tasks:
+                self._judge_decision(envelope.body)
             case DeploymentOrder(motion=motion) if motion is not None:
                 self._judge_release(envelope.body, motion)
 
@@ -145,6 +149,14 @@ class TreeRules:
                     raise BrokenRule("links are released when their replacement is confirmed", text)
         self._committed[number] = self._latest[epoch] = tree
         _forget(self._committed)
+
+    def _judge_decision(self, orders: DeploymentOrder) -> None:
+        """Robots that steer themselves drive at once. But an order names another tree only when that is in force."""
+        links, before, self._named = _links(orders.edges), self._named.get(orders.authority.epoch), {}
+        self._named[orders.authority.epoch] = links
+        latest = self._latest.get(orders.authority.epoch)
+        if before is not None and links != before and (latest is None or _links(latest.edges) != links):
+            raise BrokenRule("orders name committed trees", f"{orders.edges} are ordered, and not committed")
 
     def _judge_release(self, orders: DeploymentOrder, motion: OrderedMotion) -> None:
         """Robots are let go on only by orders whose tree is in force, and not to one that is being negotiated."""

@@ -86,6 +86,8 @@ class SimulatedPeer:
         """Is called after each event that the peer has handled."""
         self.said: Callable[[SimulatedPeer, str, bytes], None] | None = None
         """Is called with key and payload of each message before it is sent."""
+        self.audit: Callable[[SimulatedPeer, str, bytes], None] | None = None
+        """The same, for the simulation's own check of the ground."""
         self._time, self._network = time, network
         self._casting, self._mission = casting, mission
         self._record = record
@@ -261,18 +263,22 @@ class SimulatedPeer:
 
     def publish(self, key: str, payload: bytes) -> None:
         """Send a message; the shell takes this peer for its bus."""
-        if self.said is not None:
-            self.said(self, key, payload)
+        self._show(key, payload)
         if self._held is None:
             self._send(key, payload)
         else:
             self._held.append((key, payload))
 
     def _repeat(self, key: str, payload: bytes) -> None:
-        if self.said is not None:
-            self.said(self, key, payload)
+        self._show(key, payload)
         if self._held is None:
             self._bus.repeat(key, payload)
+
+    def _show(self, key: str, payload: bytes) -> None:
+        if self.audit is not None:
+            self.audit(self, key, payload)
+        if self.said is not None:
+            self.said(self, key, payload)
 
     def _send(self, key: str, payload: bytes) -> None:
         (self._relaying or self._bus).publish(key, payload)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import gc
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
@@ -16,6 +16,7 @@ from agents.mission import Mission
 from agents.records import AnyRecord, Carried
 from launcher.scenario_file.fault_timetable import Timetable
 from launcher.simulation.fault_injection import FaultInjection
+from launcher.simulation.ground_audit import GroundAudit
 from launcher.simulation.simulated_peer import SimulatedPeer, holds_lease
 from launcher.simulation.simulated_radio import SimulatedRadio
 from launcher.simulation.simulator_clock import keep_step
@@ -101,6 +102,10 @@ class SimulatedTeam:
         if mission.radio.model != "ideal":
             coverage = Coverage(mission.radio, casting.truth.floor, mission.seed, physics.sees if physics else None)
             SimulatedRadio(time, self.network, self.peers, coverage, casting.truth.changing.sight)
+        self.breaches: Mapping[tuple[str, str], str] = {}
+        """Robot and rule → how it has first broken the argument against collisions, so far."""
+        if mission.motion == "steering":
+            self.breaches = GroundAudit(mission, time, self.peers, has_pushes=physics is not None).ledger.breaches
         # Control loops of real processes are out of phase. Here the seed decides by how much.
         chance = np.random.default_rng([mission.seed, len(self.peers)])
         phases_s = chance.uniform(0.0, 1.0 / mission.control_hz, len(self.peers))
@@ -168,7 +173,8 @@ def simulate(
         else:
             ends_s = conduct(team, ends_s)
         trace = MissionTrace.of(records, mission, ends_s, casting.true_floor, casting.scenery)
-        return trace if team.physics is None else replace(trace, testimony=team.physics.testimony)
+        testimony = None if team.physics is None else team.physics.testimony
+        return replace(trace, testimony=testimony, breaches=tuple(team.breaches.values()))
 
 
 @contextmanager

@@ -123,6 +123,8 @@ class MissionTrace:
     """Calls for help and the answers to them, each when and where it was sent."""
     told_estimates: tuple[tuple[float, EstimateReport], ...] = ()
     """What the team has reported of where each person is."""
+    breaches: tuple[str, ...] = ()
+    """What :mod:`launcher.trace.ground_ledger` has found in a simulation of robots that steer themselves."""
 
     @property
     def persons(self) -> tuple[str, ...]:

@@ -20,18 +20,20 @@ LEEWAY_M: Final = 0.15
 LEAST_LEEWAY_M: Final = 0.04
 """With less, a robot with a noisy pose could not use a grant."""
 
+THINNEST_M: Final = 0.005
+"""The least leeway of a way out."""
+
 
 @kernel
-def grant_claim(claim: Floats, radius_m: float, spare_m: float, taken: Floats, bounds: Floats) -> Floats:
+def grant_claim(claim: Floats, radius_m: float, taken: Floats, bounds: Floats) -> Floats:
     """The capsules (g, 5) of the first part of a claim that is free.
 
-    A robot that is too near to the ground of another already, as after a push, is granted a way out: the part of its
-    claim that leads no nearer.
+    A robot that is at the edge of another's ground already, or in it after a push, is granted a way out: the part of
+    its claim that leads no nearer, with all leeway on the far side.
 
     Args:
         claim: (k, 2), k ≥ 2: a path from the robot's position on.
         radius_m: of the ground that the robot needs around each position.
-        spare_m: by how much that exceeds its disc.
         taken: (t, 5): the ground of all other robots.
         bounds: (b, 5): capsules, each of which has to contain all that is granted.
     """
@@ -39,39 +41,54 @@ def grant_claim(claim: Floats, radius_m: float, spare_m: float, taken: Floats, b
     at_start = gaps_to_capsules(claim[0, 0], claim[0, 1], claim[0, 0], claim[0, 1], taken) - radius_m
     for k in range(len(granted)):
         ax, ay, bx, by = claim[k, 0], claim[k, 1], claim[k + 1, 0], claim[k + 1, 1]
-        leeway_m = _find_leeway(ax, ay, bx, by, radius_m, spare_m, taken, at_start, bounds)
-        cuts = 0
-        while leeway_m < 0.0 and cuts < 2:
+        capsule, cuts = _widen(ax, ay, bx, by, radius_m, taken, at_start, bounds), 0
+        while capsule[4] < 0.0 and cuts < 2:
             bx, by, cuts = 0.5 * (ax + bx), 0.5 * (ay + by), cuts + 1
-            leeway_m = _find_leeway(ax, ay, bx, by, radius_m, spare_m, taken, at_start, bounds)
-        granted[k, 0], granted[k, 1], granted[k, 2], granted[k, 3] = ax, ay, bx, by
-        granted[k, 4] = math.floor(1e3 * (radius_m + leeway_m)) / 1e3
+            capsule = _widen(ax, ay, bx, by, radius_m, taken, at_start, bounds)
+        for column in range(5):
+            granted[k, column] = capsule[column]
         if cuts:
-            return granted[: k + (leeway_m >= 0.0)]
+            return granted[: k + (capsule[4] >= 0.0)]
     return granted
 
 
 @kernel
-def _find_leeway(
-    ax: float, ay: float, bx: float, by: float, radius_m: float, spare_m: float, taken: Floats, at_start: Floats,
-    bounds: Floats,
-) -> float:  # fmt: skip
-    """The leeway that can be granted around a segment; below 0 if the segment is not free."""
-    leeway_m = LEEWAY_M
-    gaps = gaps_to_capsules(ax, ay, bx, by, taken) - radius_m
+def _widen(
+    ax: float, ay: float, bx: float, by: float, radius_m: float, taken: Floats, at_start: Floats, bounds: Floats
+) -> tuple[float, float, float, float, float]:
+    """The capsule that can be granted for a segment; its radius is below 0 if the segment is not free."""
+    gaps, nearest, least_m = gaps_to_capsules(ax, ay, bx, by, taken) - radius_m, -1, LEAST_LEEWAY_M
     for t in range(len(taken)):
         if gaps[t] < min(LEAST_LEEWAY_M, at_start[t] - 0.001):
-            return -1.0
-        way_out_m = min(max(0.5 * (gaps[t] + spare_m), 0.01), LEAST_LEEWAY_M)
-        leeway_m = min(leeway_m, max(gaps[t] - LEAST_LEEWAY_M, way_out_m))
+            return ax, ay, bx, by, -1.0
+        if gaps[t] < least_m:
+            nearest, least_m = t, gaps[t]
+    if nearest >= 0:
+        u, v = _away_from(taken[nearest], ax, ay)
+        shift_m = LEAST_LEEWAY_M - max(least_m, 0.0)
+        ax, ay, bx, by = round(ax + shift_m * u, 3), round(ay + shift_m * v, 3), bx + shift_m * u, by + shift_m * v
+        bx, by = round(bx, 3), round(by, 3)
+        gaps = gaps_to_capsules(ax, ay, bx, by, taken) - radius_m
+    leeway_m = LEEWAY_M
+    for t in range(len(taken)):
+        room_m = gaps[t] - min(at_start[t], 0.0)
+        leeway_m = min(leeway_m, max(room_m - LEAST_LEEWAY_M, min(room_m, LEAST_LEEWAY_M)))
     for b in range(len(bounds)):
         inside_m = -max(
             distance_to_capsules(ax, ay, bounds[b : b + 1]), distance_to_capsules(bx, by, bounds[b : b + 1])
         )
-        if inside_m < radius_m + LEAST_LEEWAY_M:
-            return -1.0
-        leeway_m = min(leeway_m, inside_m - radius_m)
-    return leeway_m
+        leeway_m = min(leeway_m, inside_m - radius_m) if inside_m >= radius_m + LEAST_LEEWAY_M else -1.0
+    return ax, ay, bx, by, math.floor(1e3 * (radius_m + leeway_m)) / 1e3 if leeway_m >= THINNEST_M else -1.0
+
+
+@kernel
+def _away_from(capsule: Floats, x: float, y: float) -> tuple[float, float]:
+    """The unit vector from the nearest point of a capsule's axis to a position; zero on the axis."""
+    u, v, x, y = capsule[2] - capsule[0], capsule[3] - capsule[1], x - capsule[0], y - capsule[1]
+    share = min(max((u * x + v * y) / max(u * u + v * v, 1e-18), 0.0), 1.0)
+    x, y = x - share * u, y - share * v
+    off_m = max(math.sqrt(x * x + y * y), 1e-12)
+    return x / off_m, y / off_m
 
 
 @kernel

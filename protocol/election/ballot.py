@@ -77,13 +77,10 @@ class Ballot:
 
     def wants_only(self, voter: str, now_s: float) -> bool:
         """Whether this voter has not voted yet and its vote would complete the majority."""
-        fresh = sum(now_s < at_s + CAUTION * self._lease_s for at_s in self._voted_s.values())
-        return voter not in self._voted_s and fresh + 1 >= self._roster.majority
+        fresh = [other for other, at_s in self._voted_s.items() if now_s < at_s + CAUTION * self._lease_s]
+        return voter not in self._voted_s and self._roster.is_majority([*fresh, voter])
 
     @property
     def held_until_s(self) -> float:
         """When the lease ends; minus infinity before a majority has voted."""
-        latest_s = sorted(self._voted_s.values(), reverse=True)
-        if len(latest_s) < self._roster.majority:
-            return -math.inf
-        return latest_s[self._roster.majority - 1] + CAUTION * self._lease_s
+        return self._roster.reached_by_majority(self._voted_s) + CAUTION * self._lease_s

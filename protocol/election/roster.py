@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import math
 from collections import Counter
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 
 from protocol.keys import is_name
@@ -27,6 +29,9 @@ class Roster:
     """Base station and robots, in the order in which they are preferred as leaders: the base station first."""
     others: tuple[str, ...] = ()
     """Peers without a vote: the agent."""
+    breaks_ties: bool = False
+    """Whether of two equal halves the one without the first voter counts as a majority. Any two such halves share a
+    voter, and so does each with every true majority."""
 
     def __post_init__(self) -> None:
         for name, count in Counter(self.names).items():
@@ -53,12 +58,25 @@ class Roster:
         """Votes that make a leader: more than half of all listed voters, present or not."""
         return len(self.voters) // 2 + 1
 
+    def is_majority(self, voters: Collection[str]) -> bool:
+        """Whether some voters, each named once, can elect a leader."""
+        return self.reached_by_majority(dict.fromkeys(voters, 0.0)) == 0.0
+
+    def reached_by_majority(self, numbers: Mapping[str, float]) -> float:
+        """The greatest number that all voters of some majority have reached; minus infinity if too few have one."""
+        ignored = self.voters[0] if self.breaks_ties and len(self.voters) % 2 == 0 else None
+        counted = sorted((number for voter, number in numbers.items() if voter != ignored), reverse=True)
+        needed = self.majority - (ignored is not None)
+        return counted[needed - 1] if len(counted) >= needed else -math.inf
+
     def describe_majority(self) -> str:
         """One sentence on the size of the majority, and its consequence if the team splits into halves."""
         voters = len(self.voters)
         text = f"{self.majority} of {voters} voters are needed to elect a leader"
         if voters % 2:
             return f"{text}: the team tolerates the loss of any {voters - self.majority}"
+        if self.breaks_ties:
+            return f"{text}: if the team splits into two halves, the one without {self.voters[0]} continues"
         return (
             f"{text}: if the team splits into two halves of {voters // 2}, neither has a majority and all robots hold; "
             "with one robot more or fewer, one part could continue"

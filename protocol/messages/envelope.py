@@ -234,7 +234,7 @@ def decode_order(payload: bytes) -> Envelope:
             asked = msgspec.json.decode(payload, type=_AskingEnvelope)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
             raise problem from None
-        orders = "hold, go, leave, meet, prefer, go_on, close or open"
+        orders = "hold, go, leave, free, meet, prefer, go_on, close or open"
         fault = f"{problem}; an order is {orders}, with 'robot', 'agent', 'place' and 'area' where needed"
         order = UnreadableOrder(correlation=asked.body.correlation, what="hold", fault=fault)
         return Envelope(

@@ -29,20 +29,19 @@ class Holding(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The process of the robot whose claim ``granted`` answers. Any other process ignores the grant."""
     silent: bool = False
     """True if the robot has not answered the leader for some seconds. It keeps its ground, and is granted no more."""
-    way_back: Capsules = ()
-    """Ground that the leader keeps clear, so that a silent robot can retreat on it."""
 
 
 class Grants(MessageBody, frozen=True, kw_only=True, tag="grants"):
     """The leader's answer to all claims. No two robots hold the same ground.
 
-    A robot uses a grant only while it obeys this leader.
+    A robot takes a grant only while it obeys this leader. It keeps the ground until it reports that it has left.
     """
 
     authority: Authority
     """Its ``sequence`` numbers the ``grants`` messages of one epoch."""
     holdings: Annotated[tuple[Holding, ...], msgspec.Meta(max_length=64)]
-    """One for each robot on the roster. Empty while a new leader waits for the reports of a majority."""
+    """One for each robot on the roster whose ground no operator has freed. Empty while a new leader waits for
+    reports."""
 
 
 class GroundReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -52,8 +51,10 @@ class GroundReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True
     """The latest ``grants`` message that the peer has taken; null if it has taken none."""
     holds: Capsules = ()
     """All ground that the robot keeps of the grants up to ``heard``, and the ground on which it stands. The leader may
-    grant the rest to others."""
+    grant the rest to others. Empty if the robot cannot tell where it will stand; it then keeps all that it had."""
     claim: Annotated[tuple[Point, ...], msgspec.Meta(max_length=32)] = ()
     """The path on which the robot wants to drive next, from its position on; empty if it wants to stand."""
     earlier: Grants | None = None
     """The last ``grants`` of an earlier leader. It is included until the present leader has heard this report."""
+    has_forgotten: bool = False
+    """True if the peer has restarted and heard no holdings since, so that ``earlier`` proves nothing."""

@@ -70,7 +70,7 @@ class VoteRequest(MessageBody, frozen=True, kw_only=True, tag="vote_request"):
 class Instruction(msgspec.Struct, frozen=True, kw_only=True):
     """An operator's order. It stays in force until it is taken back."""
 
-    what: Literal["hold", "go", "leave", "meet", "go_on", "close", "open", "prefer", "mayday"]
+    what: Literal["hold", "go", "leave", "meet", "go_on", "close", "open", "prefer", "mayday", "free"]
     """``hold``: stop and stay. ``go``: the robot drives to ``place`` and stays there. ``leave``: the robot leaves the
     team, for example for repair; it stops, and the team plans without it and raises no alarm about it. ``meet``: the
     team builds its chain to ``place`` and waits there for the person, then follows the person as usual. ``go_on``: take
@@ -79,7 +79,9 @@ class Instruction(msgspec.Struct, frozen=True, kw_only=True):
     change the map, and are not listed among the instructions. Four are for a person of a crew, whom ``agent`` names.
     ``prefer``: if the robots are too few, the team keeps this person before the others. ``mayday``: the same, and
     before all who are preferred; the leader gives it by itself when the person calls for help. ``leave``: the person
-    has left, and the team neither follows nor searches. ``go_on``: take back all three."""
+    has left, and the team neither follows nor searches. ``go_on``: take back all three. ``free``, for a silent
+    robot that steers itself: as ``leave``, and it has been taken off the floor, so others may drive where it was. The
+    order becomes a ``leave`` when the robot is heard again."""
     robot: Name | None = None
     """The robot that the order is for; null: the whole team."""
     place: Point | None = None

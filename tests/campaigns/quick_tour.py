@@ -114,7 +114,7 @@ class _Loop:
         self.held = {voter: HeldGround(voter, 0, lambda: self.term) for voter in self.voters}
         self.seats = {robot.name: self._seat(robot.name) for robot in mission.robots}
         authority = Authority(epoch=1, leader=self.base, sequence=0)
-        self.book = GroundBook(authority, ground_needs(mission), mission.voters.majority, 0.0)
+        self.book = GroundBook(authority, ground_needs(mission), mission.voters, 0.0)
         self.request = PlanRequest(
             world=self.tables.world, links=casting.roadmap.links, targets=(), onset=Onset(0, 0, 0, {}),
             robots={name: mission.for_robot(name).robot_traits for name in self.seats}, memory=PlanMemory(),

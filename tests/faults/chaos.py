@@ -62,7 +62,7 @@ class Verdict:
 def _cast(case: ChaosCase) -> tuple[Mission, Casting]:
     if case.persons:
         mission = crew_mission(case)
-        return mission, crew_casting(mission)
+        return mission, changing_casting(mission, case) if case.things else crew_casting(mission)
     mission = real_mission(case) if case.map else case.mission()
     if case.things:
         return mission, changing_casting(mission, case)
@@ -80,10 +80,13 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
     history: list[Record] = []
 
     went_back: set[str] = set()
+    errors: list[str] = []
 
     def record(time_s: float, peer: str, what: AnyRecord) -> None:
         if isinstance(what, Track) and what.mode == "retreating":
             went_back.add(peer)
+        if isinstance(what, LogLine) and what.level == "error" and case.steers:
+            errors.append(f"{peer} after {time_s:.1f} s: {what.text}")
         if keep:
             history.append((time_s, peer, what))
 
@@ -101,6 +104,8 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
         team.time.run_until(case.ends_s or case.duration_s)
     except BrokenRule as violation:
         broken = violation
+    if broken is None and errors:
+        broken = BrokenRule("no peer logs an error", errors[0])
     return Verdict(
         broken,
         team.time.now_s,

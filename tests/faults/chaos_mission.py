@@ -93,7 +93,9 @@ class ChaosCase(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     inexact: bool = False
     """On such a map: whether robots have wheels, and know only about where they are."""
     walls: bool = False
-    """In the open room: whether there are walls between the lanes, at which radio ends."""
+    """Whether radio ends at walls. The open room then has some between its lanes."""
+    steers: bool = False
+    """On a map: whether the robots steer themselves; otherwise they drive in stages."""
     things: tuple[Thing, ...] = ()
     """On a map: what comes and goes there. Robots then have scanners."""
     bystanders: int = 0
@@ -135,6 +137,7 @@ class ChaosCase(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
             heartbeat_hz=1.0,
             planning_period_s=self.planning_period_s,
             decomposition="inflection",
+            motion="stages",
             duration_s=self.duration_s,
             seed=self.seed,
             announces=self.announces,
@@ -354,6 +357,8 @@ def write_case(case: ChaosCase) -> str:
         lines.append("inexact = true")
     if case.walls:
         lines.append("walls = true")
+    if case.steers:
+        lines.append("steers = true")
     if case.bystanders:
         lines.append(f"bystanders = {case.bystanders}")
     if case.persons:

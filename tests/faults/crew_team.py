@@ -10,9 +10,10 @@ from msgspec import structs
 from agents.composition import Casting
 from agents.drivers.limits import OFF_M, braking_m, braking_s
 from agents.mission import Accompanying, Mission, PersonTraits, RobotBuild, RosterEntry, Touring, Wandering
-from tests.faults.chaos_mission import ChaosCase, draw_case, robot_names
+from protocol.messages import Point
+from tests.faults.chaos_mission import ChaosCase, draw_case, hamper, robot_names
 from tests.faults.light_team import RADIUS_M
-from tests.faults.real_team import MAPS, MOST_ROBOTS, load_environment, real_mission, start_places
+from tests.faults.real_team import MAPS, MOST_ROBOTS, furnish, load_environment, real_mission, start_places
 
 PERSONS: Final = ("anna", "ben", "cleo", "dan")
 
@@ -36,10 +37,19 @@ def draw_crew_case(
     )  # fmt: skip
 
 
+def draw_steered_case(seed: int) -> ChaosCase:
+    """Robots that steer themselves, with any of: a crew, radio that ends at walls, things, and stuck bodies."""
+    chance = Random(f"{seed}/steered")
+    case = draw_crew_case(seed, (2, MOST_ROBOTS), (22, 32), chance.choices((1, 2, 3), (5, 3, 1))[0])
+    case = structs.replace(case, steers=True, walls=chance.random() < 0.5)
+    case = furnish(case, _starts(case)) if chance.random() < 0.4 else case
+    return hamper(case) if chance.random() < 0.25 else case
+
+
 def crew_mission(case: ChaosCase) -> Mission:
     """What all peers know. The traits of persons and robots follow from the seed and their names."""
     names, robots = _names(case.persons), robot_names(case.robots)
-    base, *starts = start_places(case.map, GREATEST_M, 1 + MOST_ROBOTS + len(PERSONS))
+    base, *starts = _starts(case)
     roster = (
         RosterEntry(name="base", role="base_station", start=base),
         *(RosterEntry(name=name, role="tracked_agent", start=starts[-number]) for number, name in enumerate(names, 1)),
@@ -57,6 +67,10 @@ def crew_mission(case: ChaosCase) -> Mission:
 def crew_casting(mission: Mission) -> Casting:
     """Casts them, with the planner that a scenario has by default."""
     return Casting(mission, load_environment(mission.map_path))
+
+
+def _starts(case: ChaosCase) -> tuple[Point, ...]:
+    return start_places(case.map, GREATEST_M, 1 + MOST_ROBOTS + len(PERSONS))
 
 
 def _names(persons: int) -> tuple[str, ...]:
@@ -97,4 +111,4 @@ def _draw_build(chance: Random, case: ChaosCase) -> RobotBuild:
         )  # fmt: skip
     if case.batteries:
         build = structs.replace(build, battery_s=90.0, charge_s=15.0, charge=chance.choice((0.15, 0.4, 1.0)))
-    return build
+    return structs.replace(build, scanner=bool(case.things))

@@ -18,6 +18,7 @@ from agents.mission import SCANNED_M, Mission, RosterEntry, Wandering
 from agents.policies.deployments.deployment_planner import DeploymentPlanner
 from agents.scenery import Scenery, Thing
 from planning.environment import Environment
+from planning.radio.radio_model import RadioModel
 from protocol.messages import Point
 from tests.faults.chaos_mission import QUIET_S, RANGING, ChaosCase, draw_case, draw_cut_case, robot_names
 from tests.faults.light_team import RADIUS_M
@@ -51,8 +52,13 @@ def draw_inexact_case(seed: int) -> ChaosCase:
 
 def draw_changing_case(seed: int) -> ChaosCase:
     """Faults of all kinds while things come and go near the team, whose robots have scanners; some have bystanders."""
-    case, chance = draw_real_case(seed), Random(f"{seed}/things")
-    starts = start_places(case.map, RADIUS_M + SCANNED_M)
+    case = draw_real_case(seed)
+    return furnish(case, start_places(case.map, RADIUS_M + SCANNED_M))
+
+
+def furnish(case: ChaosCase, starts: tuple[Point, ...]) -> ChaosCase:
+    """The same mission with things near some start positions, and maybe with bystanders."""
+    chance = Random(f"{case.seed}/things")
     things: list[Thing] = []
     count = chance.randint(2, 6)
     while len(things) < count:
@@ -108,7 +114,7 @@ def _exact_mission(case: ChaosCase) -> Mission:
         agent_radius_m=RADIUS_M,
         robot_speed_m_s=1.2,
         agent_speed_m_s=0.5,
-        control_hz=5.0,
+        control_hz=10.0 if case.steers and case.seed % 4 else 5.0,
         heartbeat_hz=2.0,
         planning_period_s=case.planning_period_s,
         decomposition="inflection",
@@ -120,6 +126,8 @@ def _exact_mission(case: ChaosCase) -> Mission:
         epoch_unix_s=0.0,
         planning_delay_s=0.2,
         scanner=bool(case.things),
+        motion="steering" if case.steers else "stages",
+        radio=RadioModel(model="sight" if case.walls else "ideal"),
     )
 
 

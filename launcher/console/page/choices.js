@@ -179,11 +179,13 @@ export function choicesFor(peer, standing, may) {
     choices.push({ key: "r", label: `Send ${name} to a position …`, sends: name });
     const give = (/** @type {Instruction["what"]} */ what) => ({ order: { what, robot: name, place: null } });
     if (told) {
-      const label = told === "leave" ? `Take ${name} back into the team` : `Let ${name} go on`;
+      const label = told === "leave" || told === "free" ? `Take ${name} back into the team` : `Let ${name} go on`;
       choices.push({ key: "o", label, wish: give("go_on") });
     }
     if (told !== "hold") choices.push({ key: "h", label: `Hold ${name}`, wish: give("hold") });
-    if (told !== "leave") choices.push({ key: "l", label: `Take ${name} out of the team`, wish: give("leave") });
+    if (told !== "leave" && told !== "free") {
+      choices.push({ key: "l", label: `Take ${name} out of the team`, wish: give("leave") });
+    }
   }
   if (may.includes("fault")) {
     if (!peer.up) {

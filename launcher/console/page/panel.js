@@ -147,7 +147,8 @@ export function showPeers(list, { peers, relays, chain }, selected, choose) {
   const rank = (/** @type {Peer} */ { name, role }) => (role === "base_station" ? 0 : relays.has(name) ? 1 : 2);
   const team = [...peers.values()].filter((peer) => peer.role !== "tracked_agent");
   team.sort((one, other) => rank(one) - rank(other));
-  const out = new Set(chain?.instructions.filter((order) => order.what === "leave").map((order) => order.robot));
+  const gone = chain?.instructions.filter((order) => order.what === "leave" || order.what === "free");
+  const out = new Set(gone?.map((order) => order.robot));
   keep(
     list,
     team,

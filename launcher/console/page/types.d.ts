@@ -61,7 +61,7 @@ export interface RevisionFrame {
 }
 
 export interface Instruction {
-  what: "hold" | "go" | "leave" | "meet" | "go_on" | "prefer" | "mayday";
+  what: "hold" | "go" | "leave" | "meet" | "go_on" | "prefer" | "mayday" | "free";
   robot: string | null;
   place: Point | null;
   agent?: string | null;

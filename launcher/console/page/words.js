@@ -83,6 +83,7 @@ export function instruction({ what, robot, agent }, there) {
     hold: `${who}: hold`,
     go: `${who}: go to ${there}`,
     leave: agent ? `${who}: has left` : `${who}: out of the team`,
+    free: `${who}: out of the team, and off the floor`,
     prefer: `${who}: is kept first`,
     mayday: `${who}: is kept first, after a mayday`,
     meet: `meet the person at ${there}`,

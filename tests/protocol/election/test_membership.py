@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from itertools import combinations
 
 import pytest
 from hypothesis import given
@@ -209,6 +210,16 @@ def test_two_majorities_always_share_a_voter(voters: int, majority: int) -> None
     text = roster.describe_majority()
     assert f"{majority} of {voters} voters" in text
     assert ("halves" in text) is (voters % 2 == 0)
+
+
+@pytest.mark.parametrize("count", range(1, 8))
+def test_where_ties_are_broken_exactly_one_part_of_every_split_is_a_majority(count: int) -> None:
+    voters = tuple(f"peer{number}" for number in range(count))
+    roster = Roster(voters, breaks_ties=True)
+    for size in range(count + 1):
+        for part in combinations(voters, size):
+            assert roster.is_majority(part) is not roster.is_majority({*voters} - {*part})
+            assert roster.is_majority(part) is (2 * size > count or (2 * size == count and voters[0] not in part))
 
 
 @given(

@@ -1,0 +1,85 @@
+"""Retreat: a robot without a leader drives back on its trail, to where it was shortly before it last heard one.
+
+A robot does not let go of the ground under its trail (:mod:`agents.steering.held_ground`). So it retreats on its own
+ground, and needs neither a grant nor word of its teammates. The trail is short, because the leader cannot tell a dead
+robot from one that retreats, and has to keep all of its ground clear.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Sequence
+from typing import Final
+
+import numpy as np
+
+from agents.mission import Mission
+from agents.steering.snapshot import Teammate
+from planning.arrays import Floats
+from protocol.messages import Point
+
+KEPT_S: Final = 1.2
+"""Where radio does not reach everybody, the trail begins so long before the last ``grants`` that the robot has heard.
+That is longer than a lease, for which a leader that is cut off with the robot goes on."""
+
+SOONER: Final = 0.1
+"""There a robot also retreats after this share of ``retreat_after_s``: the radio's shadow is the likeliest cause."""
+
+PITCH_M, MOST_POINTS = 0.1, 60
+"""The least distance between two points of the trail, and their greatest number."""
+
+ROOM_M: Final = 1.0
+"""A robot lets go of its trail from where a teammate wants to come so near, beyond the radius of its own ground."""
+
+AHEAD_M, THERE_M = 0.35, 0.15
+"""A robot that retreats heads for the first point of its trail that is so far away, and ends so near to the last."""
+
+
+class RetreatTrail:
+    """The trail of one robot. Positions are metres in the map frame.
+
+    Args:
+        mission: in the view of that robot.
+    """
+
+    def __init__(self, mission: Mission) -> None:
+        self._kept_s = KEPT_S if mission.is_relayed else 0.0
+        self._after_s = mission.retreat_after_s * (SOONER if mission.is_relayed else 1.0)
+        self._points: deque[tuple[Point, float]] = deque(maxlen=MOST_POINTS)
+        """Positions, the latest first, each with the last time at which the robot was there."""
+        self._led_s = math.inf
+
+    def follow(self, position: Point, heard_s: float, teammates: Sequence[Teammate], now_s: float) -> Floats:
+        """Note a control period in which the robot obeys a leader.
+
+        Args:
+            position: of the robot.
+            heard_s: when it has last heard ``grants``.
+            teammates: those that it hears.
+            now_s: the present time.
+
+        Returns:
+            (n, 2): the trail, from the position backwards.
+        """
+        points, has_news, self._led_s = self._points, heard_s > self._led_s, now_s
+        is_there = bool(points) and math.dist(points[0][0], position) < PITCH_M
+        points.appendleft((points.popleft()[0] if is_there else position, now_s))
+        while len(points) > 1 and points[-1][1] < heard_s - self._kept_s:
+            points.pop()
+        trail = np.array([position, *(point for point, _ in points)])
+        if has_news and teammates and len(points) > 1:
+            gaps_m = [np.linalg.norm(trail[2:, None] - one.intention, axis=2) - one.ground_m for one in teammates]
+            is_wanted = np.min(gaps_m, axis=(0, 2)) < ROOM_M
+            while len(points) > 1 + np.append(is_wanted, True).argmax():
+                points.pop()
+        return trail[: 1 + len(points)]
+
+    def lead_back(self, position: Point, now_s: float) -> Point | None:
+        """Where a robot without a leader is to head now; None if it is to stand."""
+        points = self._points
+        if now_s < self._led_s + self._after_s:
+            return None
+        while points and math.dist(position, points[0][0]) < (AHEAD_M if len(points) > 1 else THERE_M):
+            points.popleft()
+        return points[0][0] if points else None
