@@ -89,7 +89,7 @@ class SteeredRobot:
             command = Drive((0.0, 0.0), min(TURNS_S, lease_s), may_turn=True)
         self.said = state = structs.replace(
             state,
-            mode=state.mode if latest is not None and latest.decision else "waiting",
+            mode=state.mode if state.mode == "retreating" or (latest is not None and latest.decision) else "waiting",
             obeying=None if latest is None else latest.authority,
             map_revision=self._revision(),
             person_at=self.person_at,

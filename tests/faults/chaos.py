@@ -25,6 +25,9 @@ from tests.faults.real_team import changing_casting, real_casting, real_mission
 
 Record = tuple[float, str, AnyRecord]
 
+FULL_DISK = "no space left on device"
+"""A voter whose disk a fault has filled is right to log this as an error."""
+
 
 @dataclass(frozen=True)
 class Verdict:
@@ -104,6 +107,7 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
         team.time.run_until(case.ends_s or case.duration_s)
     except BrokenRule as violation:
         broken = violation
+    errors = [text for text in errors if not (full_disks and FULL_DISK in text)]
     if broken is None and errors:
         broken = BrokenRule("no peer logs an error", errors[0])
     return Verdict(

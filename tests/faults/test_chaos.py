@@ -8,6 +8,7 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
+from msgspec import structs
 
 from agents.composition import Casting
 from agents.records import TermChange
@@ -29,7 +30,7 @@ from tests.faults.chaos_mission import (
     read_case,
     write_case,
 )
-from tests.faults.crew_team import draw_crew_case
+from tests.faults.crew_team import draw_crew_case, draw_steered_case
 from tests.faults.mutant_cases import CASES, FURTHER
 from tests.faults.mutants import MUTANTS
 from tests.faults.real_team import draw_changing_case, draw_inexact_case
@@ -98,6 +99,15 @@ def test_no_rule_is_broken_with_a_crew_and_robots_that_differ_and_have_batteries
     assert read_case(write_case(case)) == case
     verdict = run_chaos(case)
     assert verdict.broken is None, f"{verdict.broken}\n{write_case(case)}\n{verdict.trace()}"
+
+
+@pytest.mark.parametrize(("seed", "ends_s"), [(48, 4.0), pytest.param(11, None, marks=pytest.mark.long)])
+def test_robots_that_steer_themselves_retreat_and_break_no_rule(seed: int, ends_s: float | None) -> None:
+    case = structs.replace(draw_steered_case(seed), ends_s=ends_s)
+    assert read_case(write_case(case)) == case
+    verdict = run_chaos(case)
+    assert verdict.broken is None, verdict.trace()
+    assert verdict.went_back
 
 
 def test_the_rule_on_persons_blames_a_robot_only_if_it_drives() -> None:
