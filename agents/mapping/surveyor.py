@@ -103,7 +103,7 @@ class Surveyor:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take in a scan, or that the body is blocked."""
         if isinstance(event, Woken):
-            return self._tell_blocked(now_s) if event.blocked and self._grid is None else ()
+            return self._tell_blocked(event.position, now_s) if event.blocked and self._grid is None else ()
         return self._take(event, now_s) if isinstance(event, Scanned) else ()
 
     def _take(self, scan: Scanned, now_s: float) -> Iterator[Effect]:
@@ -170,11 +170,12 @@ class Surveyor:
             due.append(index)
         return due
 
-    def _tell_blocked(self, now_s: float) -> Iterator[Effect]:
+    def _tell_blocked(self, position: Point, now_s: float) -> Iterator[Effect]:
+        """The last report has the velocity that was stopped, but a position of one period ago."""
         state = self._robot.state
         if state is not None and state.velocity != (0.0, 0.0) and now_s >= self._told_s + TELL_S:
             self._told_s = now_s
-            blocked = state.position, state.velocity
+            blocked = position, state.velocity
             yield self._tell(MapObservation(revision=self._tables.corrections.revision, blocked=blocked), now_s)
 
     def _tell(self, observation: MapObservation, now_s: float) -> Effect:

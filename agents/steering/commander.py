@@ -171,8 +171,9 @@ class Commander:
         body = self._body
         permits = [(limit.__name__, one) for limit in LIMITS for one in limit(snapshot, body, stops)]
         permitted = np.all([one.speeds for _, one in permits], axis=0)
+        # A body that stands may always turn on the spot. It may not creep, or it would pass any limit in the end.
         stands = stops[..., 3].max(axis=2) <= (STANDS_M_S if body.takes == "velocities" else 0.0)
-        permitted |= stands & (speeds == 0.0)  # however slowly it crept, it would get anywhere in time
+        permitted |= stands & (speeds == 0.0)
         levels = np.where(permitted.any(axis=1), permitted.argmax(axis=1), SPEEDS)
         allowed = np.where(levels < SPEEDS, speeds[np.arange(len(totals)), levels % SPEEDS], 0.0)
         best = int(np.argmin(totals + SLOWED * np.abs(speeds[:, 0] - allowed) / body.top_m_s))

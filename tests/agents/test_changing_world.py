@@ -99,7 +99,7 @@ def test_a_body_leaves_a_thing_that_appears_on_it_and_is_stopped_when_it_comes_b
 )
 def test_a_low_thing_stops_a_robot_and_no_link(body):
     corner = Environment([(0, 0), (10, 0), (10, 12), (7, 12), (7, 3), (0, 3)])
-    mission = make_mission((0.5, 1.5), (8.5, 10.0), [(2.0, 1.5)], **body)
+    mission = make_mission((0.5, 1.5), (8.5, 10.0), [(2.0, 1.5)], motion="steering", **body)
     trace = run(mission, corner, 5.0, box(4, 0, 4.1, 3, stops_sight=False))
     assert trace.trails[2].positions[:, 0].max() == pytest.approx(3.8, abs=0.002)
     figures = measure(trace, corner)

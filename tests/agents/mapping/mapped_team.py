@@ -36,7 +36,7 @@ def walks(*goals, after_s=1.0):
 class MappedTeam:
     def __init__(self, plan, base, person, robots, *things, truth=None, bystanders=0, loss=0.0, **settings):
         self.plan, self.records, self.replies = plan, [], {}
-        self.mission = make_mission(base, person, robots, **{"scanner": True, **settings})
+        self.mission = make_mission(base, person, robots, **{"scanner": True, "motion": "steering", **settings})
         self.scenery, self.truth = Scenery(things=things, bystanders=bystanders), truth
         casting = Casting(self.mission, plan, true_floor=truth, scenery=self.scenery)
         self.team = SimulatedTeam(self.mission, casting, lambda *record: self.records.append(record), loss=loss)

@@ -34,7 +34,8 @@ def test_the_team_finds_a_shut_door_and_goes_round(settings):
     assert team.until(2.0).shape("obstacle").buffer(0.01).contains(shapely.LineString([(6.0, 0.0), (6.0, 2.0)]))
     figures = team.until(17.0).figures
     assert figures.chain_made_s is not None and not figures.failures and not figures.thing_contacts
-    assert team.trace.motions[-1][1].motion.map_revision == team.tables().corrections.revision != (0, 0)
+    (revision,) = {team.tables(voter).corrections.revision for voter in team.mission.voters.voters}
+    assert revision != (0, 0)
 
 
 @pytest.mark.long

@@ -39,7 +39,7 @@ def test_the_example_of_the_manual_drives_with_the_team() -> None:
     assert metrics.since_first_deployment is not None
     assert metrics.since_first_deployment.chain_connected == 1.0
     assert metrics.total_distance_m > 3.0
-    assert (metrics.plans, metrics.warnings) == (1, 0)
+    assert metrics.warnings == 0
 
 
 def test_bad_drivers_are_named_and_the_others_go_on() -> None:

@@ -8,8 +8,6 @@ import numpy as np
 import pytest
 import shapely
 
-from agents.driving.obstacles.door_pace import DoorPace
-from agents.driving.path_follower import straight_to
 from launcher.review.report import measure
 from launcher.scenario_file.fleet_reach import describe_reach
 from launcher.scenario_file.preparation import prepare
@@ -19,6 +17,8 @@ from tests.launcher.starter.test_profiles import read
 from tests.launcher.starter.test_ros_profiles import with_one_line
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
+
+PUSHED_S = 0.25
 
 SCENARIO = """
 map = "plan.json"
@@ -32,6 +32,8 @@ profile = "{profile}"
 scanner = true
 pose_noise_m = 0.02
 pose_jump_m = 0.2
+[planning]
+motion = "steering"
 {more}
 """
 
@@ -60,8 +62,8 @@ class Passage(NamedTuple):
     """Of a robot whose centre was in the first door."""
 
 
-def drive(ready) -> Passage:
-    trace = simulate(ready.mission, ready.environment, seed=1, casting=ready.casting)
+def drive(ready, **more) -> Passage:
+    trace = simulate(ready.mission, ready.environment, seed=1, casting=ready.casting, **more)
     metrics = measure(trace, ready.environment)
     assert (metrics.wall_contacts, metrics.failures, metrics.errors) == ((), (), 0)
     passed, gap_m, fastest_m_s = False, np.inf, 0.0
@@ -70,7 +72,8 @@ def drive(ready) -> Passage:
         passed |= north_m.max() > 2.4 + trail.radius_m
         gap_m = min(gap_m, shapely.distance(ready.true_floor.polygon.boundary, centres).min() - trail.radius_m)
         speeds = np.hypot(*np.diff(trail.positions, axis=0).T) / np.maximum(np.diff(trail.times_s), 1e-9)
-        fastest_m_s = max(fastest_m_s, speeds[np.abs(north_m[1:] - 2.3) < 0.1].max(initial=0.0))
+        is_in_door = (np.abs(north_m[1:] - 2.3) < 0.1) & (trail.times_s[:-1] > PUSHED_S)
+        fastest_m_s = max(fastest_m_s, speeds[is_in_door].max(initial=0.0))
     return Passage(passed, gap_m, fastest_m_s)
 
 
@@ -103,8 +106,8 @@ def test_a_jackal_stays_out_of_a_door_that_is_narrower_than_the_plan_has_it(tmp_
 @pytest.mark.parametrize(
     "more",
     [
-        '[planning]\npolicy = "convoy"',
-        '[planning]\nplacements = "cells"',
+        'policy = "convoy"',
+        'placements = "cells"',
         '[robots.robot2]\nprofile = "turtlebot3"',
     ],
     ids=["another policy", "cells", "mixed fleet"],
@@ -123,7 +126,22 @@ def test_check_does_not_blame_a_door_that_is_wide_enough_for_a_narrow_dead_end_b
     assert "is 1.00 m wide. A robot could crawl through" in door
 
 
-def test_a_robot_that_was_pushed_into_a_door_crawls_back_to_its_path(tmp_path):
-    ready, in_door, on_path = prepared(tmp_path, "jackal", rooms(0.9)), (2.45, 2.25), (2.45, 1.6)
-    leg = DoorPace(ready.mission, ready.environment).grant(straight_to(on_path, in_door, 2.0), in_door, on_path)
-    assert leg.velocity == pytest.approx((0.0, -0.4))
+@pytest.mark.long
+def test_a_robot_that_was_pushed_into_a_door_crawls_out_of_it(tmp_path):
+    ready = prepared(tmp_path, "jackal", rooms(0.9))
+
+    def push(team, ends_s):
+        team.time.run_until(PUSHED_S)
+        team.peers["robot1"]._body._place = (2.48, 2.25)
+        team.time.run_until(ends_s)
+        return ends_s
+
+    passage = drive(ready, conduct=push)
+    assert passage.passed and passage.gap_m > 0.05 and passage.fastest_m_s < 0.5
+
+
+@pytest.mark.long
+def test_a_jackal_whose_driver_takes_paths_passes_too(tmp_path, monkeypatch):
+    monkeypatch.setattr("agents.drivers.differential.DifferentialDriver.wheel_limits", None)
+    passage = drive(prepared(tmp_path, "jackal", rooms(0.9), rooms(0.9, aside_m=0.09)))
+    assert passage.passed and passage.gap_m > 0.05 and passage.fastest_m_s < 0.5
