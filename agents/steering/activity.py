@@ -34,6 +34,12 @@ STUCK_SHARE, STUCK_S = 0.3, 2.0
 JUDGED_M, JUDGED_RAD = 0.1, 0.5
 """That share has to be at least so much beyond the error of its pose, or so large a turn."""
 
+LAG_S: Final = 0.8
+"""A robot has to be behind its commands for so long, because it obeys each of them late."""
+
+STANDS: Final = 0.02
+"""A robot that is told less than this share of its greatest speed does not count as driving."""
+
 TURNS_RAD_S: Final = 0.5
 """A driver that takes paths may first turn towards its path, at this rate at least, and by half a circle at most."""
 
@@ -54,6 +60,8 @@ class _Trial:
     turned_rad: float = 0.0
     told_s: float = 0.0
     """For how long it was told to move."""
+    behind_s: float = 0.0
+    """For how long it has done too little of that."""
 
 
 class ActivityWatch:
@@ -71,6 +79,7 @@ class ActivityWatch:
         self._since_s = self._noted_s = self._goal_s = 0.0
         """When it was last at another place or had no way left, when it was last watched, and when its goal was new."""
         self._pose_error_m, self._command = pose_error_m, Drive((0.0, 0.0))
+        self._stands_m_s = STANDS * speed_m_s
         self._trial: _Trial | None = None
         self._heading_rad: float | None = None
         self._scan_s = 0.0
@@ -88,7 +97,8 @@ class ActivityWatch:
         """Take one control period. ``goal`` is None for a robot that holds, or follows a person."""
         if goal is None or self._goal is None or math.dist(goal, self._goal) > GOT_ON_M:
             self._goal, self._goal_s = goal, now_s
-        passed_s, drives = min(now_s - self._noted_s, self._command.for_s), manoeuvre.command.velocity != (0.0, 0.0)
+        passed_s = min(now_s - self._noted_s, self._command.for_s)
+        drives = math.hypot(*manoeuvre.command.velocity) > self._stands_m_s
         has_failed = self._has_failed(position, heading_rad, passed_s)
         self._command, self._noted_s, self._heading_rad = manoeuvre.command, now_s, heading_rad
         self._scan_s += passed_s * (manoeuvre.limit == "scan" and not drives)
@@ -119,6 +129,7 @@ class ActivityWatch:
             self._trial = _Trial(position)
             return False
         turns_s = min(abs(trial.turned_rad), math.pi) / TURNS_RAD_S if self._command.way else 0.0
-        return trial.told_s >= STUCK_S + turns_s and (
-            due_m > max(moved_m, JUDGED_M) + self._pose_error_m or due_rad > max(abs(trial.turned_rad), JUDGED_RAD)
-        )
+        is_behind = due_m > max(moved_m, JUDGED_M) + self._pose_error_m
+        is_behind |= due_rad > max(abs(trial.turned_rad), JUDGED_RAD)
+        trial.behind_s = trial.behind_s + passed_s if is_behind else 0.0
+        return trial.told_s >= STUCK_S + turns_s and trial.behind_s >= LAG_S

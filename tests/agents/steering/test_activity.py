@@ -26,11 +26,11 @@ def activities(command, pose, limit="", pose_error_m=0.05):
 @pytest.mark.parametrize(("share", "is_stuck"), [(0.0, True), (0.2, True), (0.35, False), (1.0, False)])
 def test_a_robot_is_stuck_below_three_tenths_of_its_commands(command, share, is_stuck):
     found = activities(command, lambda time_s: (share * time_s, 0.0))
-    assert "stuck" not in found[:20] and set(found[22:]) == {"stuck" if is_stuck else "driving"}
+    assert "stuck" not in found[:20] and set(found[30:]) == {"stuck" if is_stuck else "driving"}
 
 
 def test_a_robot_whose_wheels_do_not_even_turn_it_is_stuck():
-    assert activities(TURN, lambda _: (0.0, 0.0))[22] == "stuck"
+    assert activities(TURN, lambda _: (0.0, 0.0))[30] == "stuck"
     assert "stuck" not in activities(TURN, lambda time_s: (0.0, cmath.phase(cmath.rect(1.0, 1.4 * time_s))))
 
 
@@ -46,3 +46,11 @@ def test_the_errors_of_a_pose_do_not_hide_that_a_robot_is_stuck():
 def test_a_robot_that_waits_is_stuck_only_if_its_scanner_holds_it(limit, later):
     found = activities(STAND, lambda _: (0.0, 0.0), limit)
     assert set(found[:29]) == {"waiting"} and set(found[32:]) == {later}
+
+
+def test_a_robot_that_sets_off_after_dithering_is_not_stuck_for_obeying_late():
+    watch, creep = ActivityWatch(0.05, 1.0), Drive((0.03, 0.0), 0.15, wheels=(0.03, 0.0))
+    for tenth in range(80):
+        manoeuvre = Manoeuvre(creep if tenth < 50 else FORTH, left_m=5.0)
+        watch.note((0.1 * max(tenth - 55, 0), 0.0), 0.0, (20.0, 0.0), manoeuvre, 0.1 * tenth)
+        assert watch.activity != "stuck"
