@@ -188,24 +188,58 @@ def describe_area(area_m2: float) -> str:
     return f"{area_m2:.2f} m²" if area_m2 < 1.0 else f"{area_m2:.1f} m²" if area_m2 < 100.0 else f"{area_m2:.0f} m²"
 
 
-_LIMITS: Final = {
+_HOLD_UPS: Final = {
     "lease": "a leader",
     "operator": "a task",
-    "walls": "room between the walls",
-    "scan": "what its scanner sees to go",
-    "person": "the person",
-    "ground": "the leader to grant it ground",
+    "walls": "room beside a wall",
+    "scan": "a free scan",
+    "person": PERSON,
+    "ground": "the leader's grant",
+    "choice": "a link or for room",
 }
-"""The name of a limit → what a robot waits for if that limit binds, and names nobody."""
+"""The cause of a hold-up → what the robot waits for if it names nobody. The console's ``driving.js`` has the same."""
 
 
-def describe_hold_up(robot: str, driving: DrivingReport) -> str:
-    """Why a robot that steers itself is not faster, such as "robot3 waits for robot5"; empty if nothing holds it up."""
+def hold_up_of(driving: DrivingReport) -> str:
+    """What keeps a robot that steers itself from getting on; empty if nothing does.
+
+    That is the name of the limit that binds, or ``teammate`` for ground that another robot holds, or ``stuck``. It is
+    ``choice`` if no limit binds, and the robot's own cost terms make it stay although it has a way left.
+    """
     if driving.activity == "stuck":
-        return f"{robot} is stuck: it is told to drive, and hardly moves"
-    what = _LIMITS.get(driving.limit, f"its limit '{driving.limit}'")
-    what = what if driving.waits_for in (None, AGENT) else str(driving.waits_for)
-    if not driving.limit:
-        held = driving.activity in ("waiting", "blocked")
-        return f"{robot} stays, because it would break a link or come too near to somebody" if held else ""
-    return f"{robot} {'slows down' if driving.activity == 'driving' else 'waits'} for {what}"
+        return "stuck"
+    if driving.limit == "ground" and driving.waits_for is not None:
+        return "teammate"
+    stays = driving.activity == "blocked" or (driving.activity == "waiting" and not driving.intention)
+    return driving.limit or ("choice" if stays else "")
+
+
+def describe_escort(person: str) -> str:
+    """The task of a robot that stays with a person, without its subject."""
+    return f"escorts {PERSON if person == AGENT else person}"
+
+
+def is_standing(driving: DrivingReport) -> bool:
+    """Whether a robot stands or hardly gets on, and is not merely slower than it wishes."""
+    return driving.activity != "driving"
+
+
+def describe_hold_up(robot: str, driving: DrivingReport, room: str = "", *, past: bool = False) -> str:
+    """Why a robot is not faster, such as "robot3 waits for robot5 in the door"; empty if nothing holds it up.
+
+    Args:
+        robot: its name; empty for the words without their subject.
+        driving: what it reports.
+        room: the name of the room in which it is, if that has one.
+        past: whether the words are in the past tense.
+    """
+    if not (cause := hold_up_of(driving)):
+        return ""
+    if cause == "stuck":
+        does = "was stuck" if past else "is stuck"
+    else:
+        verbs = ("waits", "waited") if is_standing(driving) else ("slows down", "slowed down")
+        named = None if driving.waits_for == AGENT else driving.waits_for
+        does = f"{verbs[past]} for {named or _HOLD_UPS.get(cause, f'its limit {cause!r}')}"
+    where = "" if cause in ("lease", "operator") else "the door" if driving.in_door else room
+    return f"{robot} {does}{f' in {where}' if where else ''}".lstrip()

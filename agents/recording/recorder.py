@@ -14,10 +14,10 @@ entity                  what is there
 ``world/chain/...``     links of the current deployment tree: ``in_sight``, ``broken``
 ``world/radio/...``     ``links`` between peers that pass messages on; which way the words of the base station
                         (``from_base``) and of another leader (``from_leader``) travel
-``world/motion/...``    the team's motion: ``ways`` with the ends of their ``stages``, ``released`` ones again
+``world/motion/...``    a motion in stages: ``ways`` with the ends of their ``stages``, ``released`` ones again
 ``world/estimate/...``  ``<peer>/outline`` of where the agent may be; the base station's ``area`` and ``center``;
                         in a crew ``<person>/<peer>/...``, as in ``estimate_area`` and ``estimate_age``
-``world/peers/...``     ``<peer>/body`` (dot, true disc, velocity), ``/trail``, ``/path``, ``/target``
+``world/peers/...``     ``<peer>/body`` (dot, true disc, velocity), ``/trail``, ``/path``, ``/target``, ``/intention``
 ``tree``                the deployment tree as a graph, in columns by hops from the base station
 ``connected``           agent visible, chain connected, team connected: 0 or 1 each; in a crew, of all persons
 ``contact/<person>``    of each person of a crew: in contact, no contact, unknown, or outside
@@ -26,12 +26,14 @@ entity                  what is there
 ``planning_ms``         how long each planning job took
 ``cost``                of each decision, metres, and the least of chains such as its reason names
 ``move_costs/...``      ``<robot>/<term>``: each cost term of the move that the planner chose
-``certified``           what the motion keeps joined: nothing, the chain, the team, the team and the agent (0 to 3)
+``certified``           what a motion in stages keeps joined: nothing, chain, team, team and agent (0 to 3)
 ``in_hand``             of each robot, how many stages are released and not finished
-``in_sight_s``          how long the last relay will see the agent wherever it goes
+``in_sight_s``          how long the last relay of a motion in stages will see the agent wherever it goes
 ``estimate_area/...``   of each peer's estimate, square metres
 ``estimate_age/...``    of the newest range in it, seconds
 ``mode/<peer>``         what the peer's body does
+``limit/<robot>``       what holds up a robot that steers itself, in words
+``task/<robot>``        whom such a robot escorts, or whether it has a goal or holds
 ``log/<peer>``          log lines, and the leader's decisions with their reasons
 ======================  ==============================================================================
 
@@ -66,6 +68,7 @@ from agents.recording.recorder_columns import (
     scalar_columns,
 )
 from agents.recording.recorder_crew import CrewDrawing
+from agents.recording.recorder_driving import DrivingDrawing
 from agents.recording.recorder_estimate import clear_estimates, draw_estimate, style_estimates
 from agents.recording.recorder_file import RecordingFile, Served
 from agents.recording.recorder_layout import MOVE_COSTS, lay_out_views
@@ -158,7 +161,8 @@ class RerunRecorder:
         self._gone: set[str] = set()
         """The persons who have left, as far as this process has recorded it."""
         self._crew_drawing = CrewDrawing(self._file)
-        self._announces = True
+        self._driving_drawing = DrivingDrawing(self._file)
+        self._announces = self._has_stages = True
         self._has_referee = False
         self._motion: OrderedMotion | None = None
         self._last: dict[str, Track] = {}
@@ -212,7 +216,7 @@ class RerunRecorder:
         self._roles = {entry.name: entry.role for entry in mission.roster}
         self._robots = [entry.name for entry in mission.robots]
         self._colours, self._crew = colours_of(mission), tuple(mission.crew)
-        self._announces = mission.announces
+        self._announces, self._has_stages = mission.announces, mission.motion == "stages"
 
     def know_truth(self, mission: Mission, true_floor: Environment | None, *, draws: bool) -> None:
         """Leave the drawing of links to the referee where peers cannot know them; draw the true walls if ``draws``."""
@@ -242,7 +246,8 @@ class RerunRecorder:
                 self._draw_advance(now_ns, record)
             case Planned():
                 self._gather(now_ns, "planning_ms", scalar_columns, [1e3 * record.planning_s])
-                self._gather(now_ns, "in_sight_s", scalar_columns, [record.in_sight_s])
+                if self._has_stages:
+                    self._gather(now_ns, "in_sight_s", scalar_columns, [record.in_sight_s])
                 for robot, terms in record.costs.items():
                     for term, cost in terms.items():
                         self._gather(now_ns, f"{MOVE_COSTS}/{robot}/{term}", scalar_columns, [cost])
@@ -323,6 +328,7 @@ class RerunRecorder:
             centres = [] if track.target is None else [track.target]
             sizes = [(track.radius_m, track.radius_m)] * len(centres)
             self._log(f"{home}/target", rr.Ellipses2D.from_fields(centers=centres, half_sizes=sizes))
+        self._driving_drawing.draw(now_ns, peer, track, before, () if self._plan is None else self._plan.rooms)
 
     def _draw_crew(self, now_ns: int, peer: str, record: Attended | Charge | Told) -> None:
         match record:

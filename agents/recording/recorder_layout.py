@@ -19,11 +19,18 @@ CURVES: Final = (
     ("lambda2", "Connectivity λ2"),
     ("planning_ms", "Planning time [ms]"),
     ("cost", "Cost and lower bound [m]"),
+)
+"""Entity and title of the curves for developers."""
+
+STAGE_CURVES: Final = (
     ("certified", "Certified: 1 chain, 2 team, 3 person"),
     ("in_hand", "Stages released, not finished"),
     ("in_sight_s", "Person guaranteed in sight [s]"),
 )
-"""Entity and title of the curves for developers."""
+"""The same for a team that drives in stages."""
+
+LIMIT: Final = "limit"
+TASK: Final = "task"
 
 MOVE_COSTS: Final = "move_costs"
 
@@ -61,7 +68,7 @@ def lay_out_views(
 def _mission_tab(
     mission: Mission, bounds: tuple[float, float, float, float] | None, without: Collection[str]
 ) -> rrb.Container:
-    """The map, beside it contact, the estimate and the batteries, and the log below them."""
+    """The map, beside it contact, the estimate and the batteries, and below them the log and the robots' limits."""
     recent = rrb.VisibleTimeRange(
         TIMELINE,
         start=rrb.TimeRangeBoundary.cursor_relative(seconds=-TRAIL_S),
@@ -87,7 +94,10 @@ def _mission_tab(
         beside.append(_charges())
     log = rrb.TextLogView(origin="/log", name="Log", columns=rrb.TextLogColumns(text_log_columns=["loglevel", "body"]))
     above = rrb.Horizontal(plan, rrb.Vertical(*beside), column_shares=[2, 1])
-    return rrb.Vertical(above, log, row_shares=[3, 1], name="Mission")
+    below: rrb.View | rrb.Container = log
+    if mission.motion == "steering" and mission.robots:
+        below = rrb.Horizontal(log, rrb.StateTimelineView(origin=f"/{LIMIT}", name="What holds robots up"))
+    return rrb.Vertical(above, below, row_shares=[3, 1], name="Mission")
 
 
 def _developer_tab(mission: Mission, without: Collection[str]) -> rrb.Container:
@@ -95,7 +105,11 @@ def _developer_tab(mission: Mission, without: Collection[str]) -> rrb.Container:
     team = rrb.Vertical(
         rrb.GraphView(origin="/tree", name="Deployment tree"), rrb.StateTimelineView(origin="/mode", name="Modes")
     )
-    curves = _curves(CURVES, without)
+    curves: list[rrb.View] = [*_curves(CURVES, without)]
+    if mission.motion == "stages":
+        curves += _curves(STAGE_CURVES, without)
+    else:
+        curves.append(rrb.StateTimelineView(origin=f"/{TASK}", name="Tasks"))
     if mission.drivers and mission.battery_s is None:  # a driver may say its charge
         curves.append(_charges())
     planner: list[rrb.Container] = [rrb.Grid(*curves, grid_columns=2)]

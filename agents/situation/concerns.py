@@ -13,10 +13,10 @@ from agents.situation.agent_in_view import AgentRegion
 from agents.situation.alarm_book import Concern
 from agents.situation.chain_watch import ChainWatch
 from agents.situation.situation_words import describe_region, describe_time
-from agents.wording import count_relays, describe_place, describe_position
+from agents.wording import count_relays, describe_hold_up, describe_place, describe_position, hold_up_of
 from planning.environment.named_rooms import Room, room_at
 from protocol.election.roster import Roster
-from protocol.messages import DeploymentOrder, Instruction, MapArea, Plan, Point
+from protocol.messages import DeploymentOrder, Instruction, MapArea, Plan, Point, State
 from protocol.relaying.neighbour_table import HOLDS_S
 
 UNPROVEN_S: Final = 2.0
@@ -30,6 +30,9 @@ BESIDE_M: Final = 1.5
 
 DOUBT_S: Final = 20.0
 """For so long a doubted wall is worth an alarm."""
+
+BLOCKED_S: Final = 7.0
+"""A robot that says for so long that it is blocked is worth an alarm. It has then stood for about 10 s."""
 
 MOST_NAMED: Final = 3
 """An alarm counts robots instead of naming them if there are more."""
@@ -216,6 +219,22 @@ def robot_concerns(
         else:
             remedy = "check what blocks it, and free it; the other robots drive around it"
             concerns.append(Concern("robot_stuck", f"{robot} is stuck{last}", remedy, robot))
+    return concerns
+
+
+def blocked_concerns(states: Mapping[str, State], rooms: Sequence[Room] = ()) -> list[Concern]:
+    """Which robots that steer themselves do not get past a teammate, a wall or a thing, given their reports."""
+    concerns = []
+    for robot, state in states.items():
+        if (driving := state.driving) is None or driving.activity != "blocked":
+            continue
+        if hold_up_of(driving) in ("teammate", "walls", "scan"):
+            where = describe_place(state.position, rooms)
+            text = f"{describe_hold_up(robot, driving)}, and does not get on; position: {where}"
+            remedy = "check what blocks it, and whether its scanner works"
+            if driving.waits_for is not None:
+                remedy = f"order {robot} or {driving.waits_for} to go elsewhere"
+            concerns.append(Concern("robot_stuck", text, remedy, robot, patience_s=BLOCKED_S))
     return concerns
 
 

@@ -17,7 +17,7 @@ from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Publish, Record, Woken
 from agents.situation.agent_in_view import AgentInView
 from agents.situation.alarm_book import AlarmBook, Concern
-from agents.situation.concerns import robot_concerns, voter_concerns, wall_concerns
+from agents.situation.concerns import blocked_concerns, robot_concerns, voter_concerns, wall_concerns
 from agents.situation.crew_contact import outside, sum_up
 from agents.situation.map_report import describe_map
 from agents.situation.person_watch import PersonWatch
@@ -31,7 +31,7 @@ from agents.team.team_links import TeamLinks
 from agents.tree.surroundings import OwnBody
 from planning.links.link_model import LinkModel
 from protocol.election.membership import Presence
-from protocol.messages import AlarmReport, ChainReport, MapArea, PersonContact, Point
+from protocol.messages import AlarmReport, ChainReport, MapArea, PersonContact, Point, State
 
 LOOK_S: Final = 0.25
 """Time between two looks at the chain."""
@@ -190,12 +190,17 @@ class SituationReports:
         base = self._base.name
         there = base == self._allegiance.name or self._reports.state(base) is not None
         places = {base: self._base.start} if there else {}
+        return places | {robot: state.position for robot, state in self._states().items()}
+
+    def _states(self) -> dict[str, State]:
+        """The latest report of each robot that is heard."""
+        states = {}
         for robot in self._robots:
             own = self._body if robot == self._allegiance.name else None
             state = self._reports.state(robot) if own is None else own.state
             if state is not None:
-                places[robot] = state.position
-        return places
+                states[robot] = state
+        return states
 
     def _report_chain(self, epoch: int, persons: Sequence[PersonContact], *, led: bool) -> ChainReport:
         whole = sum_up(persons) if self._mission.crew else persons[0]
@@ -247,6 +252,7 @@ class SituationReports:
             ),
             *self._leading.battery_concerns,
             *wall_concerns(self._doubted, now_s, self._environment.rooms),
+            *blocked_concerns(self._states(), self._environment.rooms),
             *robot_concerns(stood, silent, lost, stuck, self._environment.rooms),
             *voter_concerns(self._mission, self._voters, 1 + len(self._robots) - len(silent), led=led or not speaks),
         ]

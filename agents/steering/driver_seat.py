@@ -29,6 +29,7 @@ from agents.steering.trail import RetreatTrail
 from planning.arrays import Floats
 from planning.paths.geodesic_table import GeodesicTable
 from planning.steering.segments import distance_to_capsules
+from planning.world.doorways import is_in_door
 from protocol.messages import DrivingReport, Mode, Point, RobotTask, State
 
 FORECAST_M: Final = 3.5
@@ -170,6 +171,8 @@ class DriverSeat:
                 activity=activity,
                 limit=manoeuvre.limit,
                 waits_for=waits_for,
+                in_door=(bool(manoeuvre.limit) or mode == "yielding") and _is_door_in_the_way(snapshot, waits_for),
+                escorts=None if snapshot.task is None else snapshot.task.escorts,
                 intention=() if manoeuvre.intention is None else _points(manoeuvre.intention),
             ),
             ground=self._held.report(None if lost else position, self._pilot.body, manoeuvre.claim, snapshot.time_s),
@@ -186,6 +189,12 @@ class DriverSeat:
             if holding.robot != self._name and off_m < least_m:
                 nearest, least_m = holding.robot, off_m
         return nearest
+
+
+def _is_door_in_the_way(snapshot: Snapshot, waits_for: str | None) -> bool:
+    """Whether the robot, or the teammate for whom it waits, is in a door."""
+    mates = (_points(one.intention[:1])[0] for one in snapshot.teammates if one.name == waits_for)
+    return any(is_in_door(snapshot.floor.possible, position) for position in (snapshot.position, *mates))
 
 
 def _points(positions: Floats) -> tuple[Point, ...]:

@@ -77,6 +77,7 @@ class LiveRecords:
             radius_m=self._radii_m[speaker],
             target=body.target if isinstance(body, State) else body.goal,
             heading_rad=body.heading_rad if isinstance(body, State) else None,
+            driving=body.driving if isinstance(body, State) else None,
         )  # fmt: skip
 
     def _order(self, order: DeploymentOrder) -> Iterator[AnyRecord]:
@@ -85,7 +86,7 @@ class LiveRecords:
             changed = {frozenset(edge) for edge in order.edges} != {frozenset(edge) for edge in self._edges}
             self._decision, self._edges = order.decision, order.edges
             yield Decision(deployment=order, planning_s=0.0, topology_changed=changed)
-        if motion is None:
+        if motion is None or self._mission.motion == "steering":  # its paths are only what the leader expects
             return
         if (epoch, motion.plan, motion.revision) != self._motion:
             self._motion = epoch, motion.plan, motion.revision

@@ -180,7 +180,7 @@ def _report(track: Track, *, announces: bool) -> State | Intent | None:
     if track.role != "tracked_agent":
         return State(
             position=track.position, velocity=track.velocity, mode=track.mode, target=track.target, path=track.path,
-            heading_rad=track.heading_rad,
+            heading_rad=track.heading_rad, driving=track.driving,
         )  # fmt: skip
     if not announces:
         return None

@@ -24,6 +24,7 @@ from protocol.keys import AGENT, parse
 from protocol.messages import (
     ChainReport,
     DeploymentOrder,
+    DrivingReport,
     Envelope,
     EstimateReport,
     Heartbeat,
@@ -59,7 +60,9 @@ class PeerStatus:
     where it is."""
     position: Point | None
     obeying: bool
-    """Whether it follows a motion to a deployment."""
+    """Whether it follows a task, or the stages of a motion."""
+    driving: DrivingReport | None = None
+    """Of a robot that steers itself, while it is up."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,6 +110,7 @@ class _Known:
     mode: str = "starting"
     position: Point | None = None
     obeying: bool = False
+    driving: DrivingReport | None = None
     order: tuple[int, int] = (-1, -1)
 
 
@@ -169,9 +173,10 @@ class TeamView:
             case Heartbeat(mode=mode):
                 known.mode = mode
             case State(lost=True):
-                known.position, known.mode, known.obeying = None, "lost", False
-            case State(position=position, mode=mode, progress=progress):
-                known.position, known.mode, known.obeying = position, mode, progress is not None
+                known.position, known.mode, known.obeying, known.driving = None, "lost", False, None
+            case State(position=position, mode=mode, progress=progress, driving=driving):
+                known.position, known.mode, known.driving = position, mode, driving
+                known.obeying = progress is not None if driving is None else mode not in ("waiting", "holding")
             case Intent(position=position, mode=mode, goal=goal):
                 known.position, known.mode = position, mode
                 if envelope.sender in self._persons:
@@ -223,7 +228,7 @@ class TeamView:
         silent_s = now_s - known.heard_at_s
         up = silent_s < SILENT_AFTER_S if known.token else bool(self.mission.meeting) and silent_s < UNLINKED_S
         mode = known.mode if up or not known.spoke else "lost"
-        return PeerStatus(name, up, mode, known.position, known.obeying)
+        return PeerStatus(name, up, mode, known.position, known.obeying, known.driving if up else None)
 
 
 def _later(new: DeploymentOrder, old: DeploymentOrder) -> bool:

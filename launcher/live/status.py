@@ -12,7 +12,8 @@ from rich.table import Table
 from rich.text import Text
 
 from agents.mission import Mission
-from launcher.live.observer import Status
+from agents.wording import describe_escort, describe_hold_up, hold_up_of, is_standing
+from launcher.live.observer import PeerStatus, Status
 from launcher.live.person_view import STATES, PersonStatus
 from launcher.terminal import tell
 from launcher.wording import counted
@@ -21,6 +22,9 @@ from protocol.messages import Point
 
 LINE_S = 5.0
 """Period of status lines without a terminal. A change of contact, or of who is up, is printed at once."""
+
+MOST_WAITS = 2
+"""A status line names so many robots that wait."""
 
 _CONTACT = {
     True: ("IN CONTACT", "bold green"),
@@ -69,7 +73,24 @@ def describe(status: Status, mission: Mission, now_s: float, rooms: Sequence[Roo
         parts += _crew(status.crew) or [f"person {_person(status.persons[0], mission, rooms)}"]
     if strays := ", ".join(peer.name for peer in status.peers if peer.up and peer.mode == "lost"):
         parts.append(f"{strays} without a position (see logs/)")
-    return f"{_contact(status).plain} · now {now_s:.1f} s · {', '.join(parts)}"
+    return " · ".join((_contact(status).plain, f"now {now_s:.1f} s", ", ".join(parts), *_waits(status, rooms)))
+
+
+def _waits(status: Status, rooms: Sequence[Room]) -> list[str]:
+    """Why robots with a task stand: first those that are stuck or blocked."""
+    waiting = [
+        (peer.driving.activity not in ("stuck", "blocked"), _hold_up(peer, peer.name, rooms))
+        for peer in status.peers
+        if peer.obeying and peer.driving is not None and is_standing(peer.driving) and hold_up_of(peer.driving)
+    ]
+    words, more = [text for _, text in sorted(waiting)[:MOST_WAITS]], len(waiting) - MOST_WAITS
+    return [", ".join(words) + f" (and {more} more)" * (more > 0)] if words else []
+
+
+def _hold_up(peer: PeerStatus, subject: str, rooms: Sequence[Room]) -> str:
+    """Which limit binds a robot that steers itself; empty if none does."""
+    room = None if peer.position is None else room_at(rooms, peer.position)
+    return "" if peer.driving is None else describe_hold_up(subject, peer.driving, "" if room is None else room.name)
 
 
 def _crew(crew: Sequence[PersonStatus]) -> list[str]:
@@ -114,9 +135,12 @@ def draw(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] =
         task = "base station" if entry.role == "base_station" else tasks.pop(peer.name, "")
         if entry.role == "robot" and peer.name in spare:
             task = "spare" if spare[peer.name] else "relay"
+        if peer.driving is not None and peer.driving.escorts is not None:
+            task = describe_escort(peer.driving.escorts)
         if (duty := duties.get(peer.name)) is not None:
             doing = "" if duty.duty == "in_use" else duty.duty.replace("_", " ")
             task = ", ".join(filter(None, (doing or task, f"battery {math.floor(100.0 * duty.charge)} %")))
+        task = ", ".join(filter(None, (task, _hold_up(peer, "", ()))))  # the position has the room
         if peer.mode == "lost":
             task = f"see logs/{peer.name}.log"
         # As Text, because rich takes brackets in a string for markup, and the names of rooms may have any.

@@ -9,9 +9,11 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 import numpy as np
 
+from agents.team.self_report import silence_s
 from launcher.review.report_estimate import held_agent
 
 if TYPE_CHECKING:
+    from agents.records import Track
     from launcher.trace.mission_trace import MissionTrace, Trail
     from protocol.messages import Point
 
@@ -33,7 +35,11 @@ class TeamBelief(msgspec.Struct, frozen=True, kw_only=True):
     relays: int = 0
     """How many robots it had in the chain."""
     missing: dict[str, float] = {}
-    """Those of them that had not arrived → metres to their places, as the crow flies."""
+    """Those of them that had not arrived → metres to their places, as the crow flies. An escort has no place."""
+    escort: str | None = None
+    """The nearest robot whose task was to stay with the person; empty: there was none. None: robots drove in stages."""
+    escort_m: float | None = None
+    """Its true distance from the person, as the crow flies."""
 
 
 def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
@@ -47,18 +53,28 @@ def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
     if believed is None and not decisions:
         return None
     planned_s, relays = None, 0
+    steered = {robot: track for robot in trace.steered if (track := _track_at(trace, robot, at_s)) is not None}
+    escorts = {robot: track.driving.escorts for robot, track in steered.items() if track.driving is not None}
     missing: dict[str, float] = {}
     if decisions:
         decided_s, decision = trace.decisions[decisions - 1]
         planned_s, relays = at_s - decided_s, len(decision.deployment.relays)
         for relay in decision.deployment.relays:
-            if relay.robot in trails:
-                short_m = math.dist(_place(trails[relay.robot], at_s), relay.position)
+            if relay.robot in trails and escorts.get(relay.robot) is None:
+                # A robot that steers itself may have a newer task than the last decision.
+                goal = steered[relay.robot].target if relay.robot in steered else None
+                short_m = math.dist(_place(trails[relay.robot], at_s), goal or relay.position)
                 missing |= {relay.robot: short_m} if short_m > THERE_M else {}
     agent = trails.get(trace.agent)
     inside = None
     if believed is not None and agent is not None:
         inside = held_agent(believed, trace.estimates[estimates - 1][0], agent, trace.control_hz)
+    away_m = {
+        robot: math.dist(steered[robot].position, _place(agent, at_s))
+        for robot, person in escorts.items()
+        if person == trace.agent and agent is not None
+    }
+    escort = min(away_m, key=away_m.__getitem__, default="")
     return TeamBelief(
         inside=inside,
         region_m2=None if believed is None else believed.area_m2,
@@ -66,7 +82,16 @@ def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
         planned_s=planned_s,
         relays=relays,
         missing=missing,
+        escort=escort if trace.steered else None,
+        escort_m=away_m.get(escort),
     )
+
+
+def _track_at(trace: MissionTrace, robot: str, at_s: float) -> Track | None:
+    """The last record of a robot that steers itself; None if it was not there."""
+    tracks = trace.steered[robot]
+    count = bisect_right(tracks, at_s, key=lambda one: one[0])
+    return tracks[count - 1][1] if count and at_s <= tracks[count - 1][0] + silence_s(trace.control_hz) else None
 
 
 def _place(trail: Trail, at_s: float) -> Point:
@@ -81,10 +106,17 @@ def describe_belief(one: TeamBelief) -> str:
         held = {True: " and contained the person", False: " and missed the person", None: ""}[one.inside]
         off = "" if one.off_m is None else f" (its centre was {one.off_m:.1f} m off)"
         parts.append(f"the estimate covered {one.region_m2:.1f} m²{held}{off}")
+    late = ", ".join(f"{robot} ({short_m:.1f} m)" for robot, short_m in one.missing.items())
     if one.planned_s is None:
         parts.append("no leader had planned yet")
+    elif one.escort is not None:
+        parts.append(
+            f"the nearest escort was {one.escort}, {one.escort_m:.1f} m away"
+            if one.escort
+            else "no robot escorted the person"
+        )
+        parts += [f"relays had not yet reached their posts: {late}"] if late else []
     elif one.missing:
-        late = ", ".join(f"{robot} ({short_m:.1f} m)" for robot, short_m in one.missing.items())
         parts.append(f"relays had not yet reached the positions ordered {one.planned_s:.1f} s earlier: {late}")
     elif one.relays:
         parts.append(f"all relays were at the positions ordered {one.planned_s:.1f} s earlier")

@@ -19,6 +19,7 @@ import shapely
 
 from launcher.review.beliefs import TeamBelief, describe_belief
 from launcher.review.contacts import STANDING_M_S
+from launcher.trace.robot_waits import RobotWait, describe_wait, main_hold_up
 from launcher.wording import in_prose
 from planning.arrays import Bools, Floats
 from planning.environment.named_rooms import Room, room_at
@@ -26,7 +27,7 @@ from protocol.keys import AGENT
 
 if TYPE_CHECKING:
     from launcher.review.true_links import TrueLinks
-    from launcher.trace.mission_trace import Trail
+    from launcher.trace.mission_trace import MissionTrace, Trail
 
 BEFORE_S: Final = 3.0
 """It is told how long the robot that came too late had stood in so many seconds before."""
@@ -65,6 +66,9 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     """The person who lost contact."""
     room: str = ""
     """The name of the room in which that person was; empty if it has none."""
+    held_up: tuple[RobotWait, ...] = ()
+    """What held up ``late`` and the robots of ``link`` most, from 3 s before the break until its end; the longest
+    first. Only robots that steer themselves record that."""
 
 
 def find_breaks(
@@ -131,6 +135,13 @@ def find_breaks(
             agent=trails[agent].peer,
             room="" if room is None else room.name,
         )
+
+
+def find_held_up(trace: MissionTrace, one: ChainBreak, rooms: Sequence[Room] = ()) -> tuple[RobotWait, ...]:
+    """The field ``held_up`` of a break."""
+    robots = (name for name in dict.fromkeys((one.late, *one.link)) if name in trace.steered)
+    waits = (main_hold_up(trace, name, one.at_s - BEFORE_S, one.at_s + one.lasted_s, rooms) for name in robots)
+    return tuple(sorted(filter(None, waits), key=lambda wait: -wait.lasted_s))
 
 
 def ways_from(member: int, sees: Bools) -> dict[int, tuple[int, ...]]:
@@ -223,7 +234,7 @@ def _describe_link(one: ChainBreak) -> str:
 
 
 def describe_break(one: ChainBreak) -> str:
-    """When the chain broke and why, which robot could have prevented it, and what the team believed."""
+    """When and why the chain broke, which robot was late, what held robots up, and what the team believed."""
     if one.short_m is None:
         missing = "no single robot could have closed the gap"
     else:
@@ -231,6 +242,8 @@ def describe_break(one: ChainBreak) -> str:
         missing = f"{one.late} was {short} from a position that would have closed the gap"
         if one.stood_s is not None and one.stood_s >= 0.5:
             missing += f", and had stood still for {one.stood_s:.1f} of the last {BEFORE_S:g} s"
+    if one.held_up:
+        missing += f"; before and during the break, {', and '.join(map(describe_wait, one.held_up))}"
     believed = "" if one.believed is None else f"; {describe_belief(one.believed)}"
     who = "" if one.agent == AGENT else f"{one.agent} at "
     return f"{who}{one.at_s:.1f} s, for {one.lasted_s:.1f} s: {describe_cause(one)}; {missing}{believed}"

@@ -17,6 +17,7 @@ from launcher.trace.charges import describe_battery
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.maydays import describe_mayday
+from launcher.trace.robot_waits import describe_shares, describe_wait
 from launcher.wording import counted, printable
 
 MOST_BREAKS: Final = 5
@@ -96,7 +97,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
             f"{counted(metrics.relay_exchanges, 'relay')} replaced by another robot",
         ),
         ("tree", describe_trees(metrics.trees)),
-        ("motion", _describe_motion(metrics)),
+        *_describe_driving(metrics),
         *_describe_estimate(metrics.estimate, "persons" if metrics.persons else "person"),
         ("leaders", _describe_leaders(metrics.reigns)),
         *(("takeover", _describe_takeover(takeover)) for takeover in metrics.takeovers),
@@ -190,6 +191,19 @@ def _describe_lateness(figures: LatenessFigures | None) -> list[tuple[str, str]]
             f"{1e3 * figures.max_s:.0f} ms, near {figures.latest_at_s:.0f} s",
         ),
         *([("host", OVERLOADED)] if figures.p99_s > OVERLOADED_S else []),
+    ]
+
+
+def _describe_driving(metrics: Metrics) -> list[tuple[str, str]]:
+    """How robots that steer themselves spent their time, or what was certified of a motion in stages."""
+    if (driving := metrics.driving) is None:
+        return [("motion", _describe_motion(metrics))]
+    free, resting, wait = 100.0 * driving.free, 100.0 * driving.resting, driving.longest_wait
+    return [
+        ("motion", f"robots steered themselves, drove freely {free:.1f} % of their time, and rested {resting:.1f} %"),
+        ("robots waited", describe_shares([driving.waiting])),
+        ("robots slowed down", describe_shares([driving.slowed])),
+        ("longest wait for a teammate", "none" if wait is None else f"{wait.at_s:.1f} s: {describe_wait(wait)}"),
     ]
 
 

@@ -18,7 +18,7 @@ from agents.driving.motion_level import AGENT, CHAIN, TEAM, certified_level
 from agents.team.self_report import silence_s
 from launcher.review.beliefs import belief_at
 from launcher.review.bystander_contacts import BystanderContact, bystander_failures, find_bystander_contacts
-from launcher.review.chain_breaks import ChainBreak, find_breaks
+from launcher.review.chain_breaks import ChainBreak, find_breaks, find_held_up
 from launcher.review.connection import ContactSeries, members_with
 from launcher.review.connection import Shares as Shares
 from launcher.review.contacts import Overlap, find_agent_contacts, find_overlaps
@@ -42,6 +42,7 @@ from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.maydays import MaydayCall, list_maydays
 from launcher.trace.mission_trace import MissionTrace, Trail
+from launcher.trace.robot_waits import DrivingFigures, measure_driving
 from launcher.trace.wall_entries import wall_entries
 from launcher.wording import counted, in_prose
 from planning.arrays import Bools, Floats
@@ -126,10 +127,12 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     trees: tuple[SettledProposal, ...]
     """Negotiated trees, as the leaders recorded them."""
     plans: int
-    """Plans of motion. A new one begins if a robot is lost, is heard again, or does not follow."""
+    """Plans of a motion in stages; 0 if robots steer themselves. A new one begins if a robot is lost, is heard again,
+    or does not follow."""
     motions: int
     """Plans and their revisions."""
     certified: CertifiedShares | None
+    """None if robots steer themselves, because nothing is certified then. The same holds for the next."""
     agent_certain: float | None
     """Share of plans after which the last relay sees the agent until the next plan is due, wherever the agent goes."""
     overlaps: tuple[Overlap, ...]
@@ -177,6 +180,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """The figures of each person of a crew; empty without a crew."""
     batteries: dict[str, BatteryFigures] = {}
     """Those of each robot that has said its charge."""
+    driving: DrivingFigures | None = None
+    """What robots that steer themselves waited for; None if they drove in stages, or never had a task."""
 
 
 def measure(trace: MissionTrace, environment: Environment) -> Metrics:
@@ -210,7 +215,10 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             (*view.trails, *view.routers), standing[rows][:, members], everywhere[rows][:, members], own[rows],
             middles_s[rows], lengths_s[rows], links, environment.rooms,
         )  # fmt: skip
-        breaks[name] = [structs.replace(one, believed=belief_at(view, one.at_s)) for one in found]
+        breaks[name] = [
+            structs.replace(one, believed=belief_at(view, one.at_s), held_up=find_held_up(view, one, environment.rooms))
+            for one in found
+        ]
     connection = ContactSeries.of_all([*connections.values()])
     first_s = trace.decisions[0][0] if trace.decisions else None
     deployments = [decision.deployment for _, decision in trace.decisions]
@@ -312,6 +320,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         first_warnings=describe_first(warnings, MOST_ERRORS),
         persons=persons,
         batteries=measure_batteries(trace),
+        driving=measure_driving(trace, environment.rooms),
     )
 
 
@@ -384,7 +393,7 @@ def _certified(trace: MissionTrace) -> CertifiedShares | None:
 
 
 def _agent_certain(trace: MissionTrace) -> float | None:
-    if not trace.planned:
+    if not trace.planned or trace.steered:
         return None
     return float(np.mean([planned.in_sight_s >= trace.planning_period_s for planned in trace.planned]))
 

@@ -13,17 +13,21 @@ from launcher.review.report_crew import describe_person
 from launcher.review.report_person import describe_messages, describe_reports, describe_waiting
 from launcher.trace.charges import describe_batteries
 from launcher.trace.maydays import MaydayCall, describe_mayday
+from launcher.trace.robot_waits import describe_shares, describe_wait
 from launcher.wording import counted
 
 MeasuredMissions: TypeAlias = Mapping[int, Metrics]
 """Seed → the figures of that mission. It is not empty."""
 
+MOST_CAUSES: Final = 3
+"""So many causes of waiting are named. ``--verbose`` has all."""
+
 _UNKNOWN: Final = "unknown, because the true position of a real person is not known"
 
 
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
-    """At most twelve lines, and up to two for each person: a heading and a text. Maydays come first, then contact."""
-    lines = _maydays, _contact, _person, _batteries, _leader, _troubles
+    """At most thirteen lines, and up to two for each person: a heading and a text. Maydays come first, then contact."""
+    lines = _maydays, _contact, _waiting, _person, _batteries, _leader, _troubles
     return [line for tell in lines for line in tell(missions)]
 
 
@@ -97,9 +101,22 @@ def _breaks(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         which = f"{len(breaks)}; the longest" if len(breaks) > 1 else "1; it"
         when = f"at {longest.at_s:.1f} s{_with_seed(missions, seed)}"
         whose = f" for {longest.agent}" if _crew(missions) else ""
-        yield "Breaks", f"{which} lasted {longest.lasted_s:.1f} s{whose}, {when}: {describe_cause(longest)}"
+        why = "; ".join((describe_cause(longest), *map(describe_wait, longest.held_up[:1])))
+        yield "Breaks", f"{which} lasted {longest.lasted_s:.1f} s{whose}, {when}: {why}"
     elif any(metrics.chain_made_s is not None for metrics in missions.values()):
         yield "Breaks", "none"
+
+
+def _waiting(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """A line on what robots that steer themselves stood for, and the longest wait of one for another."""
+    driving = {seed: metrics.driving for seed, metrics in missions.items() if metrics.driving is not None}
+    if not driving:
+        return
+    text = describe_shares([one.waiting for one in driving.values()], MOST_CAUSES)
+    if waits := [(seed, one.longest_wait) for seed, one in driving.items() if one.longest_wait is not None]:
+        seed, wait = max(waits, key=lambda found: found[1].lasted_s)
+        text += f"; the longest for a teammate at {wait.at_s:.1f} s{_with_seed(missions, seed)}: {describe_wait(wait)}"
+    yield "Waiting", text
 
 
 def _person(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:

@@ -65,6 +65,7 @@ class MissionTrace:
     planned: tuple[Planned, ...]
     """All planning jobs."""
     motions: tuple[tuple[float, Ordered], ...]
+    """Empty if robots steer themselves."""
     trees: tuple[tuple[float, str, TopologyChange], ...]
     """Proposals for another tree, each when it was settled, with its leader."""
     estimates: tuple[tuple[float, str, Estimate], ...]
@@ -125,6 +126,8 @@ class MissionTrace:
     """What the team has reported of where each person is."""
     breaches: tuple[str, ...] = ()
     """What :mod:`launcher.trace.ground_ledger` has found in a simulation of robots that steer themselves."""
+    steered: Mapping[str, tuple[tuple[float, Track], ...]] = field(default_factory=dict)
+    """The records of each robot's control periods, with what held it up; empty if the team drove in stages."""
 
     @property
     def persons(self) -> tuple[str, ...]:
@@ -233,6 +236,7 @@ class MissionTrace:
                 for time_s, _, record in ordered
                 if isinstance(record, Told) and isinstance(record.body, EstimateReport)
             ),
+            steered={one.name: tuple(tracks[one.name]) for one in mission.robots if mission.motion == "steering"},
             has_hosts=bool(mission.meeting),
             redundancy=mission.redundancy,
             true_floor=true_floor,

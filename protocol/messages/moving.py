@@ -46,6 +46,10 @@ class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tru
     ``scan``, ``person`` or ``ground``. Empty if no limit binds."""
     waits_for: Name | None = None
     """The person or teammate behind that limit; null if there is none."""
+    in_door: bool = False
+    """True if the robot is held up, and its map shows a door where it or that teammate is."""
+    escorts: Name | None = None
+    """The person whom the robot's task tells it to stay with; null if it drives to a goal, or holds."""
     intention: Annotated[tuple[Point, ...], msgspec.Meta(max_length=16)] = ()
     """Where the robot wants to be after 0.3 s, 0.6 s and so on; empty if it wants to stay. It binds nobody."""
 
@@ -57,19 +61,23 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     velocity: Point
     mode: Mode
     target: Point | None = None
-    """The position that the robot is driving to."""
+    """The position that the robot is driving to. For an escort, it is the person's predicted position or that of the
+    escort ahead, and the robot stops short of it."""
     path: tuple[Point, ...] = ()
-    """The remaining path from ``position`` to ``target``."""
+    """The remaining path from ``position`` to ``target``. For a robot that steers itself, it is the shortest path,
+    of at most 40 points, and binds nobody: ``driving.intention`` says where the robot really wants to drive."""
     behind: tuple[Point, ...] | None = None
     """The path that the robot has travelled, latest position first. Without a leader, the robot may retreat along it.
     Included about once a second, and null otherwise."""
     obeying: Authority | None = None
     """The latest order that the sender has received."""
     progress: Progress | None = None
-    """The robot's progress in the motion that it has accepted; null if it has accepted none."""
+    """The robot's progress in the stages that it has accepted; null if it has accepted none. A robot that steers itself
+    has no stages, so this is always null: ``obeying`` and ``driving`` say what it does."""
     refusing: Text = ""
     """Why the robot refuses the motion in the current order. It then continues its previous motion, as far as that was
-    released. Empty if the robot accepts the motion, or has not checked it yet."""
+    released. Empty if the robot accepts the motion, or has not checked it yet. Always empty for a robot that steers
+    itself: ``driving.limit`` says why that one stands."""
     heading_rad: float | None = None
     """Counter-clockwise from the x axis; null if the robot reports no heading."""
     lost: bool = False
@@ -154,11 +162,15 @@ class MemberWay(msgspec.Struct, frozen=True, kw_only=True):
     the member waits."""
     scheduled: bool = True
     """Whether the member and the other scheduled members wait for each other. An unscheduled member may be anywhere on
-    its path at any time."""
+    its path at any time. A robot that steers itself is never scheduled, and may also leave its path."""
 
 
 class OrderedMotion(msgspec.Struct, frozen=True, kw_only=True):
     """The paths of all members, divided into stages.
+
+    In a team whose robots steer themselves, this only shows the paths that the leader expects. Each path is one
+    unscheduled stage, ``plan`` and ``revision`` are 0, ``released`` is -1, and ``connection`` is ``none``. The paths
+    change from order to order, no robot reads them, and they certify nothing. The rest is about motion in stages.
 
     A robot begins stage n + 2 only after all scheduled members have finished stage n. It may begin earlier if it stays
     clear of the members that lag behind, and the network stays connected meanwhile.
@@ -176,7 +188,7 @@ class OrderedMotion(msgspec.Struct, frozen=True, kw_only=True):
     """Number of the first stage in this message. All members have finished the stages before."""
     released: Annotated[int, msgspec.Meta(ge=-1, le=2**53 - 1)]
     """Number of the last stage that robots may begin; ``first_stage`` - 1 if no stage of this message is released. It
-    never decreases."""
+    never decreases. Always -1 for robots that steer themselves, which drive without any release."""
     ways: Annotated[tuple[MemberWay, ...], msgspec.Meta(min_length=1, max_length=64)]
     """The path of each member. All paths have the same number of stages."""
     connection: Connection
@@ -191,7 +203,7 @@ class OrderedMotion(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Placement(msgspec.Struct, frozen=True, kw_only=True):
-    """The goal position of one robot."""
+    """The goal position of one robot. A robot that steers itself follows its entry in ``tasks``, which may be newer."""
 
     robot: Name
     position: Point
@@ -282,7 +294,8 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
     """
 
     placements: tuple[Placement, ...]
-    """Relays from the base station outward, then spares."""
+    """Relays from the base station outward, then spares. For robots that steer themselves, this is the last plan whose
+    links are confirmed. An escort among them stays with its person, and not at this position."""
     edges: tuple[tuple[Name, Name], ...]
     """Links of the chain, from the base station via relays and routers to the person. The last link is missing if there
     are too few robots. For a crew they form a tree, and each link comes after the one that leads to its first end."""
@@ -372,7 +385,8 @@ class DeploymentOrder(MessageBody, Plan, frozen=True, kw_only=True, tag="deploym
     reason: Text
     """``why`` in words: why this decision replaced the previous one."""
     motion: OrderedMotion | None = None
-    """The paths to the goals; null: all robots hold. Robots never drive on ``placements`` alone."""
+    """The paths to the goals; null: all robots hold. Robots that steer themselves drive on ``tasks``, and this shows
+    only what the leader expects of them. No robot drives on ``placements`` alone."""
     instructions: Annotated[tuple[Instruction, ...], msgspec.Meta(max_length=64)] = ()
     """The operator's orders that are in force. The plan respects them."""
     nodes: Annotated[tuple[Router, ...], msgspec.Meta(max_length=64)] = ()

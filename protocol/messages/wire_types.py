@@ -42,7 +42,9 @@ RoleName: TypeAlias = Literal["base_station", "robot", "tracked_agent"]
 Mode: TypeAlias = Literal["waiting", "moving", "yielding", "arrived", "holding", "retreating"]
 """What a robot or the person is doing. ``waiting``: it has no order yet. ``moving``: it drives or walks. ``yielding``:
 it lets others pass first. ``arrived``: it has reached its goal. ``holding``: it has stopped because it was ordered to,
-or has no order that it can follow. ``retreating``: the team has no leader, and the robot drives back along its path."""
+or has no order that it can follow. ``retreating``: the team has no leader, and the robot drives back along its path.
+A robot that steers itself is ``yielding`` whenever it has a way left and does not get on, and ``driving`` in its
+``state`` says why. An escort is ``arrived`` while it is near enough to its person."""
 
 NamedEdge: TypeAlias = tuple[Name, Name]
 """A link of a tree between two members, in either order."""
@@ -57,7 +59,8 @@ numbers. [0, 0] is the plan itself."""
 
 LinkVerdict: TypeAlias = Literal["sees", "will", "refuses"]
 """Verdict of one end of a link. ``sees``: it sees the other end now. ``will``: it will see the other end from the
-proposed stage on. ``refuses``: neither is true."""
+proposed stage on or, if robots steer themselves, at the end of their intentions or at their goals. ``refuses``: neither
+is true."""
 
 Evidence: TypeAlias = Literal["heard", "ranged", "driver", "map"]
 """What a statement about a link rests on. ``heard``: whether its ends receive each other directly. ``ranged``: whether

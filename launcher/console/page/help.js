@@ -1,6 +1,7 @@
 /** A short list of signs and keys. */
 
 import { drawSample, LOOKS } from "./map/corrections.js";
+import { drawGround, drawIntention } from "./map/intentions.js";
 import { drawBase, drawLink, drawPerson, drawRobot } from "./map/marks.js";
 import { prepared } from "./map/palette.js";
 
@@ -21,13 +22,23 @@ const SIGNS = [
     (context, colours) => drawRobot(context, [32, 16], { ...robot, relay: false, mode: "arrived" }, colours),
   ],
   [
-    "robot that holds or yields",
+    "robot that holds or waits",
     (context, colours) => drawRobot(context, [32, 16], { ...robot, relay: false, mode: "holding" }, colours),
   ],
   [
     "robot without contact, or not localised",
     (context, colours) => drawRobot(context, [32, 16], { ...robot, there: false, mode: null }, colours),
   ],
+  [
+    "where a robot wants to be, every 0.3 s",
+    (context, colours) =>
+      drawIntention(
+        context,
+        [4, 20, 34, 45, 53, 58].map((x) => [x, 16]),
+        colours.robot,
+      ),
+  ],
+  ["ground that a robot holds", (context, colours) => drawGround(context, [[18, 16, 46, 16, 10]], colours.robot)],
   ["link that holds", (context, colours) => drawLink(context, [8, 16], [56, 16], "sees", colours)],
   [
     "changing link; other links keep contact",

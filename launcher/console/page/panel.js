@@ -1,6 +1,7 @@
 /** The lists beside the map. */
 
 import { describeOutlook, dutyOf, LOW, percent } from "./batteries.js";
+import { describeDriving, escortOf } from "./driving.js";
 import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
 import { subject } from "./verdict.js";
@@ -140,10 +141,11 @@ export function showInstructions(section, instructions, rooms, takeBack) {
 /**
  * @param {HTMLElement} list
  * @param {Moment} moment
+ * @param {Rooms} rooms
  * @param {string | null} selected
  * @param {(peer: Peer, button: HTMLElement) => void} choose
  */
-export function showPeers(list, { peers, relays, chain }, selected, choose) {
+export function showPeers(list, { peers, relays, chain }, rooms, selected, choose) {
   const rank = (/** @type {Peer} */ { name, role }) => (role === "base_station" ? 0 : relays.has(name) ? 1 : 2);
   const team = [...peers.values()].filter((peer) => peer.role !== "tracked_agent");
   team.sort((one, other) => rank(one) - rank(other));
@@ -157,12 +159,15 @@ export function showPeers(list, { peers, relays, chain }, selected, choose) {
       if (!entry.children.length) entry.append(document.createElement("button"));
       const button = /** @type {HTMLButtonElement} */ (entry.children[0]);
       const [{ name, lost, up }, fixed] = [peer, peer.role === "base_station"];
-      const mode = fixed ? "base station" : dutyOf(peer) || (peer.mode ? MODES[peer.mode] : "starting");
+      const mode = fixed
+        ? "base station"
+        : dutyOf(peer) || escortOf(peer) || (peer.mode ? MODES[peer.mode] : "starting");
       const state = out.has(name) ? "taken out" : lost ? "not localised" : up ? mode : "no contact";
       fill(button, [
         ["b", shortened(name, 18)],
         ["span", up && chain?.leader === name ? `leader, ${state}` : state],
         ["output", peer.battery ? percent(peer.battery) : ""],
+        ["small", isThere(peer) ? describeDriving(peer, rooms) : ""],
       ]);
       showCharge(/** @type {HTMLElement} */ (button.children[2]), peer.battery);
       const kind = fixed ? "base" : relays.has(name) ? "relay" : "spare";

@@ -46,7 +46,7 @@ export class Team {
     this.#isCrew = Object.keys(mission.crew).length > 0;
     for (const { name, role, start } of mission.roster) {
       const place = role === "tracked_agent" ? null : start;
-      const unknown = { mode: null, heading_rad: null, battery: null };
+      const unknown = { mode: null, heading_rad: null, driving: null, ground: [], battery: null };
       this.#peers.set(name, { name, role, up: false, lost: false, place, path: [], ...unknown });
       if (role === "tracked_agent") {
         this.#persons.set(name, new PersonNews(this.#isCrew ? mission.crew[name].speed_m_s : mission.agent_speed_m_s));
@@ -135,7 +135,8 @@ export class Team {
       const said = body.kind === "state" ? body.heading_rad : null;
       const lost = body.kind === "state" && body.lost;
       const { position: place, mode, path } = body;
-      this.#peers.set(sender, { ...peer, lost, mode, place, path, heading_rad: said ?? driven });
+      const steering = body.kind === "state" ? { driving: body.driving ?? null, ground: body.ground?.holds ?? [] } : {};
+      this.#peers.set(sender, { ...peer, ...steering, lost, mode, place, path, heading_rad: said ?? driven });
     } else if (body.kind === "heartbeat") {
       this.#peers.set(sender, { ...peer, mode: body.mode });
     } else if (body.kind === "deployment") {

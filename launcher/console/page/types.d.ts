@@ -72,6 +72,19 @@ export interface Heartbeat {
   mode: Mode;
 }
 
+/** What a robot that steers itself does. Empty fields are left out. */
+export interface Driving {
+  activity: "resting" | "driving" | "waiting" | "blocked" | "stuck";
+  limit?: string;
+  waits_for?: string;
+  in_door?: boolean;
+  escorts?: string;
+  intention?: Point[];
+}
+
+/** All within a radius of a segment: x and y of each end, and the radius. */
+export type Capsule = [number, number, number, number, number];
+
 export interface State {
   kind: "state";
   position: Point;
@@ -81,6 +94,8 @@ export interface State {
   path: Point[];
   heading_rad: number | null;
   lost: boolean;
+  driving?: Driving | null;
+  ground?: { holds?: Capsule[] } | null;
 }
 
 export interface Intent {
@@ -314,6 +329,10 @@ export interface Peer {
   place: Point | null;
   heading_rad: number | null;
   path: Point[];
+  /** Null unless it is a robot that steers itself. */
+  driving: Driving | null;
+  /** The ground that it holds; empty in a recording. */
+  ground: Capsule[];
   /** Of a robot; null: it says no charge. The duty is null while no leader reports one. */
   battery: { charge: number; endurance_s: number | null; duty: Duty | null } | null;
 }

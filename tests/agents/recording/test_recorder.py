@@ -21,7 +21,7 @@ from agents.recording.recorder_layout import lay_out_views
 from agents.recording.tree_layout import lay_out
 from agents.records import Advance, AnyRecord, Connectivity, LogLine, Ordered, Planned, Track
 from planning.environment import Environment
-from protocol.messages import MemberWay, OrderedMotion
+from protocol.messages import DrivingReport, MemberWay, OrderedMotion
 from tests.agents.recording import synthetic_mission as synthetic
 
 Row = tuple[float | None, Any]
@@ -90,11 +90,12 @@ def origins(part: Any) -> set[str]:
 
 
 def test_the_layout_opens_on_what_a_user_wants_and_keeps_the_rest_in_another_tab() -> None:
-    mission = structs.replace(synthetic.mission(), announces=False)
+    mission = structs.replace(synthetic.mission(), announces=False, motion="steering")
     tabs = lay_out_views(mission, None).root_container
     first, second = tabs.contents
     assert tabs.active_tab == 0
-    assert origins(first) == {"/", "/connected", "/estimate_area", "/estimate_age", "/log"}
+    assert origins(first) == {"/", "/connected", "/estimate_area", "/estimate_age", "/log", "/limit"}
+    assert "/task" in origins(second) and not origins(second) & {"/certified", "/in_hand", "/in_sight_s"}
     assert origins(second) >= {"/tree", "/planning_ms", *(f"/move_costs/{robot.name}" for robot in mission.robots)}
 
 
@@ -141,6 +142,27 @@ def test_paths_and_targets_come_and_go(tmp_path: Path) -> None:
     assert targets == [(0.0, []), (1.0, [[2.0, 0.0]]), (3.0, [])]
     modes = rows(tmp_path / "one.rrd", "/mode/r", "StateChange:state")
     assert modes == [(0.0, ["waiting"]), (1.0, ["moving"]), (3.0, ["waiting"])]
+
+
+def test_a_robot_that_steers_itself_has_its_intention_its_task_and_its_limit_in_words(tmp_path: Path) -> None:
+    free = DrivingReport(activity="driving", escorts="agent", intention=((1.0, 0.0), (2.0, 0.0)))
+    waits = structs.replace(free, activity="waiting", limit="ground", waits_for="robot5", in_door=True)
+    track = Track(role="robot", position=(0.0, 0.0), velocity=(0.0, 0.0), radius_m=0.3, mode="moving")
+    recorder = RerunRecorder(tmp_path / "one.rrd", team="demo", recording_id="run", peer="r")
+    for time_s, driving in enumerate((free, waits, waits, DrivingReport(activity="resting", limit="operator"))):
+        recorder.record(time_s, "r", structs.replace(track, driving=driving))
+    recorder.close()
+    assert rows(tmp_path / "one.rrd", "/limit/r", "StateChange:state") == [
+        (0.0, ["drives freely"]),
+        (1.0, ["waits for robot5 in the door"]),
+        (3.0, ["waits for a task"]),
+    ]
+    assert rows(tmp_path / "one.rrd", "/task/r", "StateChange:state") == [
+        (0.0, ["escorts the person"]),
+        (3.0, ["holds"]),
+    ]
+    intentions = rows(tmp_path / "one.rrd", "/world/peers/r/intention", "LineStrips2D:strips")
+    assert intentions == [(0.0, [[[0.0, 0.0], [1.0, 0.0], [2.0, 0.0]]]), (3.0, [])]
 
 
 def test_links_of_the_tree_are_told_apart_by_sight(file: Path) -> None:

@@ -10,12 +10,14 @@ from itertools import groupby
 from typing import TypeVar
 
 import pytest
+from msgspec import structs
 
 from agents.composition import Casting
 from agents.mission import Mission, Scripted
+from agents.situation.concerns import blocked_concerns
 from agents.situation.situation_reports import LOOK_S, SPEAK_S
 from launcher.live.observer import TeamView
-from launcher.scenario_file.fault_timetable import LEADER, Kill, Pause, Timetable
+from launcher.scenario_file.fault_timetable import LEADER, Kill, Pause, Stuck, Timetable
 from launcher.simulation.simulation import SimulatedTeam
 from planning.environment import Environment
 from planning.environment.connectivity import chain_connected
@@ -25,9 +27,11 @@ from protocol.messages import (
     AlarmReport,
     AnyBody,
     ChainReport,
+    DrivingReport,
     Envelope,
     EstimateReport,
     OperatorOrder,
+    State,
     decode,
     encode,
 )
@@ -63,7 +67,7 @@ class Listener:
         return [entry for entry in self.said if isinstance(entry[2], kind)]
 
 
-def listen(mission: Mission, until_s: float, faults: Iterable[Kill | Pause] = ()) -> Listener:
+def listen(mission: Mission, until_s: float, faults: Iterable[Kill | Pause | Stuck] = ()) -> Listener:
     team = SimulatedTeam(mission, Casting(mission, TURNS), lambda *_: None, faults=Timetable(faults=tuple(faults)))
     listener = Listener(team)
     team.network.attach("visitor", listener.hear, operator=True)
@@ -80,7 +84,7 @@ def causes(report: AlarmReport) -> set[tuple[str, str | None]]:
 def test_one_robot_cannot_follow_around_two_corners_and_all_is_told_as_it_is(announces: bool) -> None:
     mission = make_mission(
         BASE, (1.5, 9.0), [(0.7, 11.0)], agent_speed_m_s=2.0, seed=1, announces=announces,
-        behaviour=Scripted(goals=(AROUND,), start_after_s=1.0),
+        behaviour=Scripted(goals=(AROUND,), start_after_s=1.0), motion="steering",
     )  # fmt: skip
     listener = listen(mission, 10.6)
     reports = listener.all_said(ChainReport)
@@ -105,14 +109,14 @@ def test_one_robot_cannot_follow_around_two_corners_and_all_is_told_as_it_is(ann
 
 
 def test_the_alarm_for_an_agent_that_nobody_has_heard_says_that_robots_search() -> None:
-    listener = listen(make_mission(BASE, AROUND, [(0.7, 11.0)], announces=False), 11.0)
+    listener = listen(make_mission(BASE, AROUND, [(0.7, 11.0)], announces=False, motion="steering"), 11.0)
     (alarm,) = (one for one in listener.all_said(AlarmReport)[-1][2].alarms if one.cause == "agent_unheard")
     assert alarm.remedy.endswith("robots are searching meanwhile")
 
 
 @pytest.mark.long
 def test_the_next_leader_tells_the_same_and_the_base_station_speaks_when_nobody_leads() -> None:
-    mission = make_mission(BASE, (1.5, 9.0), [(0.7, 11.0), (2.3, 11.0), (1.5, 9.9)], seed=1)
+    mission = make_mission(BASE, (1.5, 9.0), [(0.7, 11.0), (2.3, 11.0), (1.5, 9.9)], seed=1, motion="steering")
     faults = [
         Kill(who="base", at_s=6.0, for_s=4.0),
         Kill(who=LEADER, at_s=14.0, for_s=4.0),
@@ -148,7 +152,7 @@ def test_who_stands_in_the_way_of_a_team_that_is_to_meet_elsewhere_is_told() -> 
     corner = Environment([(0, 0), (6.8, 0), (6.8, 4), (6, 4), (6, 0.8), (0, 0.8)], name="corner")
     mission = make_mission(
         (0.5, 0.4), (2.9, 0.4), [(1.3, 0.4), (2.0, 0.4)], seed=1,
-        behaviour=Scripted(goals=((6.4, 0.4),), start_after_s=100.0),
+        behaviour=Scripted(goals=((6.4, 0.4),), start_after_s=100.0), motion="steering",
     )  # fmt: skip
     team = SimulatedTeam(mission, Casting(mission, corner), lambda *_: None)
     told: list[AlarmReport] = []
@@ -176,7 +180,7 @@ def test_who_stands_in_the_way_of_a_team_that_is_to_meet_elsewhere_is_told() -> 
 def test_alarms_name_the_hold_that_keeps_robots_back_and_the_region_bounds_the_distance() -> None:
     mission = make_mission(
         BASE, (1.5, 9.0), [(0.7, 11.0)], agent_speed_m_s=2.0, seed=1, announces=False,
-        behaviour=Scripted(goals=(AROUND,), start_after_s=2.0),
+        behaviour=Scripted(goals=(AROUND,), start_after_s=2.0), motion="steering",
     )  # fmt: skip
     team = SimulatedTeam(mission, Casting(mission, TURNS), lambda *_: None)
     listener, view = Listener(team), TeamView(mission)
@@ -200,7 +204,27 @@ def test_alarms_name_the_hold_that_keeps_robots_back_and_the_region_bounds_the_d
 
 
 def test_a_peer_that_hung_does_not_vouch_for_that_time() -> None:
-    mission = make_mission(BASE, (1.5, 9.0), [(0.7, 11.0)], seed=1)
+    mission = make_mission(BASE, (1.5, 9.0), [(0.7, 11.0)], seed=1, motion="steering")
     listener = listen(mission, 9.0, [Pause(who="base", at_s=2.0, for_s=4.0), Pause(who="robot1", at_s=2.0, for_s=4.0)])
     at_s, _, chain, _ = listener.all_said(ChainReport)[-1]
     assert chain.holds and 1.0 < chain.since_s <= at_s - 6.0
+
+
+@pytest.mark.long
+def test_a_robot_whose_wheels_do_not_move_it_raises_an_alarm() -> None:
+    mission = make_mission(BASE, (6.0, 1.5), [(0.7, 11.0)], seed=1, motion="steering")
+    listener = listen(mission, 20.0, [Stuck(who="robot1", at_s=1.0)])
+    there = [("robot_stuck", "robot1") in causes(report) for _, _, report, _ in listener.all_said(AlarmReport)]
+    assert there[-1] and there == sorted(there), "it began once, and lasts"
+
+
+def test_a_robot_that_is_blocked_by_a_teammate_is_a_concern_and_one_that_minds_the_person_is_none() -> None:
+    reports = {
+        "robot3": DrivingReport(activity="blocked", limit="ground", waits_for="robot5", in_door=True),
+        "robot4": DrivingReport(activity="waiting", limit="ground", waits_for="robot5"),
+        "robot5": DrivingReport(activity="blocked", limit="person", waits_for="agent"),
+    }
+    state = State(position=(1.0, 2.0), velocity=(0.0, 0.0), mode="yielding")
+    (concern,) = blocked_concerns({name: structs.replace(state, driving=one) for name, one in reports.items()})
+    assert concern.text == "robot3 waits for robot5 in the door, and does not get on; position: (1.0, 2.0) m"
+    assert (concern.cause, concern.remedy) == ("robot_stuck", "order robot3 or robot5 to go elsewhere")

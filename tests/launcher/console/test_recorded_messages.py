@@ -27,6 +27,7 @@ def test_a_recording_gives_back_what_was_said(overheard: Overheard) -> None:
     assert isinstance(base, State)
     assert isinstance(based, State)
     assert (base.position, base.mode) == (based.position, based.mode)
+    assert made["robot1", "state"].body.driving == heard["robot1", "state"].body.driving
     order = made["base", "deployment"].body
     assert isinstance(order, DeploymentOrder)
     assert order.edges == (("base", "agent"),)

@@ -31,7 +31,12 @@ PATIENCE_S = 45.0
 def serve(trial: Callable[[Door], Awaitable[None]]) -> None:
     """Run a trial beside the console of a simulated team."""
     mission = make_mission(
-        (1.0, 1.0), (3.0, 2.0), [(2.0, 1.0), (1.0, 2.0)], keys="secret/folder", says=(Remark(at_s=1.0, text="hello"),)
+        (1.0, 1.0),
+        (3.0, 2.0),
+        [(2.0, 1.0), (1.0, 2.0)],
+        keys="secret/folder",
+        says=(Remark(at_s=1.0, text="hello"),),
+        motion="steering",
     )
     team = SimulatedTeam(mission, Casting(mission, ROOM), lambda *_: None)
     player = Player(SimulatedFilm(mission, ROOM, team, 600.0))

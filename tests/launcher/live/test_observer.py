@@ -19,6 +19,7 @@ from protocol.messages import (
     Authority,
     ChainReport,
     DeploymentOrder,
+    DrivingReport,
     Envelope,
     EstimateReport,
     Intent,
@@ -181,6 +182,24 @@ def test_the_latest_authority_is_the_standing_order(view: TeamView) -> None:
     assert status.deployment is not None
     assert status.deployment.authority == Authority(epoch=2, leader="base", sequence=1)
     assert status.relays == 1
+
+
+def test_a_robot_that_steers_itself_obeys_with_its_first_task_and_says_for_whom_it_waits(
+    view: TeamView, mission: Mission
+) -> None:
+    unled = structs.replace(state((1.0, 2.0)), mode="waiting", driving=DrivingReport(activity="resting", limit="lease"))
+    view.handle(said("robot1", unled), 0.0)
+    assert not any(peer.obeying for peer in view.status(0.0).peers)
+    assert "waits" not in describe(view.status(0.0), mission, 0.0)
+    driving = DrivingReport(activity="waiting", limit="ground", waits_for="robot2", in_door=True, escorts="agent")
+    view.handle(said("robot1", structs.replace(unled, mode="yielding", driving=driving), sequence=1), 0.0)
+    status = view.status(0.0)
+    assert [peer.name for peer in status.peers if peer.obeying] == ["robot1"]
+    assert describe(status, mission, 0.0).endswith(" · robot1 waits for robot2 in the door")
+    console = Console(width=100, record=True, file=io.StringIO())
+    console.print(draw(status, mission, 1.0))
+    assert "escorts the person, waits for robot2 in the door" in console.export_text()
+    assert "waits" not in describe(view.status(2.0 * SILENT_AFTER_S), mission, 9.0), "a silent robot says nothing"
 
 
 def test_the_display_says_it_in_a_line_and_in_a_table(view: TeamView, mission: Mission) -> None:

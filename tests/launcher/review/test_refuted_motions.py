@@ -16,7 +16,7 @@ CORNER = Environment([(0, 0), (10, 0), (10, 12), (7, 12), (7, 3), (0, 3)])
 
 
 def test_an_obstacle_refutes_only_the_motions_of_its_revision():
-    mission = make_mission((0.5, 1.5), (8.5, 10.0), [(2.0, 1.5)])
+    mission = make_mission((0.5, 1.5), (8.5, 10.0), [(2.0, 1.5)], motion="stages")
     trace = simulate(mission, CORNER, duration_s=1.5)
     barred = MapCorrections(revision=(1, 1), areas=(area_of("obstacle", shapely.box(4.0, 0.1, 4.5, 2.9)),))
     trace = replace(trace, corrections=((0.0, barred), (0.1, MapCorrections(revision=(1, 2)))))

@@ -60,7 +60,9 @@ def test_rounding_keeps_the_bound():
 def test_verdict_and_report_bound_where_a_walking_person_truly_was(announces):
     room = Environment([(0, 0), (12, 0), (12, 8), (0, 8)], name="room")
     says = tuple(Remark(at_s=at_s, text="<b>Help</b>", mayday=True) for at_s in (2.2, 3.9, 5.3))
-    mission = make_mission((1.0, 1.0), (3.0, 4.0), [(2.0, 1.0), (1.0, 6.0)], says=says, announces=announces)
+    mission = make_mission(
+        (1.0, 1.0), (3.0, 4.0), [(2.0, 1.0), (1.0, 6.0)], says=says, announces=announces, motion="steering"
+    )
     mission = structs.replace(mission, behaviour=Scripted(goals=((11.0, 5.0),), pause_s=0.0, start_after_s=0.0))
     trace = simulate(mission, room, duration_s=7.0)
     metrics, track = measure(trace, room), next(trail for trail in trace.trails if trail.peer == "agent")

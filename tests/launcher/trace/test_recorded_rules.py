@@ -44,7 +44,7 @@ def honest() -> Records:
     """Two trees of the base station, which is killed then, and one of its successor."""
     memory = Memory()
     faults = Timetable(faults=(Kill(at_s=6.0, who=LEADER, for_s=2.0),))
-    mission = structs.replace(around_the_corner(), **WHOLE_DEPLOYMENTS)
+    mission = structs.replace(around_the_corner(), motion="stages", **WHOLE_DEPLOYMENTS)
     simulate(mission, CORNER, recorder=memory, duration_s=ENDS_S, faults=faults)
     return memory.records
 
@@ -166,6 +166,18 @@ def test_a_recording_of_a_mission_without_mischief_breaks_no_rule(honest: Record
     assert broken(honest) == ()
     assert {change.number[0] for _, _, change in all_of(honest, TopologyChange) if change.committed} == {1, 2}
     assert {peer for _, peer, _ in all_of(honest, Taken)} >= {"robot1", "robot2"}
+
+
+@pytest.mark.long
+def test_robots_that_steer_themselves_break_no_rule_and_a_takeover_is_measured() -> None:
+    memory, mission = Memory(), structs.replace(around_the_corner(), motion="steering")
+    faults = Timetable(faults=(Kill(at_s=6.0, who=LEADER, for_s=2.0),))
+    simulate(mission, CORNER, recorder=memory, duration_s=ENDS_S, faults=faults)
+    terms = find_leader_terms(memory.records, 0.0)
+    (takeover,) = terms.takeovers
+    assert terms.broken == () and takeover.before == "base" and 0.0 < takeover.took_s < 3.0
+    unconfirmed = [entry for entry in memory.records if not isinstance(entry[2], TreeAnswer)]
+    assert "had confirmed its link" in broken(unconfirmed)[0]
 
 
 @pytest.mark.parametrize(

@@ -2,17 +2,19 @@
 
 import { dutyOf, LOW } from "../batteries.js";
 import { priorityOf, standingOf } from "../crew.js";
+import { escortOf } from "../driving.js";
 import { kindOf } from "../links.js";
 import { distance_m, lasting, MODES, shortened, within } from "../words.js";
 import { placeSigns } from "./apart.js";
 import { outlined } from "./floor.js";
+import { drawGround, drawIntention } from "./intentions.js";
 import { drawLabels } from "./labels.js";
 import { drawBase, drawCharge, drawLink, drawPerson, drawRobot, drawRouter, drawTarget, drawTether } from "./marks.js";
 import { hatching } from "./palette.js";
 
 /** @import {Label} from "./labels.js" */
 /** @import {Palette} from "./palette.js" */
-/** @import {Estimate, Moment, Peer, Person, Point} from "../types.js" */
+/** @import {Capsule, Estimate, Moment, Peer, Person, Point} from "../types.js" */
 /** @import {View} from "./view.js" */
 
 /** However far the map is zoomed out, the smallest robot has the first radius, and larger ones up to the second. */
@@ -58,7 +60,10 @@ export function drawScene(context, view, colours, moment, extras) {
   }
   const trails = extras.trails.map(({ name, points }) => ({ name, points: [...points, extras.place(name)] }));
   drawTrails(context, view, colours, trails, moment);
-  for (const peer of moment.peers.values()) drawWay(context, view, colours, peer, extras.place(peer.name));
+  for (const peer of moment.peers.values()) {
+    drawWay(context, view, colours, peer, extras.place(peer.name));
+    drawSteering(context, view, colours, peer, extras.place(peer.name));
+  }
   drawChain(context, colours, moment, screen, chosen);
   for (const place of moment.routers.values()) drawRouter(context, view.toScreen(place), colours);
   for (const order of moment.chain?.instructions ?? []) {
@@ -150,6 +155,7 @@ function drawWay(context, view, colours, peer, place) {
   context.save();
   context.strokeStyle = context.fillStyle = colour;
   context.lineWidth = 1.5;
+  context.globalAlpha = peer.driving ? 0.45 : 1; // its intention says more
   context.setLineDash([5, 4]);
   context.beginPath();
   for (const point of points) context.lineTo(...point);
@@ -158,6 +164,25 @@ function drawWay(context, view, colours, peer, place) {
   context.arc(...points[points.length - 1], 3, 0, 2 * Math.PI);
   context.fill();
   context.restore();
+}
+
+/**
+ * The ground of a robot that steers itself, which it also keeps while it is silent, and its intention.
+ * @param {CanvasRenderingContext2D} context
+ * @param {View} view
+ * @param {Palette} colours
+ * @param {Peer} peer
+ * @param {Point | null} place
+ */
+function drawSteering(context, view, colours, peer, place) {
+  /** @type {Capsule[]} */
+  const capsules = peer.ground.map(([x0, y0, x1, y1, radius_m]) => {
+    return [...view.toScreen([x0, y0]), ...view.toScreen([x1, y1]), radius_m * view.scale];
+  });
+  drawGround(context, capsules, colours.robot);
+  if (!place || !isThere(peer) || !peer.driving?.intention) return;
+  const points = [place, ...peer.driving.intention].map((point) => view.toScreen(point));
+  drawIntention(context, points, colours.robot);
 }
 
 /**
@@ -207,7 +232,8 @@ function drawPeers(context, colours, moment, extras, { signs, screen, radius: ra
       drawCharge(context, [at[0], at[1] + radius + 5], battery.charge, colour, colours);
     }
     const doing = mode === "retreating" ? MODES[mode] : battery?.duty === "ready" ? "" : dutyOf(robot);
-    const odd = doing && ` · ${doing}`;
+    const note = robot.driving?.activity === "stuck" ? "stuck" : doing || escortOf(robot);
+    const odd = note && ` · ${note}`;
     const text = `${shortened(robot.name, 18)}${there ? odd : robot.lost ? " · not localised" : " · no contact"}`;
     const colour = relay || chosen ? colours.ink : colours.soft;
     labels.unshift({ text, at, gap: radius + 5, colour, weight: relay || chosen ? 600 : 450, needed: relay || chosen });

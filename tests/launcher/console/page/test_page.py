@@ -36,7 +36,7 @@ expect.set_options(timeout=PATIENCE_MS)
 pytestmark = pytest.mark.timeout(240)  # a browser has much to do on a busy machine
 
 HALL = Environment([(0, 0), (5, 0), (5, 3), (5.4, 3), (5.4, 0), (10, 0), (10, 6), (0, 6)], name="hall")
-MISSION = make_mission((1.0, 1.0), (8.5, 1.0), [(2.0, 1.0), (2.0, 2.0)])
+MISSION = make_mission((1.0, 1.0), (8.5, 1.0), [(2.0, 1.0), (2.0, 2.0)], motion="steering")
 """The agent is behind a wall."""
 
 

@@ -33,7 +33,7 @@ def test_a_mark_on_the_plan_lies_in_its_room(page: Page, tmp_path: Path) -> None
     picture.paste("red", (55, 25, 65, 35))  # around (4, 7) m
     picture.save(tmp_path / "plan.png")
     floor = named_floor(*ODD_NAMES).with_plan(OriginalPlan(tmp_path / "plan.png", (-2.0, -2.0, 14.0, 10.0)))
-    mission = make_mission((0.5, 1.0), (1.5, 4.0), [(1.5, 1.0)])
+    mission = make_mission((0.5, 1.0), (1.5, 4.0), [(1.5, 1.0)], motion="steering")
     team = SimulatedTeam(mission, Casting(mission, floor), lambda *_: None)
     with serving(Player(SimulatedFilm(mission, floor, team, 600.0)), tmp_path / "address") as door:
         page.goto(door.address)
