@@ -146,7 +146,7 @@ def roll_out_motions() -> None:
     costs.measure_way_left(tracks, ways, np.zeros(1, dtype=np.int64), ones)
     costs.measure_wall_nearness(tracks, clearances, 0.3)
     costs.measure_nearness(tracks, others, ones, np.ones((1, rollouts.MOMENTS)))
-    costs.measure_breaks(tracks, ones, others, others, ones, ones, links, links, 1, 1)
+    costs.measure_breaks(tracks, ones, others, others, ones, ones, links, links, links, 1, 1)
     costs.measure_facing(tracks, ways, 1)
 
 

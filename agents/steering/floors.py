@@ -21,8 +21,11 @@ LINK_SPARE_M: Final = 0.1
 def steered_floor(mission: Mission, world: World, routes: GeodesicMap) -> SteeredFloor:
     """The floor of a robot whose centre has these shortest paths. It takes some milliseconds."""
     walls = (world.drivable or world.free).walls.reshape(-1, 4)
-    links = planned_links(mission, world.sight(min(LINK_SPARE_M, 0.6 * mission.clear_radius_m)))
+    spare_m = min(LINK_SPARE_M, 0.6 * mission.clear_radius_m)
+    links, mate_links = (
+        planned_links(mission, world.sight(m)) for m in (spare_m, min(spare_m, mission.sight_margin_m))
+    )
     person_links = replace(links if mission.announces else links.without_routers, sight=world.likely)
-    _ = links.tables, person_links.tables, routes.paths, world.possible.triangles
+    _ = links.tables, mate_links.tables, person_links.tables, routes.paths, world.possible.triangles
     capsules = np.column_stack([walls, np.zeros(len(walls))])
-    return SteeredFloor(capsules, routes, links, person_links, world.possible, list_corners(world.possible))
+    return SteeredFloor(capsules, routes, links, mate_links, person_links, world.possible, list_corners(world.possible))

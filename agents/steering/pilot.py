@@ -36,6 +36,9 @@ STEADY: Final = 0.05
 ESCORT_M, FILE_M = 1.0, 1.4
 """The first escort wants to be so near to its person, and each further one so much farther."""
 
+THERE_M: Final = 1.0
+"""An escort that is no more than this behind its place has no way left. The right of way keeps it from the rest."""
+
 LEADING: Final = 2
 """So many escorts follow the person. Each further one follows the escort before it."""
 
@@ -130,7 +133,7 @@ class Pilot:
             intention=None if stays else tracks[wish, steps, :2],
             claim=None if stays else self._claim(snapshot, tracks[wish]),
             path=course.path,
-            left_m=max(length(course.path) - float(enough_m[0]), 0.0),
+            left_m=max(length(course.path) - float(enough_m[0]) - THERE_M * bool(task.escorts), 0.0),
             costs={name: float(cost[wish]) for name, cost in costs.items()},
         )
         rests = stays and manoeuvre.command.wheels is None and manoeuvre.track is None and not snapshot.hazards

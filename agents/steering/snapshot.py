@@ -26,7 +26,9 @@ class SteeredFloor:
     routes: GeodesicMap
     """The shortest paths of this robot's centre."""
     team_links: LinkModel
-    """The links between members that a robot tries to keep, with room to spare."""
+    """The links with members that a robot tries to keep, with room to spare."""
+    mate_links: LinkModel
+    """The links between others that it counts on. They have no more room than the planner gives them."""
     person_links: LinkModel
     """The links between a member and a person."""
     possible: Environment

@@ -5,6 +5,7 @@ Costs have no unit; only their ratios count. They are preferences: :mod:`agents.
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Mapping
 from typing import Final, NamedTuple
 
@@ -48,6 +49,9 @@ TEAMMATE: Final[Floats] = np.full(MOMENTS, 6.0)
 OUTRANKED: Final[Floats] = TEAMMATE * np.array([1.0, 0.6, 0.3, 0.1, 0.05, 0.05, 0.05, 0.05])
 """The same for the robot that has the right of way: the other one will have made way by the later moments."""
 
+DETOUR, STAYS_STEPS = 1.2, 15
+"""The cost of meeting a teammate that stays, within so many steps. It is below that of standing for want of a way."""
+
 PERSON: Final = ((0.45, 8.0), (0.95, 0.6))
 """Room wanted between the discs of robot and person, metres, and the cost of each metre that it lacks at a moment."""
 
@@ -57,8 +61,9 @@ OUT_OF_CONTACT, OUT_OF_SIGHT = 3.0, 1.5
 CUT_OFF, MATE_CUT_OFF = 0.5, 0.3
 """The cost of a moment at which this robot is not joined to the base station, and the same for each teammate."""
 
-TRUSTED_MOMENT: Final = 4
-"""From this moment on an escort counts on the robots behind it. They see its intention, and have time to follow."""
+TRUSTED_MOMENT, WALKS_M = 4, 0.3
+"""From this moment on an escort counts on the robots behind it, if its place moves on by so much during a rollout.
+They see its intention, and have time to follow."""
 
 LINK_TERMS: Final = ("chain", "in_sight", "joined")
 """The names of the terms that :func:`price_links` adds."""
@@ -116,6 +121,18 @@ def near_teammate(rollouts: Rollouts) -> Floats | None:
     return measure_nearness(rollouts.tracks, np.array([one.intention for one in mates]), wanted_m, weights)
 
 
+def detour(rollouts: Rollouts) -> Floats | None:
+    """Driving through a teammate that is not about to move. So a robot goes round where it can, however it hastens."""
+    position, ground_m = rollouts.snapshot.position, rollouts.body.ground_m
+    enters = [
+        np.hypot(*(rollouts.tracks[:, :STAYS_STEPS, :2] - one.intention[0]).T).min(axis=0)
+        < min(ground_m + one.ground_m + 0.02, apart_m - 0.02)
+        for one in rollouts.snapshot.teammates
+        if (apart_m := math.dist(position, one.intention[0])) < 2.5 and math.dist(*one.intention[[0, 2]]) < 0.1
+    ]
+    return rollouts.haste * DETOUR * np.any(enters, axis=0) if enters else None
+
+
 def near_person(rollouts: Rollouts) -> Floats | None:
     """Coming near to a path on which a person may walk. So a person who turns round sweeps the robots aside."""
     costs = [
@@ -137,6 +154,7 @@ TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
     facing,
     near_wall,
     near_teammate,
+    detour,
     near_person,
 )
 """Each returns the cost (c,) of every rollout, or None if it does not apply. The recording shows its name."""
@@ -169,8 +187,8 @@ def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
     weights = [0.0, *(OUT_OF_CONTACT if is_end else MATE_CUT_OFF for is_end in ends), CUT_OFF]
     paths = np.concatenate([np.empty((0, MOMENTS, 2)), *(one.paths for one in forecasts.values())])
     chances = np.array([1.0 / len(one.paths) for one in forecasts.values() for _ in one.paths])
-    trusted = TRUSTED_MOMENT if snapshot.task is not None and snapshot.task.escorts else MOMENTS
+    trusted = TRUSTED_MOMENT if np.ptp(rollouts.enough_m) > WALKS_M else MOMENTS
     return measure_breaks(
         rollouts.tracks, so_far, members, paths, chances, np.array([*weights, OUT_OF_CONTACT, OUT_OF_SIGHT]),
-        floor.team_links.tables, floor.person_links.tables, cheapest, trusted,
+        floor.mate_links.tables, floor.team_links.tables, floor.person_links.tables, cheapest, trusted,
     )  # fmt: skip

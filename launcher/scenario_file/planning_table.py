@@ -30,7 +30,7 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     """``optimum``: the leader finds the next tree; ``auction``: all peers bid for one of its links."""
     policy: str = FORESIGHT
     """Who decides where the robots stand: a built-in policy, or ``package.module:Class``."""
-    motion: Literal["steering", "stages"] = "stages"
+    motion: Literal["steering", "stages"] = "steering"
     """``steering``: each robot chooses its own motion; ``stages``: the leader plans a certified motion for all."""
     retreat_after_s: Annotated[float, Meta(ge=5, le=86400)] = 10.0
     """Robots without a leader for this long drive back the way that they came, all together or none."""

@@ -96,7 +96,7 @@ def _find_groups(members: Floats, k: int, links: LinkTables) -> Ints:
 @kernel
 def measure_breaks(
     tracks: Floats, so_far: Floats, members: Floats, paths: Floats, chances: Floats, weights: Floats,
-    team_links: LinkTables, person_links: LinkTables, wanted: int, trusted: int,
+    mate_links: LinkTables, team_links: LinkTables, person_links: LinkTables, wanted: int, trusted: int,
 ) -> Floats:  # fmt: skip
     """The costs (c, 3) of broken links: persons out of contact, persons out of sight, and robots that are cut off.
 
@@ -110,7 +110,8 @@ def measure_breaks(
         chances: (p,): of these paths.
         weights: (n + 3,): the cost of a moment for which each member is cut off, then this robot; then that of a
             moment for which a person is out of contact, and out of everybody's sight.
-        team_links: between members.
+        mate_links: between the members.
+        team_links: between this robot and a member.
         person_links: between a member and a person.
         wanted: how many rollouts count as the cheapest.
         trusted: from this moment on, a robot that is still joined to the base station counts on staying so.
@@ -121,7 +122,7 @@ def measure_breaks(
     groups, watching = np.empty((MOMENTS, n), np.int64), np.zeros((MOMENTS, len(paths)), np.int64)
     seen_from = np.empty((MOMENTS, len(paths), 2), np.int64)
     for k in range(MOMENTS):
-        found = _find_groups(members, k, team_links)
+        found = _find_groups(members, k, mate_links)
         for o in range(n):
             groups[k, o] = found[o]
         for p in range(len(paths)):

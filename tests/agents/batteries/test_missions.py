@@ -73,7 +73,7 @@ KILL_LEADER = '[[faults]]\nkind = "kill"\nat_s = 2.5\nfor_s = 1.0\nwho = "leader
 
 @pytest.mark.parametrize("more", ["", '[planning]\npolicy = "convoy"', KILL_LEADER], ids=["default", "convoy", "kill"])
 def test_a_relay_is_relieved_at_its_post_and_charges(tmp_path, more):
-    heard, contact = run(tmp_path, 18.0, THREE, 0.4, more)
+    heard, contact = run(tmp_path, 21.0, THREE, 0.4, more)
     assert [duty for duty in heard.duties if duty != "in_use"][:3] == ["being_relieved", "going_home", "charging"]
     assert 0.1 < min(heard.charges) < 0.4
     assert heard.charges[-1] > 0.9
@@ -82,7 +82,7 @@ def test_a_relay_is_relieved_at_its_post_and_charges(tmp_path, more):
 
 @pytest.mark.long
 def test_without_relief_the_alarm_comes_first_and_the_robot_returns(tmp_path):
-    heard, _ = run(tmp_path, 40.0, "starts = [[10.5, 1.5]]", 0.24)
+    heard, _ = run(tmp_path, 40.0, "starts = [[10.5, 1.5]]", 0.28)
     left_s = next(time_s for time_s, (x, _) in heard.track if x < 7.0)
     assert heard.alarms[0][1] == "no_relief"
     assert heard.alarms[0][0] < left_s - 5.0

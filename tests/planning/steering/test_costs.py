@@ -45,7 +45,7 @@ def _price_a_moment(team, persons, chances, weights):
 @pytest.mark.parametrize("seed", range(4))
 def test_breaks_are_those_of_the_graph_of_all_lines_of_sight(seed):
     tracks, members, paths, chances, weights = _draw(seed)
-    costs = measure_breaks(tracks, np.full(6, -np.inf), members, paths, chances, weights, LINKS, LINKS, 1, MOMENTS)
+    costs = measure_breaks(tracks, np.full(6, -np.inf), members, paths, chances, weights, *[LINKS] * 3, 1, MOMENTS)
     for track, found in zip(tracks[:, STEPS_PER_MOMENT::STEPS_PER_MOMENT, :2], costs, strict=True):
         teams = (np.vstack([members[:, k], track[k]]) for k in range(MOMENTS))
         moments = [_price_a_moment(team, paths[:, k], chances, weights) for k, team in enumerate(teams)]
@@ -57,7 +57,7 @@ def test_giving_up_on_dear_rollouts_leaves_the_cheapest_as_they_are(seed):
     tracks, *others = _draw(seed)
     so_far = np.random.default_rng(seed).uniform(0.0, 5.0, 6)
     exact, hasty = (
-        so_far + measure_breaks(tracks, begun, *others, LINKS, LINKS, 2, MOMENTS).sum(axis=1)
+        so_far + measure_breaks(tracks, begun, *others, *[LINKS] * 3, 2, MOMENTS).sum(axis=1)
         for begun in (np.full(6, -np.inf), so_far)
     )
     assert np.sort(hasty)[:2] == pytest.approx(np.sort(exact)[:2])
