@@ -41,7 +41,8 @@ from agents.team.standing_orders import StandingOrders
 from agents.tree.surroundings import OwnBody
 from planning.links.link_model import LinkModel
 from planning.paths.polyline import length
-from protocol.messages import Advice, DeploymentOrder, Point, State
+from planning.steering.rollouts import MOMENT_S
+from protocol.messages import Advice, DeploymentOrder, DrivingReport, Point, State
 
 ADVISING: Final = "advising"
 """Name of the job beside the control loop."""
@@ -166,16 +167,18 @@ class Advisor:
         return (Compute(self._job, choose_return, (self._breaks, request, lost.linked_at if is_astray else None)),)
 
     def _courses(self, now_s: float) -> list[MemberCourse]:
-        """How the robots move. Their speeds are means over the last looks, as they stop and go behind a person."""
+        """How the robots move: as they intend to. In stages they stop and go, so their mean speed of late counts."""
         states = {robot.name: state for robot in self._mission.robots if (state := self._state_of(robot.name))}
         self._seen.append((now_s, states))
         (before_s, before), courses = self._seen[0], []
         for name, state in states.items():
-            speed_m_s = math.hypot(*state.velocity)
-            if name in before and 0.0 < now_s - before_s < CALM_S:
+            path, speed_m_s = state.path, math.hypot(*state.velocity)
+            if state.driving is not None:
+                path, speed_m_s = _follow_intention(state, state.driving)
+            elif name in before and 0.0 < now_s - before_s < CALM_S:
                 speed_m_s = math.dist(state.position, before[name].position) / (now_s - before_s)
-            drives = len(state.path) > 1 and speed_m_s > CRAWLS * self._mission.robot_speed_m_s
-            courses.append(MemberCourse(state.path, speed_m_s) if drives else MemberCourse((state.position,)))
+            drives = len(path) > 1 and speed_m_s > CRAWLS * self._mission.robot_speed_m_s
+            courses.append(MemberCourse(path, speed_m_s) if drives else MemberCourse((state.position,)))
         return courses
 
     def _state_of(self, robot: str) -> State | None:
@@ -218,8 +221,9 @@ class Advisor:
         can_follow = self._can_follow()
         is_risky = chosen.is_risky
         if counsel == "wait" and self._holds() is not False and now_s > self._moved_s + IDLE_S:
-            order = self._order()  # nobody comes; a spare might if the person moved on
-            can_follow = can_follow and (order is None or any(one.spare for one in order.placements))
+            order = self._order()  # nobody comes; if the person moved on, a spare might, or the floor might grow
+            has_spare = order is None or any(one.spare for one in order.placements)
+            can_follow = can_follow and (has_spare or self._breaks.is_at_frontier(request.position))
             counsel, is_risky = "slow" if can_follow else "wait", True
         branch = None if self._orders.latest is None else self._orders.latest.branch(self._agent)
         scarce = None if branch is None else _SCARCE.get(branch.state)
@@ -257,3 +261,13 @@ class Advisor:
             return True
         is_held = any(one.robot is None and one.what in ("hold", "meet") for one in order.instructions)
         return not is_held and order.relays_needed <= len(order.placements)
+
+
+def _follow_intention(state: State, driving: DrivingReport) -> MemberCourse:
+    """A robot's intention at its mean speed, and then the rest of its path. A robot that is blocked stands."""
+    if not driving.intention or driving.activity in ("blocked", "stuck"):
+        return MemberCourse((state.position,))
+    intended = (state.position, *driving.intention)
+    intended_m = length(np.array(intended))
+    rest = (point for end, point in enumerate(state.path, 1) if length(np.array(state.path[:end])) > intended_m)
+    return MemberCourse((*intended, *rest), intended_m / (MOMENT_S * len(driving.intention)))

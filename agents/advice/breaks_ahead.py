@@ -22,6 +22,7 @@ from planning.environment.certain_sight import pulled_inside
 from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
 from planning.paths.polyline import walk
+from planning.world.corrected_floor import frontier_distances_m
 from protocol.messages import Point
 
 MOMENTS_S: Final = np.array([0.4, 0.8, 1.2, 1.6, 2.2, 3.0, 4.0])
@@ -29,6 +30,9 @@ MOMENTS_S: Final = np.array([0.4, 0.8, 1.2, 1.6, 2.2, 3.0, 4.0])
 
 STEP_M: Final = 0.1
 """Spacing of the positions on a forecast path."""
+
+FRONTIER_M: Final = 1.5
+"""Unexplored space that is so near to a person is where their next steps may lead."""
 
 
 class Stride(NamedTuple):
@@ -104,6 +108,11 @@ class BreaksAhead:
             seen = links.linked(members[labels == labels[0]], paths[:, steps[:, moment]].reshape(-1, 2)).any(axis=0)
             hidden[:, moment] = chances @ ~seen.reshape(len(paths), -1)
         return [float(seconds) for seconds in hidden @ np.diff(MOMENTS_S, prepend=0.0)]
+
+    def is_at_frontier(self, position: Point) -> bool:
+        """Whether unexplored space is near. It may be the person's own shadow, which lasts while they stand."""
+        frontier = self._roadmap.world.frontier
+        return bool(len(frontier)) and float(frontier_distances_m(frontier, np.array([position]))[0]) < FRONTIER_M
 
     def way_back(self, start: Point, end: Point) -> tuple[Point, ...]:
         """The person's shortest path between the free positions that are nearest to these."""

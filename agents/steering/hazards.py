@@ -78,8 +78,8 @@ class HazardFinder:
         self._touch_m, self._pose_error_m = mission.robot_radius_m + mission.agent_radius_m, mission.pose_error_m
         self._speed_m_s, self._period_s = mission.agent_speed_m_s, 1.0 / mission.ranging.rate_hz
         self._outlined: tuple[WalkedRegion, Floats] | None = None
-        self._left_s = -math.inf
-        """The time of this robot's last range, if the person was walking away then."""
+        self._ranged_s = self._left_s = -math.inf
+        """The time of this robot's last range, and the same if the person was walking away then."""
 
     def find(self, position: Point, body: SteeredBody, floor: SteeredFloor, now_s: float) -> Floats | None:
         """The hazards (h, 7) for a robot at a position (metres, map frame); None if the person cannot get near."""
@@ -91,6 +91,8 @@ class HazardFinder:
             corners = find_blind_corners(*position, reach_m, floor.corners, floor.possible.triangles)
             return self._creeping(corners, np.zeros(len(corners)), body, now_s) if is_silent else self._around(position)
         region, time_s = known
+        if isinstance(source, SharedEstimate):
+            self._note_leaving(source, position, now_s)
         if not region.is_near(reach_m, position):
             return None
         if isinstance(source, AnnouncedPlace):
@@ -111,6 +113,14 @@ class HazardFinder:
         """Whether the person may be within a distance of a position; never if they have not been found."""
         known = self._source.where(now_s)
         return known is not None and known[0].is_near(distance_m, position)
+
+    def _note_leaving(self, estimate: SharedEstimate, position: Point, now_s: float) -> None:
+        """Also from afar: a robot that lags would otherwise creep up to each corner, and never catch up."""
+        own = estimate.own_ranges
+        if own and own[-1].time_s != self._ranged_s:
+            self._ranged_s, receding = own[-1].time_s, estimate.receding(position, now_s)
+            if receding is not None and receding.gap.least_m > 0.0:
+                self._left_s = self._ranged_s if receding.away_m_s > 0.0 else -math.inf
 
     def _is_silent(self, estimate: SharedEstimate, position: Point, now_s: float) -> bool:
         """Whether this robot would range the person if it saw them."""
@@ -150,7 +160,6 @@ class HazardFinder:
             before = ((one, read_least(one, estimate.radios)) for one in own[:-1])
             rates = [(np.hypot(*(there - one.anchor).T) - m) / max(last.time_s - one.time_s, 1e-3) for one, m in before]
             away_m_s = np.min(rates, axis=0)
-            self._left_s = last.time_s if receding.away_m_s > 0.0 else -math.inf
         places = last.anchor + arms * (np.maximum(least_m, PITCH_M) / lengths_m)[:, None]
         # An error of the pose has moved both the anchor and the robot, so it does not count.
         return self._rows(places, self._pose_error_m, now_s - last.time_s, away_m_s, self._speed_m_s, 0.0)

@@ -178,14 +178,8 @@ def test_furniture_does_not_shrink_where_the_person_may_be():
     assert sight.room.contains([(6.03, 1.0), (4.4, 0.4)]).all()
 
 
-IN_THEIR_SHADOW = pytest.mark.xfail(
-    reason="the person may wait for good before their own shadow, which stays unexplored while no robot moves",
-    strict=False,
-)
-
-
 @pytest.mark.long
-@pytest.mark.parametrize("announces", [False, pytest.param(True, marks=IN_THEIR_SHADOW)])
+@pytest.mark.parametrize("announces", [False, True])
 def test_a_team_without_a_plan_follows_the_person_round_two_corners(announces):
     robots = [(1.0, 2.0), (2.0, 0.6), (2.0, 1.4)]
     team = MappedTeam(

@@ -40,8 +40,8 @@ def run(folder, monkeypatch, keys):
     monkeypatch.syspath_prepend(ROOT / "examples")
     ready, told, drive = prepare(folder / "rooms.toml", lambda _: None), defaultdict(list), DriverSeat.drive
 
-    def overheard(seat, *arguments):
-        told[seat].append((arguments[-1], *(answer := drive(seat, *arguments))))
+    def overheard(seat, *arguments, **more):
+        told[seat].append((arguments[-1], *(answer := drive(seat, *arguments, **more))))
         return answer
 
     monkeypatch.setattr(DriverSeat, "drive", overheard)
