@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping
 from typing import Final
 
@@ -14,6 +15,9 @@ from protocol.keys import route
 from protocol.messages import Grants, State
 
 LOOK_S: Final = 0.1
+
+JUMP_S: Final = 3.0 * LOOK_S
+"""A robot that is farther away after one look than it can drive in so long a time was carried, or relocalised."""
 
 
 class GroundAudit:
@@ -34,6 +38,8 @@ class GroundAudit:
         self._time, self._robots = time, {name: peers[name] for name in views}
         self._pushed_after_s = {name: own.braking_s for name, own in views.items() if has_pushes}
         """A robot that moves so long after its last command has run out is being pushed."""
+        self._jumps_m = {name: JUMP_S * own.robot_speed_m_s + own.pose_error_m for name, own in views.items()}
+        self._seen = {robot.name: robot.start for robot in mission.robots}
         for robot in mission.robots:
             self.ledger.put(robot.name, robot.start)
         for voter in mission.voters.voters:
@@ -57,6 +63,8 @@ class GroundAudit:
 
     def _see(self, robot: SimulatedPeer) -> None:
         now_s, after_s = self._time.now_s, self._pushed_after_s.get(robot.name)
-        if after_s is not None and now_s > robot.drives_until_s + after_s:
+        has_jumped = math.dist(robot.place, self._seen[robot.name]) > self._jumps_m[robot.name]
+        self._seen[robot.name] = robot.place
+        if has_jumped or (after_s is not None and now_s > robot.drives_until_s + after_s):
             self.ledger.put(robot.name, robot.place)
         self.ledger.see(robot.name, robot.place, now_s)

@@ -1,10 +1,11 @@
-"""Time in contact on the packaged maps: under field conditions and ideal ones, and beside the reference policies."""
+"""Time in contact on tours from a far room of the packaged maps, beside ideal conditions and the references."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from statistics import mean
+from typing import NamedTuple
 
 from launcher.evaluation.axes import Walk, read_size
 from launcher.evaluation.floors import read_floor
@@ -13,23 +14,45 @@ from launcher.evaluation.outcomes import Outcome
 from launcher.evaluation.summary import describe_optimum, mean_of
 from launcher.wording import counted
 from tests.figures.evaluated import FIRST_SEED, failures_of, run_cells
-from tests.figures.scenarios import STARTS, field_conditions
+from tests.figures.scenarios import Point, field_conditions
 from tests.figures.table import Size, Table, percent, with_interval
 
 FIELD, IDEAL = "**field conditions**", "ideal conditions"
 
-ROWS = {
-    FIELD: (False, "foresight", 6),
-    IDEAL: (True, "foresight", 6),
-    "field conditions, policy `convoy`": (False, "convoy", 2),
-    "field conditions, policy `thesis`": (False, "thesis", 2),
+FAR_ROOMS: dict[str, tuple[Point, Point]] = {
+    "office": ((2.0, 2.0), (4.5, 3.5)),
+    "l457": ((53.8, 15.8), (52.4, 13.4)),
+    "room3": ((7.0, 45.0), (9.0, 42.5)),
 }
-"""Whether conditions are ideal, the policy, and the usual number of seeds on each map."""
+"""Packaged map → where the base station stands and where the person starts."""
+
+
+class Row(NamedTuple):
+    seeds: int
+    """The usual number on each map."""
+    ideal: bool = False
+    policy: str = "foresight"
+    motion: str = "steering"
+
+
+ROWS = {
+    FIELD: Row(6),
+    IDEAL: Row(2, ideal=True),
+    "field conditions, in stages": Row(2, motion="stages"),
+    "field conditions, policy `convoy`": Row(1, policy="convoy"),
+    "field conditions, policy `thesis`": Row(1, policy="thesis"),
+}
+
+
+def tour_from_far_room(name: str, row: Row) -> str:
+    """The scenario of a row on a packaged map. The person hardly rests."""
+    text = field_conditions(name, *FAR_ROOMS[name], ideal=row.ideal).replace("[robots]", "pause_s = 1\n[robots]")
+    return f'{text}[planning]\nmotion = "{row.motion}"\n'
 
 
 def measure(size: Size, folder: Path) -> Table:
     duration_s = size.seconds(90.0)
-    return tabulate(run_missions(list(STARTS), list(ROWS), size, duration_s, folder), duration_s)
+    return tabulate(run_missions(list(FAR_ROOMS), list(ROWS), size, duration_s, folder), duration_s)
 
 
 def run_missions(
@@ -38,15 +61,14 @@ def run_missions(
     """The missions of each row."""
     cells = {}
     for row in rows:
-        ideal, policy, seeds = ROWS[row]
         for name in maps:
             file = folder / f"{name}.toml"
-            file.write_text(field_conditions(name, *STARTS[name], ideal=ideal), encoding="utf-8")
+            file.write_text(tour_from_far_room(name, ROWS[row]), encoding="utf-8")
             floor = read_floor(str(file))
             person, robots = floor.scenario.agent, floor.scenario.robots
             walk = Walk("tour", "tour", announces=False, ratio=person.speed_m_s / robots.speed_m_s)
-            cell = prepare_cell(floor, walk, policy, read_size(str(robots.count)), duration_s)
-            cells[row, name] = cell, size.count(seeds)
+            cell = prepare_cell(floor, walk, ROWS[row].policy, read_size("k+1"), duration_s)
+            cells[row, name] = cell, size.count(ROWS[row].seeds)
     found = run_cells(cells)
     return {row: [outcome for name in maps for outcome in found[row, name]] for row in rows}
 
@@ -76,7 +98,9 @@ def tabulate(found: Mapping[str, list[Outcome]], duration_s: float) -> Table:
         "failed",
     )
     breaks_s = [one.lasted_s for outcome in field for one in outcome.breaks]
+    teams = ", ".join(f"{robots} on `{name}`" for name, robots in {one.map: one.robots for one in field}.items())
     notes = [
+        f"Robots: {teams}.",
         f"Missions last {duration_s:g} s, and their seeds begin at {FIRST_SEED}.",
         f"Under field conditions there were {counted(len(breaks_s), 'break')}"
         + (f", and the longest lasted {max(breaks_s):.1f} s." if breaks_s else "."),
@@ -85,9 +109,9 @@ def tabulate(found: Mapping[str, list[Outcome]], duration_s: float) -> Table:
     low, high = share.interval(0.0) or (0.0, 1.0)
     headline = (
         f"Under field conditions the team stays in contact **{100 * share.value:.0f} %** of the time "
-        f"({counted(len(field), 'simulated mission')} on {counted(len(maps), 'packaged map')}; 95 % interval: "
+        f"({counted(len(field), 'simulated tour')} on {counted(len(maps), 'packaged map')}; 95 % interval: "
         f"{100 * low:.0f} to {100 * high:.0f} %; worst mission: {100 * share.least:.0f} %). With ideal robots, which "
-        f"have no inertia and no errors, and a radio that passes walls, the same missions give "
+        f"have no inertia and no errors, and a radio that passes walls, it is "
         f"{100 * mean(one.chain for one in ideal):.0f} %."
     )
     return Table(titles, rows, notes, headline, failures_of(field + ideal))

@@ -9,11 +9,7 @@ from tests.places import SHARED
 
 Point = tuple[float, float]
 
-STARTS: dict[str, tuple[Point, Point]] = {
-    "office": ((1.5, 11.0), (4.5, 10.5)),
-    "l457": ((53.8, 15.8), (52.4, 13.4)),
-    "room3": ((10.0, 36.0), (14.0, 36.0)),
-}
+STARTS: dict[str, tuple[Point, Point]] = {"office": ((1.5, 11.0), (4.5, 10.5))}
 """Packaged map → where the base station stands and where the person starts."""
 
 FLOOR12 = SHARED / "maps" / "floors" / "floor12.json"

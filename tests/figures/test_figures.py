@@ -12,7 +12,6 @@ from tests.figures import contact
 from tests.figures.demo import leaders_lost
 from tests.figures.making import MODULES, TABLES, make_tables
 from tests.figures.page import blocks
-from tests.figures.scenarios import STARTS, field_conditions
 from tests.figures.simulation_cost import compare
 from tests.figures.table import MissingInput, Size, contact_of
 from tests.figures.timed_missions import TimedMission, simulator
@@ -74,7 +73,7 @@ def test_every_table_can_be_imported(module):
 @pytest.mark.long
 def test_contact_and_timed_missions_are_those_that_a_user_simulates(tmp_path):
     file = tmp_path / "user.toml"
-    file.write_text(field_conditions("office", *STARTS["office"]))
+    file.write_text(contact.tour_from_far_room("office", contact.ROWS[contact.FIELD]))
     expected = simulate_scenario(file, seed=contact.FIRST_SEED, duration_s=4.0)
     share = expected.since_first_deployment.chain_connected
 
