@@ -55,11 +55,17 @@ DETOUR, STAYS_STEPS = 1.2, 15
 PERSON: Final = ((0.45, 8.0), (0.95, 0.6))
 """Room wanted between the discs of robot and person, metres, and the cost of each metre that it lacks at a moment."""
 
+BLIND_M, BLIND = 0.6, 1.0
+"""The same for a blind corner that a lost person may come round. It is low, because each door has two such corners."""
+
 OUT_OF_CONTACT, OUT_OF_SIGHT = 3.0, 1.5
 """The cost of a moment at which a person is not joined to the base station, and at which nobody sees the person."""
 
-CUT_OFF, MATE_CUT_OFF = 0.5, 0.3
-"""The cost of a moment at which this robot is not joined to the base station, and the same for each teammate."""
+CUT_OFF: Final = 0.5
+"""The cost of a moment at which this robot is not joined to the base station."""
+
+MATE_CUT_OFF, MATE_LEFT = 1.2, 0.3
+"""The same for each teammate, which could not come after it. That outweighs progress, except for a first escort."""
 
 TRUSTED_MOMENT, WALKS_M = 4, 0.3
 """From this moment on an escort counts on the robots behind it, if its place moves on by so much during a rollout.
@@ -148,6 +154,16 @@ def near_person(rollouts: Rollouts) -> Floats | None:
     return np.sum(costs, axis=0) if costs else None
 
 
+def near_blind_corner(rollouts: Rollouts) -> Floats | None:
+    """Passing close to a corner that a lost person may come round. The limit only makes the robot creep there."""
+    hazards = np.concatenate([np.empty((0, 7)), *rollouts.snapshot.hazards.values()])
+    corners = hazards[(hazards[:, 5] > 0.0) & (hazards[:, 6] > 0.0)]
+    if not len(corners):
+        return None
+    standing, weights = np.repeat(corners[:, None, :2], MOMENTS, axis=1), np.full((len(corners), MOMENTS), BLIND)
+    return measure_nearness(rollouts.tracks, standing, corners[:, 2] + BLIND_M, weights)
+
+
 TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
     progress,
     driving,
@@ -156,6 +172,7 @@ TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
     near_teammate,
     detour,
     near_person,
+    near_blind_corner,
 )
 """Each returns the cost (c,) of every rollout, or None if it does not apply. The recording shows its name."""
 
@@ -184,7 +201,9 @@ def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
     ends = (
         one.task is not None and not one.task.behind and one.task.escorts not in (None, *forecasts) for one in mates
     )
-    weights = [0.0, *(OUT_OF_CONTACT if is_end else MATE_CUT_OFF for is_end in ends), CUT_OFF]
+    task = snapshot.task
+    each_mate = MATE_LEFT if task is not None and task.escorts and not task.behind else MATE_CUT_OFF
+    weights = [0.0, *(OUT_OF_CONTACT if is_end else each_mate for is_end in ends), CUT_OFF]
     paths = np.concatenate([np.empty((0, MOMENTS, 2)), *(one.paths for one in forecasts.values())])
     chances = np.array([1.0 / len(one.paths) for one in forecasts.values() for _ in one.paths])
     trusted = TRUSTED_MOMENT if np.ptp(rollouts.enough_m) > WALKS_M else MOMENTS

@@ -209,3 +209,12 @@ def test_a_policy_that_fails_is_shown_like_a_failed_plan_and_the_last_one_stands
     assert any(said in failure for failure in metrics.failures)
     assert any(f"the last deployment stays in force: FailedPolicy: {said}" in it for it in metrics.first_errors)
     assert metrics.decisions >= 1
+
+
+def test_a_convoy_that_has_lost_a_relay_keeps_only_those_before_the_gap() -> None:
+    behind_three_corners = (35.0, 21.0)
+    before = plan(Convoy(site()), behind_three_corners)
+    assert len(before.relays) >= 2
+    left = {relay.robot: relay.position for relay in before.relays[1:]}
+    answer = plan(Convoy(site()), behind_three_corners, left, before)
+    assert not answer.serves and not answer.relays
