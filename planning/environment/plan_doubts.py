@@ -8,13 +8,14 @@ from typing import Final, Literal, TypeAlias
 
 import shapely
 
-DoubtKind: TypeAlias = Literal["line", "stairs", "shade", "swing", "door", "area", "obstacle", "thing"]
+DoubtKind: TypeAlias = Literal["line", "stairs", "shade", "swing", "thin", "door", "area", "obstacle", "thing"]
 
 _SENTENCES: Final[dict[DoubtKind, str]] = {
     "line": "a line of {:.1f} m may be a wall, and was taken for floor",
     "stairs": "{:.0f} m² look like stairs, and were taken for floor",
     "shade": "a shaded area of {:.0f} m² may be solid or a void, and was taken for floor",
     "swing": "an arc was taken for a door, through which {:.0f} m² became floor",
+    "thin": "a thin piece of wall was taken for a door, through which {:.0f} m² became floor",
     "door": "a room of {:.0f} m² has no door, and was left out",
     "area": "an area of {:.0f} m² may be a room, and was left out",
     "obstacle": "a line of {:.1f} m may be furniture or a mark, and was taken for a wall",
@@ -43,7 +44,7 @@ class PlanDoubt:
     @property
     def is_floor(self) -> bool:
         """Whether the reader has taken the area for floor."""
-        return self.kind in ("line", "stairs", "shade", "swing")
+        return self.kind in ("line", "stairs", "shade", "swing", "thin")
 
     @property
     def position(self) -> tuple[float, float]:

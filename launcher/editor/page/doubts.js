@@ -15,6 +15,7 @@ const WORDS = {
   stairs: { ask: "Stairs or not?", wall: "Solid", floor: "Floor", clear: "Stairs" },
   shade: { ask: "Floor or not?", wall: "Solid", floor: "Floor", clear: "Void" },
   swing: { ask: "Wall or door?", wall: "Wall", floor: "Door" },
+  thin: { ask: "Wall or door?", wall: "Wall", floor: "Door" },
   door: { ask: "Wall or door?", wall: "Wall", floor: "Door" },
   area: { ask: "Floor or not?", wall: "No floor", floor: "Floor" },
 };

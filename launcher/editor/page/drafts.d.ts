@@ -19,7 +19,7 @@ export interface Floor {
 
 export interface Doubt {
   number: number;
-  kind: "line" | "stairs" | "shade" | "swing" | "door" | "area" | "obstacle" | "thing";
+  kind: "line" | "stairs" | "shade" | "swing" | "thin" | "door" | "area" | "obstacle" | "thing";
   text: string;
   rings: Rings;
   position: Point;

@@ -85,6 +85,8 @@ def _framed(blots: Blots, part: int, is_kept: Bools, span: float, is_table: bool
     weight = width / usual_width(walls if walls.any() else within)
     is_light = weight < 1.15 or width * cell_m < _BROADEST_FRAME_M
     is_around_rooms = inner.rooms >= _LEAST_ROOMS and (is_light or span > 0.93)
+    if is_table and inner.rooms < _LEAST_ROOMS and inner.area_m2 < 0.25 * mask.size * cell_m**2:
+        return None  # the picture is cut along the outer walls, and these stand around furniture
     return holes.spans[margin] if is_around_rooms or is_table or weight < 0.7 else None
 
 
@@ -101,6 +103,7 @@ def main_building(walls: Bools, ink: Blots, cell_m: float) -> Bools:
     is_wing = ~is_taken & (shapely.area(hulls) * cell_m**2 > 4.0)
     for part in np.flatnonzero(is_wing).tolist():
         is_wing[part] = ndimage.binary_fill_holes(blots.around(part)[1]).sum() < 0.7 * hulls[part].area
+        is_wing[part] &= not _is_box(ink.around(drawn_with[part])[1])
     while True:
         hull = shapely.convex_hull(shapely.geometrycollections(hulls[is_taken]))
         more = is_wing & shapely.dwithin(hull, hulls, _NEAR_M / cell_m)
@@ -108,3 +111,9 @@ def main_building(walls: Bools, ink: Blots, cell_m: float) -> Bools:
         if not (more & ~is_taken).any():
             return blots.cells(is_taken)
         is_taken |= more
+
+
+def _is_box(lines: Bools) -> bool:
+    """Whether some lines (h, w) are a closed rectangle with little else, as the frame of a legend is."""
+    is_simple = lines.sum() / usual_width(lines) < _SIMPLE * 2 * sum(lines.shape)
+    return bool(is_simple and ndimage.binary_fill_holes(lines).mean() > 0.97)

@@ -25,12 +25,17 @@ _SHORTEST_PAIR_M: Final = 1.0
 _SOLID_M: Final = 0.09
 
 
-def fill_walls(ink: Bools, cell_m: float) -> tuple[Bools, Bools]:
-    """The ink (h, w) with its hollow walls filled; and the strips between solid walls, which are windows or doors."""
+def fill_walls(ink: Bools, cell_m: float, overprint: Bools | None = None) -> tuple[Bools, Bools]:
+    """The ink (h, w) with its hollow walls filled; and the strips between solid walls, which are windows or doors.
+
+    ``overprint`` (h, w) is other ink, which hides the lines that it crosses.
+    """
     blots = Blots(ink)
     drawing = blots.cells(blots.lengths * cell_m > _LEAST_DRAWING_M)
-    paper = Blots(~drawing, diagonal=False)
     width = round(THICKEST_M / cell_m)
+    if overprint is not None:  # or the inside of a wall would be open to a room
+        drawing |= overprint & closed(drawing, width // 2)
+    paper = Blots(~drawing, diagonal=False)
     # Where two walls meet, the paper is wider than in either.
     is_slim = paper.shares(~grown(drawing, width // 2)) < 0.02
     is_slim &= paper.areas < width * 4 * paper.lengths

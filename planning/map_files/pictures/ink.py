@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 from scipy import ndimage
 
 from planning.arrays import Bools, Bytes
-from planning.map_files.pictures.strokes import Blots, closed, grown, swept
+from planning.map_files.pictures.strokes import Blots, at_least, closed, grown, swept
 
 TINT_M: Final = 1.1
 """A shade that is wider than this is the paper's own there: a tinted room, or a shadow."""
@@ -38,6 +38,8 @@ class Ink:
     coloured: Bools
     of_main_colour: Bools
     """The coloured cells of the most frequent hue."""
+    blue: Bools
+    """The coloured cells that are blue or cyan, as windows are."""
     faint: Bools
     """Hairlines, also those that are too pale to be walls."""
     greys: Bytes
@@ -61,6 +63,8 @@ def find_ink(colours: Bytes, cell_m: float) -> Ink:
     is_ink = (light < 1.0 - _DARK) | (ridges > _HAIRLINE)
     if _is_pale(is_ink | (ridges > _FAINT), light < 1.0 - _DARK, cell_m):
         is_ink = closed(is_ink | (ground - light > _FAINT), 1)
+    elif _is_outlined(is_ink, cell_m):  # a hairline is no ridge where it meets a darker line
+        is_ink |= closed(is_ink, 1) & (ground - light > _HAIRLINE)
     coloured = is_ink & (np.ptp(shares, axis=0) > _COLOURED)
     # The rim of a coloured sign is paler, and would pass for grey.
     coloured |= is_ink & (light > 0.45) & grown(coloured, 1)
@@ -75,7 +79,9 @@ def find_ink(colours: Bytes, cell_m: float) -> Ink:
     counts, edges = np.histogram(hues, bins=24, range=(-np.pi, np.pi), weights=weights)
     main = coloured.copy()
     main[coloured] = np.cos(hues - edges[counts.argmax()] - np.pi / 24) > np.cos(np.pi / 6)
-    return Ink((is_ink | beside_colour) & ~coloured, coloured, main, ridges > _FAINT, greys)
+    is_blue = coloured.copy()
+    is_blue[coloured] = blue - red > _COLOURED
+    return Ink((is_ink | beside_colour) & ~coloured, coloured, main, is_blue, ridges > _FAINT, greys)
 
 
 def _has_light_lines(colours: Bytes, cell_m: float) -> bool:
@@ -93,6 +99,13 @@ def _is_pale(lines: Bools, dark: Bools, cell_m: float) -> bool:
     blots = Blots(lines)
     is_long = blots.lengths * cell_m > 3.0  # letters are dark in any print
     return bool(is_long.any() and np.average(blots.shares(dark)[is_long], weights=blots.areas[is_long]) < 0.25)
+
+
+def _is_outlined(ink: Bools, cell_m: float) -> bool:
+    """Whether a plan has hardly any solid walls."""
+    blots = Blots(ink)
+    long = blots.cells(blots.lengths * cell_m > 3.0)
+    return bool(np.count_nonzero(at_least(long, max(3, round(0.08 / cell_m)))) < 0.2 * np.count_nonzero(long))
 
 
 def _share_of_paper(shades: Bytes, cell_m: float) -> NDArray[np.float32]:

@@ -16,16 +16,15 @@ from planning.map_files.pictures.cell_grid import SheetGrid
 from planning.map_files.pictures.ink import TINT_M
 from planning.map_files.pictures.mending import like_walls
 from planning.map_files.pictures.printed_floor import PrintedFloor
-from planning.map_files.pictures.shut_rooms import suggest_doors
+from planning.map_files.pictures.shut_rooms import LEAST_ROOM_M2, is_room, suggest_doors
 from planning.map_files.pictures.strokes import Blots, at_least, closed, coarse, grown, opened, pen_width, straight
 from planning.map_files.pictures.walls import PrintedWalls
 from planning.map_files.wall_lines import widen
 
-LEAST_ROOM_M2: Final = 3.0
-"""A smaller area that is no floor is a shaft or a cupboard."""
-
 _LEAST_WALL_M: Final = 1.2
 """A shorter line is the leaf of a door, or hides nobody."""
+_HEAVY_M: Final = (0.07, 0.1)
+"""No thinner line is heavy, and every broader one is."""
 _ROOM_M: Final = 1.2
 """A room is wider than this, and a door is not."""
 _TREADS_M: Final = (0.14, 0.42)
@@ -35,6 +34,7 @@ _LEAST_TREADS: Final = 4
 _SHADED: Final = 0.7
 """A grey area is in doubt if it gives back less than this share of the light that most of the floor does."""
 _THINGS_M2: Final = (0.3, 3.0)
+_LONGEST_THING_M: Final = 4.0
 _HALL_M2: Final = 40.0
 """If more lies behind a door that only its swing shows, that may be a yard behind a window."""
 _ROOM_OF_LINE_M: Final = 3.0
@@ -62,6 +62,7 @@ def find_doubts(
         *_things(walls, floor),
         *_lost_rooms(walls, floor, cut_off, printed.beside),
         *(PlanDoubt("swing", door, behind_m2) for door, behind_m2 in printed.opened if behind_m2 > _HALL_M2),
+        *(PlanDoubt("thin", door, behind_m2) for door, behind_m2 in printed.thin),
     ]
     return sorted(doubts, key=lambda it: -it.size * (_ROOM_OF_LINE_M if it.kind in ("line", "obstacle") else 1.0))
 
@@ -79,7 +80,10 @@ def _missed_walls(walls: PrintedWalls, on_floor: Bools) -> Bools:
     """The straight strokes on the floor that are as wide as walls, or that part two rooms however thin they are."""
     grid = walls.grid
     clear = on_floor & ~grown(walls.cells, 2)
-    like = like_walls(walls.drawn, walls.cells, grid.cell_m) & clear
+    # Inner walls may be much thinner than those that were found, but they are heavier than furniture.
+    pen = round(pen_width(walls.ink.black & clear, grid.cell_m, 0.5))
+    heavy = max(grid.count(_HEAVY_M[0]), min(pen + 2, max(4, grid.count(_HEAVY_M[1]))))
+    like = (like_walls(walls.drawn, walls.cells, grid.cell_m) | at_least(walls.drawn, heavy)) & clear
     near = closed(walls.lines, 1)
     lines = straight(near, walls.lines & clear, grid.count(_LEAST_WALL_M)) & on_floor
     like, rim = straight(like, like, grid.count(_LEAST_WALL_M)), grid.count(0.1)
@@ -153,7 +157,8 @@ def _things(walls: PrintedWalls, floor: shapely.Polygon) -> Iterator[PlanDoubt]:
     for hole in map(shapely.Polygon, floor.interiors):
         if _THINGS_M2[0] < hole.area < _THINGS_M2[1] and (core := hole.buffer(-0.16)).area:
             points = shapely.get_coordinates(core.boundary.segmentize(0.05))
-            if walls.grid.sample(solid, points).mean() < 0.8:
+            is_compact = shapely.minimum_bounding_radius(hole) < _LONGEST_THING_M / 2  # or it has walls on it
+            if is_compact and walls.grid.sample(solid, points).mean() < 0.8:
                 yield PlanDoubt("thing", hole.buffer(0.02, join_style="mitre"), hole.area)
 
 
@@ -172,5 +177,5 @@ def _lost_rooms(
             shape = room if door is None or room.intersects(floor) else shapely.union(room, door)
             if isinstance(shape, shapely.Polygon | shapely.MultiPolygon):
                 yield PlanDoubt("area", shape, room.area)
-        elif isinstance(door, shapely.Polygon) and room.area > LEAST_ROOM_M2 and room.buffer(-_ROOM_M / 2).area:
+        elif isinstance(door, shapely.Polygon) and is_room(room):
             yield PlanDoubt("door", door, room.area)

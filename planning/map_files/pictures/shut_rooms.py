@@ -1,4 +1,4 @@
-"""Finds the ways into rooms that are shut: doors that are drawn with their swing, or else the likeliest place."""
+"""Finds the ways into rooms that are shut: doors that show by a swing or a thin line, or else the likeliest place."""
 
 from __future__ import annotations
 
@@ -11,12 +11,20 @@ from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Bools, Floats, Ints
 from planning.map_files.pictures.cell_grid import SheetGrid
-from planning.map_files.pictures.strokes import grown
+from planning.map_files.pictures.strokes import at_least, grown, pen_width
 
 DOOR_M: Final = 0.9
 """Width of a door that is suggested."""
+LEAST_ROOM_M2: Final = 3.0
+"""A smaller area that is no floor is a shaft or a cupboard."""
 
-_THICKEST_M: Final = 0.7
+_THIN: Final = 0.55
+"""A door has less than this share of the ink of the wall around it."""
+_WALLED: Final = (0.65, 0.9)
+"""Least shares of a room's outline that run along heavy walls, and along any."""
+_THICKEST_M: Final = 1.0
+_FARTHEST_M: Final = 1.6
+"""A room that is farther from the floor belongs to another building."""
 _LEAVES_M: Final = np.arange(0.6, 1.25, 0.05)
 _RAYS: Final = 48
 """Directions around a hinge; a quarter of them span a swing."""
@@ -104,10 +112,41 @@ def _unevenness(grid: SheetGrid, lines: Bools, hinge: Floats, rays: Floats, leaf
     return float(np.ptp(radii_m[grid.sample(lines, hinge + radii_m[:, None, None] * rays).argmax(axis=0)]))
 
 
+def find_thin_doors(
+    grid: SheetGrid, ink: Bools, walls: Bools, parts: Sequence[BaseGeometry]
+) -> list[tuple[shapely.Polygon, float]]:
+    """The doorways at which the wall of a shut room is only a line or two, as at a sliding door; each with its area.
+
+    The arguments are those of :func:`find_swung_doors`; ``ink`` (h, w) is the black ink.
+    """
+    heavy = grown(at_least(walls, max(2, round(0.7 * pen_width(walls, grid.cell_m, 0.5)))), grid.count(0.2))
+    walled, shut = grown(walls, grid.count(0.2)), []
+    for room in filter(is_room, parts[1:]):  # a terrace, a yard or the strip within a dimension line lacks walls
+        outline = shapely.get_coordinates(shapely.segmentize(room.boundary, 0.05))
+        if grid.sample(heavy, outline).mean() > _WALLED[0] and grid.sample(walled, outline).mean() > _WALLED[1]:
+            shut.append(room)
+    doors: list[tuple[shapely.Polygon, float]] = []
+    reached = list(parts[:1])
+    while reached and shut:
+        beyond, reached = grid.cells(shapely.GeometryCollection(reached)), []
+        for room in list(shut):
+            door, weight = _weakest_place(grid, ink, room, beyond)
+            if isinstance(door, shapely.Polygon) and weight < _THIN:
+                doors.append((door, room.area))
+                reached.append(room)
+                shut.remove(room)
+    return doors
+
+
+def is_room(area: BaseGeometry) -> bool:
+    """Whether an area in metres is more than a shaft, a cupboard or the inside of a wall."""
+    return area.area > LEAST_ROOM_M2 and not area.buffer(-DOOR_M / 2).is_empty
+
+
 def suggest_doors(
     grid: SheetGrid, ink: Bools, floor: BaseGeometry, rooms: Sequence[BaseGeometry]
 ) -> list[BaseGeometry | None]:
-    """For each room a doorway towards the floor, where the wall has least ink; None if it has no neighbour.
+    """For each room a doorway towards the floor, where the wall has least ink; None if it lies far away.
 
     Rooms beside the floor get their doors first, then the rooms beside those. Areas are in metres, map frame.
     """
@@ -116,14 +155,17 @@ def suggest_doors(
     while reached:
         beyond, reached = grid.cells(shapely.GeometryCollection(shapely.get_parts(reached).tolist())), []
         for index, room in enumerate(rooms):
-            if doors[index] is None and (door := _weakest_place(grid, ink, room, beyond)) is not None:
+            if doors[index] is None and (door := _weakest_place(grid, ink, room, beyond)[0]) is not None:
                 doors[index] = door
                 reached.append(room)
+    for index, room in enumerate(rooms):  # behind a thick wall, or a crooked one
+        if doors[index] is None and 0.0 < (link := shapely.shortest_line(room, floor)).length < _FARTHEST_M:
+            doors[index] = link.buffer(DOOR_M / 2, cap_style="square")
     return doors
 
 
-def _weakest_place(grid: SheetGrid, ink: Bools, room: BaseGeometry, beyond: Bools) -> BaseGeometry | None:
-    """The rectangle from a room to the cells ``beyond`` that holds least ink."""
+def _weakest_place(grid: SheetGrid, ink: Bools, room: BaseGeometry, beyond: Bools) -> tuple[BaseGeometry | None, float]:
+    """The rectangle from a room to the cells ``beyond`` that holds least ink, and that as a share of the usual."""
     ring = max(shapely.get_parts(shapely.orient_polygons(room)), key=shapely.area).exterior
     along_m = np.arange(0.0, ring.length, 0.1)
     first, last = (
@@ -138,9 +180,9 @@ def _weakest_place(grid: SheetGrid, ink: Bools, room: BaseGeometry, beyond: Bool
     arrived = np.logical_or.accumulate(grid.sample(beyond, points), axis=2)
     is_way = arrived[:, :, -1].all(axis=1) & (widths_m > 0.8 * DOOR_M)
     if not is_way.any():
-        return None
+        return None, 1.0
     costs = (~arrived * (0.3 + grid.sample(ink, points))).mean(axis=(1, 2))
     best = int(np.where(is_way, costs, np.inf).argmin())
     depth_m = depths_m[arrived[best].all(axis=0).argmax()] + 0.1
     corners = [end + out_m * outwards[best] for end in (first[best], last[best]) for out_m in (-0.1, depth_m)]
-    return shapely.MultiPoint(corners).convex_hull
+    return shapely.MultiPoint(corners).convex_hull, float(costs[best] / max(np.median(costs[is_way]), 1e-9))

@@ -29,6 +29,7 @@ class Blots:
     Attributes:
         labels: (h, w) int, the part of each cell.
         areas: (n + 1,) int, cells.
+        corners: (n + 1, 2) int, first row and column of the bounding box.
         spans: (n + 1, 2) int, height and width of the bounding box.
         lengths: (n + 1,) float, its diagonal.
     """
@@ -37,6 +38,7 @@ class Blots:
         self.labels, count = ndimage.label(mask, structure=np.ones((3, 3)) if diagonal else None)
         self._boxes = [(slice(0, 0), slice(0, 0)), *ndimage.find_objects(self.labels)]
         self.areas = np.bincount(self.labels[mask], minlength=count + 1)
+        self.corners = np.array([[side.start for side in box] for box in self._boxes])
         self.spans = np.array([[side.stop - side.start for side in box] for box in self._boxes])
         self.lengths: Floats = np.hypot(*self.spans.T)
 

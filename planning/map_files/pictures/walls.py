@@ -16,10 +16,11 @@ from scipy import ndimage
 from planning.arrays import Bools
 from planning.map_files.pictures.building import LARGE_M, main_building, without_frames
 from planning.map_files.pictures.cell_grid import SheetGrid
-from planning.map_files.pictures.hollow_walls import fill_walls, with_windows
+from planning.map_files.pictures.hollow_walls import THICKEST_M, fill_walls, with_windows
 from planning.map_files.pictures.ink import Ink
 from planning.map_files.pictures.layout import Layout
-from planning.map_files.pictures.mending import with_cores, with_pieces
+from planning.map_files.pictures.lettering import large_print, small_print
+from planning.map_files.pictures.mending import with_cores, with_double_lines, with_fills, with_pieces
 from planning.map_files.pictures.other_readings import OtherReading, pick_readings
 from planning.map_files.pictures.strokes import Blots, at_least, grown, opened, straight
 
@@ -35,10 +36,7 @@ _MERGED: Final = 0.08
 _KEPT: Final = 0.6
 """Outer walls have gone if the building has shrunk below this share; less is lost with terraces and dimensions."""
 _FINE_M: Final = 0.08
-_LETTER_GAP_M: Final = 0.3
-_TALLEST_LETTER_M: Final = 0.6
-_COLUMN_M: Final = 0.35
-"""No letter holds a square of this side."""
+_WINDOWS_M: Final = (0.5, 6.0)
 _SIGN_M: Final = 1.5
 _MARGIN_M: Final = 2.5
 """Of the sheet around the building, so much is kept."""
@@ -90,7 +88,8 @@ def find_walls(
         frame: whether to look for a frame.
     """
     strokes = ink.coloured & ~grown(opened(ink.coloured, round(_SIGN_M / 2 / cell_m)), 2)  # without filled rooms
-    drawing = _Drawing(ink.black | strokes if colour else _under_signs(ink, cell_m), cell_m, frame)
+    drawn = ink.black | strokes if colour else _under_signs(ink, cell_m) | _blue_windows(ink, cell_m)
+    drawing = _Drawing(drawn, cell_m, frame, None if colour else ink.coloured)
     others = []
     if colour is None and Blots(ink.of_main_colour & strokes).lengths.max() * cell_m > LARGE_M:
         coloured = _Drawing(ink.black | (ink.of_main_colour & strokes), cell_m, frame)
@@ -113,12 +112,15 @@ def find_walls(
     box = _box_around(walls | inside, round(_MARGIN_M / cell_m))
     walls, inside, ink, drawn = walls[box], inside[box], ink.within(box), drawing.filled[box]
     walls = with_windows(walls, drawing.panes[box] & grown(inside, round(0.3 / cell_m)), inside, cell_m)
+    lines = ink.black | ink.faint | strokes[box]
+    walls = with_double_lines(walls, ink.black, lines & inside & ~grown(drawing.panes[box], 3), cell_m)
+    walls = with_fills(walls, ink, inside, cell_m)
     return PrintedWalls(
         SheetGrid(drawing.large.shape, cell_m, 0.0, top_m).within(box),
         with_cores(with_pieces(walls, drawn, inside, cell_m), ink.greys, inside, cell_m),
         ink,
         drawn,
-        ink.black | ink.faint | strokes[box],
+        lines,
         width * cell_m,
         drawing.has_frame,
         bool(colour),
@@ -147,32 +149,37 @@ def _under_signs(ink: Ink, cell_m: float) -> Bools:
     return ink.black | grown(signs.cells(hides_wall), 1)
 
 
-def _lettering(marks: Bools, broad: Bools, cell_m: float) -> Bools:
-    """Of the small marks, the broad cells that stand close to finer marks: bold or blurred letters, and no columns."""
-    groups = Blots(grown(marks, round(_LETTER_GAP_M / 2 / cell_m)))
-    letters, count = ndimage.label(marks, np.ones((3, 3)))
-    group_of = np.zeros(count + 1, dtype=np.int64)
-    group_of[letters[marks]] = groups.labels[marks]
-    is_word = np.bincount(group_of, minlength=len(groups.areas)) >= 3
-    is_word |= groups.shares(marks & broad) < 0.8 * groups.shares(marks)
-    reach = round(_COLUMN_M / 2 / cell_m)
-    strokes = Blots(marks & broad)
-    low = strokes.cells((strokes.spans.min(axis=1) * cell_m < _TALLEST_LETTER_M) & (strokes.lengths * cell_m < _SIGN_M))
-    return marks & grown(low, 1) & groups.cells(is_word) & ~opened(marks, reach)
+def _blue_windows(ink: Ink, cell_m: float) -> Bools:
+    """The slim blue bars between the ends of two walls."""
+    bars = Blots(ink.blue)
+    lengths_m = bars.lengths * cell_m
+    is_window = (lengths_m > _WINDOWS_M[0]) & (lengths_m < _WINDOWS_M[1])
+    widths_m = bars.areas * cell_m**2 / np.maximum(lengths_m, cell_m)
+    is_window &= (widths_m > 2 * cell_m) & (widths_m < THICKEST_M)
+    for bar in np.flatnonzero(is_window).tolist():
+        box, mask = bars.around(bar, 8)
+        touching = np.argwhere(grown(mask, 3) & at_least(ink.black[box], 3))
+        is_between = len(touching) > 0 and np.hypot(*np.ptp(touching, axis=0)) > 0.9 * bars.lengths[bar]
+        is_window[bar] = is_between and bars.areas[bar] > 0.75 * bars.hull(bar).area  # and no swing of a door
+    return grown(bars.cells(is_window), 2) & ink.coloured
 
 
 class _Drawing:
-    """Some ink, and its readings with the thinnest wall at each width in cells."""
+    """Some ink, and its readings with the thinnest wall at each width in cells.
 
-    def __init__(self, ink: Bools, cell_m: float, frame: bool) -> None:
+    ``overprint`` is other ink, which hides the lines that it crosses.
+    """
+
+    def __init__(self, ink: Bools, cell_m: float, frame: bool, overprint: Bools | None = None) -> None:
         self._cell_m = cell_m
-        self._ink, self.has_frame = without_frames(ink, cell_m) if frame else (ink, False)
-        self.filled, self.panes = fill_walls(self._ink, cell_m)
+        ink, self.has_frame = without_frames(ink, cell_m) if frame else (ink, False)
+        ink = ink & ~large_print(Blots(ink), cell_m)
+        self.filled, self.panes = fill_walls(ink, cell_m, overprint)
         self._blots = Blots(self.filled)
         self._broadest = max(3, round(BROAD_M / cell_m))
         self._broad = at_least(self.filled, self._broadest)
         self.large = self._blots.cells(self._blots.lengths * cell_m > LARGE_M)
-        self.filled &= ~_lettering(self.filled & ~self.large, self._broad, cell_m)
+        self.filled &= ~small_print(self.filled & ~self.large, self._broad, cell_m)
         self._readings: dict[int, tuple[Bools, Layout]] = {}
 
     def reading(self, width: int) -> tuple[Bools, Layout]:
@@ -202,6 +209,13 @@ class _Drawing:
         is_wall = is_broad & (lengths_m > 1.0)
         return np.asarray((lengths_m > LARGE_M) | is_piece | is_block | is_wall)
 
+    def _loses_walls(self, width: int) -> bool:
+        """Whether the strokes that go at a width are broad, and enclose or part rooms: no shut room is worth that."""
+        if width == 1 or (width - 1) * self._cell_m < _FINE_M:
+            return False
+        before, after = self.reading(width - 1)[1], self.reading(width)[1]
+        return after.merged_since(before) > _MERGED or after.area_m2 < 0.8 * before.area_m2
+
     def choose_width(self) -> int:
         """The width in cells of the thinnest wall."""
         whole_m2 = self.reading(1)[1].area_m2
@@ -209,7 +223,7 @@ class _Drawing:
         joined: dict[int, float] = {}
         for width in widths:
             layout = self.reading(width)[1]
-            if layout.area_m2 < 0.4 * whole_m2:
+            if layout.area_m2 < 0.4 * whole_m2 or self._loses_walls(width):
                 break
             joined[width] = layout.joined
             if layout.joined >= _JOINED:

@@ -7,7 +7,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 import shapely
-from PIL import Image, ImageDraw
+from PIL import Image, ImageChops, ImageDraw, ImageFont
 
 from planning.environment import Environment
 from planning.map_files.text_file import UnreadableMap
@@ -177,3 +177,114 @@ def test_a_hall_whose_rooms_are_only_thin_lines_is_refused_with_ways_on(tmp_path
         UnreadableMap, match=r"colour=walls if these are walls, correct .* `sightline new .*part=largest"
     ):
         read(tmp_path, picture)
+
+
+def test_a_shut_terrace_is_not_joined_at_the_cost_of_the_inner_walls(tmp_path: Path) -> None:
+    style = Style(outer_m=0.4, inner_m=0.1)
+    picture = draw(style)
+    pen = ImageDraw.Draw(picture)
+    pen.rectangle(box(15, 11, 22, 18), outline="black", width=12)
+    pen.rectangle(box(17, 10.7, 19, 11.4), "white")
+    pen.rectangle(box(17, 10.95, 19, 11.05), "black")
+    assert_corridor(read(tmp_path, picture), 10, [9, 11], [3.5, 6, 10.5, 14.5], [4.5, 8.75])
+
+
+def test_inner_walls_that_the_user_has_left_out_are_in_doubt(tmp_path: Path) -> None:
+    picture = draw(Style(outer_m=0.4, inner_m=0.3))
+    ImageDraw.Draw(picture).rectangle(box(20.1, 4, 20.17, 7), "black")  # too near to a wall to part two rooms
+    picture.save(tmp_path / "plan.bmp")
+    (doubt,) = Environment.load(f"{tmp_path}/plan.bmp#resolution={PIXEL_M},walls=0.2").doubts
+    assert doubt.kind == "line" and doubt.shape.contains(shapely.LineString([(20.14, 4.6), (20.14, 6.6)]))
+
+
+def test_hollow_walls_stay_where_coloured_lines_cross_them(tmp_path: Path) -> None:
+    style = Style(hollow=True, inner_m=0.36, outer_m=0.36, line_m=0.025)
+    picture = draw(style)
+    for y in (7, 15):
+        ImageDraw.Draw(picture).line(box(1, y, 23, y), "#f08000", 3)
+    floor = read(tmp_path, picture)
+    assert not floor.contains([(x, y) for x in (7.5, 12, 17) for y in (5, 8)]).any()
+    assert_right(floor, plans.floor_of(style))
+
+
+def test_walls_that_only_blue_windows_join_are_one_building(tmp_path: Path) -> None:
+    picture = draw(Style())
+    for x in (3, 21):
+        for y in (4.6, 7):
+            ImageDraw.Draw(picture).rectangle(box(x - 0.16, y, x + 0.16, y + 1.5), "#40b0f0")
+    for x0, y, x1 in plans.WINDOWS:
+        ImageDraw.Draw(picture).rectangle(box(x0, y - 0.17, x1, y + 0.17), "#40b0f0")
+    floor = read(tmp_path, picture)
+    assert floor.contains(plans.ROOMS).all() and not floor.contains([(3, 6.55), (21, 6.55)]).any()
+
+
+@pytest.mark.parametrize("degrees", [0, 90])
+def test_letters_that_are_as_heavy_as_walls_are_floor(tmp_path: Path, degrees: int) -> None:
+    picture, word = draw(Style()), Image.new("RGB", (136, 56), "white")
+    ImageDraw.Draw(word).text((4, -6), "308", "black", ImageFont.load_default(60), stroke_width=1)
+    picture.paste(word.rotate(degrees, expand=True), box(3.5, 0, 0, 15.7)[:2])
+    assert read(tmp_path, picture).polygon.contains(shapely.box(3.4, 12.3, 6.8, 15.6))
+
+
+def test_a_picture_that_is_cut_along_the_outer_walls_has_no_frame(tmp_path: Path) -> None:
+    picture = Image.new("RGB", (640, 400), "white")
+    pen = ImageDraw.Draw(picture)
+    pen.rectangle((0, 0, 639, 399), outline="black", width=8)
+    pen.rectangle((160, 0, 165, 300), "black")
+    pen.rectangle((300, 130, 480, 220), outline="black", width=5)  # a counter
+    assert read(tmp_path, picture).contains([(2, 5), (6, 5), (14, 2)]).all()
+
+
+def test_a_sliding_door_is_opened_and_in_doubt(tmp_path: Path) -> None:
+    picture = draw(Style(inner_m=0.3))
+    pen = ImageDraw.Draw(picture)
+    pen.rectangle(box(11.9, 11.16, 13.2, 12.2), "white")
+    pen.rectangle(box(11.9, 10.96, 13.1, 11.04), "black")
+    picture.save(tmp_path / "plan.bmp")
+    floor = Environment.load(f"{tmp_path}/plan.bmp#resolution={PIXEL_M},walls=0.08")
+    assert floor.line_of_sight((12.5, 10), (12.5, 13))
+    assert [(it.kind, it.shape.contains(shapely.Point(12.5, 11))) for it in floor.doubts] == [("thin", True)]
+
+
+def test_a_room_behind_very_thick_walls_is_in_doubt(tmp_path: Path) -> None:
+    picture = Image.new("RGB", (800, 560), "white")
+    pen = ImageDraw.Draw(picture)
+    pen.rectangle((20, 20, 780, 540), outline="black", width=12)
+    pen.rectangle((300, 180, 500, 380), outline="black", width=44)
+    (door,) = (it for it in read(tmp_path, picture).doubts if it.kind == "door")
+    assert door.size == pytest.approx(2.8**2, rel=0.1)
+
+
+def test_thick_walls_with_a_pale_fill_are_no_floor(tmp_path: Path) -> None:
+    style = Style(hollow=True, outer_m=0.8, inner_m=0.3, line_m=0.04)
+    pale = draw(Style(outer_m=0.8, inner_m=0.3, wall="#cccccc"))
+    floor = read(tmp_path, ImageChops.darker(draw(style), pale))
+    assert floor.contains(plans.ROOMS).all() and not floor.contains([(3, 6), (3, 14), (21, 6), (15, 14)]).any()
+    assert not floor.cut_off
+
+
+def test_a_hollow_wall_stays_under_a_coloured_dimension_line(tmp_path: Path) -> None:
+    style = Style(hollow=True, inner_m=0.24, line_m=0.025)
+    picture = draw(style)
+    ImageDraw.Draw(picture).line(box(12.12, 4.3, 12.12, 8.7), "#e03030", 3)
+    assert not read(tmp_path, picture).line_of_sight([(11.5, 5), (11.5, 8)], [(12.5, 5), (12.5, 8)]).any()
+
+
+def test_the_paper_between_two_storeys_is_no_room(tmp_path: Path) -> None:
+    picture = Image.new("RGB", (840, 400), "white")
+    pen = ImageDraw.Draw(picture)
+    for left, right in ((30, 400), (490, 810)):
+        pen.rectangle((left, 30, right, 370), outline="black", width=10)
+        pen.rectangle((left + 150, 30, left + 154, 320), "black")
+        pen.rectangle((left + 40, 360, left + 80, 370), "white")
+    floor = read(tmp_path, picture)
+    assert floor.bounds[2] < 10 and not floor.doubts and not floor.line_of_sight((3, 5), (6, 5))
+    assert not any(part.contains(shapely.Point(11.1, 5)) for part in floor.cut_off)
+
+
+def test_the_only_inner_wall_is_not_lost_in_silence(tmp_path: Path) -> None:
+    picture = Image.new("RGB", (430, 400), "white")
+    ImageDraw.Draw(picture).rectangle((30, 30, 400, 370), outline="black", width=10)
+    ImageDraw.Draw(picture).rectangle((180, 30, 184, 280), "black")
+    floor, middle = read(tmp_path, picture), shapely.Point(4.56, 6)
+    assert not floor.polygon.contains(middle) or any(doubt.shape.contains(middle) for doubt in floor.doubts)
