@@ -65,6 +65,7 @@ class Casting:
         true_floor: Environment | None = None,
         scenery: Scenery = NO_SCENERY,
     ) -> None:
+        mission = mission.as_run()
         self.environment, self.scenery, self._mission = environment, scenery, mission
         self.true_floor = environment if true_floor is None and scenery else true_floor
         """The true floor without things; None if the team's map is the whole truth."""
@@ -86,7 +87,7 @@ class Casting:
             mission: differs in seed, duration, epoch, endpoints, and in where a body of the team is by now.
         """
         other = copy(self)
-        other._mission = mission
+        other._mission = mission.as_run()
         return other
 
     def staged(

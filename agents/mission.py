@@ -311,7 +311,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Who decides where everybody stands; None: a built-in policy (:func:`agents.policies.loading.policy_of`)."""
     motion: Literal["steering", "stages"] = "stages"
     """How robots get to their goals: each steers itself (:mod:`agents.steering`), or the leader releases the stages of
-    a certified motion, as in the thesis. Stored missions without this field drove in stages."""
+    a certified motion, as in the thesis. Stored missions without this field drove in stages. A mission that needs more
+    than the stages offer runs by steering all the same (:meth:`as_run`)."""
     retreat_after_s: float = 10.0
     """After so long without a leader, robots go back the way that they have come (:mod:`agents.driving.retreat`)."""
     leave_chain_to_find: bool = True
@@ -392,6 +393,22 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             if entry.name == name:
                 return entry
         raise KeyError(name)
+
+    @property
+    def beyond_stages(self) -> str:
+        """What the mission has that robots which drive in stages cannot do; empty if it has nothing of that kind."""
+        has = {
+            "a crew": self.crew,
+            "robots that differ": self.fleet,
+            "scanners": self.scanner,
+            "batteries": self.battery_s is not None,
+            "drivers of robots": any(robot.name in self.drivers for robot in self.robots),  # may bring either unasked
+        }
+        return next((what for what, value in has.items() if value), "")
+
+    def as_run(self) -> Mission:
+        """The mission as a team runs it: its robots steer themselves if stages cannot do what it needs."""
+        return msgspec.structs.replace(self, motion="steering") if self.beyond_stages else self
 
     @property
     def recording_id(self) -> str:
@@ -597,8 +614,8 @@ def read_mission(file: Path) -> Mission:
 
 
 def write_mission(file: Path, mission: Mission) -> None:
-    """Write a mission so that its folder can be moved together with those of its drivers and keys. Raises OSError."""
-    near = _refer_to_folders(mission, lambda folder: os.path.relpath(folder, file.parent.resolve()))
+    """Write a mission as it runs, so that its folder can be moved with those of drivers and keys. Raises OSError."""
+    near = _refer_to_folders(mission.as_run(), lambda folder: os.path.relpath(folder, file.parent.resolve()))
     file.write_bytes(msgspec.json.format(msgspec.json.encode(near), indent=1))
 
 

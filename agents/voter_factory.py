@@ -16,13 +16,11 @@ from agents.crew.attendance import Attendance
 from agents.crew.crew_tracker import CrewTracker
 from agents.crew.mayday_relay import MaydayRelay
 from agents.crew.person_senses import PersonSenses
-from agents.crew.right_of_way import CrewRightOfWay
-from agents.driving.obstacles.door_pace import DoorPace
-from agents.driving.obstacles.scan_guard import ScanGuard
+from agents.driving.certificate_judge import certificate_judge, certified_precedences
+from agents.driving.right_of_way import RightOfWay
 from agents.leading.ground_desk import GroundDesk
 from agents.leading.leadership import Leadership
 from agents.leading.request_maker import RequestMaker
-from agents.mapping.areas import STOPS_WHEELS, shapes_of
 from agents.mapping.map_maker import MapMaker
 from agents.mapping.map_tables import Atlas, MapTables
 from agents.mapping.surveyor import Surveyor
@@ -36,7 +34,6 @@ from agents.sensing.sighted_set import AgentSight
 from agents.situation.situation_reports import SituationReports
 from agents.steering.driver_seat import DriverSeat
 from agents.steering.held_ground import HeldGround
-from agents.steering.scan_view import ScanView
 from agents.steering.steered_robot import SteeredRobot
 from agents.targets.tracker import RangedTracker
 from agents.team.allegiance import Allegiance
@@ -76,7 +73,8 @@ class VoterFactory:
         self.planners = Planners(roadmap)
         self.atlas = Atlas(self.planners)
         if roadmap.mission.motion == "stages":
-            _ = self.atlas.plan.judge, self.atlas.plan.precedences  # built before processes are forked
+            self.judge = certificate_judge(roadmap.mission, roadmap.world)
+            self._precedences = certified_precedences(roadmap.mission, roadmap.world)
 
     @property
     def sight(self) -> AgentSight:
@@ -92,7 +90,7 @@ class VoterFactory:
             incarnation: of its process.
             now_s: the present time by its clock.
         """
-        name, plan = allegiance.name, self.atlas.plan
+        name, plan, steers = allegiance.name, self.atlas.plan, mission.motion == "steering"
         links, traits = plan.nominal_links, mission.person_traits
         starts = {
             one.name: one.start if traits[one.name].announces and mission.is_relayed else None
@@ -137,47 +135,39 @@ class VoterFactory:
             allegiance,
             orders,
             reports,
-            team_map,
+            *([team_map] if steers else []),
             *(part for one in senses.values() for part in one.parts),
         ]
         knowing += [*([attendance] if mission.crew else []), meter, team_links, routes]
         link_watch = LinkWatch([entry.name for entry in mission.roster], reports.neighbours, team_links.between)
         map_maker = MapMaker(mission, self.atlas, team_map, allegiance, position_of, link_watch, [*estimates.values()])
         held = None
-        if mission.motion != "stages":
+        if steers:
             held = HeldGround(name, incarnation, lambda: allegiance.followed, is_restarted=allegiance.is_restarted)
             knowing.append(held)
         robot: Robot | SteeredRobot | None = None
         body: Robot | SteeredRobot | BaseStation
         if mission.entry(name).role == "robot":
-            own, pace = mission.for_robot(name), None
-            needs_scans = own.steers_by_walls or (own.scanner and not has_plan(plan.world.free))
-            guard: ScanGuard | ScanView
+            own = mission.for_robot(name)
+            watched = {
+                person: one.watched(is_led, partial(attendance.may_be_near, person)) for person, one in senses.items()
+            }
             if held is None:
-                ways = {person: one.right_of_way(is_led) for person, one in senses.items()}
-                guard = ScanGuard(own, needs_scans=needs_scans)
-                pace = None if own.door_margin_m is None else DoorPace(own, plan.world.drivable or plan.world.free)
-                gives_way = CrewRightOfWay(ways, attendance) if mission.crew else ways[mission.tracked_agent.name]
-                robot = body = Robot(
-                    own, name, team_map.judge, team_map.precedences, allegiance, orders, reports, gives_way, now_s,
-                    guard, pace,
-                )  # fmt: skip
-                team_map.users.append(partial(_show_robot, own, robot, guard, pace))
+                gives_way = RightOfWay(own, plan.steered_floor(name), watched[mission.tracked_agent.name].hazards)
+                robot = Robot(own, name, self.judge, self._precedences, allegiance, orders, reports, gives_way, now_s)
             else:
-                watched = {
-                    person: one.watched(is_led, partial(attendance.may_be_near, person))
-                    for person, one in senses.items()
-                }
+                needs_scans = own.steers_by_walls or (own.scanner and not has_plan(plan.world.free))
                 seat = DriverSeat(mission, name, lambda: team_map.tables, held, watched, needs_scans=needs_scans)
-                robot = body = SteeredRobot(own, name, seat, allegiance, orders, lambda: team_map.revision, now_s)
-                guard = seat.scans
-            first, *others = senses.values()
-            bodies = first.known_bodies([one.known_bodies([]) for one in others])
-            surveyor = Surveyor(own, name, plan, bodies, guard, robot, partial(map_maker.observe, name), pace)
-            knowing += [surveyor, *([NodeDropper(name, orders)] if mission.nodes else [])]
+                robot = SteeredRobot(own, name, seat, allegiance, orders, lambda: team_map.revision, now_s)
+                first, *others = senses.values()
+                bodies = first.known_bodies([one.known_bodies([]) for one in others])
+                surveyor = Surveyor(own, name, plan, bodies, seat.scans, robot, partial(map_maker.observe, name))
+                knowing.append(surveyor)
+                team_map.users.append(surveyor.use_map)
+            body = robot
+            knowing += [NodeDropper(name, orders)] if mission.nodes else []
             for tracker in (one.tracker for one in senses.values() if isinstance(one.tracker, RangedTracker)):
                 tracker.sightings.watch(robot)
-            team_map.users.append(surveyor.use_map)
         else:
             body = BaseStation(mission, links, orders, reports, now_s, lambda: own_ground())
 
@@ -226,15 +216,8 @@ class VoterFactory:
 
         team_map.users.append(show_leading)
         calls = [MaydayRelay(mission, instructions, leadership.note_mayday)] if mission.crew and robot is None else []
-        leading: list[Part] = [map_maker, batteries, relief, *calls, leadership, situation, *advisors.values()]
+        leading: list[Part] = [map_maker, batteries, relief] if steers else []
+        leading += [*calls, leadership, situation, *advisors.values()]
         leading += [] if held is None else [GroundDesk(mission, allegiance, orders, held, own_ground)]
         rangers = {person: one.ranger for person, one in senses.items() if one.ranger is not None}
         return VoterParts([*knowing, body, *negotiating, *leading], rangers, meter, reports)
-
-
-def _show_robot(mission: Mission, robot: Robot, guard: ScanGuard, pace: DoorPace | None, tables: MapTables) -> None:
-    """Give another revision of the map to the parts that drive."""
-    robot.use_map(tables.corrections.revision)
-    if pace is not None:
-        pace.use_map(tables.world.drivable or tables.world.free)
-    guard.fence(shapes_of(tables.corrections.areas, {"closed", "blocked"} if mission.scanner else STOPS_WHEELS))

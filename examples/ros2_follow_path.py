@@ -1,4 +1,4 @@
-"""Has Nav2's controller follow the path that Sightline has released, at its speed, and stop when the order runs out.
+"""Has Nav2's controller follow the path that Sightline has given, at its speed, and stop when the order runs out.
 
 Run it beside Nav2, in Nav2's namespace. The scenario says `command = "path"` for this robot (docs/ros2.md).
 

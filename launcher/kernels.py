@@ -54,7 +54,6 @@ def parts_for(
     own_policy: bool = False,
     scans: bool = False,
     crew: bool = False,
-    steers: bool = False,
 ) -> list[str]:
     """The parts that a mission needs.
 
@@ -64,11 +63,10 @@ def parts_for(
         own_policy: whether Sightline's own policy plans, and neither a reference policy nor the user's.
         scans: whether robots may have scanners.
         crew: whether there are several persons, of whom any may announce.
-        steers: whether the robots steer themselves.
     """
     needed = {
         "planning.mission": True,
-        "planning.steering": steers,
+        "planning.steering": True,
         "planning.itineraries": (announces or crew) and placements == "points",
         "planning.crews": crew,
         "planning.cells": placements == "cells",

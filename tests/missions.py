@@ -34,6 +34,7 @@ def make_mission(base: Point, agent: Point, robots: Sequence[Point], **settings:
         "planning_period_s": 0.5,
         "decomposition": "inflection",
         "duration_s": None,
+        "motion": "steering",
         "seed": 0,
         "epoch_unix_s": 0.0,
     }

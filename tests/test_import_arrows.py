@@ -61,7 +61,7 @@ MAY_USE = {
     "agents/ros2": "agents agents/drivers planning/environment protocol/messages"
     " agents/mapping agents/situation planning/map_files",  # for the corrected map as a grid
     "agents/driving": "agents planning/environment planning/certificate planning/scheduling planning/world"
-    " protocol/messages",
+    " agents/steering planning/steering protocol/messages",
     "agents/sensing": "agents estimation/exact_sets estimation/measurements planning/environment protocol"
     " planning/radio protocol/messages",
     "agents/steering": "agents agents/drivers agents/sensing agents/targets agents/team planning/environment"
@@ -72,14 +72,14 @@ MAY_USE = {
     "agents/ground_truth": "agents agents/advice agents/bodies agents/drivers agents/sensing agents/team"
     " planning/environment planning/world protocol protocol/messages",
     "agents/advice": "agents agents/policies agents/targets agents/team agents/tree planning/environment planning/links"
-    " planning/paths protocol/messages",
+    " planning/paths planning/steering planning/world protocol/messages",
     "agents/targets": "agents agents/sensing agents/team planning/environment planning/links planning/paths"
     " planning/readiness planning/world protocol/messages",
     "agents/policies": "agents agents/driving agents/sensing agents/targets estimation/exact_sets planning/* protocol"
     " protocol/messages",
-    "agents/foresight": "agents agents/drivers agents/policies agents/targets agents/tree planning/* protocol/messages",
+    "agents/foresight": "agents agents/policies agents/targets agents/tree planning/* protocol/messages",
     "agents/planner": "agents agents/driving agents/policies agents/targets planning/* protocol/messages",
-    "agents/crew": "agents agents/driving agents/mapping agents/sensing agents/situation agents/targets agents/team"
+    "agents/crew": "agents agents/mapping agents/sensing agents/situation agents/targets agents/team"
     " agents/steering protocol/messages",
     "agents/batteries": "agents agents/drivers agents/policies agents/situation agents/team planning/paths"
     " planning/environment protocol/messages",
@@ -90,7 +90,7 @@ MAY_USE = {
     " protocol protocol/*",
     "agents/situation": "agents agents/sensing agents/team agents/tree planning/environment protocol/messages"
     " agents/mapping planning/links planning/world protocol/election protocol/relaying",
-    "agents/mapping": "agents agents/advice agents/driving agents/planner agents/policies agents/sensing"
+    "agents/mapping": "agents agents/advice agents/planner agents/policies agents/sensing"
     " agents/steering agents/targets agents/team estimation/measurements planning/* protocol/messages",
     "agents/recording": "agents agents/driving agents/mapping agents/situation planning/environment planning/world"
     " protocol/carrying protocol/messages",

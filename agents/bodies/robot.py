@@ -1,4 +1,4 @@
-"""A robot: drives its way in the team's motion, reports place and progress, and stands when nobody leads.
+"""A robot that drives in stages: follows its way in the team's motion, reports, and stands when nobody leads.
 
 ==========  ====================================================================
 waiting     has received no order yet
@@ -23,16 +23,13 @@ from typing import Final, Literal, Protocol
 from msgspec import structs
 
 from agents.driver import patience_s
-from agents.driving.agent_source import GivesWay
 from agents.driving.certificate_judge import Judge
 from agents.driving.forgotten_robots import object_to_forgotten
 from agents.driving.inertia import Inertia
-from agents.driving.obstacles.door_pace import DoorPace
-from agents.driving.obstacles.scan_guard import ScanGuard
 from agents.driving.path_follower import STANDING, Leg
 from agents.driving.retreat import Terms
+from agents.driving.right_of_way import RightOfWay
 from agents.driving.stage_follower import StageFollower
-from agents.driving.stop_rule import StopRule
 from agents.driving.team_progress import Precedences
 from agents.driving.tolerance import BodyTolerance
 from agents.driving.way_back import WAY_BACK, WayBack
@@ -49,8 +46,6 @@ from protocol.messages import DeploymentOrder, MapRevision, Mode, OrderedMotion,
 CERTIFICATE: Final = "certificate"
 """Name of the job that judges a motion."""
 
-ABANDONED: Final = "path abandoned: the robot and the person block each other"
-"""Why a robot has left a plan of its own accord."""
 
 LONG_S: Final = 2.0
 """A robot that yields for longer logs whom it waits for."""
@@ -89,8 +84,8 @@ class Robot:
         others: their reported places.
         right_of_way: of the agent.
         now_s: the present time.
-        scan_guard: stops it for what its scanner sees; None: it has neither scanner nor corrections.
-        door_pace: slows it in narrow doors; None: it has no door margin.
+        scan_guard: has to be None, as robots with scanners steer themselves.
+        door_pace: likewise.
     """
 
     hears = frozenset({"state"})
@@ -104,20 +99,17 @@ class Robot:
         allegiance: Allegiance,
         orders: StandingOrders,
         others: Others,
-        right_of_way: GivesWay,
+        right_of_way: RightOfWay,
         now_s: float,
-        scan_guard: ScanGuard | None = None,
-        door_pace: DoorPace | None = None,
+        scan_guard: None = None,  # noqa: ARG002 - programs pass it
+        door_pace: None = None,  # noqa: ARG002
     ) -> None:
         self.state: State | None = None
         """Its present state, as last reported or ready to be."""
         self.person_at: Point | None = None
-        """Where its last scan shows the person."""
-        self._name = name
-        self._judge = judge
+        """Always None: it has no scanner that could show the person."""
+        self._name, self._judge, self._right_of_way = name, judge, right_of_way
         self._allegiance, self._standing, self._others = allegiance, orders, others
-        self._right_of_way, self._scan_guard, self._warned_s = right_of_way, scan_guard or ScanGuard(mission), -math.inf
-        self._door_pace = door_pace
         self._map_revision: MapRevision = (0, 0)
         self._starts = {robot.name: robot.start for robot in mission.robots if robot.name != name}
         tolerance = BodyTolerance.of(mission)
@@ -125,13 +117,10 @@ class Robot:
         self._follower = StageFollower(name, mission.robot_speed_m_s, tolerance, start, precedences)
         self._way_back = WayBack(name, judge, mission.robot_speed_m_s, tolerance)
         self._patience_s = patience_s(mission.control_hz)
+        self._apart_m = 2.0 * mission.clear_radius_m
         # A robot that drives reports at each control period, and one report may be missing.
-        unheard_s, teammates = self._patience_s + 2.0 / mission.control_hz, map(mission.for_robot, self._starts)
-        self._room_m = {
-            other: (mission.clear_radius_m + one.clear_radius_m, one.robot_speed_m_s * unheard_s + one.braking_m)
-            for other, one in zip(self._starts, teammates, strict=True)
-        }
-        """Of each teammate: the least distance from it, and how far it can have got since its last report."""
+        self._unheard_m = mission.robot_speed_m_s * (self._patience_s + 2.0 / mission.control_hz) + mission.braking_m
+        """How far a teammate can have got since its last report."""
         self._inertia = Inertia(mission.braking_s, tolerance)
         self._retreat_after_s = mission.retreat_after_s
         silence_s = max(SILENCE_S, SILENT_STATES / mission.control_hz)
@@ -154,9 +143,7 @@ class Robot:
         self._refusing = ""
         self._refused: tuple[int, int, int] | None = None
         """Epoch, plan and revision of the last refusal in the log."""
-        self._abandoned: tuple[int, int] | None = None
-        """Epoch and number of the last plan that it has abandoned."""
-        self._yields_since_s, self._stopping = now_s, StopRule(self._follower, now_s)
+        self._yields_since_s = now_s
         self._said: object = None
         """The part of the last report whose change is reported at once."""
         self._leg: Leg = STANDING
@@ -179,16 +166,14 @@ class Robot:
         return until_s if until_s < self._wake_s else self._wake_s
 
     def use_map(self, revision: MapRevision) -> None:
-        """Accept motions that are certified on this revision of the map, or an earlier one."""
-        self._map_revision, self._wake_s = revision, AT_ONCE_S
+        """Report this revision of the map from now on."""
+        self._map_revision = revision
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take note of the others' progress; decide and move when woken."""
         match event:
             case Woken(position, lost):
                 if now_s >= self.next_s - EARLY_S:
-                    dx, dy = self._scan_guard.shift
-                    position = position[0] + dx, position[1] + dy
                     return self._stay(now_s, position) if lost else self._live(now_s, position)
             case Heard(_, envelope) if isinstance(envelope.body, State):
                 progress = envelope.body.progress
@@ -221,14 +206,10 @@ class Robot:
         place = self._follower.locate(position)
         obeys = self._obeys = self._obey(now_s, position, place)
         obeyed_s = self._allegiance.obeyed_until_s - now_s
-        takes_back = bool(self._orders and self._orders.motion and self._orders.motion.takes_back)
-        settles, outdated = STANDING, False
+        settles = STANDING
         if obeys:
             back = self._way_back
             self._leg = (back if back.leads(self._follower.progress) else self._follower).steer(position)
-            outdated = takes_back and self._right_of_way.leads_away(self._leg, position, now_s)
-            if self._stopping.stops(self._orders, now_s, sees=self._right_of_way.sees(now_s)) or outdated:
-                self._leg = STANDING
             # The body stands when the orders end, even if this mind hangs after sending this command.
             drives_s = min(self._patience_s, max(0.0, obeyed_s))
         else:
@@ -237,24 +218,14 @@ class Robot:
             drives_s = self._patience_s
             if self._follower.progress is None and obeyed_s > 0.0:
                 settles, drives_s = self._follower.settle(position), min(drives_s, obeyed_s)
-        safe = self._grant(self._leg, position, drives_s, now_s)
+        self._leg = self._right_of_way.grant(self._leg, position, now_s)
         self._settle_mode(obeys, place, now_s)
         if settles != STANDING:
-            safe = self._grant(settles, position, drives_s, now_s)
-        stands = self._leg == STANDING
-        if obeys and self._right_of_way.is_stuck(position, now_s, stands=stands, patient=takes_back):
-            self._abandon(now_s)
-        waits = self._right_of_way.waits or self._scan_guard.is_patient(now_s)
-        held_up = obeys and stands and bool(waits or self._follower.waits_for())
-        self._stopping.hand_back(
-            position, now_s, held_up=held_up, stands=stands and self._inertia.stands(now_s), outdated=outdated
-        )
+            self._leg = self._right_of_way.grant(settles, position, now_s)
         place = self._follower.locate(position)
         drive, drives_s = self._inertia.command(
-            safe, position, drives_s, now_s, self._follower.upcoming if self._mode == "yielding" else None
+            self._leg, position, drives_s, now_s, self._follower.upcoming if self._mode == "yielding" else None
         )
-        if (shift := self._scan_guard.shift) != (0.0, 0.0):  # the driver steers by its own pose
-            drive = structs.replace(drive, way=tuple((x - shift[0], y - shift[1]) for x, y in drive.way))
         self._effects.append(drive)
         self.state = State(
             position=place,
@@ -267,7 +238,6 @@ class Robot:
             refusing=self._refusing,
             behind=self._follower.behind(place) if self._report.tells_way(now_s) else None,
             map_revision=self._map_revision,
-            person_at=self.person_at,
         )
         epoch = None if self._orders is None else self._orders.authority.epoch
         news = (self.state.progress, self.state.refusing, self.state.mode == "holding", epoch)
@@ -281,33 +251,11 @@ class Robot:
         effects, self._effects = self._effects, []
         return effects
 
-    def _grant(self, leg: Leg, position: Point, drives_s: float, now_s: float) -> Leg:
-        """As much of a leg as leads neither into the person nor into anything that the scanner sees.
-
-        A robot that a thing has stopped for long reports the leg that it wants. So the leader finds it stuck.
-        """
-        guard = self._scan_guard
-        if self._door_pace is not None:
-            leg = self._door_pace.grant(leg, position, self._follower.locate(position))
-        self._leg = self._right_of_way.grant(leg, position, drives_s, now_s)
-        safe = guard.grant(self._leg, position, now_s)
-        if guard.is_patient(now_s) or safe != STANDING:
-            self._leg = safe
-        elif guard.is_blind or guard.obstacle is not None:
-            if now_s > self._warned_s + LONG_S:
-                seen = "" if guard.obstacle is None else f"something is in its way at {describe_place(guard.obstacle)}"
-                self._log("warning", f"{self._name} stops, because {seen or 'its scanner is silent'}")
-            self._warned_s = now_s
-        return safe
-
     def _stay(self, now_s: float, position: Point) -> list[Effect]:
         """Stand, as nobody knows where the body is, and say so. What it follows stays as it is."""
         self._orders, self._followed, self._obeys = self._standing.latest, self._allegiance.followed, False
         self._leg, self._mode, self.state = STANDING, "holding", None
         stand, _ = self._inertia.command(STANDING, position, self._patience_s, now_s)
-        if self._may_turn(now_s):
-            turns_s = min(self._patience_s, self._allegiance.obeyed_until_s - now_s)
-            stand = structs.replace(stand, for_s=turns_s, may_turn=True)
         obeying, progress = None if self._orders is None else self._orders.authority, self._follower.progress
         said = State(
             position=position,
@@ -321,21 +269,7 @@ class Robot:
         urgent, self._said = self._said != "lost", "lost"
         effects = [stand, *self._report.due(now_s, said, urgent=urgent)]
         self._wake_s = self._report.next_s
-        if stand.may_turn:
-            self._wake_s = min(self._wake_s, now_s + 0.5 * self._patience_s)
         return effects
-
-    def _may_turn(self, now_s: float) -> bool:
-        """Whether the body stands, a leader's orders are in force, and no operator holds the team or this robot."""
-        orders = self._standing.in_force(now_s)
-        return (
-            orders is not None
-            and self._inertia.stands(now_s)
-            and not any(
-                one.what in ("hold", "leave") and one.agent is None and one.robot in (None, self._name)
-                for one in orders.instructions
-            )
-        )
 
     def _obey(self, now_s: float, position: Point, place: Point) -> bool:
         """Adopt the orders as far as possible; return whether there is a plan of theirs to follow.
@@ -387,24 +321,12 @@ class Robot:
             self._follower.halt()
         return False
 
-    def _abandon(self, now_s: float) -> None:
-        """Leave the plan, so that the leader begins another."""
-        progress = self._follower.progress
-        self._halt(ABANDONED, now_s)
-        if progress is not None and self._follower.progress is None:
-            self._abandoned = progress.epoch, progress.plan
-
     def _consider(self, epoch: int, motion: OrderedMotion, place: Point) -> None:
         """Accept the ordered motion, refuse it, or have it judged."""
-        if (epoch, motion.plan) == self._abandoned:  # the leader orders that plan until it has heard
-            self._refusing = ABANDONED
-            return
         self._accept_judged(epoch, motion, place)
         if self._follower.has(epoch, motion):
             self._follower.release(motion)
             return
-        if motion.map_revision > self._map_revision:
-            return  # the patch is on its way
         objection = (
             self._follower.object_to(epoch, motion, place)
             or self._object_to_forgotten(motion)
@@ -423,12 +345,8 @@ class Robot:
 
         This robot then stands until another peer leads or the lost one comes back: nobody tells the leader where it is.
         """
-        objections = (
-            object_to_forgotten(motion, self._name, self._starts, {robot: state}, *self._room_m[robot])
-            for robot in self._starts
-            if (state := self._others.last_state(robot)) is not None
-        )
-        return next(filter(None, objections), "")
+        last = {robot: state for robot in self._starts if (state := self._others.last_state(robot)) is not None}
+        return object_to_forgotten(motion, self._name, self._starts, last, self._apart_m, self._unheard_m)
 
     def _accept_judged(self, epoch: int, motion: OrderedMotion, place: Point) -> None:
         """Follow a certified motion that still belongs to the ordered plan, even before a later revision."""

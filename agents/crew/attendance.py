@@ -11,9 +11,10 @@ import math
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final
 
-from agents.driving.agent_source import AgentSource
 from agents.mission import Mission
 from agents.role import Effect, Event, Woken
+from agents.sensing.announced_place import AnnouncedPlace
+from agents.sensing.shared_estimate import SharedEstimate
 from protocol.messages import Instruction
 
 AT_THE_DOOR_M: Final = 4.0
@@ -43,7 +44,7 @@ class Attendance:
     def __init__(
         self,
         mission: Mission,
-        sources: Mapping[str, AgentSource],
+        sources: Mapping[str, SharedEstimate | AnnouncedPlace],
         heard_s: Mapping[str, Callable[[], float]],
         instructions: Callable[[], Sequence[Instruction]],
     ) -> None:

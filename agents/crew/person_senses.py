@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
-from agents.driving.right_of_way import RightOfWay
 from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_tables import MapTables
 from agents.mind import Part
@@ -84,15 +83,8 @@ class PersonSenses:
         """When the person was last ranged or heard; -inf: never."""
         return self.in_view.heard_s
 
-    def right_of_way(self, is_led: Callable[[float], bool]) -> RightOfWay:
-        """Build what keeps this voter, a robot, out of the person's way, given whether it is led at a time."""
-        own = self.mission.for_robot(self._name)
-        right_of_way = RightOfWay(own, self._plan.world.free, self.source, self._silent_radio(is_led))
-        self._users.append(lambda tables: right_of_way.use_map(tables.world.free))
-        return right_of_way
-
     def watched(self, is_led: Callable[[float], bool], is_near: Callable[[float], bool]) -> WatchedPerson:
-        """Build what this voter, a robot that steers itself, minds the person by."""
+        """Build what this voter, a robot, minds the person by."""
         own = self.mission.for_robot(self._name)
         hazards = HazardFinder(own, self.source, self._silent_radio(is_led))
         return WatchedPerson(PersonLookout(own, self.tracker), hazards, is_near)

@@ -3,6 +3,9 @@
 A robot checks everything in the message that it knows itself: size and speed of the robots, members of the team, place
 of the base station. Only the others know whether they are where the message places them; each checks that before it
 moves.
+
+Stored runs may have motions of robots with scanners or door margins, and on revised maps. A review certifies these
+again, so the judge allows for them.
 """
 
 from __future__ import annotations

@@ -5,8 +5,7 @@ As with a railway's movement authority, robots stop at the end of the released s
 - A motion is in stages; nobody begins stage n + 2 before all have finished stage n (:mod:`planning.motion_plan`).
   Stages keep their numbers for as long as the plan lasts.
 - Released stages never change. A *revision* keeps them and replaces the stages behind them; it is planned from the
-  places where the released stages end. So robots that have not heard of it are merely late. Only a robot that
-  stands can end its own early (:mod:`agents.driving.handing_back`).
+  places where the released stages end. So robots that have not heard of it are merely late.
 - Released are the stages that begin soon after that of the slowest robot, and a few more for a robot that would have to
   stand meanwhile. One that turns holds up nobody at once, and a new plan can still begin soon. One that waits for the
   agent for long holds up nobody who can leave it behind.
@@ -20,13 +19,12 @@ from __future__ import annotations
 
 import math
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from itertools import islice, pairwise
 from typing import Final
 
 from msgspec import structs
 
-from agents.driving.handing_back import Stay, cut_short, up_to
 from agents.driving.motion_message import end_stage, piece
 from agents.driving.path_follower import ASTRAY_M, distance_off
 from agents.records import Advance
@@ -71,17 +69,12 @@ class Onset:
     """Stages before the onset that are released and not yet finished by all."""
     backlog_s: Mapping[str, float] = field(default_factory=dict)
     """How long each robot drives in those of them that it has not finished, at full speed."""
-    stays: Mapping[str, Stay] = field(default_factory=dict)
-    """Of robots that have handed back the rest of them, and wait for a revision."""
+    stays: Mapping[str, Point] = field(default_factory=dict)
+    """Always empty, since no robot hands back released stages."""
 
-    def taken_back(self, robots: Collection[str]) -> Onset:
-        """The onset if the kept stages of some of these robots end where they stay. It has to be certified anew."""
-        if self.kept is None:
-            return self
-        kept = cut_short(self.kept, {robot: self.stays[robot] for robot in robots})
-        ends = {way.member: way.waypoints[-1] for way in kept.ways if way.member in robots}
-        backlog_s = {**self.backlog_s, **dict.fromkeys(robots, 0.0)}
-        return replace(self, kept=kept, places={**self.places, **ends}, backlog_s=backlog_s)
+    def taken_back(self, robots: Collection[str]) -> Onset:  # noqa: ARG002 - programs pass it
+        """The same onset, since no robot hands back released stages."""
+        return self
 
     def continued(self, motion: OrderedMotion) -> OrderedMotion:
         """The kept stages, followed by a motion that begins at ``places``, with the numbers of the onset.
@@ -130,8 +123,8 @@ class MovementAuthority:
         """The last stage that the revision not yet accepted by all leaves unchanged."""
         self._finished = dict.fromkeys(self.robots, 0)
         self._accepted = dict.fromkeys(self.robots, -1)
-        self.stays: dict[str, Stay] = {}
-        """Of robots that wait for the next revision. Read only."""
+        self.stays: Mapping[str, Point] = {}
+        """Always empty, as :attr:`Onset.stays` is."""
         self._take(motion)
 
     def _take(self, motion: OrderedMotion) -> None:
@@ -165,8 +158,6 @@ class MovementAuthority:
         before = self._accepted[robot], self._finished[robot]
         self._accepted[robot] = max(before[0], min(progress.revision, self.motion.revision))
         self._finished[robot] = max(before[1], min(progress.finished, self.released + 1))
-        if progress.stays_at is not None and progress.revision == self.motion.revision:
-            self.stays[robot] = Stay(progress.finished, progress.stays_at)
         return before != (self._accepted[robot], self._finished[robot])
 
     def release(self, horizon_s: float, gone_s: float = 0.0) -> bool:
@@ -232,7 +223,7 @@ class MovementAuthority:
             robot: sum(self._takes_s[robot][max(finished - self.motion.first_stage, 0) : end])
             for robot, finished in self._finished.items()
         }
-        return Onset(self.motion.plan, self.motion.revision + 1, first, places, kept, backlog_s, dict(self.stays))
+        return Onset(self.motion.plan, self.motion.revision + 1, first, places, kept, backlog_s)
 
     def revise(self, motion: OrderedMotion, robots: Collection[str] = ()) -> None:
         """Replace the stages behind the released ones.
@@ -244,7 +235,7 @@ class MovementAuthority:
         for robot in set(robots) - set(self.robots):
             self._finished[robot], self._accepted[robot] = motion.first_stage, -1
         self.robots = tuple(sorted(self._finished))
-        self._settled, self.stays = self.released, {}
+        self._settled = self.released
         self._take(structs.replace(motion, released=self.released))
 
     def prune(self) -> None:
@@ -325,11 +316,8 @@ def way_from(
         return tuple(ahead) if progress is None or motion.first_stage == 0 else way.waypoints
     stage = min(max(progress.finished - motion.first_stage, 0), len(way.stages) - 1)
     later = way.waypoints[way.stages[stage] :]
-    if progress.finished < motion.first_stage:
-        if driven := up_to(tuple(ahead), later[0]):  # the first place in common may be on its way back
-            return (*driven, *later[1:])
-    elif stage + 1 < len(way.stages) and not set(piece(way, stage)) & set(ahead[:2]):  # it has handed back the rest
-        return (ahead[0], *later[1 if len(piece(way, stage)) > 1 else 0 :])
+    if progress.finished < motion.first_stage and later[0] in ahead:  # the first place in common may be on its way back
+        return (*ahead[: ahead.index(later[0])], *later)
     shared = next((number for number, place in enumerate(ahead) if place in later), len(ahead))
     return (*ahead[:shared], *later[later.index(ahead[shared]) if shared < len(ahead) else 0 :])
 

@@ -1,8 +1,8 @@
 """Drives one robot's way in the team's motion, stage by stage.
 
 It begins a stage if it has to wait for nobody (:mod:`agents.driving.team_progress`), and if the leader has *released*
-the stage. Released stages never change, but for what a robot hands back (:mod:`agents.driving.handing_back`). So robots
-that follow different revisions of a plan are still on ways that all revisions share.
+the stage. Released stages never change. So robots that follow different revisions of a plan are still on ways that all
+revisions share.
 """
 
 from __future__ import annotations
@@ -10,11 +10,9 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable
 
-from agents.driving.handing_back import Stay
 from agents.driving.motion_message import InvalidMotion, check, end_stage, piece
 from agents.driving.path_follower import PASSED_M, STANDING, Leg, distance_off, nearest_between, passed, straight_to
 from agents.driving.retreat import Retreat, Terms
-from agents.driving.revisions import object_to_changes
 from agents.driving.team_progress import Precedences, TeamProgress
 from agents.driving.tolerance import EXACT, BodyTolerance
 from agents.driving.travelled_way import TravelledWay, waypoints
@@ -63,7 +61,6 @@ class StageFollower:
         self._released = -1
         self._allowed = -1
         """The last stage of this plan that a body with inertia has been allowed to begin."""
-        self._stay: Stay | None = None
         self._travelled = TravelledWay()
         self._joined = 0
         """The first stage in which it took part in this plan. It stood where that begins in all stages before."""
@@ -79,10 +76,7 @@ class StageFollower:
             return None
         epoch, plan = self._plan
         back = None if self.retreat is None else self.retreat.stage
-        revision, stays = self._motion.revision, self._stay.place if self._stay else None
-        return Progress(
-            epoch=epoch, plan=plan, revision=revision, finished=self._finished, retreat=back, stays_at=stays
-        )
+        return Progress(epoch=epoch, plan=plan, revision=self._motion.revision, finished=self._finished, retreat=back)
 
     @property
     def arrived(self) -> bool:
@@ -119,17 +113,11 @@ class StageFollower:
         """Forget the plan. The robot stands, and may accept a new plan from now on."""
         if self._motion is not None:
             self._left = self._motion, self.retreat
-        self._motion, self.retreat, self._stay, self._halted = None, None, None, True
+        self._motion, self.retreat, self._halted = None, None, True
         self._settling = self._place
 
     def hand_back(self, position: Point) -> None:
-        """Stay until the next revision, if the body, which stands, is on its way and has some of it left to drive."""
-        if self._motion is None or not self._motion.takes_back or self.retreat or self._stay:
-            return
-        place, stages = nearest_between(*self._present(), position), self._ways[self._name].stages
-        begin, end = (stages[stage - self._motion.first_stage] for stage in (self._finished, self._released + 1))
-        if begin < end and math.dist(place, position) <= self._tolerance.arrival_m:
-            self._stay = Stay(self._finished, place)
+        """Do nothing: no leader takes released stages back, so the robot drives them when it can."""
 
     def locate(self, position: Point) -> Point:
         """The place that the robot claims: the nearest to its pose on the piece of its way that it may be on.
@@ -188,7 +176,7 @@ class StageFollower:
             return
         begun = self._begun(self._motion)
         begun = begun if len(begun) > 1 or (begun and math.dist(position, begun[0]) >= PASSED_M) else ()
-        motion, self._stay = self._motion, None
+        motion = self._motion
         self.retreat = Retreat(
             self._plan,
             {other.member for other in motion.ways if other.scheduled} - {self._name, *terms.still},
@@ -227,9 +215,7 @@ class StageFollower:
             if objection := self._object_to_revision(self._motion, motion):
                 return objection
             stage = self._finished - motion.first_stage
-            if self._stay is not None:
-                off_m = math.dist(position, self._stay.place)
-            elif self._finished <= self._released:
+            if self._finished <= self._released:
                 off_m = _distance_off(way, stage, self._passed, position)
             else:
                 off_m = math.dist(position, way.waypoints[way.stages[stage]])
@@ -255,11 +241,7 @@ class StageFollower:
             self.retreat = None
             self._released, self._allowed = -1, motion.first_stage - 1
             self._place = self._settling = self._ways[self._name].waypoints[0]
-        elif self._stay is not None:
-            driven = piece(self._ways[self._name], self._finished - motion.first_stage)
-            if driven[-1] == self._stay.place:
-                self._passed = len(driven) - 1
-        self._motion, self._stay = motion, None
+        self._motion = motion
         self._team.follow(motion)
         self.release(motion)
 
@@ -363,8 +345,6 @@ class StageFollower:
         assert self._motion is not None
         if self.retreat is not None:
             return self.retreat.present
-        if self._stay is not None:
-            return self._stay.place, self._stay.place
         way, stage = self._ways[self._name], self._finished - self._motion.first_stage
         if stage == len(way.stages) - 1:
             return way.waypoints[-1], way.waypoints[-1]
@@ -378,7 +358,7 @@ class StageFollower:
         return self._team.waits_for(self._finished)
 
     def _may_begin(self, stage: int) -> bool:
-        if stage > self._released or self._stay is not None:
+        if stage > self._released:
             return False
         # A body with inertia may be too fast to stand before a stage that it was allowed. That stage stays safe, as
         # it is for a robot that has not heard the revision since.
@@ -400,7 +380,20 @@ class StageFollower:
     def _object_to_revision(self, before: OrderedMotion, motion: OrderedMotion) -> str:
         if motion.first_stage > self._finished:
             return f"the revision begins at stage {motion.first_stage}, but {self._name} is at stage {self._finished}"
-        return object_to_changes(before, motion, self._released, self._name, self._stay)
+        if motion.revision < before.revision:
+            return f"revision {motion.revision} arrived after revision {before.revision}"
+        if end_stage(motion) <= self._released:
+            return f"the revision ends before stage {self._released}, which is already released"
+        ways = {way.member: way for way in motion.ways if way.scheduled}
+        known = {way.member: way for way in before.ways if way.scheduled}
+        if not ways.keys() >= known.keys():
+            return f"revision {motion.revision} lacks members of revision {before.revision}"
+        for name, way in ways.items():
+            for stage in range(max(before.first_stage, motion.first_stage), self._released + 1):
+                new = piece(way, stage - motion.first_stage)
+                if new != (piece(known[name], stage - before.first_stage) if name in known else new[:1]):
+                    return f"the revision changes stage {stage} of {name}, which is already released"
+        return ""
 
 
 def _distance_off(way: MemberWay, stage: int, passed: int, position: Point) -> float:

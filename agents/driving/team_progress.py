@@ -48,8 +48,6 @@ class TeamProgress:
         """What each other robot said last, in whatever plan."""
         self._finished: dict[str, int] = {}
         """Number of stages of this plan that each has finished. That stays true when it leaves the plan."""
-        self._passed: dict[str, int] = {}
-        """The same, as said under revisions that this robot knows. In a later one they may have ended early."""
         self._may_begin: dict[int, bool] = {}
         """Answers since anything was new: a robot asks many times a second, and for several stages ahead."""
 
@@ -57,7 +55,6 @@ class TeamProgress:
         """Begin a plan, given as epoch and number. :meth:`follow` comes next."""
         self._plan, self._all_finished = plan, 0
         self._finished.clear()
-        self._passed.clear()
 
     def follow(self, motion: OrderedMotion) -> None:
         """Take over a revision of the plan."""
@@ -85,13 +82,11 @@ class TeamProgress:
     def _note(self, member: str, progress: Progress) -> None:
         if (progress.epoch, progress.plan) == self._plan:
             self._finished[member] = progress.finished
-            if self._motion is not None and progress.revision <= self._motion.revision:
-                self._passed[member] = progress.finished
             self._may_begin.clear()
 
     def finished(self) -> dict[str, int]:
-        """Member → number of stages of the present revision that it has certainly driven."""
-        return {name: max(self._all_finished, self._passed.get(name, 0)) for name in self._ways}
+        """Member → number of stages of the present plan that it has certainly finished."""
+        return {name: max(self._all_finished, self._finished.get(name, 0)) for name in self._ways}
 
     def waits_for(self, stage: int) -> tuple[str, ...]:
         """Members that must get on before this robot begins a stage. O(k) for k members if none is far behind."""

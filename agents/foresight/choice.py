@@ -58,8 +58,7 @@ def choose_moves(scene: MoveScene) -> list[ChosenMove]:
 
     Complexity: O(k e M) for k robots, e links among the stops, and M positions of the forecast.
     """
-    kinds = [kind for kind in cost_terms.COST_TERMS if scene.is_staged or kind not in cost_terms.STAGED_TERMS]
-    kinds.sort(key=lambda kind: kind.comes_last)
+    kinds = sorted(cost_terms.COST_TERMS, key=lambda kind: kind.comes_last)
     terms = {kind.name: kind(scene) if kind.scope == "team" else _ForEachPerson(scene, kind) for kind in kinds}
     for robot in scene.turns:
         _choose(robot, terms)

@@ -16,8 +16,6 @@ class Urgency(NamedTuple):
 
     broken: float
     """Price of a second in which the chain is broken, or a robot is not joined to the base station."""
-    vague: float
-    """Price of ranges that all come along one line. Who goes aside for better ones falls behind."""
     pace: float
     """Share of the time until some moment that robots can use: they learn only on the way where the agent goes, and
     wait for each other …"""
@@ -59,45 +57,18 @@ class ForesightConstants:
     at_leisure: float = 2.0
     """… the ratio of speeds, up to this one. Tried."""
     change: float = 0.11
-    """Price of another goal than before … Tried."""
-    inert: float = 0.33
-    """… and how much more for each second that a moving body needs to stand. Tried."""
-    turn: float = 0.1
-    """Price of a turn by one radian. Tried."""
-    slowed: float = 1.0
-    """Price of a second that a body with wheels loses in a turn: others may have to wait for it. Tried likewise."""
-    least_inertia_s: float = 0.6
-    """With a silent agent, both prices take a body to need so long to stand at least: else discs follow every whim of
-    the forecast. Tried; with an agent that announces its way it costs 0.7 points of the chain."""
-    crowded: float = 1.5
-    """Price of a second at the very place of another robot. It falls to 0 … Tried."""
-    room_m: float = 0.2
-    """… where the two have so much more room than they need. Tried."""
+    """Price of another goal than before. Tried."""
     through: float = 0.5
     """A robot drives through another if it comes nearer than this share of the room that they need. Chosen."""
-    in_way: float = 0.8
-    """The same at the place of the agent … Tried."""
-    clear_m: float = 0.7
-    """… and the room beside it. Both grow for faster robots: one that has to brake holds up the others. Tried."""
-    oncoming: float = 10.0
-    """Price of a second at the place of a person who comes back to the robot. Chosen: as for a broken chain."""
     unsure_m: float = 0.15
     """A robot waits so much farther from the agent than that can have walked unnoticed. Tried."""
     barred: float = 60.0
     """Price of a second at the place of a lost robot, or of an agent that stands: neither makes way. Chosen: more than
     a move can win, or robots would try to get past."""
-    beside_m: float = 0.4
-    """A goal with less room beside such an agent costs as much. Computed: there the robot may give up its way."""
-    leaves_m: float = 1.0
-    """That cost falls to 0 at this much room. Chosen: people stop up to an arm's length and a step before a robot."""
     standing: float = 0.4
     """A silent agent stands if this share of the particles does. Chosen: some of them always try setting off."""
     pause_s: float = 3.5
     """Before it has been at one place for so long, robots expect it to go on, and do not turn away. Chosen."""
-    held_s: float = 1.0
-    """The same if it stands … Chosen: the particles seem to stand for a moment at a sharp turn, too."""
-    held_m: float = 1.1
-    """… nearer than this to a robot's centre. Chosen: people stop about so far before an obstacle at most."""
 
     later_s: tuple[float, ...] = (0.0, 1.5, 3.0, 5.0, 8.0, 12.0, 18.0, 27.0, 40.0, 60.0, 90.0)
     """Moments after the moves for which the team should be ready. Tried: with 24 s at most, spares come too late."""
@@ -184,8 +155,8 @@ FORESIGHT_COSTS = ForesightConstants()
 
 ITINERARY = ItineraryConstants()
 
-PRESSED = Urgency(broken=10.0, vague=0.25, pace=0.6, grace_s=0.5, late=6.0, fading_s=30.0, reserve=4.5, delays=1.0)
+PRESSED = Urgency(broken=10.0, pace=0.6, grace_s=0.5, late=6.0, fading_s=30.0, reserve=4.5, delays=1.0)
 """For robots that are no faster than an agent with far goals: they never make up for a delay. Tried."""
 
-RELAXED = Urgency(broken=4.0, vague=0.6, pace=0.85, grace_s=1.0, late=3.0, fading_s=15.0, reserve=2.5, delays=1.4)
+RELAXED = Urgency(broken=4.0, pace=0.85, grace_s=1.0, late=3.0, fading_s=15.0, reserve=2.5, delays=1.4)
 """For those that are ``at_leisure``, or whose agent strolls. Tried."""

@@ -5,18 +5,16 @@ from __future__ import annotations
 from typing import Final
 
 from agents.foresight.cost_term import CostTerm
-from agents.foresight.driving_terms import Crowding, Driving, GoalChange, NearObstacle, NearPerson, TakenGoal, Turning
+from agents.foresight.driving_terms import Driving, GoalChange, NearObstacle, TakenGoal
 from agents.foresight.homeward_term import WayHome
-from agents.foresight.link_terms import BrokenLinks, LinkQuality, RangingGeometry, Rejoining
+from agents.foresight.link_terms import BrokenLinks, LinkQuality, Rejoining
 from agents.foresight.look_ahead import LookAhead
 from agents.foresight.readiness_terms import ChainLateness, CornerLag, OffItinerary, SecondChain, SpareLateness
 from agents.foresight.trunk import TrunkPost
 
 COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
     Driving,
-    Turning,
     GoalChange,
-    NearPerson,
     NearObstacle,
     ChainLateness,
     SpareLateness,
@@ -26,13 +24,8 @@ COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
     LookAhead,
     TrunkPost,
     WayHome,
-    Crowding,
     TakenGoal,
-    RangingGeometry,
     LinkQuality,
     Rejoining,
     BrokenLinks,
 )
-
-STAGED_TERMS: Final = frozenset({Turning, NearPerson, Crowding, RangingGeometry})
-"""These count only for a team that drives in stages. Robots that steer themselves see to such matters."""

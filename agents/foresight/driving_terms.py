@@ -1,4 +1,4 @@
-"""Cost terms of driving itself: metres, turns, changes of mind, and being in somebody's way."""
+"""Cost terms of driving itself: metres, changes of mind, and positions that are taken."""
 
 from __future__ import annotations
 
@@ -8,9 +8,7 @@ import numpy as np
 
 from agents.foresight.constants import FORESIGHT_COSTS
 from agents.foresight.cost_term import FORBIDDEN, CostTerm
-from agents.foresight.making_way import cost_of_approaching, cost_of_meeting, cost_of_standing_near
 from agents.foresight.moves import SAME_M, RobotMoves
-from agents.foresight.scene import MoveScene
 from planning.arrays import Floats
 from planning.readiness.moves import measure_crowding
 
@@ -25,46 +23,15 @@ class Driving(CostTerm):
         return FORESIGHT_COSTS.metre * self.scene.advantage**2 * robot.lengths_m
 
 
-class Turning(CostTerm):
-    """The turn by which a move begins, and the time that a robot on wheels loses in it."""
-
-    name = "turning"
-
-    def cost(self, robot: RobotMoves) -> Floats:
-        """By the angle, and by the slowdown."""
-        slowed = FORESIGHT_COSTS.slowed * _inertia_s(self.scene, robot) * robot.slowdowns
-        return FORESIGHT_COSTS.turn * robot.turns_rad + slowed
-
-
 class GoalChange(CostTerm):
     """Another goal than before. Without this term, robots would follow every whim of the forecast."""
 
     name = "goal_change"
 
     def cost(self, robot: RobotMoves) -> Floats:
-        """The same for every other goal; more for a robot that is driving."""
-        team = self.scene.team
-        moving = FORESIGHT_COSTS.inert * _inertia_s(self.scene, robot) * team.headings[robot.row].any()
-        changes = np.hypot(*(robot.goals - team.goals[robot.row]).T) > SAME_M
-        return np.asarray((FORESIGHT_COSTS.change + moving) * changes)
-
-
-class NearPerson(CostTerm):
-    """Coming near to the person, who has the right of way. A robot that has to brake holds up the others."""
-
-    name = "near_person"
-    scope = "person"
-
-    def cost(self, robot: RobotMoves) -> Floats:
-        """For each moment near a forecast path, and for not making way for a person who stands."""
-        scene, chosen = self.scene, FORESIGHT_COSTS
-        model, person, walls = scene.model, scene.person, scene.network.target_links.sight.triangles
-        clear_m = robot.apart_m + chosen.clear_m * scene.advantage**0.5
-        crowding = measure_crowding(robot.tracks, person.places, person.chances, clear_m, walls)
-        cost: Floats = model.step_s * chosen.in_way * scene.advantage**2 * crowding + cost_of_meeting(scene, robot)
-        for position in scene.team.standing_person:
-            cost += cost_of_standing_near(scene, robot, position) + cost_of_approaching(scene, robot, position)
-        return cost
+        """The same for every other goal."""
+        changes = np.hypot(*(robot.goals - self.scene.team.goals[robot.row]).T) > SAME_M
+        return np.asarray(FORESIGHT_COSTS.change * changes)
 
 
 class NearObstacle(CostTerm):
@@ -86,23 +53,6 @@ class NearObstacle(CostTerm):
         return cost
 
 
-class Crowding(CostTerm):
-    """Coming near to another robot, so that one of the two would have to wait."""
-
-    name = "crowding"
-    follows_others = True
-
-    def cost(self, robot: RobotMoves) -> Floats:
-        """For each moment near the track of another robot."""
-        scene, others = self.scene, self.scene.others(robot)
-        crowding, walls = np.zeros(len(robot.goals)), scene.network.target_links.sight.triangles
-        for apart_m in sorted({other.apart_m for other in others}):
-            tracks = scene.tracks([other for other in others if other.apart_m == apart_m])[1:]
-            near_m = 0.5 * (robot.apart_m + apart_m) + FORESIGHT_COSTS.room_m
-            crowding += measure_crowding(robot.tracks, tracks, np.ones(len(tracks)), near_m, walls)
-        return scene.model.step_s * FORESIGHT_COSTS.crowded * crowding
-
-
 class TakenGoal(CostTerm):
     """A goal too near to that of another robot."""
 
@@ -121,8 +71,3 @@ class TakenGoal(CostTerm):
                 later = robot.lengths_m + apart_m > meanwhile_m
                 taken |= near & later if self.scene.ousts else near
         return np.where(taken, FORBIDDEN, 0.0)
-
-
-def _inertia_s(scene: MoveScene, robot: RobotMoves) -> float:
-    """How long a body is taken to need to stand."""
-    return max(robot.kind.braking_s, FORESIGHT_COSTS.least_inertia_s * (scene.target.track is not None))

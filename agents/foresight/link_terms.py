@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Final
-
 import numpy as np
 
 from agents.foresight.constants import FORESIGHT_COSTS
@@ -16,9 +14,6 @@ from planning.links.link_model import LinkModel
 from planning.radio.radio_model import RadioModel
 from planning.radio.radio_weights import transmissions
 from planning.readiness.moves import price_breaks
-
-TELLING: Final = 0.1
-"""Ranges are half as vague as those along one line if they tell so much across it: two, 26° apart."""
 
 
 class BrokenLinks(CostTerm):
@@ -60,27 +55,6 @@ class Rejoining(CostTerm):
             return None
         needs_s = np.sqrt(robot.efforts_s2[:, linked].min(axis=1, initial=NEVER_S**2))
         return np.asarray(self.scene.urgency.broken * needs_s)
-
-
-class RangingGeometry(CostTerm):
-    """Ranges that all come along one line, and so cannot tell the person from their mirror image."""
-
-    name = "ranging_geometry"
-    scope = "branch"
-    follows_others = True
-
-    def cost(self, robot: RobotMoves) -> Floats | None:
-        """The full cost if all ranges come along one line after the move; the less the more they spread."""
-        scene = self.scene
-        if scene.target.track is None:
-            return None
-        person, c = scene.person.middle, len(robot.goals)
-        anchors = np.concatenate([robot.goals, scene.tracks(scene.others(robot))[:, -1]])
-        ranges = np.asarray(scene.network.target_links.direct(person, anchors))
-        axes = ranges * np.exp(2j * np.arctan2(*(anchors - person).T))
-        # The lesser eigenvalue of the sum of u uᵀ over the directions u.
-        across = 0.5 * (ranges[:c] + ranges[c:].sum() - np.abs(axes[:c] + axes[c:].sum()))
-        return np.asarray(scene.urgency.vague * TELLING / (TELLING + across))
 
 
 class LinkQuality(CostTerm):

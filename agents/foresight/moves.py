@@ -9,7 +9,6 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.drivers.steering import ASIDE_RAD
 from agents.foresight.constants import FORESIGHT_COSTS
 from agents.policies.fleet import Fleet, RobotKind
 from agents.targets.forecast import PathForecast
@@ -29,6 +28,9 @@ BEYOND: Final = 0.7
 
 SAME_M: Final = 1e-6
 
+TURNS: Final = 0.5 + 0.25 * np.pi
+"""So many times its braking time does a robot on wheels lose as it turns to set off."""
+
 
 @dataclass(frozen=True, eq=False)
 class Lineup:
@@ -39,16 +41,12 @@ class Lineup:
     """(k, 2) float, in free space."""
     goals: Floats
     """(k, 2) float: where they were sent last."""
-    headings: Floats
-    """(k, 2) float: the directions in which they drive, of length 1; 0 for a robot that stands."""
     late_s: Floats
     """(k,) float: how long after the moves begin each robot leaves its position; below 0 if it leaves before."""
     relays: Sequence[int]
     """Rows of the robots of the standing chain, from the base station outward."""
     obstacles: Floats
     """(m, 2) float: positions where no robot can stand."""
-    standing_person: Floats
-    """(1, 2) float: where a person stands or hardly gets on, so that robots make way; (0, 2) if the person walks."""
 
 
 @dataclass(eq=False)
@@ -60,16 +58,10 @@ class RobotMoves:
     kind: RobotKind
     apart_m: float
     """Least distance between the positions of two robots of its kind. Between two kinds it is the mean."""
-    waits_m: float
-    """How near to the person it has to wait for them."""
     goals: Floats
     """(c, 2) float, metres."""
     lengths_m: Floats
     """(c,) float: of the paths there."""
-    turns_rad: Floats
-    """(c,) float: by how much the robot has to turn to set off."""
-    slowdowns: Floats
-    """(c,) float: how many times its braking time a robot on wheels loses in that turn."""
     arrives_s: Floats
     """(c,) float: when it can expect to be at the goal."""
     tracks: Floats
@@ -91,15 +83,6 @@ class Stops(NamedTuple):
     """(n, 2) float, metres."""
     visible: Bools
     """(n, n): which of them see each other."""
-
-
-class _Drives(NamedTuple):
-    """The fields of :class:`RobotMoves` that depend on one robot alone."""
-
-    turns_rad: Floats
-    slowdowns: Floats
-    arrives_s: Floats
-    tracks: Floats
 
 
 class MoveModel:
@@ -183,17 +166,14 @@ class MoveModel:
             (around.placements < 0) | (around.positions != self.graph.positions[around.placements]).any(1)
         )
 
-    def _find_drives(self, kind: RobotKind, start: Point, heading: Point, late_s: float) -> _Drives:
+    def _find_drives(self, kind: RobotKind, start: Point, late_s: float) -> tuple[Floats, Floats]:
+        """When a robot arrives at each of the c goals around it, (c,), and its tracks (c, t, 2) there."""
         around, geodesics = self._lattices[kind].around(start), kind.graph.geodesics
         goals, lengths_m = around.positions, around.between_m[0]
-        along = (goals - start) @ heading / np.maximum(np.hypot(*(goals - start).T), SAME_M)
-        turns_rad = np.arccos(np.clip(along, -1.0, 1.0)) * (lengths_m > SAME_M)
-        # A body with wheels slows down for a slight turn, and stands for a sharp one.
-        slowdowns = 0.5 * (np.minimum(turns_rad / ASIDE_RAD, 1.0) ** 2 + turns_rad)
-        leaves_s = late_s + kind.braking_s * slowdowns
+        leaves_s = late_s + kind.braking_s * (TURNS * (lengths_m > SAME_M))
         driven_m = (self._times_s - leaves_s[:, None]) * kind.speed_m_s
         tracks = drive(goals[0], goals, driven_m, geodesics.environment.triangles, geodesics.paths)
-        return _Drives(turns_rad, slowdowns, leaves_s + lengths_m / kind.speed_m_s, tracks)
+        return leaves_s + lengths_m / kind.speed_m_s, tracks
 
     def _expect_waits(self, start: Floats, tracks: Floats, paths: Floats, chances: Floats, waits_m: float) -> Floats:
         """How long the person holds up a robot on each track, (c,), seconds. So robots go round a person who stands."""
@@ -210,16 +190,16 @@ class MoveModel:
         smaller_m = self._widest_m - kind.clear_radius_m
         apart_m, waits_m = self.apart_m - 2.0 * smaller_m, self.waits_m - smaller_m
         taken = self.are_taken(stops.positions, team.obstacles, apart_m)
-        (x, y), (u, v), placements = team.positions[row].tolist(), team.headings[row].tolist(), len(self.graph)
+        (x, y), placements = team.positions[row].tolist(), len(self.graph)
         around, first_placement = self._lattices[kind].around((x, y)), len(taken) - placements
         on_lattice = np.array([numbers.get((x, y), 0) for x, y in around.positions.tolist()])
         own: Ints = np.where(self._are_own_stops(around), on_lattice, first_placement + around.placements)
         free = np.append(True, ~taken[own[1:]])
         own[0] = 1 + row
-        drives = _Drives(*(one[free] for one in self._drives(kind, (x, y), (u, v), team.late_s[row])))
+        arrives_s, tracks = (one[free] for one in self._drives(kind, (x, y), team.late_s[row]))
         goals, onward_m = around.positions[free], around.onward_m[free]
-        waits_s = self._expect_waits(goals[0], drives.tracks, paths, chances, waits_m)
-        left_m = (np.maximum(drives.arrives_s - self.move_s, 0.0) + waits_s) * kind.speed_m_s
+        waits_s = self._expect_waits(goals[0], tracks, paths, chances, waits_m)
+        left_m = (np.maximum(arrives_s - self.move_s, 0.0) + waits_s) * kind.speed_m_s
         # Far from a robot the placements are fine enough, so it takes no lattice point of another robot.
         columns = np.full(len(taken), -1)
         columns[own[free]] = placements + np.flatnonzero(free)
@@ -233,13 +213,10 @@ class MoveModel:
             row=row,
             kind=kind,
             apart_m=apart_m,
-            waits_m=waits_m,
             goals=goals,
             lengths_m=around.between_m[0, free].astype(np.float64),
-            turns_rad=drives.turns_rad,
-            slowdowns=drives.slowdowns,
-            arrives_s=drives.arrives_s + waits_s,
-            tracks=drives.tracks,
+            arrives_s=arrives_s + waits_s,
+            tracks=tracks,
             onward_m=onward_m,
             efforts_s2=square_times(lengths_m, np.arange(len(goals)), columns, left_m, *pace),
             chosen=int(np.hypot(*(goals - team.goals[row]).T).argmin()),

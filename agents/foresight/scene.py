@@ -48,8 +48,6 @@ class MoveScene:
     """Names of the routers that the standing chain runs over."""
     rows: Sequence[int]
     """The rows of the robots that serve this person: the branch."""
-    is_staged: bool = True
-    """Whether the robots drive in stages, and do not steer themselves."""
     is_aim_person: bool = True
     """Whether the aim is the person, because the robots suffice."""
     weight: float = 1.0

@@ -91,7 +91,6 @@ class SceneMaker:
             standing_routers=frozenset(router.name for router in routers),
             rows=[row for row, name in enumerate(situation.robots) if name in robots],
             weight=weight,
-            is_staged=mission.motion == "stages",
             homeward={
                 row: request.homeward[name] for row, name in enumerate(situation.robots) if name in request.homeward
             },
@@ -161,7 +160,7 @@ def _links_to(target: Target, links: LinkModel, floor: Environment) -> LinkModel
 
 
 def _keeps_off_m(mission: Mission) -> float:
-    """About how near to the person a robot has to wait (:mod:`agents.driving.right_of_way`), between centres."""
+    """About how near to the person a robot has to wait (:mod:`agents.steering.hazards`), between centres."""
     unnoticed_s = 2.0 / mission.control_hz + (0.0 if mission.announces else 1.0 / mission.ranging.rate_hz)
     touching_m = mission.clear_radius_m + mission.agent_radius_m
     return touching_m + mission.agent_speed_m_s * unnoticed_s + FORESIGHT_COSTS.unsure_m

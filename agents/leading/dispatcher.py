@@ -112,14 +112,14 @@ class Dispatcher:
         self._excused, self._halted = frozenset[str](), False
         """Robots that take part in no plan, as an operator wants it, and whether nobody does."""
         self.cut_off: set[str] = set()
-        """Robots that are aside, and have no way to the others on the map. Another try would only halt the team."""
+        """Robots that are aside, and get no further try. A program may name some."""
         self.reports: list[str] = []
         """Sentences that say why plans ended. The reader empties the list."""
         self.forgotten = False
         """Whether a plan ended because a robot forgot it or does not get on. Then the leader plans at once; after a
         refusal it waits until planning is due, since the robot may refuse again. The reader resets it."""
         self.awaited = False
-        """Whether somebody waits for a revision, to join the plan or to drive on. The reader resets it."""
+        """Whether a robot waits for a revision that takes it into the plan. The reader resets it."""
         self.news = False
         """Whether there is something new to order."""
         self._due = False
@@ -292,9 +292,6 @@ class Dispatcher:
         motion, known = planned.motion, self._authority
         if motion.plan != self._plan or (known is not None and known.over and not (_moves(motion) or self._offered)):
             return False
-        if known is not None and (dropped := sorted(set(known.robots) - planned.option.goals.keys())):
-            self.give_up(f"the corrected map leaves no room for {', '.join(dropped)}")
-            return False
         if known is None:
             self._authority = MovementAuthority(self._epoch, motion, list(planned.option.goals))
             self._held = self._ended = None
@@ -312,12 +309,11 @@ class Dispatcher:
 
     def _judge(self, authority: MovementAuthority, robot: str, before: State, state: State, now_s: float) -> None:
         """Note a robot's progress; end the plan if the robot has left it, refuses it, or does not answer."""
-        finished, stays = authority.finished, len(authority.stays)
+        finished = authority.finished
         if state.progress is not None and authority.hear(robot, state.progress):
             self._due = True
             if authority.finished > finished:
                 self._began_s = now_s
-        self.awaited = self.awaited or len(authority.stays) > stays
         if not state.refusing or state.velocity != (0.0, 0.0):
             self._willing_s[robot] = now_s
         ours = (self._epoch, self._plan)

@@ -1,6 +1,6 @@
 """Leading the team: a part of every peer that has a vote, idle while another one leads.
 
-Each term has a :class:`~agents.leading.leader_term.LeaderTerm` of its own, which is dropped whole when the term ends.
+Each term has a :class:`~agents.leading.term_of_office.TermOfOffice`, which is dropped whole when the term ends.
 What was planned for it is ignored, and the next leader begins from what it has heard itself
 (:mod:`agents.team.latest_reports`).
 

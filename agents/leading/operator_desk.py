@@ -140,7 +140,7 @@ class OperatorDesk:
             self.note("mayday", event.envelope.body.agents)
         elif isinstance(event, Heard) and isinstance(event.envelope.body, OperatorOrder):
             order = event.envelope.body
-            if order.what in ("close", "open"):
+            if order.what in ("close", "open") and self._steers:
                 pass  # :mod:`agents.mapping.map_desk` takes these
             elif order.correlation in self._answers:
                 yield Publish(self._answers[order.correlation])
@@ -174,6 +174,8 @@ class OperatorDesk:
         """Why an order cannot be taken; empty if it can."""
         if isinstance(order, UnreadableOrder):
             return order.fault
+        if order.what in ("close", "open"):
+            return "robots that drive in stages keep to the map as drawn: change its file, or remove planning.motion"
         if order.robot is not None and order.robot not in self._robots:
             return f"{order.robot} is not a robot of this team: choose one of {', '.join(sorted(self._robots))}"
         if objection := self._object_to_person(order):

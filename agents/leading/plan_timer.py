@@ -70,11 +70,6 @@ class PlanTimer:
             return False
         return glance.differs(before, MOVED_M)
 
-    def may_hurry(self, now_s: float, *, joins: bool) -> bool:
-        """Whether a robot that ``joins`` or is held up gets a plan at once. A slow person leaves it time to wait."""
-        slack_s = min(MOVED_M / self._person_m_s, DRIVING_S) if self._skips and self._glance and not joins else 0.0
-        return now_s >= self.rests_until_s and (slack_s <= self._period_s or now_s >= self._planned_s + slack_s)
-
     def note_request(self, glance: Glance | None, now_s: float) -> None:
         """A plan is being made for the person as they are now."""
         self._glance, self._planned_s = glance, now_s

@@ -2,7 +2,7 @@
 
 The tasks of a plan count at once, so nobody waits for the leader or for a teammate. The plan's links become a
 *decision* only when their ends have confirmed them (:mod:`agents.tree.topology`). Until then the order names the tree
-before. The number of the decision goes on from that of the leader before.
+before.
 """
 
 from __future__ import annotations
@@ -10,116 +10,40 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import Final, Literal, NamedTuple
+from typing import Any, Final
 
 import numpy as np
-from msgspec import structs
 
 from agents.driving.movement_authority import Onset
-from agents.leading.node_drops import NodeDrops
-from agents.leading.operator_desk import HOLD, OperatorDesk
-from agents.leading.orders import changes_topology, first_order, is_decision, renew
-from agents.leading.plan_timer import PlanTimer
-from agents.leading.request_maker import RequestMaker
-from agents.mission import Mission
-from agents.planner.result import PlanResult
-from agents.policies.loading import OWN_POLICY, policy_of
-from agents.policies.request import PlanMemory, PlanRequest
-from agents.records import Decision, LogLine, Planned
+from agents.leading.operator_desk import HOLD
+from agents.leading.term_of_office import PACE_S, TermOfOffice
+from agents.policies.request import PlanRequest
 from agents.rhythm import EARLY_S
-from agents.role import Effect, JobDone, Publish, Record
+from agents.role import JobDone, Publish
 from agents.steering.held_ground import HeldGround
-from agents.team.allegiance import Allegiance
-from agents.team.latest_reports import LatestReports
-from agents.team.standing_orders import StandingOrders
-from agents.tree.surroundings import OwnBody
-from agents.tree.topology import TeamTree
-from agents.wording import describe_left_out, describe_plan, is_on_its_way
 from planning.arrays import Floats
-from protocol.election.membership import Presence
-from protocol.messages import Authority, Instruction, MemberWay, OrderedMotion, Plan, Point, RobotTask, State, Term
-
-REPEAT_S: Final = 0.4
-"""Time between two repetitions of an order. Peers that come late, or lose some, hear it within a second."""
-
-PACE_S: Final = 0.04
-"""Least time between two orders."""
+from protocol.messages import MemberWay, OrderedMotion, Plan, Point, RobotTask, State
 
 RETRY_S: Final = 5.0
 """A stuck robot gets no task for so long, and is then tried again."""
 
 
-class _Pending(NamedTuple):
-    """A plan whose tree is being negotiated."""
+class SteeredTerm(TermOfOffice):
+    """Takes the arguments of its base, and ``held``, which has the ground of silent robots from the last ``grants``."""
 
-    plan: Plan
-    planning_s: float
-    base_answers: bool
-    """Whether the base station could answer when the tree was proposed; then its answer is needed."""
-
-
-class SteeredTerm:
-    """See the module.
-
-    Args:
-        mission: roster, rates and periods.
-        term: epoch and leader.
-        allegiance: gives the warrants for orders.
-        tree: negotiates the team's tree.
-        orders: takes the leader's own orders, like those of any leader; the last one tells how the team stands.
-        reports: latest reports of the others.
-        requests: gathers what this peer believes.
-        body: the leader's own body, if it is a robot.
-        desk: has the operators' instructions.
-        held: has the last ``grants``, and so the ground of silent robots.
-        now_s: the present time.
-        complete_by_s: time until which the first plan waits for robots that have not been heard.
-    """
-
-    def __init__(
-        self,
-        mission: Mission,
-        term: Term,
-        allegiance: Allegiance,
-        tree: TeamTree,
-        orders: StandingOrders,
-        reports: LatestReports,
-        requests: RequestMaker,
-        body: OwnBody | None,
-        desk: OperatorDesk,
-        *,
-        held: HeldGround,
-        now_s: float,
-        complete_by_s: float,
-    ) -> None:
-        self.term = term
-        self._mission, self._allegiance, self._standing, self._reports = mission, allegiance, orders, reports
-        self._requests, self._tree, self._desk, self._body, self._held = requests, tree, desk, body, held
-        self._complete_by_s = complete_by_s
-        last = first_order(term.leader) if orders.latest is None else orders.latest
-        self._order = structs.replace(last, authority=Authority(epoch=term.epoch, leader=term.leader, sequence=0))
-        """The last order given, or the next one. The robots go on with the tasks of the leader before."""
-        self._tasks, self._paths = last.tasks, dict[str, tuple[Point, ...]]()
-        self._nodes, self._memory = NodeDrops(mission, last), PlanMemory()
-        self._plan: Plan | None = last if last.decision else None
-        """The plan whose tree is in force, also if another leader made it."""
+    def __init__(self, *arguments: Any, held: HeldGround, now_s: float, complete_by_s: float) -> None:
+        super().__init__(*arguments, now_s=now_s, complete_by_s=complete_by_s)
+        self._held, self._planned_on = held, self._requests.world
+        self._tasks, self._paths = self._order.tasks, dict[str, tuple[Point, ...]]()
+        """The robots go on with the tasks of the leader before."""
         self._latest: Plan | None = self._plan
         """The plan that the tasks come from."""
-        self._pending: _Pending | None = None
         self._states: dict[str, State] = {}
         """The latest report of each robot that is heard."""
         self._stuck_s: dict[str, float] = {}
         """Robot → until when it rests, because it was stuck."""
-        self._instructions: tuple[Instruction, ...] = ()
         self._facts: object = None
         """All whose change calls for a plan at once."""
-        self._planned_on, self._urgent = requests.world, True
-        skips = policy_of(mission).policy == OWN_POLICY
-        self._timer = PlanTimer(mission.planning_period_s, mission.agent_speed_m_s, now_s, skips=skips)
-        self._order_at_s, self._ordered_s = now_s, -math.inf
-        self._complaints: dict[str, str] = {}
-        """Subject → last complaint about it, so that the log has each complaint once."""
-        self._effects: list[Effect] = []
 
     @property
     def next_s(self) -> float:
@@ -130,11 +54,6 @@ class SteeredTerm:
     def aside(self) -> Mapping[str, Point]:
         """Robots that are stuck, and where they stand."""
         return {name: state.position for name, state in self._states.items() if name in self._stuck_s}
-
-    def collect(self) -> list[Effect]:
-        """Effects since the last call."""
-        effects, self._effects = self._effects, []
-        return effects
 
     def lead(self, now_s: float) -> None:
         """Take in what is new, and give the order that is due."""
@@ -194,11 +113,7 @@ class SteeredTerm:
     def ask_now(self, now_s: float) -> PlanRequest | None:
         """The request to plan, with the positions of now."""
         missing = (robot.name for robot in self._mission.robots if robot.name not in self._states)
-        if now_s < self._complete_by_s and any(self._allegiance.presence(one) is not Presence.GONE for one in missing):
-            return None
-        if HOLD in self._instructions:
-            return None
-        targets = self._desk.expect(self._requests.targets(self._instructions, now_s), now_s)
+        targets = self._find_targets(missing, now_s)
         if not targets:
             return None
         self._urgent = False
@@ -225,23 +140,16 @@ class SteeredTerm:
 
     def take(self, done: JobDone, now_s: float) -> None:
         """Act on the result of a planning job: give its tasks, and decide on its tree or propose that."""
-        if slow := self._timer.note_result(done.duration_s, now_s):
-            self._complain("warning", "the leader plans less often: ", slow)
-        self._complain("error", "planning failed, so the last deployment stays in force: ", done.failure)
-        if done.failure:
+        if (result := self._read(done, now_s)) is None:
             return
-        result: PlanResult = done.result
-        plan, costs = result.plan, {robot: dict(terms) for robot, terms in result.costs.items()}
-        self._memory, self._latest, self._tasks, self._paths = result.memory, plan, result.tasks, dict(result.paths)
-        self._effects.append(Record(Planned(planning_s=done.duration_s, in_sight_s=result.in_sight_s, costs=costs)))
-        self._complain("warning", "excluded from the plan: ", describe_left_out(result.left_out))
+        plan = self._latest = result.plan
+        self._tasks, self._paths = result.tasks, dict(result.paths)
         if self._tree.is_in_force(plan.edges):
             self._decide(plan, done.duration_s)
         # The ends of the new links judge them by these tasks, so the order comes first.
         self._give_order(now_s)
         if self._plan is not plan and self._pending is None and self._tree.may_propose(now_s, urgent=True):
-            self._pending = _Pending(plan, done.duration_s, self._tree.base_answers)
-            self._effects += self._tree.propose(plan.edges, None, self._mission.topology, describe_plan(plan), now_s)
+            self._propose(plan, None, done.duration_s, now_s)
 
     def _settle(self, now_s: float) -> None:
         """Decide on the pending plan if its tree is in force; withdraw the tree if it has no future."""
@@ -257,37 +165,12 @@ class SteeredTerm:
             return
         self._pending = None
 
-    def _decide(self, plan: Plan, planning_s: float) -> None:
-        """Make a plan the one that stands."""
-        before, self._plan = self._plan, plan
-        if plan.serves != (before is None or before.serves):
-            self._log("info" if plan.serves or is_on_its_way(plan) else "warning", describe_plan(plan))
-        decides = is_decision(plan, before)
-        self._order = renew(self._order, plan, decides=decides)
-        if decides:
-            changed = changes_topology(plan, before)
-            decision = Decision(deployment=self._order, planning_s=planning_s, topology_changed=changed)
-            self._effects.append(Record(decision))
-
     def _give_order(self, now_s: float) -> None:
-        """Give the present order under the next authority, if the lease allows and this peer itself can take it."""
-        self._order_at_s = now_s + PACE_S
-        warrant = self._allegiance.warrant(now_s)
-        if warrant is None:
-            return
-        authority = structs.replace(self._order.authority, sequence=self._order.authority.sequence + 1)
         # A robot that has fallen silent keeps its task until the next plan, and needs it if it is heard again.
         held = {*self._desk.excused, *(name for name, until_s in self._stuck_s.items() if now_s <= until_s)}
         tasks = () if HOLD in self._instructions else tuple(one for one in self._tasks if one.robot not in held)
-        order = structs.replace(
-            self._order, authority=authority, warrant=warrant, instructions=self._instructions, tasks=tasks,
-            motion=self._expected_motion(tasks), **self._nodes.news,
-        )  # fmt: skip
-        if self._standing.give(order, now_s):
-            return
-        self._nodes.note_order(authority)
-        self._order, self._ordered_s, self._order_at_s = order, now_s, now_s + REPEAT_S
-        self._effects += [Publish(order), *self._tree.look(now_s)]
+        if self._take_next_order(self._expected_motion(tasks), tasks, now_s):
+            self._effects += [Publish(self._order), *self._tree.look(now_s)]
 
     def _expected_motion(self, tasks: tuple[RobotTask, ...]) -> OrderedMotion | None:
         """The paths that the leader expects, for programs that watch. They schedule and certify nothing."""
@@ -306,15 +189,6 @@ class SteeredTerm:
             plan=0, revision=0, first_stage=0, released=-1, ways=tuple(ways), connection="none",
             map_revision=self._planned_on.revision,
         )  # fmt: skip
-
-    def _complain(self, level: Literal["info", "warning", "error"], what: str, why: str) -> None:
-        """Log a complaint, unless the last one about the same subject was equal."""
-        if why and why != self._complaints.get(what):
-            self._log(level, f"{what}{why}")
-        self._complaints[what] = why
-
-    def _log(self, level: Literal["info", "warning", "error"], text: str) -> None:
-        self._effects.append(Record(LogLine(level=level, text=text)))
 
 
 def _soon(state: State) -> Point:

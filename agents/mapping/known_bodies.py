@@ -12,8 +12,9 @@ from typing import Final
 import numpy as np
 
 from agents.driver import patience_s
-from agents.driving.agent_source import AgentSource
 from agents.mission import Mission
+from agents.sensing.announced_place import AnnouncedPlace
+from agents.sensing.shared_estimate import SharedEstimate
 from agents.team.latest_reports import LatestReports
 from estimation.measurements.range_log import TimedRange
 from planning.arrays import Bools, Floats, Ints
@@ -60,7 +61,7 @@ class KnownBodies:
         mission: Mission,
         name: str,
         reports: LatestReports,
-        agent: AgentSource,
+        agent: SharedEstimate | AnnouncedPlace,
         own_range: Callable[[], TimedRange | None],
         others: Sequence[KnownBodies] = (),
     ) -> None:

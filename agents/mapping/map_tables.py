@@ -10,8 +10,6 @@ import shapely
 
 from agents.advice.breaks_ahead import BreaksAhead
 from agents.driver import CLEARANCE_M
-from agents.driving.certificate_judge import Judge, certificate_judge, certified_precedences
-from agents.driving.team_progress import Precedences
 from agents.mapping.areas import corrected_floor, shape_of, shapes_of
 from agents.mapping.patches import PLAN
 from agents.mission_links import nominal_links
@@ -100,10 +98,7 @@ class MapTables:
     def prepare(self) -> None:
         """Build what every voter reads in its control loop. It takes some hundredths of a second, so a job calls it."""
         _ = self.nominal_links.sight.triangles, self.roadmap.links.sight.triangles
-        if self._mission.motion == "stages":
-            _ = self.judge, self.precedences
-        else:
-            _ = self.destinations.onward, [self.steered_floor(robot.name) for robot in self._mission.robots]
+        _ = self.destinations.onward, [self.steered_floor(robot.name) for robot in self._mission.robots]
         _ = (
             self.expectation,
             [self.sight_of(name) for name, one in self._mission.person_traits.items() if not one.announces],
@@ -151,16 +146,6 @@ class MapTables:
             alike = (one for one in self._floors.values() if one.routes is routes)
             floor = self._floors[robot] = next(alike, None) or steered_floor(self._mission, self.world, routes)
         return floor
-
-    @cached_property
-    def judge(self) -> Judge:
-        """Certifies motions."""
-        return certificate_judge(self._mission, self.world)
-
-    @cached_property
-    def precedences(self) -> Precedences:
-        """Says who has to wait for whom in them."""
-        return certified_precedences(self._mission, self.world)
 
     @cached_property
     def nominal_links(self) -> LinkModel:

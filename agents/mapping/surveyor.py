@@ -13,8 +13,6 @@ from typing import Final, NamedTuple, Protocol
 
 import numpy as np
 
-from agents.driving.obstacles.door_pace import DoorPace, Doorway
-from agents.driving.obstacles.scan_guard import ScanGuard
 from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_tables import MapTables
 from agents.mapping.tile_message import pack_tile
@@ -65,7 +63,6 @@ class Surveyor:
         guard: gets each scan, and by how much the pose is off.
         robot: reports where the scanner sees the person.
         tell_own: takes each observation, too, as this robot may lead and does not hear itself.
-        door_pace: finds the middle of a narrow door; None: the robot has no door margin.
     """
 
     hears = frozenset[str]()
@@ -77,18 +74,15 @@ class Surveyor:
         name: str,
         tables: MapTables,
         bodies: KnownBodies,
-        guard: ScanGuard | ScanView,
+        guard: ScanView,
         robot: ScanningRobot,
         tell_own: Callable[[MapObservation, float], None],
-        door_pace: DoorPace | None = None,
     ) -> None:
         self._mission, self._tables, self._bodies, self._guard, self._robot = mission, tables, bodies, guard, robot
         self._steers_by_walls = mission.steers_by_walls
         is_real = name in mission.drivers  # real headings are not exact
         self._matches = mission.steers_by_walls or mission.pose_error_m > MATCHED_M or is_real
-        self._tell_own, self._door_pace = tell_own, door_pace
-        self._shift: Point = (0.0, 0.0)
-        """What the walls in the last scan add to the pose, metres."""
+        self._tell_own = tell_own
         self._grid: ScanGrid | None = None
         """None before the first scan."""
         self._added_s = self._told_s = -math.inf
@@ -112,19 +106,7 @@ class Surveyor:
         grid.centre(scan.origin)
         kinds, on_team = grid.classify(scan.hits), self._bodies.on_team(scan.hits)
         known = on_team | self._bodies.on_person(scan.hits, now_s)
-        if isinstance(self._guard, ScanView):
-            self._guard.shift = self._shift
-            self._guard.see(
-                scan.origin, scan.hits, now_s, mapped=~kinds.on_open_floor, known=known, sudden=kinds.sudden
-            )
-        else:
-            door = Doorway() if self._door_pace is None else self._door_pace.measure(scan.hits[~known])
-            # The robot takes the middle of a narrow door to be on its path. The map gets the scan as it is.
-            self._guard.shift = self._shift[0] - door.aside[0], self._shift[1] - door.aside[1]
-            self._guard.see(
-                scan.hits - door.aside, now_s, explained=~kinds.on_open_floor, strangers=kinds.sudden & ~known,
-                barred_at=door.barred_at,
-            )  # fmt: skip
+        self._guard.see(scan.origin, scan.hits, now_s, mapped=~kinds.on_open_floor, known=known, sudden=kinds.sudden)
         self._robot.person_at = self._bodies.find_person(scan.origin, scan.hits[~(kinds.explained | on_team)], now_s)
         if now_s < self._added_s + SCAN_S:
             return
@@ -145,7 +127,7 @@ class Surveyor:
         dx, dy, turn_rad = match_scan(scan.origin, scan.hits, walls[near], self._mission.pose_error_m)
         if not self._steers_by_walls:
             dx, dy = 0.0, 0.0  # the guard needs hits and pose in one frame
-        self._shift = dx, dy
+        self._guard.shift = dx, dy
         return Scanned((x + dx, y + dy), scan.angles_rad + turn_rad, scan.ranges_m)
 
     def _due(self, grid: ScanGrid, now_s: float) -> list[Index]:

@@ -17,8 +17,7 @@ from agents.records import LogLine
 from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record, Woken
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
-from planning.certificate import Precedence
-from protocol.messages import MapPatch, MapRevision, OrderedMotion
+from protocol.messages import MapPatch, MapRevision
 
 BUILDING: Final = "building the map"
 """Name of the job beside the control loop."""
@@ -61,14 +60,6 @@ class TeamMap:
         """Of the map in force."""
         return self.tables.corrections.revision
 
-    def judge(self, motion: OrderedMotion) -> str:
-        """What is wrong with a motion on the revision that it names; empty if nothing is."""
-        return self._tables_of(motion).judge(motion)
-
-    def precedences(self, motion: OrderedMotion) -> Precedence:
-        """Who has to wait for whom in a certified motion."""
-        return self._tables_of(motion).precedences(motion)
-
     def is_behind(self) -> bool:
         """Whether a later revision than the one in force is known, here or to a voter that is heard."""
         return self._building is not None or any(known > self.revision for known in self.of_others().values())
@@ -94,11 +85,6 @@ class TeamMap:
         if isinstance(event, JobDone) and event.job == BUILDING:
             return self._finish(event, now_s)
         return ()
-
-    def _tables_of(self, motion: OrderedMotion) -> MapTables:
-        if motion.map_revision == PLAN.revision:
-            return self._atlas.plan
-        return next((one for one in self._recent if one.corrections.revision == motion.map_revision), self.tables)
 
     def _take(self, sender: str, patch: MapPatch) -> None:
         term = self._allegiance.term or self._allegiance.followed

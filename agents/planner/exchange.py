@@ -7,20 +7,16 @@ from collections.abc import Mapping
 from msgspec import structs
 
 from agents.policies.deployments.assignment import assign
-from agents.policies.fleet import Fleet
+from planning.paths.geodesic import GeodesicMap
 from protocol.messages import ChainReason, Plan, Point
 
 
-def exchange_goals(plan: Plan, fleet: Fleet, robots: Mapping[str, Point], previous: Plan | None) -> Plan:
-    """The plan with the goals of some robots, given with their positions, assigned anew within each kind."""
+def exchange_goals(plan: Plan, geodesics: GeodesicMap, robots: Mapping[str, Point], previous: Plan | None) -> Plan:
+    """The plan with the goals of some robots, given with their positions, assigned anew."""
     before = {} if previous is None else {one.robot: one.position for one in previous.placements}
-    renamed: dict[str, str] = {}
-    for kind in dict.fromkeys(fleet[name] for name in robots):
-        alike = {name: position for name, position in robots.items() if fleet[name] == kind}
-        theirs = [one for one in plan.placements if one.robot in alike]
-        names = assign(kind.graph.geodesics, alike, [one.position for one in theirs], before)
-        renamed |= {one.robot: name for one, name in zip(theirs, names, strict=True)}
-    return rename_robots(plan, {one.robot: renamed[one.robot] for one in plan.placements if one.robot in renamed})
+    theirs = [one for one in plan.placements if one.robot in robots]
+    names = assign(geodesics, robots, [one.position for one in theirs], before)
+    return rename_robots(plan, {one.robot: name for one, name in zip(theirs, names, strict=True)})
 
 
 def rename_robots(plan: Plan, renamed: Mapping[str, str]) -> Plan:
@@ -33,8 +29,5 @@ def rename_robots(plan: Plan, renamed: Mapping[str, str]) -> Plan:
         placements=tuple(structs.replace(one, robot=renamed.get(one.robot, one.robot)) for one in plan.placements),
         edges=tuple((renamed.get(one, one), renamed.get(other, other)) for one, other in plan.edges),
         second=tuple(renamed.get(name, name) for name in plan.second),
-        branches=tuple(
-            structs.replace(one, robots=tuple(renamed.get(name, name) for name in one.robots)) for one in plan.branches
-        ),
         why=structs.replace(plan.why or ChainReason(), exchanged=exchanged),
     )

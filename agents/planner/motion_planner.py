@@ -23,9 +23,8 @@ agent holds about as long as if everybody could drive at once; if there is none,
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 import numpy as np
@@ -36,10 +35,10 @@ from agents.driving.motion_message import put_off, to_motion
 from agents.driving.movement_authority import Onset
 from agents.mission import Mission
 from agents.mission_links import planned_links
-from agents.planner.clear_onset import clear_onset, take_back
+from agents.planner.clear_onset import clear_onset
 from agents.planner.constants import MOTION
 from agents.policies.deployments.rollout import Haste, Prospect
-from agents.policies.fleet import Fleet, alike, radius_of, speed_of
+from agents.policies.fleet import Fleet, alike
 from agents.policies.whereabouts import Whereabouts
 from planning.arrays import Floats
 from planning.environment.connectivity import component_labels
@@ -54,15 +53,11 @@ from protocol.messages import MapRevision, MemberWay, OrderedMotion, Point
 if TYPE_CHECKING:
     from agents.driving.certificate_judge import Judge
     from planning.environment import Environment
-    from planning.paths.geodesic import GeodesicMap
     from planning.placements.placement_graph import PlacementGraph
 
 
 ARRIVED_M: Final = 1e-6
 """Distance to a goal within which a robot stands there: its steps add up with rounding."""
-
-UNTIL_EMPTY_S: Final = 1e4
-"""Price of goals that are not reached while a battery runs out: more than any link is worth."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -111,7 +106,7 @@ class MotionPlanner:
         placements: places where robots can stop to let others pass, with shortest paths.
         judge: the certificate by which the robots will judge the motion.
         map_revision: of the map, which each motion names.
-        fleet: speed, size and space of each robot; None: each is like the largest and the slowest.
+        fleet: the kinds of the robots, for those who ask. Each robot is planned as the largest and the slowest.
     """
 
     def __init__(
@@ -124,23 +119,17 @@ class MotionPlanner:
         fleet: Fleet | None = None,
     ) -> None:
         self.fleet = fleet or alike(mission, placements)
-        self._radius_m, self._speed_m_s = (
-            partial(radius_of, mission, self.fleet),
-            partial(speed_of, mission, self.fleet),
-        )
+        self._speed_m_s = mission.least_speed_m_s
         self._mission, self._links = mission, planned_links(mission, environment)
         self._lag_s = MOTION.lag * mission.braking_s
         self._stage_s = max(MOTION.stage_s, mission.braking_s)
         self._placements, self._judge, self._map_revision = placements, judge, map_revision
-        self.geodesics, self.is_staged = placements.geodesics, mission.motion == "stages"
+        self.geodesics = placements.geodesics
         self.base, self.agent = mission.base_station.name, mission.tracked_agent.name
 
     def clear(self, onset: Onset, lost: Mapping[str, Floats]) -> tuple[Onset, dict[str, Point]]:
         """The onset with all robots clear of each other and of walls, and those that have no room for that."""
-        kept = onset.kept
-        if kept is not None and kept.map_revision != self._map_revision and self._judge(kept):
-            onset = replace(onset, kept=_ask(kept, frozenset()))  # they are driven all the same, if the discs fit
-        return clear_onset(self._mission, self.fleet, self._judge, take_back(self._judge, onset), lost)
+        return clear_onset(self._mission, self.geodesics, self._judge, onset, lost)
 
     def find_late(self, onset: Onset) -> dict[str, int]:
         """Robots that have more released stages to drive than others, and how many."""
@@ -159,7 +148,7 @@ class MotionPlanner:
         links: LinkModel | None = None,
         searches: bool = False,
         hasty: bool = False,
-        must_arrive: bool = False,
+        must_arrive: bool = False,  # noqa: ARG002 - programs pass it
     ) -> PlannedMotion:
         """A motion to the goals of one of the options.
 
@@ -171,10 +160,9 @@ class MotionPlanner:
             routers: relays that are no robots; None: those of the link model.
             links: the link model; None: that of the mission.
             searches: whether the robots look for the agent. Then they need not see each other, where radio passes
-                walls, and the one that finds it may hand back its way.
-            hasty: whether the goals are near, and all that counts is to be there soon. Takes one option. Such
-                plans come often, so robots may hand back their ways.
-            must_arrive: whether the goals count for more than any link, because a battery runs out.
+                walls.
+            hasty: whether the goals are near, and all that counts is to be there soon. Takes one option.
+            must_arrive: has no effect, since robots with batteries steer themselves.
 
         Returns:
             The best motion found; at worst everybody stays at the onset.
@@ -200,7 +188,7 @@ class MotionPlanner:
         ways = [self._geodesics_of(onset, option) for option in options]
         driven_s = np.maximum(prospect.times_s - self._lag_s, 0.0)
         hoped_s = max(
-            prospect.worth(np.stack([walk(own, driven_s * self._speed_m_s(name)) for name, own in among.items()], 1))
+            prospect.worth(np.stack([walk(own, driven_s * self._speed_m_s) for own in among.values()], 1))
             for among in ways
         )
         # Detours around robots that are in the way take long to find, and to drive.
@@ -217,7 +205,7 @@ class MotionPlanner:
                 found = self._find(onset, option, joined, agent, lost, links, effort)
                 holds_s = prospect.worth(_places(found.schedule, prospect.times_s, self._lag_s)[:, :members])
                 worth_s = holds_s - MOTION.laxity_s * (laxity - strictest) - MOTION.stranded_s * (not found.arrives)
-                worth_s -= parted_s * (laxity > 1) + UNTIL_EMPTY_S * (must_arrive and not found.arrives)
+                worth_s -= parted_s * (laxity > 1)
                 candidates.append(Candidate(worth_s, laxity, option, found))
                 if laxity == strictest and found.way == "direct" and holds_s >= hoped_s - MOTION.slower_s:
                     break
@@ -226,7 +214,7 @@ class MotionPlanner:
                 break
         less = best.laxity > max(1, strictest) or not best.found.arrives
         reason = candidates[0].found.reason if less else ""
-        planned = self._certify(onset, best, lost, reason, takes_back=hasty or searches)
+        planned = self._certify(onset, best, lost, reason)
         barred = (one.found.between for one in candidates if one.laxity == 3 and not one.found.arrives)
         return planned if planned.arrives else replace(planned, barred=next(barred, None))
 
@@ -241,9 +229,8 @@ class MotionPlanner:
         effort: int,
     ) -> TeamMotion:
         """The motion to an option's goals in which these members stay in one network."""
-        mission, standing = self._mission, _standing_alone(lost, self._radius_m)
-        if self._map_revision != (0, 0):
-            standing = {name: at for name, at in standing.items() if self.geodesics.environment.contains([at])[0]}
+        mission, radius_m = self._mission, self._mission.clear_radius_m
+        standing = _standing_alone(lost, 2.0 * radius_m)
         starts = {self.base: onset.places[self.base], **{name: onset.places[name] for name in option.goals}, **standing}
         goals = {name: _goal(option, name, place) for name, place in starts.items()}
         unscheduled = {name: np.array([place]) for name, place in links.working_routers.items()}
@@ -253,25 +240,18 @@ class MotionPlanner:
             links,
             list(starts.values()),
             list(goals.values()),
-            [self._radius_m(name) for name in starts],
+            [0.0 if name == self.base else radius_m for name in starts],
             members=list(starts),
-            speed_m_s=[self._speed_m_s(name) for name in starts],
+            speed_m_s=self._speed_m_s,
             joined=joined,
             unscheduled=unscheduled,
-            obstacles=[
-                (where, self._radius_m(name) + MOTION.clearance_m)
-                for name, where in lost.items()
-                if name not in standing
-            ],
-            geodesics={name: self._space_of(name) for name in starts},
+            obstacles=[(where, radius_m + MOTION.clearance_m) for name, where in lost.items() if name not in standing],
+            geodesics=self.geodesics,
             placements=self._placements,
             may_part=False,
             effort=effort,
             lag_s=self._lag_s,
         )
-
-    def _space_of(self, member: str) -> GeodesicMap:
-        return self.fleet[member].graph.geodesics if member in self.fleet else self.geodesics
 
     def _may_lose_each_other(self, onset: Onset, links: LinkModel) -> bool:
         """Whether radio ends at walls, and the team is one network now."""
@@ -286,37 +266,33 @@ class MotionPlanner:
         return (team | {self.agent}, team, frozenset((self.base, *option.ends)), frozenset[str]())[laxity]
 
     def _geodesics_of(self, onset: Onset, option: Option) -> dict[str, Floats]:
-        """Shortest path of each member to its goal, (m, 2), metres; a single point if it stands or has no path."""
+        """Shortest path of each member to its goal, (m, 2), metres; a single point if it stands."""
         paths = {}
         for name in (self.base, *option.goals):
-            place, space = onset.places[name], self._space_of(name)
+            place = onset.places[name]
             goal = _goal(option, name, place)
-            is_too_wide = space is not self.geodesics and not space.environment.contains([goal])[0]
-            paths[name] = np.array([place]) if goal == place or is_too_wide else space.path(place, goal)
+            paths[name] = np.array([place]) if goal == place else self.geodesics.path(place, goal)
         return paths
 
     def _count_conflicts(self, ways: Mapping[str, Floats]) -> int:
         """Number of ordered pairs of robots that conflict on these ways: one stands in the way, or they must pass."""
         own = [way for name, way in ways.items() if name != self.base]
-        radii_m = np.array([self._radius_m(name) for name in ways if name != self.base])
+        apart_m = 2.0 * self._mission.clear_radius_m
         starts, goals = (
-            np.array([distances(way, [other[end] for other in own]) for way in own]) < radii_m[:, None] + radii_m
-            for end in (0, -1)
+            np.array([distances(way, [one[end] for one in own]) for way in own]) < apart_m for end in (0, -1)
         )
         conflicts = (starts & goals) | (starts & starts.T) | (goals & goals.T)
         return int(np.count_nonzero(conflicts)) - len(own)
 
-    def _certify(
-        self, onset: Onset, best: Candidate, lost: Mapping[str, Floats], reason: str, *, takes_back: bool
-    ) -> PlannedMotion:
+    def _certify(self, onset: Onset, best: Candidate, lost: Mapping[str, Floats], reason: str) -> PlannedMotion:
         """The motion as an order, certified for the strictest demand that the kept stages before it meet, too."""
         option, found = best.option, best.found
         schedule = shorten(found.schedule, self._stage_s, MOTION.growth)
         new = to_motion(schedule, plan=0, revision=0, first_stage=0, released=-1, connection="none")
         stages = len(new.ways[0].stages)
-        standing = (_standing_somewhere(name, way, self._radius_m(name), stages) for name, way in lost.items())
+        standing = (_standing_somewhere(name, way, self._mission.clear_radius_m, stages) for name, way in lost.items())
         planned = (way for way in new.ways if way.member not in lost)
-        new = structs.replace(new, ways=(*planned, *standing), takes_back=takes_back, map_revision=self._map_revision)
+        new = structs.replace(new, ways=(*planned, *standing), map_revision=self._map_revision)
         continued = onset.continued(new)
         joined = frozenset(found.connection)
         kept = frozenset[str]() if onset.kept is None else joined_members(onset.kept)
@@ -332,16 +308,13 @@ class MotionPlanner:
         raise ValueError(f"the planned motion failed certification: {fault}")
 
 
-def _standing_alone(lost: Mapping[str, Floats], radius_m: Callable[[str], float]) -> dict[str, Point]:
+def _standing_alone(lost: Mapping[str, Floats], apart_m: float) -> dict[str, Point]:
     """The lost robots with one possible place, clear of each other: discs like any others, which need no clearance."""
     places = {name: _point(where[0]) for name, where in lost.items() if len(where) == 1}
     return {
         name: place
         for name, place in places.items()
-        if all(
-            other == name or math.dist(place, where) >= radius_m(name) + radius_m(other)
-            for other, where in places.items()
-        )
+        if all(other == name or math.dist(place, where) >= apart_m for other, where in places.items())
     }
 
 

@@ -11,6 +11,7 @@ from msgspec import structs
 
 from agents.planner.motion_planner import MotionPlanner
 from agents.policies.request import PlanRequest
+from agents.policies.roadmap import Roadmap
 from planning.placements.placement_graph import PlacementGraph
 from protocol.messages import Plan, Point
 
@@ -31,21 +32,24 @@ def nearest_free(graph: PlacementGraph, position: Point) -> Point | None:
     return (x, y) if math.dist((x, y), position) <= graph.radius_m else None
 
 
-def make_plausible(request: PlanRequest, graph: PlacementGraph, motions: MotionPlanner) -> PlausibleRequest:
-    """The request without robots, goals and routers in walls, and with the moves that bring touching robots clear."""
+def make_plausible(request: PlanRequest, roadmap: Roadmap, motions: MotionPlanner | None) -> PlausibleRequest:
+    """The request without robots, goals and routers in walls.
+
+    ``motions`` is given for robots that drive in stages. It adds the moves that bring touching robots clear.
+    """
+    graph, fleet, base = roadmap.graph, roadmap.fleet, roadmap.mission.base_station.name
 
     def graph_of(name: str) -> PlacementGraph:
-        return motions.fleet[name].graph if name in motions.fleet else graph
+        return fleet[name].graph if name in fleet else graph
 
     positions: dict[str, Point] = {}
     left_out: dict[str, Point] = {}
     for name, position in request.onset.places.items():
-        inside = position if name == motions.base else nearest_free(graph_of(name), position)
+        inside = position if name == base else nearest_free(graph_of(name), position)
         if inside is None:
             left_out[name] = position
         else:
-            is_exact = motions.is_staged and (request.onset.kept is None or request.world.is_revised)
-            positions[name] = position if is_exact else inside
+            positions[name] = position if motions is not None and request.onset.kept is None else inside
     lost = {}
     for name, path in {**request.lost, **{name: np.array([at]) for name, at in left_out.items()}}.items():
         # What a revision has at a robot's position may be that very robot, so it needs its room all the same.
@@ -56,7 +60,7 @@ def make_plausible(request: PlanRequest, graph: PlacementGraph, motions: MotionP
         ):
             lost[name] = np.array(free)
     onset, hemmed_in = replace(request.onset, places=positions), dict[str, Point]()
-    if motions.is_staged:
+    if motions is not None:
         onset, hemmed_in = motions.clear(onset, lost)
     lost |= {name: np.array([position]) for name, position in hemmed_in.items()}
     links = request.links

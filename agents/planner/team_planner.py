@@ -1,8 +1,8 @@
 """The leader's planning job: where every robot should stand, and how it gets there.
 
 The job runs beside the control loop. It asks the mission's policy for goals, whichever policy that is. Only a person
-who has been lost for long is not the policy's: then all robots search. :mod:`agents.planner.motion_planner` finds a
-certified motion to the goals.
+who has been lost for long is not the policy's: then all robots search. The goals become the robots' tasks
+(:mod:`agents.planner.tasks`), or a certified motion in stages (:mod:`agents.planner.motion_planner`).
 """
 
 from __future__ import annotations
@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 from functools import partial
-from typing import Final
 
 import numpy as np
 import shapely
@@ -40,9 +39,6 @@ from planning.links.link_model import LinkModel
 from planning.paths.reach_in_sight import time_in_sight
 from protocol.messages import Offer, Placement, Plan, Point
 
-PERSON: Final = "agent_in_the_way"
-"""Name of the person as an obstacle in the ordered motion. No robot can have this name."""
-
 
 class TeamPlanner:
     """Answers plan requests for one world and one kind of robots. Every result is a function of the request alone.
@@ -56,27 +52,27 @@ class TeamPlanner:
 
     def __init__(self, roadmap: Roadmap) -> None:
         self._roadmap, self._mission, self._site = roadmap, roadmap.mission, Site.of(roadmap)
-        judge = certificate_judge(roadmap.mission, roadmap.world)
-        self._motions = MotionPlanner(
-            roadmap.mission, roadmap.links.sight, roadmap.graph, judge, roadmap.world.revision, roadmap.fleet
-        )
+        self._base, self._motions = roadmap.mission.base_station.name, None
+        if roadmap.mission.motion == "stages":
+            judge = certificate_judge(roadmap.mission, roadmap.world)
+            self._motions = MotionPlanner(roadmap.mission, roadmap.links.sight, roadmap.graph, judge)
         policy = build_policy(policy_of(roadmap.mission), self._site)
         self._policy, self._pursues_s = PolicyPlanner(policy, self._site), getattr(policy, "pursues_s", SEARCH.leave_s)
         if not roadmap.mission.announces:
             _ = roadmap.search_maps  # built now, so that the plan after the person is lost does not come late
 
     def plan(self, request: PlanRequest) -> PlanResult:
-        """A plan, and a motion for the moment at which the robots can begin a new one.
+        """A plan, with the robots' tasks or with a motion for the moment at which they can begin a new one.
 
         The plan leaves out robots that claim to be where no robot can be, and those that touch something and have no
         room to come clear. The result names them.
         """
-        request, left_out, hemmed_in = make_plausible(request, self._roadmap.graph, self._motions)
+        request, left_out, hemmed_in = make_plausible(request, self._roadmap, self._motions)
         situation, sent = self._situate(self._look(request))
         posts = self._ask(situation)
         plan = _without_last_link(posts.plan, situation.plan_request)
-        if self._mission.motion == "stages":
-            result = self._move(situation, plan, sent, posts.short_moves)
+        if self._motions is not None:
+            result = self._move(self._motions, situation, plan, sent, posts.short_moves)
         else:
             result = self._give_tasks(situation.plan_request, _send(plan, sent), sent)
         return replace(
@@ -92,7 +88,7 @@ class TeamPlanner:
 
     def auction_lot(self, request: PlanRequest) -> AuctionLot:
         """What to auction before :meth:`plan` gets the same request."""
-        situation, _ = self._situate(self._look(make_plausible(request, self._roadmap.graph, self._motions).request))
+        situation, _ = self._situate(self._look(make_plausible(request, self._roadmap, self._motions).request))
         asked = situation.whereabouts, situation.robots, situation.previous, situation.obstacles
         return self._roadmap.deployments.auction_lot(*asked)
 
@@ -133,8 +129,8 @@ class TeamPlanner:
             if name in positions and name in fleet
         }
         sent = {name: goal for name, goal in asked.items() if goal is not None}
-        robots = {name: position for name, position in positions.items() if name not in {self._motions.base, *sent}}
-        obstacles = [*sent.values(), *((x, y) for path in _obstacles(request).values() for x, y in path.tolist())]
+        robots = {name: position for name, position in positions.items() if name not in {self._base, *sent}}
+        obstacles = [*sent.values(), *((x, y) for path in request.lost.values() for x, y in path.tolist())]
         whereabouts = partial(expect_whereabouts, self._roadmap, request)
         return Situation(whereabouts, robots, request.previous, obstacles, request.memory.notes, request), sent
 
@@ -161,48 +157,40 @@ class TeamPlanner:
             paths[task.robot] = tuple((x, y) for x, y in path.round(2).tolist())
         return PlanResult(plan, None, tasks=tasks, paths=paths)
 
-    def _move(self, situation: Situation, plan: Plan, sent: Mapping[str, Point], short_moves: bool) -> PlanResult:
+    def _move(
+        self, motions: MotionPlanner, situation: Situation, plan: Plan, sent: Mapping[str, Point], short_moves: bool
+    ) -> PlanResult:
         """The plan with the motion to it. Robots may exchange their goals for the sake of that motion."""
         request, robots = situation.plan_request, situation.robots
-        held_up = request.onset.stays or (short_moves and self._motions.find_late(request.onset))
+        held_up = short_moves and motions.find_late(request.onset)
         if not (robots or sent) or ({**_goals(plan), **sent} == request.heading and not held_up):
             return PlanResult(_send(plan, sent), None)
         searches, plans = plan.why is not None and plan.why.searches, [plan]
         if not short_moves and (plan.edges or not searches):
             going = {name: robots[name] for name, goal in _goals(plan).items() if goal != robots[name]}
-            plans += [exchange_goals(plan, self._roadmap.fleet, some, request.previous) for some in (going, robots)]
+            plans += [exchange_goals(plan, motions.geodesics, some, request.previous) for some in (going, robots)]
         # Short moves need the target's whereabouts only to keep the link to an announced path.
-        is_linked = not self._mission.crew and (not short_moves or request.target.announced_path)
-        agent = situation.whereabouts if is_linked else None
-        links, failure = _links_of(plan, request, self._site.base), ""
+        agent = situation.whereabouts if not short_moves or request.target.announced_path else None
+        links = _links_of(plan, request, self._site.base)
 
-        def attempt(choices: Collection[Plan], around: Mapping[str, Floats]) -> PlanResult:
-            options = {_option(choice, request.previous, robots): choice for choice in choices}
-            motion = self._motions.plan(
-                request.onset,
-                [*options],
-                agent,
-                around,
-                links=links,
-                searches=searches,
-                hasty=short_moves,
-                must_arrive=request.must_arrive,
+        def attempt(choices: Collection[Plan]) -> PlanResult:
+            with_sent = [_send(choice, sent) for choice in choices]
+            options = {_option(choice, request.previous, robots): choice for choice in with_sent}
+            motion = motions.plan(
+                request.onset, [*options], agent, request.lost, links=links, searches=searches, hasty=short_moves
             )
             return PlanResult(options[motion.option], motion, short_moves=short_moves)
 
-        # No robot has to drive round the person, who may stand where there is no other way, and may go on.
-        for around in (request.lost,) if request.in_way is None else (_obstacles(request), request.lost):
-            try:
-                result = attempt([_send(choice, sent) for choice in dict.fromkeys(plans)], around)
-                barred = None if result.motion is None else result.motion.barred
-                # A robot that stays and bars another's only path would do so in every plan. So it goes instead.
-                if short_moves and barred and robots.keys() >= set(barred):
-                    instead = attempt([_send(rename_robots(plan, dict([barred, barred[::-1]])), sent)], around)
-                    result = instead if instead.motion is not None and instead.motion.arrives else result
-                return result
-            except ValueError as problem:
-                failure = str(problem)
-        return PlanResult(_send(plan, sent), None, failure)
+        try:
+            result = attempt(dict.fromkeys(plans))
+            barred = None if result.motion is None else result.motion.barred
+            # A robot that stays and bars another's only path would do so in every plan. So it goes instead.
+            if short_moves and barred and robots.keys() >= set(barred):
+                instead = attempt([rename_robots(plan, dict([barred, barred[::-1]]))])
+                return instead if instead.motion is not None and instead.motion.arrives else result
+        except ValueError as problem:
+            return PlanResult(_send(plan, sent), None, str(problem))
+        return result
 
     def _time_in_sight(self, plan: Plan, request: PlanRequest, target: Target) -> float:
         """How long after the onset the end of the chain keeps seeing the person, who may go anywhere from now on."""
@@ -210,15 +198,10 @@ class TeamPlanner:
         possible = np.array(target.announced_path[:1]) if target.region is None else _hull(target.region.samples)
         if not len(possible):
             return 0.0
-        watcher, gone_m = request.onset.places[_last_relay(plan) or self._motions.base], request.lead_s * speed_m_s
+        watcher, gone_m = request.onset.places[_last_relay(plan) or self._base], request.lead_s * speed_m_s
         in_reach_m = request.links.max_length_m - float(np.hypot(*(possible - watcher).T).max()) - gone_m
         in_sight_s = time_in_sight(request.links.sight, watcher, possible, speed_m_s, gone_m)
         return min(MOTION.in_sight_s, in_sight_s, max(in_reach_m, 0.0) / speed_m_s)
-
-
-def _obstacles(request: PlanRequest) -> Mapping[str, Floats]:
-    """Where lost robots may be, and where the person is in the robots' way."""
-    return request.lost if request.in_way is None else {**request.lost, PERSON: request.in_way}
 
 
 def _without_last_link(plan: Plan, request: PlanRequest) -> Plan:
@@ -252,9 +235,7 @@ def _goals(plan: Plan) -> dict[str, Point]:
 
 
 def _option(plan: Plan, before: Plan | None, robots: Collection[str]) -> Option:
-    plans = [known for known in (plan, before) if known is not None]
-    chains = (known.for_person(branch.agent) for known in plans for branch in known.branches)
-    relays = [_last_relay(chain) for chain in (*(known for known in plans if not known.branches), *chains)]
+    relays = [_last_relay(known) for known in (plan, before) if known is not None]
     return Option(_goals(plan), [name for name in dict.fromkeys(relays) if name is not None and name in robots])
 
 

@@ -55,15 +55,3 @@ def each_its_own(mission: Mission, graph: PlacementGraph, world: World) -> Fleet
         name: RobotKind(own.robot_speed_m_s, own.clear_radius_m, own.braking_s, graph_for(own.clear_radius_m))
         for name, own in views.items()
     }
-
-
-def radius_of(mission: Mission, fleet: Fleet, member: str) -> float:
-    """The clear radius of a member of a motion: 0 for the base station, and the greatest for any other obstacle."""
-    if member in fleet:
-        return fleet[member].clear_radius_m
-    return 0.0 if member == mission.base_station.name else mission.clear_radius_m
-
-
-def speed_of(mission: Mission, fleet: Fleet, member: str) -> float:
-    """The speed of a member of a motion. Any speed will do for one that is no robot, since it stands."""
-    return fleet[member].speed_m_s if member in fleet else mission.robot_speed_m_s

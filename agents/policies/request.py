@@ -63,7 +63,7 @@ class PlanRequest:
     lost: Mapping[str, Floats] = field(default_factory=dict)
     """Robot that takes no part, because it is lost or set aside → positions where it may be, (m, 2) float."""
     in_way: Floats | None = None
-    """Where no robot should drive or stand for the person's sake, (m, 2) float; None: nowhere."""
+    """Always None: the leader does not say where the person is in the way, since robots make way by themselves."""
     sent: Mapping[str, Point] = field(default_factory=dict)
     """Robots that operators have sent somewhere, and where to. The chain does without them."""
     homeward: Mapping[str, Point] = field(default_factory=dict)

@@ -67,13 +67,6 @@ class AnnouncedPlace:
         """No: it may only be unheard."""
         return False
 
-    def sees(self, now_s: float) -> None:
-        """Nobody looks for it."""
-
-    def gaps(self, now_s: float) -> tuple[()]:  # noqa: ARG002
-        """Nobody ranges it."""
-        return ()
-
     def receding(self, position: Point, now_s: float) -> Receding | None:
         """By the announced place and velocity, for a robot at a position; None before the agent has been heard."""
         if (known := self.latest) is None or (apart_m := math.dist(known[0], position)) == 0.0:

@@ -13,6 +13,9 @@ from protocol.messages import Point
 LATEST_S: Final = 1.0
 """For so long somebody walks about straight."""
 
+OUTLIER_BOUNDS: Final = 4.0
+"""The errors of three ranges put the newest no more than so many bounds beyond what the other two suggest."""
+
 
 class ReadRange(NamedTuple):
     """A range after correction. Mission time, metres, map frame."""
@@ -52,7 +55,8 @@ class Receding(NamedTuple):
 def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds) -> Receding:
     """What a robot's last three ranges say, oldest first, if it drives straight at the agent.
 
-    The newest range may be an outlier, so it counts as no longer than the two before it suggest, plus its bound.
+    The newest range may be an outlier, so it counts as no longer than the two before it suggest, plus its bound. One
+    that is longer by more than :data:`OUTLIER_BOUNDS` adds nothing to what they suggest.
 
     Args:
         own: the three ranges.
@@ -62,7 +66,8 @@ def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds
     first_m, second_m, third_m = least_m = [read_least(one, radios) for one in own]
     newest = own[-1]
     bound_m = (max(newest.bound_m) if isinstance(newest.bound_m, tuple) else newest.bound_m) - radios.pose_error_m
-    third_m = min(third_m, second_m + min(0.0, second_m - first_m) + bound_m)
+    expected_m = second_m + min(0.0, second_m - first_m)
+    third_m = expected_m if third_m > expected_m + OUTLIER_BOUNDS * bound_m else min(third_m, expected_m + bound_m)
     away_m_s = min(
         (third_m - before_m + math.dist(one.anchor, newest.anchor)) / max(newest.time_s - one.time_s, 1e-3)
         for one, before_m in zip(own[:-1], least_m, strict=False)

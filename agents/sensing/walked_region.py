@@ -14,7 +14,6 @@ import numpy as np
 import shapely
 
 from agents.sensing.walkable_ground import OUTWARDS, ROUNDING_M
-from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.piece_distance import JoinedPolygons, shortest_line
 from protocol.messages import Point
@@ -81,19 +80,14 @@ class WalkedRegion:
                 return False
             if gap_m < distance_m - radius_m - SURE_M:
                 return True
-        sure = self._by_hull(distance_m, np.array([place]))
+        sure = self._by_hull(distance_m, place)
         return self._is_within(distance_m, shapely.points(place)) if sure is None else sure
 
-    def is_within(self, distance_m: float, other: shapely.Geometry) -> bool:
-        """Whether any of its places is within a distance of another shape."""
-        sure = self._by_hull(distance_m, _ring_of(other))
-        return self._is_within(distance_m, other) if sure is None else sure
-
-    def _by_hull(self, distance_m: float, ring: Floats | None) -> bool | None:
-        """The same for a point or a polygon, (n, 2) float; None if the hull does not tell."""
-        if self._hull is None or ring is None:
+    def _by_hull(self, distance_m: float, other: Point) -> bool | None:
+        """The same; None if the hull does not tell."""
+        if self._hull is None:
             return None
-        x, y, u, v = shortest_line(*self._hull, ring)
+        x, y, u, v = shortest_line(*self._hull, np.array([other]))
         if math.hypot(u - x, v - y) > distance_m + self._hull_reach_m:
             return False
         place = self._walk_towards((x, y), (u, v))
@@ -108,14 +102,6 @@ class WalkedRegion:
                 return False
         return bool(shapely.dwithin(self.shape, other, distance_m))
 
-    def shortest_line(self, other: shapely.Geometry) -> tuple[Point, Point]:
-        """Ends of a short line from one of its places to another shape; as a rule the shortest one."""
-        if self._hull is not None and (ring := _ring_of(other)) is not None:
-            x, y, u, v = shortest_line(*self._hull, ring)
-            if (place := self._walk_towards((x, y), (u, v))) is not None:
-                return place, (u, v)
-        return _shortest_line(self.shape if self._begin is None else self._begin(), other)
-
     def _walk_towards(self, start: Point, end: Point) -> Point | None:
         """How near a straight walk from a place of the hull gets to another place; None if there may be none."""
         length_m = math.dist(start, end)
@@ -123,17 +109,3 @@ class WalkedRegion:
             share = self._hull_walked_m / length_m
             end = start[0] + share * (end[0] - start[0]), start[1] + share * (end[1] - start[1])
         return end if self._can_walk is not None and self._can_walk(start, end) else None
-
-
-def _ring_of(shape: shapely.Geometry) -> Floats | None:
-    """The corners (n, 2) of a polygon without holes; None for any other shape."""
-    if not isinstance(shape, shapely.Polygon):
-        return None
-    corners: Floats = shapely.get_coordinates(shape)
-    # The last ring ends where it has begun.
-    return corners if len(corners) and corners[0].tolist() == corners[-1].tolist() else None
-
-
-def _shortest_line(one: shapely.Geometry, other: shapely.Geometry) -> tuple[Point, Point]:
-    (x, y), (u, v) = shapely.get_coordinates(shapely.shortest_line(one, other)).tolist()
-    return (x, y), (u, v)

@@ -11,6 +11,7 @@ does not range them, but others do     to walk at it at full speed, from the set
 has just seen them walk out of sight   to stand behind the corner; it may always creep
 ranges nobody, and they are lost       to come round any corner that the set is near; it may always creep
 cannot trust its radio's silence       to walk at it from anywhere in the set, also in plain sight
+has not heard them announce for long   to be anywhere; it may creep, but not into where they last stood
 =====================================  ===========================================================================
 
 Creeping is no guarantee. Without it, no robot could follow round a corner, or search.
@@ -77,6 +78,8 @@ class HazardFinder:
         self._source, self._radio, self._has_radio = source, radio, mission.ranges
         self._touch_m, self._pose_error_m = mission.robot_radius_m + mission.agent_radius_m, mission.pose_error_m
         self._speed_m_s, self._period_s = mission.agent_speed_m_s, 1.0 / mission.ranging.rate_hz
+        self._has_shadows = mission.is_relayed
+        """Whether a person who announces may be silent just because nobody is near."""
         self._outlined: tuple[WalkedRegion, Floats] | None = None
         self._ranged_s = self._left_s = -math.inf
         """The time of this robot's last range, and the same if the person was walking away then."""
@@ -87,6 +90,8 @@ class HazardFinder:
         is_silent = isinstance(source, SharedEstimate) and self._is_silent(source, position, now_s)
         reach_m = self._touch_m + self._pose_error_m + body.stopping_m(body.top_m_s)
         reach_m += self._speed_m_s * (body.stands_after_s + (self._period_s if known is None else now_s - known[1]))
+        if isinstance(source, AnnouncedPlace) and (unheard := self._unheard(source, position, now_s)) is not None:
+            return unheard
         if known is None:
             corners = find_blind_corners(*position, reach_m, floor.corners, floor.possible.triangles)
             return self._creeping(corners, np.zeros(len(corners)), body, now_s) if is_silent else self._around(position)
@@ -172,6 +177,16 @@ class HazardFinder:
         if receding is None or not floor.possible.line_of_sight(position, place):
             return self._round_corners(np.array([place]), position, floor, reach_m, now_s - time_s, is_silent=False)
         return self._rows([place], 0.0, now_s - time_s, receding.away_m_s, self._speed_m_s, 0.0)
+
+    def _unheard(self, source: AnnouncedPlace, position: Point, now_s: float) -> Floats | None:
+        """The hazards of a person who announces and is lost in a radio shadow; None if they are not."""
+        latest, speed_m_s = source.latest, self._speed_m_s
+        if not self._has_shadows or (latest is not None and 2.0 * speed_m_s * (now_s - latest[1]) < LOST_M):
+            return None
+        anywhere = self._rows(position + _AROUND, 0.0, 0.0, -speed_m_s, speed_m_s, CREEP_M / self._period_s)
+        if latest is None or (receding := source.receding(position, now_s)) is None or receding.away_m_s:
+            return anywhere
+        return np.vstack([anywhere, self._rows([latest[0]], 0.0, 0.0, 0.0, speed_m_s, 0.0)])
 
     def _round_corners(
         self, places: Floats, position: Point, floor: SteeredFloor, reach_m: float, age_s: float, is_silent: bool

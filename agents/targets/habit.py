@@ -26,12 +26,6 @@ not seem to stroll when it turns round at a far goal."""
 RESTS_M: Final = 1.0
 """An agent that stays so near to its last two footprints rests. How long it does tells nothing of its next goal."""
 
-RECENT: Final = 4
-"""An agent walks back if it heads for one of so many last footprints …"""
-
-HEADS_FOR: Final = math.cos(math.radians(45.0))
-"""… within the angle that has this cosine."""
-
 
 def leave_footprint(before: ParticleTrack | None, course: ParticleTrack) -> ParticleTrack:
     """A guess with the track of the one before, and one more footprint if that is due. O(n) for n particles."""
@@ -47,14 +41,6 @@ def leave_footprint(before: ParticleTrack | None, course: ParticleTrack) -> Part
         rested_s = course.time_s - track[-1].time_s
         return replace(course, footprints=tuple(Footprint(one.time_s + rested_s, one.place) for one in track))
     return replace(course, footprints=(*track[-2 * STRETCH :], Footprint(course.time_s, (x, y))))
-
-
-def walks_back(course: ParticleTrack) -> bool:
-    """Whether the agent has turned round, and heads for where it was some seconds ago. O(n) for n particles."""
-    velocity = course.velocities.mean(axis=0)
-    offsets = np.reshape([one.place for one in course.footprints[-RECENT:]], (-1, 2)) - course.places.mean(axis=0)
-    away_m = np.hypot(*offsets.T)
-    return bool(np.any((away_m > RESTS_M) & (offsets @ velocity > HEADS_FOR * away_m * np.hypot(*velocity))))
 
 
 def share_of_errands(course: ParticleTrack, geodesics: GeodesicMap, speed_m_s: float) -> float:

@@ -24,8 +24,6 @@ class Target:
     """The rest of the announced path, from where the person is."""
     is_heard: bool = True
     """False if a person who announces is not heard at present, and is supposed to have gone on as announced."""
-    is_halted: bool = False
-    """Whether the person announces a path, but has hardly got on along it for some seconds."""
     is_meeting_place: bool = False
     """Whether the person is only expected at this position, and is elsewhere. The chain ends before it."""
     region: TargetSet | None = None

@@ -22,11 +22,11 @@ from agents.targets.habit import leave_footprint
 from agents.targets.particle_filter import ParticleFilter
 from agents.targets.sightings import Sightings
 from agents.targets.target import Glance, Target
-from agents.targets.track import Footprint, ParticleTrack
+from agents.targets.track import ParticleTrack
 from agents.team.latest_reports import LatestReports
 from planning.environment import Environment
 from planning.world.world import World
-from protocol.messages import Intent, Point, State
+from protocol.messages import Point, State
 
 PREPARING: Final = "preparing to track"
 """Name of the job beside the control loop."""
@@ -40,12 +40,6 @@ BESIDE_M: Final = 0.2
 STANDBY_S: Final = 2.4
 """A peer whose track is this old does not plan, and follows the middle of the set instead."""
 
-HALTED_S: Final = 2.0
-"""A person who announces a path is halted after needing so long …"""
-
-HEADWAY_S: Final = 0.5
-"""… for a distance that takes so long at full speed."""
-
 
 class AnnouncedTracker:
     """Follows a person who announces position and path.
@@ -57,8 +51,6 @@ class AnnouncedTracker:
 
     def __init__(self, mission: Mission, reports: LatestReports) -> None:
         self._mission, self._reports, self._agent = mission, reports, mission.tracked_agent.name
-        self._stop: Footprint | None = None
-        """Where and when the person last got on along the announced path; None without a path."""
 
     def goal(self) -> object:
         """A value that changes when the person announces another goal, and when they are first heard."""
@@ -79,23 +71,8 @@ class AnnouncedTracker:
         path, mission = self._reports.agent_way(now_s, self._agent), self._mission
         if not path:
             return None
-        intent = self._reports.intent(self._agent)
-        return Target(
-            name=mission.tracked_agent.name,
-            announced_path=path,
-            is_heard=intent is not None,
-            is_halted=self._has_halted(intent, now_s),
-            chains=mission.redundancy,
-        )
-
-    def _has_halted(self, intent: Intent | None, now_s: float) -> bool:
-        if intent is None or not intent.path:
-            self._stop = None
-            return False
-        headway_m = HEADWAY_S * self._mission.agent_speed_m_s
-        if self._stop is None or math.dist(intent.position, self._stop.place) >= headway_m:
-            self._stop = Footprint(now_s, intent.position)
-        return now_s >= self._stop.time_s + HALTED_S
+        is_heard = self._reports.intent(self._agent) is not None
+        return Target(name=self._agent, announced_path=path, is_heard=is_heard, chains=mission.redundancy)
 
     def latest(self, now_s: float) -> Target | None:
         """The same as :meth:`target`."""

@@ -73,6 +73,7 @@ class Invariants:
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam, faults: Timetable) -> None:
+        mission = mission.as_run()
         keeps_disks = not any(isinstance(fault, Kill) and fault.disk == "lost" for fault in faults.faults)
         self._team, self._further_persons = team, len(mission.persons) - 1
         self._rules: Sequence[Rules] = (OfficeRules(team.peers, keeps_disks), OrderRules(keeps_disks))
@@ -81,7 +82,7 @@ class Invariants:
         if mission.motion == "steering":
             self._rules += (GroundRules(team, keeps_disks),)
         elif keeps_disks:
-            motions = MotionRules(team.peers, {name: mission.for_robot(name).margin_m for name in team.peers})
+            motions = MotionRules(team.peers, dict.fromkeys(team.peers, mission.margin_m))
             self._rules += (motions, LostRules(mission, team.peers))
         if not mission.announces:
             self._rules += (SetRules(mission, team),)

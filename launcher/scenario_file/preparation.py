@@ -120,8 +120,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     """
     scenario, ground = read or read_with_map(file)
     drivers, policy = checked_drivers(file, scenario), checked_policy(file, scenario)
-    placements, steers = scenario.planning.placements, scenario.planning.motion == "steering"
-    warm_up(announce, parts_for(placements, announces=scenario.announces, own_policy=True, steers=steers))
+    warm_up(announce, parts_for(scenario.planning.placements, announces=scenario.announces, own_policy=True))
     for assumption in (*ground.environment.assumptions, *describe_doubts(ground.environment.doubts)):
         announce(f"{Path(scenario.map or '').name}: {assumption}")
     truth = read_true_floor(file, scenario)
@@ -183,7 +182,6 @@ def kernel_parts(mission: Mission) -> list[str]:
         own_policy=policy_of(mission).policy == OWN_POLICY,
         scans=mission.scanner or bool(mission.drivers),
         crew=bool(mission.crew),
-        steers=mission.motion == "steering",
     )
 
 

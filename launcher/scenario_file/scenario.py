@@ -337,6 +337,11 @@ def _contradiction(scenario: Scenario) -> str:
             f"name '{scenario.name}' cannot name a team; "
             "use at most 32 of a-z, 0-9 and _, a letter first, and not 'operator'"
         )
+    if scenario.planning.motion == "stages" and (what := _beyond_stages(scenario)):
+        return (
+            f"planning.motion is 'stages', which is for one person and equal robots on a map as drawn, and the "
+            f"scenario has {what}; remove motion, so that the robots steer themselves"
+        )
     if scenario.map is None and (fault := _mapless(scenario)):
         return fault
     if fault := miscast(
@@ -368,6 +373,22 @@ def _contradiction(scenario: Scenario) -> str:
             f"{robots.number} robots with {nodes} nodes each and the routers are more than {MOST_MEMBERS}; remove some"
         )
     return misplanned(planning)
+
+
+def _beyond_stages(scenario: Scenario) -> str:
+    """What the scenario has that robots which drive in stages cannot do; empty if it has nothing of that kind."""
+    robots, world = scenario.robots, scenario.world
+    has = {
+        "no map": scenario.map is None,
+        "a crew in [agents]": scenario.agents,
+        "robots that differ": scenario.is_mixed,
+        "robots with drivers": drivers_of(robots, scenario.own),
+        "robots.door_margin_m": robots.door_margin_m is not None,
+        "robots with scanners": robots.scanner,
+        "robots.battery_s": robots.battery_s is not None,
+        "a floor in [world] that differs from the map": world.map or world.things or world.bystanders,
+    }
+    return next((what for what, value in has.items() if value), "")
 
 
 def _mismatched(scenario: Scenario) -> str:

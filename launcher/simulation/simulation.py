@@ -60,6 +60,7 @@ class SimulatedTeam:
         loss: float = 0.0,
         watch: Callable[[SimulatedPeer], None] | None = None,
     ) -> None:
+        mission = mission.as_run()
         self.time = time = VirtualTime()
         self.network = SimulatedNetwork(time, mission.seed, loss=loss)
         self.carried: list[tuple[float, str, Carried]] = []
@@ -155,8 +156,7 @@ def simulate(
         ValueError: the map has no room for a peer where it starts, or cannot be planned on; or the loss is no
             probability.
     """
-    if seed is not None:
-        mission = structs.replace(mission, seed=seed)
+    mission = structs.replace(mission.as_run(), seed=mission.seed if seed is None else seed)
     ends_s = duration_s or mission.duration_s or UNTIL_TOLD_S
     records: list[tuple[float, str, AnyRecord]] = []
 

@@ -141,8 +141,7 @@ class Progress(msgspec.Struct, frozen=True, kw_only=True):
     """Set if the robot has begun to retreat because the team has no leader. The robot is not past the beginning of this
     stage, and will not drive forward in this plan again. Otherwise null."""
     stays_at: Point | None = None
-    """Set if the robot is held up at this position on its path. It drives no farther until it accepts another revision,
-    which may end its released stages here. Null if the robot may drive on."""
+    """Always null. In stored runs: the position at which a robot that was held up handed back its released stages."""
 
 
 class MemberWay(msgspec.Struct, frozen=True, kw_only=True):
@@ -176,8 +175,7 @@ class OrderedMotion(msgspec.Struct, frozen=True, kw_only=True):
     clear of the members that lag behind, and the network stays connected meanwhile.
 
     Stages are numbered from 0 in each plan. A message contains the stages from ``first_stage`` on. A new plan follows
-    an order to hold. Within a plan, a revision changes only stages that have not been released. It may also end a
-    robot's released stages at the position that the robot has reported in ``stays_at``.
+    an order to hold. Within a plan, a revision changes only stages that have not been released.
     """
 
     plan: Count
@@ -196,10 +194,9 @@ class OrderedMotion(msgspec.Struct, frozen=True, kw_only=True):
     joined: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
     """The members that stay connected if ``connection`` is ``joined``."""
     takes_back: bool = False
-    """Whether a robot that is held up may stop and report that in ``stays_at``. The leader then replies with a
-    revision."""
+    """Always false. In stored runs: whether a robot that was held up could hand back its released stages."""
     map_revision: MapRevision = (0, 0)
-    """The revision of the map on which the motion is certified. A robot accepts the motion only when it has that."""
+    """The revision of the map on which the paths are planned."""
 
 
 class Placement(msgspec.Struct, frozen=True, kw_only=True):

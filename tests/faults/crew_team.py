@@ -33,7 +33,7 @@ def draw_crew_case(
     )
     return structs.replace(
         case, map=chance.choice(MAPS), persons=persons, mixed=chance.random() < 0.7, batteries=chance.random() < 0.5,
-        faults=faults,
+        steers=True, faults=faults,
     )  # fmt: skip
 
 
@@ -41,7 +41,7 @@ def draw_steered_case(seed: int) -> ChaosCase:
     """Robots that steer themselves, with any of: a crew, radio that ends at walls, things, and stuck bodies."""
     chance = Random(f"{seed}/steered")
     case = draw_crew_case(seed, (2, MOST_ROBOTS), (22, 32), chance.choices((1, 2, 3), (5, 3, 1))[0])
-    case = structs.replace(case, steers=True, walls=chance.random() < 0.5)
+    case = structs.replace(case, walls=chance.random() < 0.5)
     case = furnish(case, _starts(case)) if chance.random() < 0.4 else case
     return hamper(case) if chance.random() < 0.25 else case
 

@@ -176,7 +176,7 @@ class LightCasting(Casting):
     def __init__(self, mission: Mission, *, walls: bool = False) -> None:
         super().__init__(mission, OpenRoom(draw_walls(mission.seed)) if walls else ROOM)
         vars(self.roadmap.world)["_spaces"] = _SPACES
-        self.voters.atlas.plan.judge = _approve
+        self.voters.judge = _approve
         self.voters.planners = LightPlanner(mission, RADIUS_M if walls else BERTH_M)
         self.voters.atlas.plan.particle_filter = lambda: None  # this planner reads no track
 

@@ -53,7 +53,7 @@ def draw_inexact_case(seed: int) -> ChaosCase:
 def draw_changing_case(seed: int) -> ChaosCase:
     """Faults of all kinds while things come and go near the team, whose robots have scanners; some have bystanders."""
     case = draw_real_case(seed)
-    return furnish(case, start_places(case.map, RADIUS_M + SCANNED_M))
+    return furnish(structs.replace(case, steers=True), start_places(case.map, RADIUS_M + SCANNED_M))
 
 
 def furnish(case: ChaosCase, starts: tuple[Point, ...]) -> ChaosCase:

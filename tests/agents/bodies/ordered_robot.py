@@ -10,6 +10,7 @@ from agents.mission import Mission
 from agents.records import Track
 from agents.role import Heard, JobDone
 from agents.sensing.announced_place import AnnouncedPlace
+from agents.steering.hazards import HazardFinder
 from agents.team.latest_reports import LatestReports
 from planning.environment import Environment
 from protocol.keys import Address
@@ -26,6 +27,7 @@ from protocol.messages import (
     Warrant,
     kind_of,
 )
+from tests.agents.driving.floors import floor_of
 from tests.agents.life import Life
 from tests.agents.sworn import sworn
 
@@ -100,6 +102,7 @@ def tracks(life: Life) -> list[Track]:
 
 
 HALL = Environment([(-50.0, -50.0), (50.0, -50.0), (50.0, 50.0), (-50.0, 50.0)])
+FLOOR = floor_of(HALL)
 
 
 def intend(place: Point, sent_at_s: float = 0.0) -> Heard:
@@ -115,7 +118,7 @@ def make_robot(mission: Mission, agent: Point = (-45.0, -45.0)) -> Mind:
     place = AnnouncedPlace("agent")
     place.handle(intend(agent), 0.0)
     reports = LatestReports(allegiance, mission.tracked_agent.name)
-    right_of_way = RightOfWay(mission, HALL, place)
+    right_of_way = RightOfWay(mission, FLOOR, HazardFinder(mission, place, None))
     precedences = certified_precedences(mission, HALL)
     robot = Robot(mission, "robot1", judge, precedences, allegiance, orders, reports, right_of_way, 0.0)
     return Mind([orders, place, robot])

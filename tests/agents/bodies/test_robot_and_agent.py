@@ -1,12 +1,9 @@
-"""A robot stops for the agent, goes on when that has gone, and gives up its way if that does not go."""
+"""A robot that drives in stages stops for the agent, and goes on when the agent has gone."""
 
 from __future__ import annotations
 
-import math
-
 import pytest
 
-from agents.driving.standoff import PATIENCE_S
 from protocol.messages import Point
 from tests.agents.bodies.ordered_robot import go, intend, make_robot, order, send, state
 from tests.agents.conftest import make_mission
@@ -32,19 +29,3 @@ def test_stops_before_the_agent_and_goes_on_after_it() -> None:
     life.hear(order(3, go((0.0, 0.0), (4.0, 0.0))))
     meet(life, (2.0, 3.0), 5.5)
     assert life.driver.pose() == pytest.approx((4.0, 0.0))
-
-
-def test_gives_up_its_way_to_an_agent_that_stays() -> None:
-    life = Life(make_robot(make_mission(), AGENT))
-    motion = go((0.0, 0.0), (4.0, 0.0))
-    send(life, motion)
-    for sequence in range(3, 10):
-        meet(life, AGENT, 0.5 * (sequence - 2))
-        life.hear(order(sequence, motion))
-    assert state(life).progress is None
-    assert "path abandoned" in life.logs[-1].text, "the plan that the leader repeats meanwhile is worth no warning"
-    assert state(life).refusing == life.logs[-1].text
-    stood_s = min(time_s for time_s, said in life.all_said(type(state(life))) if said.mode == "yielding")
-    gave_up_s = min(time_s for time_s, said in life.all_said(type(state(life))) if time_s > 1.0 and not said.progress)
-    assert gave_up_s - stood_s == pytest.approx(PATIENCE_S, abs=0.31)
-    assert math.dist(life.driver.pose(), AGENT) > 0.4

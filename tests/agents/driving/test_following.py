@@ -1,22 +1,22 @@
-"""A robot on wheels follows a walking person closely, and still drives into nobody who turns round."""
+"""A robot on wheels that drives in stages follows a walking person, and drives into nobody who turns round."""
 
 import numpy as np
 import pytest
 
 from agents.drivers.limits import OFF_M, braking_m, braking_s
-from agents.driving.turning_round import PERSON_M_S2, approach_m
 from agents.foresight import cost_terms
 from agents.foresight.cost_term import CostTerm
 from agents.mission import RangingModel, Replay, Scripted
 from launcher.review.report import measure
 from launcher.simulation import simulate
 from planning.environment import Environment
+from planning.steering.rollouts import PERSON_M_S2
 from tests.missions import make_mission
 
 CORRIDOR = Environment([(0, 1.2), (30, 1.2), (30, 2.8), (0, 2.8)])
 WHEELS = {"body": "differential", "robot_speed_m_s": 1.5, "agent_speed_m_s": 1.3, "robot_radius_m": 0.17}
 WHEELS |= {"tracking_error_m": OFF_M, "braking_s": braking_s(1.5), "braking_m": braking_m(1.5)}
-WHEELS |= {"pose_noise_m": 0.02, "pose_error_m": 0.06, "ranging": RangingModel(needs_sight=True)}
+WHEELS |= {"pose_noise_m": 0.02, "pose_error_m": 0.06, "ranging": RangingModel(needs_sight=True), "motion": "stages"}
 
 
 class Tailgate(CostTerm):
@@ -37,14 +37,6 @@ def turn_round(at_s, gain_m_s2):
     speeds_m_s = np.clip(1.25 - gain_m_s2 * (times_s - at_s), -1.3, 1.25)
     track = np.column_stack([times_s, 5.0 + 0.05 * np.cumsum(speeds_m_s), np.full(len(times_s), 2.0)])
     return Replay(track=tuple(map(tuple, track.tolist())))
-
-
-@pytest.mark.parametrize("away_m_s", [-2.0, -0.4, 0.0, 0.7, 1.3])
-@pytest.mark.parametrize("within_s", [0.1, 0.5, 1.5])
-def test_the_approach_is_that_of_somebody_who_turns_as_hard_as_people_can(away_m_s, within_s):
-    times_s = np.linspace(0.0, within_s, 10001)
-    nearer_m_s = np.minimum(PERSON_M_S2 * times_s - max(away_m_s, -1.3), 1.3)
-    assert approach_m(away_m_s, 1.3, within_s) == pytest.approx(np.mean(nearer_m_s) * within_s, abs=1e-3)
 
 
 @pytest.mark.long

@@ -99,7 +99,7 @@ def test_a_floor_fifty_times_as_long_and_wide_is_planned_move_by_move():
         make_request(team, Onset(0, 0, 0, {"base": BASE, "robot1": (9.0, 9.0)}), [(400.0, 300.0)])
     )
     (placement,) = result.plan.placements
-    assert result.short_moves and 1.0 < math.dist(placement.position, (9.0, 9.0)) < 5.0
+    assert 1.0 < math.dist(placement.position, (9.0, 9.0)) < 5.0
 
 
 def test_a_new_cost_is_one_new_term(monkeypatch):

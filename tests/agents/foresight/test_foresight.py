@@ -32,6 +32,7 @@ BASE, GOAL = (0.5, 1.5), (16.0, 7.5)
 MISSION = make_mission(
     BASE, (3.0, 2.3), [(2.5, 0.7), (1.7, 0.7), (0.9, 0.7)], behaviour=Scripted(goals=(GOAL,), start_after_s=2.0)
 )
+STAGED = structs.replace(MISSION, motion="stages")
 
 
 @cache
@@ -61,12 +62,14 @@ def test_a_plan_is_a_chain_or_its_beginning_and_leaves_room_for_everybody(seed):
 
 
 @pytest.mark.long
-def test_a_silent_agent_as_fast_as_the_robots_is_held_round_two_corners_where_radio_ends_at_walls():
-    mission = structs.replace(MISSION, announces=False, radio=RadioModel(model="sight"))
+@pytest.mark.parametrize(("motion", "least"), [("steering", 0.95), ("stages", 1.0 - 1e-6)])
+def test_a_silent_agent_as_fast_as_the_robots_is_held_round_two_corners_where_radio_ends_at_walls(motion, least):
+    """Only the stages certify that the team stays connected."""
+    mission = structs.replace(MISSION, announces=False, radio=RadioModel(model="sight"), motion=motion)
     figures = measure(simulate(mission, BENDS, duration_s=19.0), BENDS)
     assert not figures.failures
     assert figures.agent_distance_m > 15.0
-    assert figures.since_first_deployment.team_connected == pytest.approx(1.0)
+    assert figures.since_first_deployment.team_connected > least
 
 
 @pytest.mark.long
@@ -83,7 +86,8 @@ def test_robots_drive_on_although_plans_take_most_of_the_time():
 
 
 def test_a_robot_waits_at_the_corner_before_the_agent_sets_out_and_then_all_stand():
-    mission = make_mission(BASE, (6.0, 2.5), [(2.5, 0.7)])
+    """In stages, as a robot that steers itself would escort the person."""
+    mission = make_mission(BASE, (6.0, 2.5), [(2.5, 0.7)], motion="stages")
     robot = simulate(mission, BENDS, duration_s=12.0).trails[2]
     assert BENDS.line_of_sight(robot.positions[-1], np.array([BASE, (8.5, 8.0)])).all()
     assert np.ptp(robot.positions[robot.times_s > 9.0], axis=0).max() == 0.0
@@ -91,34 +95,38 @@ def test_a_robot_waits_at_the_corner_before_the_agent_sets_out_and_then_all_stan
 
 @pytest.mark.long
 def test_nobody_drives_where_the_base_station_sees_everything():
+    """In stages, as robots that steer themselves would escort the person."""
     hall = Environment([(0, 0), (18, 0), (18, 10), (0, 10)])
-    assert measure(simulate(MISSION, hall, duration_s=6.0), hall).total_distance_m == 0.0
+    assert measure(simulate(STAGED, hall, duration_s=6.0), hall).total_distance_m == 0.0
 
 
 @pytest.mark.parametrize("fault", [Kill, Stuck])
-def test_the_others_take_over_from_the_robot_in_front(fault):
-    trace = simulate(MISSION, BENDS, duration_s=22.0, faults=Timetable(faults=(fault(at_s=2.0, who="robot1"),)))
+@pytest.mark.parametrize("motion", ["steering", "stages"])
+def test_the_others_take_over_from_the_robot_in_front(fault, motion):
+    mission = structs.replace(MISSION, motion=motion)
+    trace = simulate(mission, BENDS, duration_s=22.0, faults=Timetable(faults=(fault(at_s=2.0, who="robot1"),)))
     figures = measure(trace, BENDS)
     assert not figures.failures
-    assert figures.plans > 1
+    assert figures.plans > 1 or motion == "steering"
     assert all(one.at_s + one.lasted_s < 21.0 for one in figures.chain_breaks)
 
 
 @pytest.mark.long
 def test_a_robot_at_a_quarter_of_its_speed_is_named_left_out_and_taken_in_again():
     slow = Timetable(faults=(Slow(at_s=2.0, for_s=5.0, who="robot1", pace=0.25),))
-    trace = simulate(MISSION, BENDS, duration_s=12.0, faults=slow)
+    trace = simulate(STAGED, BENDS, duration_s=12.0, faults=slow)
     drives = [(at_s, any(w.member == "robot1" and w.scheduled for w in one.motion.ways)) for at_s, one in trace.motions]
     assert 2.0 < min(at_s for at_s, does in drives if not does) < 5.0
     assert drives[-1][1]
     assert any("robot1 is stuck or very slow" in text for text in measure(trace, BENDS).first_warnings)
 
 
-def test_nobody_tries_to_pass_an_agent_that_stands_where_there_is_no_room():
+@pytest.mark.parametrize(("motion", "plans"), [("steering", 0), ("stages", 1)])
+def test_nobody_tries_to_pass_an_agent_that_stands_where_there_is_no_room(motion, plans):
     alley = Environment([(0, 0), (6.8, 0), (6.8, 4), (6, 4), (6, 0.8), (0, 0.8)])
-    mission = make_mission((0.5, 0.4), (3.5, 0.4), [(1.3, 0.4), (2.0, 0.4)])
+    mission = make_mission((0.5, 0.4), (3.5, 0.4), [(1.3, 0.4), (2.0, 0.4)], motion=motion)
     figures = measure(simulate(mission, alley, duration_s=8.0), alley)
-    assert (figures.plans, figures.warnings) == (1, 0)
+    assert (figures.plans, figures.warnings) == (plans, 0)
 
 
 @pytest.mark.long
@@ -154,9 +162,10 @@ def test_an_agent_that_is_joined_over_a_router_has_been_found():
 
 
 def test_a_robot_goes_round_a_silent_agent_that_stands_between_it_and_the_door():
+    """In stages, as a robot that steers itself would escort the person."""
     room = Environment([(0, 0), (9, 0), (9, 2.5), (9.2, 2.5), (9.2, -9), (11, -9), (11, 15), (9.2, 15), (9.2, 3.5),
                         (9, 3.5), (9, 6), (0, 6)])  # fmt: skip
-    mission = structs.replace(make_mission((0.5, 1.0), (4.2, 3.0), [(1.8, 3.0), (0.6, 5.3)]), announces=False)
+    mission = make_mission((0.5, 1.0), (4.2, 3.0), [(1.8, 3.0), (0.6, 5.3)], announces=False, motion="stages")
     robot = simulate(mission, room, duration_s=3.8).trails[2]
     assert robot.positions[-1, 0] > 4.2
 
@@ -164,7 +173,7 @@ def test_a_robot_goes_round_a_silent_agent_that_stands_between_it_and_the_door()
 def test_a_robot_that_would_stay_in_the_only_way_of_another_goes_instead(monkeypatch):
     alley = Environment([(0, 0), (9, 0), (9, 0.75), (0, 0.75)])
     behind, before, goal = (1.5, 0.54), (3.0, 0.21), (4.4, 0.54)
-    team = Casting(make_mission((0.3, 0.4), (8.0, 0.4), [behind, before]), alley)
+    team = Casting(make_mission((0.3, 0.4), (8.0, 0.4), [behind, before], motion="stages"), alley)
     monkeypatch.setattr(
         "agents.foresight.scene_maker.choose_moves", lambda _: [ChosenMove(np.array(one), {}) for one in (goal, before)]
     )

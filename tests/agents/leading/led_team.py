@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
+from msgspec import structs
+
 from agents.bodies.base_station import BaseStation
 from agents.leading.leadership import PLANNING, PREPARING, Leadership
 from agents.leading.request_maker import RequestMaker
@@ -137,6 +139,7 @@ class Team(Life):
 
     def __init__(self, mission: Mission, corner: Environment, tree: Any = None) -> None:
         tree = Agreed() if tree is None else tree
+        mission = structs.replace(mission, motion="stages")
         self.mission, self.corner = mission, corner
         self.tree = tree
         self.oracle = Oracle()

@@ -41,6 +41,7 @@ def make_planner(
     mission = make_mission()
     mission = structs.replace(
         mission,
+        motion="stages",
         radio=radio,
         roster=(
             structs.replace(mission.base_station, start=base),

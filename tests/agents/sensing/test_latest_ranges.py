@@ -7,8 +7,10 @@ from agents.driving.path_follower import Leg
 from agents.driving.right_of_way import RightOfWay
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
+from agents.steering.hazards import HazardFinder
 from estimation.measurements.learned_bounds import LATE_M
 from planning.environment import Environment
+from tests.agents.driving.floors import floor_of
 from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, CORNER, make_mission, settle
 
 
@@ -34,7 +36,7 @@ def test_neither_an_outlier_nor_a_late_answer_lets_a_robot_drive_into_the_agent(
     sight = AgentSight(hall, hall.inflated(AGENT_RADIUS_M), 0.15, mission.ranging, 1.0)
     for start_m in (5.0, 5.15, 5.3, 5.45):
         estimate, x, agent_x, speed_m_s, asked = SharedEstimate(mission, "base", 0, sight), 2.0, start_m, 0.0, []
-        rule, wrong_m = RightOfWay(mission, hall, estimate), outlier_m
+        rule, wrong_m = RightOfWay(mission, floor_of(hall), HazardFinder(mission, estimate, None)), outlier_m
         for step in range(80):
             now_s, is_near = 0.05 * step, agent_x - x < 1.3
             if step % 5 == 0:
@@ -44,7 +46,7 @@ def test_neither_an_outlier_nor_a_late_answer_lets_a_robot_drive_into_the_agent(
                 estimate.measured(*asked.pop(0)[1:], 0.1 + round_trip_s + 0.15, now_s, round_trip_s)
                 settle(estimate, now_s)
             if step > 20 and step % 2:
-                speed_m_s = rule.grant(Leg((1.4, 0.0), 9.0), (x, 10.0), 0.1, now_s).velocity[0]
+                speed_m_s = rule.grant(Leg((1.4, 0.0), 9.0), (x, 10.0), now_s).velocity[0]
             x, agent_x = x + 0.05 * speed_m_s, agent_x - 0.05 * walks_m_s * (step > 20 and agent_x - x > 0.3)
             assert speed_m_s == 0.0 or agent_x - x > mission.robot_radius_m + AGENT_RADIUS_M
         assert x > 2.5

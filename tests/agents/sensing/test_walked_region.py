@@ -22,12 +22,10 @@ def test_a_region_that_is_not_worked_out_gives_the_same_answers() -> None:
         region = held.region
         assert region is not None
         for place in rng.uniform((0.0, 0.0), (10.0, 6.0), (40, 2)):
-            disc, distance_m = shapely.buffer(shapely.Point(place), 0.3), rng.uniform(0.0, 2.0)
+            distance_m = rng.uniform(0.0, 2.0)
             where = held.where
             assert where is not None
             assert where.is_near(distance_m, tuple(place)) == shapely.dwithin(region, shapely.Point(place), distance_m)
-            assert where.is_within(distance_m, disc) == shapely.dwithin(region, disc, distance_m)
-            assert where.is_within(0.0, disc) == shapely.intersects(region, disc)
             exact += where._shape is not None
         assert where.circle is None or shapely.Point(where.circle[0]).buffer(where.circle[1] + 0.01).contains(region)
     assert 0 < exact < 160, "most questions are answered without the region, and some need it"

@@ -79,7 +79,7 @@ class Team:
     def __init__(self, agent: Point, robot: Point = (1.0, 2.0)) -> None:
         mission: Mission = make_mission()
         entries = [entry for entry in mission.roster if entry.name != "robot2"]
-        mission = structs.replace(mission, roster=tuple(entries))
+        mission = structs.replace(mission, roster=tuple(entries), motion="stages")
         self.body = Body(robot)
         self.deaf: set[str] = set()
         self.fails: set[str] = set()

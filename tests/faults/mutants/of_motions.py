@@ -76,7 +76,8 @@ def sends_all_to_one_lane(patch: Patch) -> None:
 @mutant
 def waits_for_everybody(patch: Patch) -> None:
     """Plans only when all robots of the roster are there."""
-    patch.setattr(LeaderTerm, "_is_complete", lambda self, _now_s: not self._roll.missing)
+    find = LeaderTerm._find_targets
+    patch.setattr(LeaderTerm, "_find_targets", lambda self, missing, now_s: () if missing else find(self, (), now_s))
 
 
 @mutant

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from msgspec import structs
 
 from launcher.review.beliefs import TeamBelief, belief_at, describe_belief
 from launcher.trace.mission_trace import MissionTrace
@@ -16,7 +17,7 @@ def test_the_latest_estimate_and_decision_before_the_moment_count() -> None:
     records = [*tracks("agent", lambda time_s: (time_s, 5.0)), *tracks("robot1", lambda time_s: (1.0, 6.0 - time_s))]
     records += [*tracks("robot2", (1.1, 1.0)), (3.0, "base", an_estimate(3.0)), (4.0, "base", an_estimate(4.0))]
     records += [decide(2.0, 1, ("robot1", "robot2")), decide(5.0, 2, ())]
-    trace = MissionTrace.of(records, make_mission())
+    trace = MissionTrace.of(records, structs.replace(make_mission(), motion="stages"))
     assert belief_at(trace, 1.0) is None
     believed = belief_at(trace, 3.0)
     assert believed is not None

@@ -50,8 +50,8 @@ def decide(time_s: float, number: int, relays: tuple[str, ...], changed: bool = 
     return time_s, "base", Decision(deployment=deployment, planning_s=0.1, topology_changed=changed)
 
 
-def judge(records: Records, duration_s: float = 10.0) -> Metrics:
-    mission: Mission = make_mission()
+def judge(records: Records, duration_s: float = 10.0, **settings: str) -> Metrics:
+    mission: Mission = structs.replace(make_mission(), **settings)
     return measure(MissionTrace.of(records, mission, duration_s), CORNER)
 
 
@@ -222,7 +222,7 @@ def test_certificates_count_for_as_long_as_their_motions() -> None:
         order(9.0, 3, "none"),
     ]
     records += [(1.0 * n, "base", Planned(planning_s=0.1, in_sight_s=0.2 * n)) for n in range(4)]
-    metrics = judge(records)
+    metrics = judge(records, motion="stages")
     assert (metrics.plans, metrics.motions) == (2, 4)
     assert metrics.certified == CertifiedShares(seconds=8.0, agent=0.25, team=0.625, chain=0.875)
     assert metrics.agent_certain == 0.25  # plans are due every half second

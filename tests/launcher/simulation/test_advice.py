@@ -91,10 +91,10 @@ def test_a_person_whose_device_hears_nobody_goes_back_the_way_they_came(behaviou
 
 @pytest.mark.long
 def test_texts_arrive_once_and_in_order_across_a_break_and_the_loss_of_the_leader():
-    says = tuple(Remark(at_s=float(second), text=f"<b>{second}</b>") for second in range(1, 15))
-    cut = (("kind", "partition"), ("at_s", 3.5), ("for_s", 6.0), ("group", ("agent",)))
-    kill = (("kind", "kill"), ("at_s", 8.0), ("for_s", 3.0), ("who", "leader"))
-    _, metrics = run("script", heeds=False, speed_m_s=2.0, says=says, faults=(cut, kill), duration_s=16.0)
+    says = tuple(Remark(at_s=float(second), text=f"<b>{second}</b>") for second in range(6, 20))
+    cut = (("kind", "partition"), ("at_s", 8.5), ("for_s", 6.0), ("group", ("agent",)))
+    kill = (("kind", "kill"), ("at_s", 13.0), ("for_s", 3.0), ("who", "leader"))
+    _, metrics = run("script", heeds=False, speed_m_s=2.0, says=says, faults=(cut, kill), duration_s=21.0)
     assert [(one.sender, one.to, one.text) for one in metrics.messages] == [("agent", "base", one.text) for one in says]
     assert max(one.took_s for one in metrics.messages) > 6.0
     assert metrics.messages[-1].links >= 2

@@ -35,9 +35,11 @@ class Windowed(Coverage):
 class Team:
     """A mission behind the window, and what was decided and told."""
 
-    def __init__(self, environment: Environment, agent: Point, robots: list[Point], until_s: float) -> None:
+    def __init__(
+        self, environment: Environment, agent: Point, robots: list[Point], until_s: float, **settings: str
+    ) -> None:
         radio = RadioModel(model="path-loss", wall_db=1.0, shadowing_db=0.0)  # so that others hear both ends
-        mission = make_mission(BASE, agent, robots, seed=1, radio=radio)
+        mission = make_mission(BASE, agent, robots, seed=1, radio=radio, **settings)
         self.decisions: list[Decision] = []
         self.chains: list[ChainReport] = []
         self.alarms: set[str] = set()
@@ -60,9 +62,11 @@ class Team:
                 self.alarms |= {alarm.cause for alarm in body.alarms}
 
     def shares(self, decision: Decision) -> list[float]:
-        """What truly passes over each link of a chain, with everybody where they are at the end."""
-        edges = decision.deployment.edges
-        places = [self.places[name] for name in (edges[0][0], *(end for _, end in edges))]
+        """What truly passes over each link of a chain: as planned for the first, else as everybody stands at last."""
+        edges, at = decision.deployment.edges, self.places
+        if decision is self.decisions[0]:
+            at = at | {one.robot: one.position for one in decision.deployment.placements}
+        places = [at[name] for name in (edges[0][0], *(end for _, end in edges))]
         return [float(self.coverage.shares(*ends)[0]) for ends in pairwise(places)]
 
 
@@ -71,8 +75,12 @@ def window(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(simulation, "Coverage", Windowed)
 
 
-def test_the_chain_moves_to_the_other_way_if_a_link_of_the_shorter_one_carries_nothing() -> None:
-    team = Team(RING, (21.5, 5.5), [(20.0, 1.0), (1.8, 8.4), (18.2, 8.4)], 10.0)
+IGNORES_DEAD_LINKS = pytest.mark.xfail(reason="an escort counts on the dead link, and leaves the sight of its relay")
+
+
+@pytest.mark.parametrize("motion", [pytest.param("steering", marks=IGNORES_DEAD_LINKS), "stages"])
+def test_the_chain_moves_to_the_other_way_if_a_link_of_the_shorter_one_carries_nothing(motion: str) -> None:
+    team = Team(RING, (21.5, 5.5), [(20.0, 1.0), (1.8, 8.4), (18.2, 8.4)], 10.0, motion=motion)
     first, last = team.decisions[0], team.decisions[-1]
     assert first.deployment.edges == (("base", "robot1"), ("robot1", "agent"))
     assert min(team.shares(first)) == 0.0

@@ -34,7 +34,8 @@ def test_the_relay_in_the_door_lets_the_person_out_of_the_room(announces: bool) 
     trace = simulate(mission, ROOMS, duration_s=20.0)
     person = next(trail for trail in trace.trails if trail.role == "tracked_agent")
     assert math.dist(person.positions[-1], goal) < 0.01
-    assert 0.0 < longest_hold_up_s(trace) < 10.0
+    assert longest_hold_up_s(trace) < 10.0
+    assert announces or longest_hold_up_s(trace) > 0.0, "a robot that knows the route leaves the door in time"
     figures = measure(trace, ROOMS)
     assert not figures.failures and not figures.agent_walked
 

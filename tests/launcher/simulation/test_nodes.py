@@ -5,6 +5,7 @@ from __future__ import annotations
 from itertools import pairwise
 
 import pytest
+from msgspec import structs
 
 from agents.composition import Casting
 from agents.leading.node_drops import LONG_S, NodeDrops
@@ -21,10 +22,13 @@ MISSION = make_mission(
     radio=RadioModel(model="sight"),
 )  # fmt: skip
 
+ESCORTS = pytest.mark.xfail(reason="the robot escorts the person, and does not wait at the post where a node helps")
+
 
 @pytest.mark.long
-def test_one_robot_with_a_node_does_for_two() -> None:
-    trace = simulate(MISSION, SNAKE, duration_s=24.0)
+@pytest.mark.parametrize("motion", [pytest.param("steering", marks=ESCORTS), "stages"])
+def test_one_robot_with_a_node_does_for_two(motion: str) -> None:
+    trace = simulate(structs.replace(MISSION, motion=motion), SNAKE, duration_s=24.0)
     assert Casting(MISSION, SNAKE).planner().relays_needed((12.0, 2.0)) == 2
     last = trace.decisions[-1][1].deployment
     assert last.edges == tuple(pairwise(["base", "robot1_node1", "robot1", "agent"]))

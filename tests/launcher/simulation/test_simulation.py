@@ -205,14 +205,14 @@ def test_a_robot_that_is_away_from_the_start_joins_when_it_comes_and_never_where
     away = Timetable(faults=(Kill(at_s=0.0, for_s=late_s, who="robot2"),))
     trace = simulate(around_the_corner(), CORNER, duration_s=12.0, faults=away)
     trail = next(trail for trail in trace.trails if trail.peer == "robot2")
-    scheduled = [
-        (at_s, {way.member for way in ordered.motion.ways if way.scheduled}) for at_s, ordered in trace.motions
-    ]
-    planned = [at_s for at_s, members in scheduled if "robot2" in members]
-    assert "robot1" in scheduled[0][1]
+    placed = [(at_s, {one.robot for one in decision.deployment.placements}) for at_s, decision in trace.decisions]
+    planned = [at_s for at_s, robots in placed if "robot2" in robots]
+    assert "robot1" in placed[0][1]
     if late_s is None:
         assert len(trail.times_s) == 0
         assert planned == []
     else:
         assert late_s <= trail.times_s[0] <= late_s + 0.2
-        assert late_s <= planned[0] <= late_s + 2.0, "the leader counts on it"
+        tasked = [at_s for at_s, track in trace.steered["robot2"] if track.mode not in ("waiting", "holding")]
+        assert late_s <= tasked[0] <= late_s + 2.0, "the leader counts on it"
+        assert all(late_s <= at_s for at_s in planned)

@@ -1,4 +1,4 @@
-"""The team in motion, in virtual time: discs stay apart and everybody is one network, whoever is lost or late.
+"""A team that drives in stages, in virtual time: discs stay apart and all are one network, whoever is lost or late.
 
 Bodies are looked at fifty times a second, between what they record too.
 """
@@ -35,7 +35,7 @@ def office() -> Environment:
 def mission(seed: int) -> Mission:
     walk = Wandering(start_after_s=1.0, around_corner_share=1.0)
     wandering = team(walk, (1.5, 11.0), (4.5, 10.5), STARTS, seed)
-    return structs.replace(wandering, robot_speed_m_s=1.4, agent_speed_m_s=0.9)
+    return structs.replace(wandering, robot_speed_m_s=1.4, agent_speed_m_s=0.9, motion="stages")
 
 
 class Stage:

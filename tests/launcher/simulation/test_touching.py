@@ -27,6 +27,8 @@ BASE = {"office": (1.5, 11.0), "maze": (2.0, 2.0)}
 DEAD_END = Environment([(0, 0), (1.05, 0), (1.05, -4), (8, -4), (8, 4), (1.05, 4), (1.05, 0.45), (0, 0.45)])
 """A room with a corridor that ends after a metre, as wide as a robot."""
 
+BOTH = pytest.mark.parametrize("motion", ["steering", "stages"])
+
 
 class Watched:
     """A simulation that is looked at fifty times a second."""
@@ -55,7 +57,7 @@ class Watched:
         return "\n".join(record.text for _, _, record in self.records if isinstance(record, LogLine))
 
 
-def _wandering(name: str, starts: list[Point], faults: Timetable | None = None, **settings: float) -> Watched:
+def _wandering(name: str, starts: list[Point], faults: Timetable | None = None, **settings: object) -> Watched:
     """A team that follows an agent through a packaged map."""
     x, y = BASE[name]
     walk = Wandering(start_after_s=1.0, around_corner_share=1.0)
@@ -63,17 +65,20 @@ def _wandering(name: str, starts: list[Point], faults: Timetable | None = None, 
     return Watched(Environment.load(maps.path(name)), mission, faults)
 
 
-def _resting(starts: list[Point]) -> Watched:
+def _resting(starts: list[Point], motion: str) -> Watched:
     """Inexact robots beside an agent that stands."""
     room = Environment([(0, 0), (10, 0), (10, 10), (7, 10), (7, 3), (0, 3)])
-    return Watched(room, make_mission((1.0, 1.5), (4.0, 1.5), starts, pose_error_m=0.1, tracking_error_m=0.05))
+    errors_m = {"pose_error_m": 0.1, "tracking_error_m": 0.05}
+    return Watched(room, make_mission((1.0, 1.5), (4.0, 1.5), starts, motion=motion, **errors_m))
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("name", ["office", "maze"])
-def test_two_that_touch_part_and_drive_on(name: str) -> None:
+@BOTH
+def test_two_that_touch_part_and_drive_on(name: str, motion: str) -> None:
     x, y = BASE[name]
-    watched = _wandering(name, [(x, y - 0.7), (x + TOUCHING_M, y - 0.7), (x + 1.2, y - 0.7)], **WHOLE_DEPLOYMENTS)
+    starts = [(x, y - 0.7), (x + TOUCHING_M, y - 0.7), (x + 1.2, y - 0.7)]
+    watched = _wandering(name, starts, motion=motion, **WHOLE_DEPLOYMENTS)
     watched.run(12.0)
     nearest_m = np.array(watched.nearest_m)
     assert nearest_m.min() > TOUCHING_M - 1e-6
@@ -84,8 +89,9 @@ def test_two_that_touch_part_and_drive_on(name: str) -> None:
 
 
 @pytest.mark.long
-def test_one_that_is_carried_to_another_parts_from_it() -> None:
-    watched = _wandering("office", [(1.0, 10.0), (1.5, 10.0), (2.0, 10.0)])
+@BOTH
+def test_one_that_is_carried_to_another_parts_from_it(motion: str) -> None:
+    watched = _wandering("office", [(1.0, 10.0), (1.5, 10.0), (2.0, 10.0)], motion=motion)
     watched.run(5.0)
     carried, other = (watched.team.peers[name] for name in ("robot1", "robot2"))
     x, y = other.place
@@ -106,18 +112,19 @@ def test_one_that_is_carried_to_another_parts_from_it() -> None:
     assert min(watched.driven_m[name] - before[name] for name in ("robot1", "robot2")) > 1.0
 
 
-def test_one_that_is_too_near_to_a_wall_for_its_margin_leaves_it() -> None:
+@BOTH
+def test_one_that_is_too_near_to_a_wall_for_its_margin_leaves_it(motion: str) -> None:
     """It may be off its way by 0.15 m, so its way has to be 0.35 m from walls; it starts at 0.25 m."""
-    watched = _resting([(2.0, 0.25), (3.0, 2.5)])
+    watched = _resting([(2.0, 0.25), (3.0, 2.5)], motion)
     watched.run(3.0)
     assert watched.team.peers["robot1"].place[1] > 0.35 - 0.05
 
 
 def test_one_that_cannot_get_back_to_its_way_parts_although_nobody_else_has_to_move() -> None:
-    watched = _resting([(2.0, 1.0), (3.0, 2.5)])
+    watched = _resting([(2.0, 1.0), (3.0, 2.5)], "stages")
     watched.run(7.0)  # until both stand
     one, other = (np.array(watched.team.peers[name].place) for name in ("robot1", "robot2"))
-    behind = one + TOUCHING_M * (one - other) / math.dist(one, other)  # so that robot1 bars its way back
+    behind = one + np.array([math.copysign(TOUCHING_M, one[0] - other[0]), 0.0])  # so that robot1 bars its way back
     watched.team.peers["robot2"]._body._position = tuple(behind.tolist())
     watched.run(12.0)
     assert re.search("off its path, and cannot drive back: .*: all robots hold", watched.warnings())
@@ -129,7 +136,7 @@ def test_two_without_room_are_named_and_the_others_go_on() -> None:
     """Two touch at the end of a corridor, and a robot without a process bars it."""
     starts = [(0.2, 0.225), (0.59, 0.225), (0.99, 0.225), (3.0, 1.0), (3.0, 2.0)]
     walk = Wandering(start_after_s=1.0)
-    mission = make_mission((2.0, 0.0), (4.0, 0.0), starts, behaviour=walk, seed=1)
+    mission = make_mission((2.0, 0.0), (4.0, 0.0), starts, behaviour=walk, seed=1, motion="stages")
     watched = Watched(DEAD_END, mission, Timetable(faults=(Kill(at_s=0.0, who="robot3"),)))
     watched.run(15.0)
     assert re.search(r"robot1 at [^;]+ is too close to another robot or a wall to move", watched.warnings())
@@ -140,11 +147,12 @@ def test_two_without_room_are_named_and_the_others_go_on() -> None:
 
 
 @pytest.mark.long
-def test_one_that_touches_another_which_is_stuck_drives_on() -> None:
+@BOTH
+def test_one_that_touches_another_which_is_stuck_drives_on(motion: str) -> None:
     """The other has never left its start, where the first one finds it in its way."""
     x, y = BASE["office"]
     starts = [(x, y - 0.7), (x + TOUCHING_M, y - 0.7), (x + 1.2, y - 0.7)]
-    watched = _wandering("office", starts, faults=Timetable(faults=(Stuck(at_s=0.0, who="robot2"),)))
+    watched = _wandering("office", starts, faults=Timetable(faults=(Stuck(at_s=0.0, who="robot2"),)), motion=motion)
     watched.run(12.0)
     assert watched.driven_m["robot2"] == 0.0
     assert min(watched.driven_m[name] for name in ("robot1", "robot3")) > 1.0

@@ -4,6 +4,7 @@ import networkx
 import pytest
 from msgspec import structs
 
+from agents.mission import Scripted
 from launcher.review.report import measure
 from launcher.scenario_file.fault_timetable import Kill, Timetable
 from launcher.simulation import simulate
@@ -34,9 +35,22 @@ def test_over_four_hops_a_lost_leader_is_replaced_within_two_seconds(seed):
     assert takeover.took_s < 2.0
 
 
-def test_the_chain_is_made_to_an_announcing_agent_that_starts_where_nobody_hears_it():
-    mission = make_mission((0.5, 0.5), (8.5, 7.0), [(5.0, 0.5)], radio=SIGHT)
+@pytest.mark.parametrize("motion", ["steering", "stages"])
+def test_the_chain_is_made_to_an_announcing_agent_that_starts_where_nobody_hears_it(motion):
+    mission = make_mission((0.5, 0.5), (8.5, 7.0), [(5.0, 0.5)], radio=SIGHT, motion=motion)
     robot = simulate(mission, STAIRS, duration_s=7.0).trails[2].positions[-1]
+    assert STAIRS.line_of_sight(robot, [(0.5, 0.5), (8.5, 7.0)]).all()
+
+
+@pytest.mark.parametrize("motion", ["steering", "stages"])
+def test_a_slow_robot_drives_on_after_an_announcing_agent_has_walked_out_of_hearing(motion):
+    walk = {
+        "behaviour": Scripted(goals=((8.5, 7.0),), start_after_s=0.5),
+        "agent_speed_m_s": 1.3,
+        "robot_speed_m_s": 0.5,
+    }
+    mission = make_mission((0.5, 0.5), (7.0, 0.5), [(3.0, 0.5)], radio=SIGHT, motion=motion, **walk)
+    robot = simulate(mission, STAIRS, duration_s=15.0).trails[2].positions[-1]
     assert STAIRS.line_of_sight(robot, [(0.5, 0.5), (8.5, 7.0)]).all()
 
 

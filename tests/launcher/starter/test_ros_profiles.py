@@ -12,11 +12,11 @@ import shapely
 from agents.driver import Pose
 from agents.drivers.profiles import PROFILES
 from agents.drivers.steering import rest
-from agents.driving.obstacles.door_pace import CRAWL_M_S
 from agents.ros2.battery_state import battery_of
 from agents.ros2.commands import VelocityCommands
 from agents.ros2.messages import message
 from agents.ros2.options import Ros2Options
+from agents.steering.body import CRAWL_M_S
 from launcher.scenario_file.drivers import checked_drivers
 from launcher.scenario_file.scenario import Scenario, parse_scenario
 from launcher.starter.kinds import KINDS

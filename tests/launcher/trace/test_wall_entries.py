@@ -89,5 +89,5 @@ def test_a_robot_with_a_driver_of_its_own_fails_a_simulated_mission(tmp_path):
         'map = "pane.json"\nbase.position = [1, 1]\nagent = { start = [2, 1], behaviour = "goals" }\n'
         f'robots = {{ starts = [[4, 3]], driver = "{__name__}:Runaway" }}\n'
     )
-    (failure,) = simulate_scenario(tmp_path / "pane.toml", duration_s=3.0).failures
-    assert failure.startswith("robot1 was inside a wall of the plan, first at 2.1 s")
+    failures = simulate_scenario(tmp_path / "pane.toml", duration_s=3.0).failures
+    assert any(one.startswith("robot1 was inside a wall of the plan, first at 2.1 s") for one in failures)

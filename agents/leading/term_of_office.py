@@ -1,0 +1,177 @@
+"""What a leader does in its term however the robots drive: it decides on plans, and gives and repeats its order.
+
+A *decision* is a choice of links and relay places. The leader repeats its order while a decision stands, each time with
+a higher authority sequence. The number of the decision rises only when links or relay places change, or a search begins
+or ends, and goes on from that of the leader before. A plan with another tree is no decision yet: first the peers
+negotiate its tree (:mod:`agents.tree.topology`).
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+from typing import Final, Literal, NamedTuple
+
+from msgspec import structs
+
+from agents.leading.node_drops import NodeDrops
+from agents.leading.operator_desk import HOLD, OperatorDesk
+from agents.leading.orders import changes_topology, first_order, is_decision, renew
+from agents.leading.plan_timer import PlanTimer
+from agents.leading.request_maker import RequestMaker
+from agents.mission import Mission
+from agents.planner.result import PlanResult
+from agents.policies.loading import OWN_POLICY, policy_of
+from agents.policies.request import PlanMemory
+from agents.records import Decision, LogLine, Planned
+from agents.role import Effect, JobDone, Record
+from agents.targets.target import Target
+from agents.team.allegiance import Allegiance
+from agents.team.latest_reports import LatestReports
+from agents.team.standing_orders import StandingOrders
+from agents.tree.surroundings import OwnBody
+from agents.tree.topology import TeamTree
+from agents.wording import describe_left_out, describe_plan, is_on_its_way
+from protocol.election.membership import Presence
+from protocol.messages import Authority, Instruction, OrderedMotion, Plan, RobotTask, Term
+
+REPEAT_S: Final = 0.4
+"""Time between two repetitions of an order. Peers that come late, or lose some, hear it within a second."""
+
+PACE_S: Final = 0.04
+"""Least time between two orders."""
+
+
+class PendingPlan(NamedTuple):
+    """A plan whose tree is being negotiated."""
+
+    plan: Plan
+    planning_s: float
+    base_answers: bool
+    """Whether the base station could answer when the tree was proposed; then its answer is needed."""
+
+
+class TermOfOffice:
+    """The base of the terms of both kinds of motion.
+
+    Args:
+        mission: roster, rates and periods.
+        term: epoch and leader.
+        allegiance: gives the warrants for orders.
+        tree: negotiates the team's tree.
+        orders: takes the leader's own orders, like those of any leader; the last one tells how the team stands.
+        reports: latest reports of the others.
+        requests: gathers what this peer believes.
+        body: the leader's own body, if it is a robot.
+        desk: has the operators' instructions.
+        now_s: the present time.
+        complete_by_s: time until which the first plan waits for robots that have not been heard.
+    """
+
+    def __init__(
+        self,
+        mission: Mission,
+        term: Term,
+        allegiance: Allegiance,
+        tree: TeamTree,
+        orders: StandingOrders,
+        reports: LatestReports,
+        requests: RequestMaker,
+        body: OwnBody | None,
+        desk: OperatorDesk,
+        *,
+        now_s: float,
+        complete_by_s: float,
+    ) -> None:
+        self.term = term
+        self._mission, self._allegiance, self._standing, self._reports = mission, allegiance, orders, reports
+        self._requests, self._tree, self._desk, self._body = requests, tree, desk, body
+        self._complete_by_s = complete_by_s
+        last = first_order(term.leader) if orders.latest is None else orders.latest
+        self._order = structs.replace(last, authority=Authority(epoch=term.epoch, leader=term.leader, sequence=0))
+        """The last order given, or the next one."""
+        self._nodes, self._memory = NodeDrops(mission, last), PlanMemory()
+        self._plan: Plan | None = last if last.decision else None
+        """The plan whose tree is in force, also if another leader made it."""
+        self._pending: PendingPlan | None = None
+        self._instructions: tuple[Instruction, ...] = ()
+        """Those of the operators that the leader plans with."""
+        skips = policy_of(mission).policy == OWN_POLICY
+        self._timer = PlanTimer(mission.planning_period_s, mission.agent_speed_m_s, now_s, skips=skips)
+        self._urgent, self._order_at_s, self._ordered_s = True, now_s, -math.inf
+        self._complaints: dict[str, str] = {}
+        """Subject → last complaint about it, so that the log has each complaint once."""
+        self._effects: list[Effect] = []
+        self._begin(now_s)
+
+    def _begin(self, now_s: float) -> None:
+        """Set up what this kind of motion needs besides."""
+
+    def collect(self) -> list[Effect]:
+        """Effects since the last call."""
+        effects, self._effects = self._effects, []
+        return effects
+
+    def _find_targets(self, missing: Iterable[str], now_s: float) -> tuple[Target, ...]:
+        """What to plan for; nothing while an operator holds the team, or robots that are missing may yet be heard."""
+        if now_s < self._complete_by_s and any(self._allegiance.presence(one) is not Presence.GONE for one in missing):
+            return ()
+        if HOLD in self._instructions:
+            return ()
+        return self._desk.expect(self._requests.targets(self._instructions, now_s), now_s)
+
+    def _read(self, done: JobDone, now_s: float) -> PlanResult | None:
+        """Record how a planning job went, and return its result; None if it has failed."""
+        if slow := self._timer.note_result(done.duration_s, now_s):
+            self._complain("warning", "the leader plans less often: ", slow)
+        self._complain("error", "planning failed, so the last deployment stays in force: ", done.failure)
+        if done.failure:
+            return None
+        result: PlanResult = done.result
+        self._memory, costs = result.memory, {robot: dict(terms) for robot, terms in result.costs.items()}
+        self._effects.append(Record(Planned(planning_s=done.duration_s, in_sight_s=result.in_sight_s, costs=costs)))
+        self._complain("warning", "excluded from the plan: ", describe_left_out(result.left_out))
+        return result
+
+    def _propose(self, plan: Plan, motion: OrderedMotion | None, planning_s: float, now_s: float) -> None:
+        """Begin to negotiate the tree of a plan."""
+        self._pending = PendingPlan(plan, planning_s, self._tree.base_answers)
+        self._effects += self._tree.propose(plan.edges, motion, self._mission.topology, describe_plan(plan), now_s)
+
+    def _decide(self, plan: Plan, planning_s: float) -> None:
+        """Make a plan the one that stands."""
+        before, self._plan = self._plan, plan
+        if plan.serves != (before is None or before.serves):
+            self._log("info" if plan.serves or is_on_its_way(plan) else "warning", describe_plan(plan))
+        decides = is_decision(plan, before)
+        self._order = renew(self._order, plan, decides=decides)
+        if decides:
+            changed = changes_topology(plan, before)
+            decision = Decision(deployment=self._order, planning_s=planning_s, topology_changed=changed)
+            self._effects.append(Record(decision))
+
+    def _take_next_order(self, motion: OrderedMotion | None, tasks: tuple[RobotTask, ...], now_s: float) -> bool:
+        """Renew the order under the next authority; whether the lease allows that, and this peer itself takes it."""
+        self._order_at_s = now_s + PACE_S
+        warrant = self._allegiance.warrant(now_s)
+        if warrant is None:
+            return False
+        authority = structs.replace(self._order.authority, sequence=self._order.authority.sequence + 1)
+        order = structs.replace(
+            self._order, authority=authority, warrant=warrant, instructions=self._instructions, tasks=tasks,
+            motion=motion, **self._nodes.news,
+        )  # fmt: skip
+        if self._standing.give(order, now_s):
+            return False
+        self._nodes.note_order(authority)
+        self._order, self._ordered_s, self._order_at_s = order, now_s, now_s + REPEAT_S
+        return True
+
+    def _complain(self, level: Literal["info", "warning", "error"], what: str, why: str) -> None:
+        """Log a complaint, unless the last one about the same subject was equal."""
+        if why and why != self._complaints.get(what):
+            self._log(level, f"{what}{why}")
+        self._complaints[what] = why
+
+    def _log(self, level: Literal["info", "warning", "error"], text: str) -> None:
+        self._effects.append(Record(LogLine(level=level, text=text)))
