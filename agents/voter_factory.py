@@ -41,6 +41,7 @@ from agents.team.data_routes import DataRoutes
 from agents.team.latest_reports import LatestReports
 from agents.team.link_meter import LinkMeter
 from agents.team.link_watch import LinkWatch
+from agents.team.routers import known_routers
 from agents.team.standing_orders import StandingOrders
 from agents.team.team_links import TeamLinks
 from agents.tree.auction import Auctioneer
@@ -157,7 +158,10 @@ class VoterFactory:
                 robot = Robot(own, name, self.judge, self._precedences, allegiance, orders, reports, gives_way, now_s)
             else:
                 needs_scans = own.steers_by_walls or (own.scanner and not has_plan(plan.world.free))
-                seat = DriverSeat(mission, name, lambda: team_map.tables, held, watched, needs_scans=needs_scans)
+                seat = DriverSeat(
+                    mission, name, lambda: team_map.tables, held, watched, needs_scans=needs_scans,
+                    measure=lambda model, at_s: link_watch.measure(model, known_routers(mission, orders.latest), at_s),
+                )  # fmt: skip
                 robot = SteeredRobot(own, name, seat, allegiance, orders, lambda: team_map.revision, now_s)
                 first, *others = senses.values()
                 bodies = first.known_bodies([one.known_bodies([]) for one in others])

@@ -71,14 +71,7 @@ class RequestMaker:
         self, targets: tuple[Target, ...], onset: Onset, routers: Mapping[str, Point], now_s: float
     ) -> PlanRequest:
         """A request for a team without a history. ``routers`` are those on the map and the nodes left behind."""
-        links = replace(
-            self._links,
-            routers=tuple(routers.items()),
-            dead=self._link_watch.places(now_s),
-            silent_routers=self._link_watch.routers.silent(now_s),
-        )
-        if links != self._links:  # an equal model is kept, with the tables that it has built
-            self._links = links
+        self._links = self._link_watch.measure(self._links, routers, now_s)
         return PlanRequest(
             world=self.world, links=self._links, targets=targets, robots=self._robots, onset=onset, time_s=now_s
         )

@@ -2,6 +2,7 @@
 
 Somebody is always with each person: the nearest robot escorts them, unless the policy needs it elsewhere or it cannot
 keep up. Further robots that the policy leaves near the person follow in a file. All others drive to their goals.
+A person who announces routes needs no escort while they stand.
 """
 
 from __future__ import annotations
@@ -43,11 +44,17 @@ def make_tasks(
     """
     goals = {one.robot: one.position for one in plan.placements}
     escorts: dict[str, RobotTask] = {}
+    # Some robots are needed at their posts: for a second chain, or as relays of a person with a higher priority.
+    needed = set(plan.second)
+    if plan.second and all(not one.spare or one.robot in plan.second for one in plan.placements):
+        needed |= set(goals)
     for target in request.targets:
-        own = plan.for_person(target.name)
+        own, busy = plan.for_person(target.name), {*sent, *request.homeward, *escorts, *needed}
+        needed |= {one.robot for one in own.relays}
         if target.is_meeting_place or (own.why is not None and own.why.searches) or target.position is None:
             continue
-        busy = {*sent, *request.homeward, *escorts, *plan.second}
+        if len(target.announced_path) == 1:  # the person will say so before they walk on
+            continue
         able = [
             one.robot
             for one in own.placements

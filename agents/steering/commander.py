@@ -110,7 +110,7 @@ class Commander:
         self, snapshot: Snapshot, state: BodyState, totals: Floats, commands: Floats, for_s: float
     ) -> tuple[_Verdict, Drive | None]:
         body = self._body
-        speeds = list_speeds(state[3], commands[:, 0].copy(), body.dynamics[2] * body.lasts_s)
+        speeds = _list_speeds(state[3], commands[:, 0].copy(), body.dynamics[2] * body.lasts_s)
         lasts_s = body.late_s - body.usual_s + body.lasts_s
         stops = stop_on_wheels(state, body.dynamics, speeds, commands[:, 1].copy(), body.usual_s, lasts_s)
         verdict = self._judge(snapshot, totals, speeds, stops)
@@ -125,7 +125,7 @@ class Commander:
     ) -> tuple[_Verdict, Drive | None]:
         body, paths = self._body, np.full((len(totals), 2, 2), state[:2])
         paths[:, 1] += body.top_m_s * body.lasts_s * np.column_stack([np.cos(commands[:, 2]), np.sin(commands[:, 2])])
-        speeds = list_speeds(state[3], commands[:, 0].copy(), math.inf)
+        speeds = _list_speeds(state[3], commands[:, 0].copy(), math.inf)
         stops = stop_along(paths, (0.0, 0.0), math.inf, speeds, 0.0, body.lasts_s)
         verdict = self._judge(snapshot, totals, speeds, stops)
         if not verdict.speed_m_s:
@@ -152,7 +152,7 @@ class Commander:
         ways = [np.vstack([snapshot.position, handed.waypoints(path) if len(path) > 1 else path]) for path in paths]
         longest = max(map(len, ways))
         padded = np.array([way[np.minimum(np.arange(longest), len(way) - 1)] for way in ways])
-        speeds = list_speeds(handed.speeds_m_s[1], wished, body.dynamics[2] * (body.late_s + 2.0 * body.lasts_s))
+        speeds = _list_speeds(handed.speeds_m_s[1], wished, body.dynamics[2] * (body.late_s + 2.0 * body.lasts_s))
         stops = stop_along(padded, handed.speeds_m_s, body.dynamics[2], speeds, body.late_s, body.lasts_s)
         verdict = self._judge(snapshot, totals, speeds, stops)
         path, verdict = held[verdict.row], verdict._replace(row=verdict.row % kept)
@@ -183,6 +183,12 @@ class Commander:
             limit, (_, because_of) = max(permits, key=lambda one: np.append(one[1].speeds[row], True).argmax())
         track = stops[best, levels[best], :, :2].copy() if levels[best] < SPEEDS else None
         return _Verdict(best, float(allowed[best]), track, limit, because_of)
+
+
+def _list_speeds(speed_m_s: float, wished: Floats, change_m_s: float) -> Floats:
+    """The speeds to try. The limit of the persons takes a very slow robot to stand, so it has to."""
+    speeds = list_speeds(speed_m_s, wished, change_m_s)
+    return np.where(np.abs(speeds) > STANDS_M_S, speeds, 0.0)
 
 
 def _velocity(speed_m_s: float, heading_rad: float) -> Point:

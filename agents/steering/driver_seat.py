@@ -27,6 +27,7 @@ from agents.steering.snapshot import PersonForecast, Snapshot, SteeredFloor
 from agents.steering.teammates import Teammates
 from agents.steering.trail import RetreatTrail
 from planning.arrays import Floats
+from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
 from planning.steering.segments import distance_to_capsules
 from planning.world.doorways import is_in_door
@@ -68,6 +69,7 @@ class DriverSeat:
         held: the ground that this robot holds.
         persons: by name.
         needs_scans: whether the robot may not drive before its first scan.
+        measure: adds to a link model the nodes, dead links and silent routers that are known at a time.
     """
 
     def __init__(
@@ -79,6 +81,7 @@ class DriverSeat:
         persons: Mapping[str, WatchedPerson],
         *,
         needs_scans: bool = False,
+        measure: Callable[[LinkModel, float], LinkModel] = lambda links, _: links,
     ) -> None:
         self._mission, self._name, self._tables, self._held, self._persons = mission, name, tables, held, persons
         self._own = own = mission.for_robot(name)
@@ -91,6 +94,9 @@ class DriverSeat:
         self.scans = ScanView(needs_scans=needs_scans)
         self._watch = ActivityWatch(min(own.pose_error_m, own.margin_m), own.robot_speed_m_s)
         self._trail = RetreatTrail(own)
+        self._measure = measure
+        self._floors: tuple[SteeredFloor, SteeredFloor] | None = None
+        """The floor of the map in force, and the same as measured."""
         self.manoeuvre = Manoeuvre(Drive((0.0, 0.0)))
         """That of the last period."""
 
@@ -118,7 +124,7 @@ class DriverSeat:
                 task, lease_s, retreats = RobotTask(robot=self._name, goal=goal, insists=True), body.lasts_s, True
         snapshot = Snapshot(
             time_s=now_s, position=position, heading_rad=woken.heading_rad, is_bumped=woken.blocked,
-            floor=self._tables().steered_floor(self._name), base=self._mission.base_station.start, task=task,
+            floor=self._find_floor(now_s), base=self._mission.base_station.start, task=task,
             lease_s=lease_s, ground=self._held.usable,
         )  # fmt: skip
         if task is not None and lease_s > 0.0:
@@ -136,6 +142,14 @@ class DriverSeat:
             command = structs.replace(command, way=tuple((x - dx, y - dy) for x, y in command.way))
         state = self._report(snapshot, manoeuvre._replace(claim=None) if retreats else manoeuvre, lost=woken.lost)
         return command, structs.replace(state, mode="retreating") if retreats else state
+
+    def _find_floor(self, now_s: float) -> SteeredFloor:
+        """An equal floor is kept, with all that has been worked out for it."""
+        drawn = self._tables().steered_floor(self._name)
+        floor = self._floors[1] if self._floors is not None and self._floors[0] is drawn else drawn
+        links = self._measure(floor.team_links, now_s)
+        self._floors = drawn, floor if links is floor.team_links else floor.as_measured(links)
+        return self._floors[1]
 
     def _look_around(self, snapshot: Snapshot, task: RobotTask, tasks: Sequence[RobotTask]) -> Snapshot:
         body, position, now_s = self._pilot.body, snapshot.position, snapshot.time_s

@@ -22,6 +22,7 @@ from agents.steering.terms import PROGRESS_MOMENTS, Rollouts, price
 from planning.arrays import Floats
 from planning.paths.polyline import length, walk
 from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT, BodyState, roll_out, sample_aims
+from planning.steering.stopping import STANDS_M_S
 from protocol.messages import Point, RobotTask
 
 TRIES: Final = (100, 50)
@@ -30,14 +31,17 @@ TRIES: Final = (100, 50)
 OPTIONS: Final = 3
 """So many of the cheapest rollouts are put before the limits, besides the two of the last period."""
 
-STEADY: Final = 0.05
-"""Another wish has to be so much cheaper than the last one."""
+STEADY, SETTLED = 0.05, 0.4
+"""Another wish has to be so much cheaper than the last one; the same for an escort behind somebody who stays."""
 
 ESCORT_M, FILE_M = 1.0, 1.4
 """The first escort wants to be so near to its person, and each further one so much farther."""
 
 THERE_M: Final = 1.0
 """An escort that is no more than this behind its place has no way left. The right of way keeps it from the rest."""
+
+STAYS_M, STAYS_S = 0.5, 3.0
+"""Somebody stays who has kept within so many metres for so long. Their escort then ignores the noise of the track."""
 
 LEADING: Final = 2
 """So many escorts follow the person. Each further one follows the escort before it."""
@@ -99,7 +103,9 @@ class Pilot:
         self._chance, self._commander, self._courses = np.random.default_rng(seed), Commander(body), CourseKeeper(body)
         self._kept = np.zeros((2, 5))
         """The aims of the last wish, and of the last rollout that was driven."""
-        self._chosen_s, self._delay = -math.inf, 0
+        self._chosen_s, self._delay, self._stays = -math.inf, 0, True
+        self._followed: tuple[Point, float] = (math.inf, math.inf), 0.0
+        """Where the one whom an escort follows has been, and since when."""
         self._rest: tuple[object, Manoeuvre] | None = None
         """The task and the manoeuvre of a robot that wishes to stand."""
 
@@ -112,20 +118,20 @@ class Pilot:
             return Manoeuvre(self._commander.halt(now_s), limit="lease" if snapshot.lease_s <= 0.0 else "operator")
         if self._rest is not None and self._rest[0] == task and now_s < self._chosen_s + RESTS_S - 0.01:
             return self._rest[1]
-        goal, enough_m = _find_goal(snapshot, task, body)
+        goal, enough_m = self._find_goal(snapshot, task)
         course = self._courses.update(snapshot, goal, _standing_bodies(snapshot, body))
         aims, tracks, commands, crashes = self._roll_out(snapshot, state, course)
         haste = max(haste, INSISTENCE if task.insists else 1.0)
         costs = price(Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste), len(self._kept), OPTIONS)
         totals = np.sum([*costs.values()], axis=0)
-        totals[0] -= STEADY
+        totals[0] -= SETTLED if self._stays and goal == self._followed[0] else STEADY
         options = np.unique(np.append(np.argsort(totals)[:OPTIONS], (0, 1)))
         options = options[np.argsort(totals[options], kind="stable")]
         command = self._commander.choose(snapshot, state, totals[options], tracks[options], commands[options])
         manoeuvre = Manoeuvre(command.drive, command.track, limit=command.limit, because_of=command.because_of)
         driven = int(options[command.row])
         wish, self._kept, self._chosen_s = int(options[0]), aims[[options[0], driven]], now_s
-        stays = float(np.abs(tracks[wish, :, :2] - tracks[wish, 0, :2]).max()) < 0.02
+        stays = self._stays = _stays(tracks[wish])
         is_held = manoeuvre.limit and math.hypot(*manoeuvre.command.velocity) < 0.3 * body.top_m_s
         self._delay = min(self._delay + 2, MOST_DELAY) if is_held else max(self._delay - 4, 0)
         steps = np.maximum(np.arange(STEPS_PER_MOMENT, STEPS + 1, STEPS_PER_MOMENT) - self._delay, 0)
@@ -139,6 +145,19 @@ class Pilot:
         rests = stays and manoeuvre.command.wheels is None and manoeuvre.track is None and not snapshot.hazards
         self._rest = (task, manoeuvre) if rests else None
         return manoeuvre
+
+    def _find_goal(self, snapshot: Snapshot, task: RobotTask) -> tuple[Point, Floats]:
+        """Where the robot is heading, and how far from there is near enough at each moment of progress, metres."""
+        if (followed := _find_followed(snapshot, task)) is None:
+            return task.goal, np.full(len(PROGRESS_MOMENTS), 0.5 * (self.body.clear_m - self.body.radius_m))
+        path, gap_m = followed
+        if math.dist(path[0], self._followed[0]) > STAYS_M:
+            self._followed = (float(path[0, 0]), float(path[0, 1])), snapshot.time_s
+        if snapshot.time_s > self._followed[1] + STAYS_S:
+            return self._followed[0], np.full(len(PROGRESS_MOMENTS), gap_m + THERE_M)
+        x, y = path[AIM_MOMENT].tolist()
+        ahead_m = np.sign(PROGRESS_MOMENTS - AIM_MOMENT) * np.hypot(*(path[PROGRESS_MOMENTS] - (x, y)).T)
+        return (x, y), np.maximum(gap_m - ahead_m, 0.0)
 
     def _roll_out(self, snapshot: Snapshot, state: BodyState, course: Course) -> tuple[Floats, Floats, Floats, Floats]:
         body, kept = self.body, self._kept.copy()
@@ -165,22 +184,20 @@ class Pilot:
         return walk(path, np.linspace(0.0, wanted_m, min(math.ceil(wanted_m / CLAIM_PITCH_M), 12) + 1))
 
 
-def _find_goal(snapshot: Snapshot, task: RobotTask, body: SteeredBody) -> tuple[Point, Floats]:
-    """Where the robot is heading, and how far from there is near enough at each moment of progress, metres."""
+def _stays(track: Floats) -> bool:
+    """Whether a rollout (STEPS + 1, 5) gets nowhere, or is so slow that the robot would be told to stand."""
+    return bool(np.abs(track[:, :2] - track[0, :2]).max() < 0.02 or np.abs(track[:, 3]).max() <= STANDS_M_S)
+
+
+def _find_followed(snapshot: Snapshot, task: RobotTask) -> tuple[Floats, float] | None:
+    """The positions (MOMENTS, 2) of whom an escort follows, and the gap that it wants, metres; None for any other."""
     if task.escorts and task.escorts in snapshot.forecasts and task.behind < LEADING:
         likely = snapshot.forecasts[task.escorts].likely
-        return _behind(likely[STEPS_PER_MOMENT - 1 :: STEPS_PER_MOMENT, :2], ESCORT_M + FILE_M * task.behind)
+        return likely[STEPS_PER_MOMENT - 1 :: STEPS_PER_MOMENT, :2], ESCORT_M + FILE_M * task.behind
     for mate in snapshot.teammates if task.escorts else ():
         if mate.task is not None and (mate.task.escorts, mate.task.behind) == (task.escorts, task.behind - 1):
-            return _behind(mate.intention, FILE_M)
-    return task.goal, np.full(len(PROGRESS_MOMENTS), 0.5 * (body.clear_m - body.radius_m))
-
-
-def _behind(path: Floats, gap_m: float) -> tuple[Point, Floats]:
-    """The same for a robot that keeps a gap behind somebody who will be at these positions (MOMENTS, 2)."""
-    x, y = path[AIM_MOMENT].tolist()
-    ahead_m = np.sign(PROGRESS_MOMENTS - AIM_MOMENT) * np.hypot(*(path[PROGRESS_MOMENTS] - (x, y)).T)
-    return (x, y), np.maximum(gap_m - ahead_m, 0.0)
+            return mate.intention, FILE_M
+    return None
 
 
 def _standing_bodies(snapshot: Snapshot, body: SteeredBody) -> Floats:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -35,6 +35,13 @@ class SteeredFloor:
     """All that is not known to be wall. Furniture and doors never shrink where a person may be."""
     corners: Floats
     """(r, 3, 2): its reflex vertices, each between its neighbours."""
+
+    def as_measured(self, team_links: LinkModel) -> SteeredFloor:
+        """The same floor with these ``team_links``, and with their routers and dead links in the other two models."""
+        dead, silent = team_links.dead, team_links.silent_routers
+        mate_links = replace(team_links, sight=self.mate_links.sight)
+        person_links = replace(self.person_links, dead=dead, silent_routers=silent)
+        return replace(self, team_links=team_links, mate_links=mate_links, person_links=person_links)
 
 
 class Teammate(NamedTuple):

@@ -8,12 +8,13 @@ that a new leader knows what was measured.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Collection
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import dataclass, replace
 from typing import Final, TypeAlias
 
 from agents.team.router_watch import RouterWatch
 from agents.team.team_links import LinkFinding
+from planning.links.link_model import LinkModel
 from protocol.messages import NamedEdge, Point
 
 PlacePair: TypeAlias = tuple[Point, Point]
@@ -102,6 +103,13 @@ class LinkWatch:
         """Ends of the links that plans should do without at present, in a fixed order."""
         self._found_s = {ends: at_s for ends, at_s in self._found_s.items() if now_s < at_s + TRIED_AGAIN_S}
         return tuple(sorted([*self._found_s][-MOST:]))
+
+    def measure(self, links: LinkModel, routers: Mapping[str, Point], now_s: float) -> LinkModel:
+        """A link model with these routers and what is measured now; the same object, with its tables, if it has all."""
+        known = tuple(routers.items()), self.places(now_s), self.routers.silent(now_s)
+        if known == (links.routers, links.dead, links.silent_routers):
+            return links
+        return replace(links, routers=known[0], dead=known[1], silent_routers=known[2])
 
     def _hear(self, one: str, other: str) -> bool:
         """Whether both hear each other, as far as they say."""

@@ -75,10 +75,7 @@ def window(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(simulation, "Coverage", Windowed)
 
 
-IGNORES_DEAD_LINKS = pytest.mark.xfail(reason="an escort counts on the dead link, and leaves the sight of its relay")
-
-
-@pytest.mark.parametrize("motion", [pytest.param("steering", marks=IGNORES_DEAD_LINKS), "stages"])
+@pytest.mark.parametrize("motion", ["steering", "stages"])
 def test_the_chain_moves_to_the_other_way_if_a_link_of_the_shorter_one_carries_nothing(motion: str) -> None:
     team = Team(RING, (21.5, 5.5), [(20.0, 1.0), (1.8, 8.4), (18.2, 8.4)], 10.0, motion=motion)
     first, last = team.decisions[0], team.decisions[-1]

@@ -22,11 +22,9 @@ MISSION = make_mission(
     radio=RadioModel(model="sight"),
 )  # fmt: skip
 
-ESCORTS = pytest.mark.xfail(reason="the robot escorts the person, and does not wait at the post where a node helps")
-
 
 @pytest.mark.long
-@pytest.mark.parametrize("motion", [pytest.param("steering", marks=ESCORTS), "stages"])
+@pytest.mark.parametrize("motion", ["steering", "stages"])
 def test_one_robot_with_a_node_does_for_two(motion: str) -> None:
     trace = simulate(structs.replace(MISSION, motion=motion), SNAKE, duration_s=24.0)
     assert Casting(MISSION, SNAKE).planner().relays_needed((12.0, 2.0)) == 2

@@ -19,8 +19,6 @@ from tests.missions import WHOLE_DEPLOYMENTS, make_mission
 CORNER = Environment([(0, 0), (12, 0), (12, 4), (4, 4), (4, 12), (0, 12)], name="corner")
 STARTS = [(2.0, 9.0), (3.0, 9.0)]
 
-ESCORTS = pytest.mark.xfail(reason="one of the two robots escorts the person, and no second chain forms")
-
 
 def run(
     redundancy: int, lost: str = "", routers: tuple[tuple[float, float], ...] = (), motion: str = "steering"
@@ -44,7 +42,7 @@ def ways_in_the_end(trace: MissionTrace) -> int:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("motion", [pytest.param("steering", marks=ESCORTS), "stages"])
+@pytest.mark.parametrize("motion", ["steering", "stages"])
 def test_the_chain_outlives_its_relay(motion: str) -> None:
     trace, figures = run(2, motion=motion)
     last = trace.decisions[-1][1].deployment

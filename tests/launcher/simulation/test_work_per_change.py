@@ -22,8 +22,6 @@ ROOM = Environment([(0, 0), (10, 0), (10, 8), (0, 8)])
 STARTS = [(2.0, 1.0), (1.0, 3.0), (3.0, 6.5)]
 SINCE_S, UNTIL_S = 14.0, 24.0
 
-RESTLESS = pytest.mark.xfail(reason="the reports of an escort keep changing beside a person who stands")
-
 
 def stand(monkeypatch, radio, loss=0.0, motion="steering"):
     """Times by (speaker, kind): of what base and robot1 hear, and of what a program hears; and the times of plans."""
@@ -61,7 +59,7 @@ def stand(monkeypatch, radio, loss=0.0, motion="steering"):
 
 @pytest.mark.long
 @pytest.mark.parametrize("radio", ["ideal", "sight"])
-@pytest.mark.parametrize("motion", [pytest.param("steering", marks=RESTLESS), "stages"])
+@pytest.mark.parametrize("motion", ["steering", "stages"])
 def test_peers_hear_a_standing_robot_twice_a_second_and_programs_ten_times(monkeypatch, radio, motion):
     among, outside, plans = stand(monkeypatch, radio, motion=motion)
     for speaker in ("base", "robot2", "robot3"):
