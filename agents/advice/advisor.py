@@ -172,7 +172,7 @@ class Advisor:
         self._seen.append((now_s, states))
         (before_s, before), courses = self._seen[0], []
         for name, state in states.items():
-            path, speed_m_s = state.path, math.hypot(*state.velocity)
+            path, speed_m_s = MemberCourse(state.path, math.hypot(*state.velocity))
             if state.driving is not None:
                 path, speed_m_s = _follow_intention(state, state.driving)
             elif name in before and 0.0 < now_s - before_s < CALM_S:

@@ -71,6 +71,12 @@ class Trial:
         return {name: peer.place for name, peer in self.team.peers.items() if name.startswith("robot")}
 
 
+@pytest.mark.parametrize("what", ["close", "open"])
+def test_a_team_that_drives_in_stages_refuses_to_change_its_map(what: str) -> None:
+    reply = Trial(motion="stages").ask("one", what=what, area=((6.0, 0.5), (7.0, 0.5), (7.0, 1.5)))
+    assert not reply.accepted and "remove planning.motion" in reply.reason
+
+
 def test_all_hold_until_they_may_go_on_whoever_leads() -> None:
     trial = Trial()
     trial.run(4.0)
