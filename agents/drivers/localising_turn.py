@@ -1,7 +1,7 @@
 """A robot whose pose is too uncertain to drive turns on the spot, so that its localiser gets new views.
 
 AMCL improves its estimate only after a move, but a robot above ``pose_error_m`` is lost and must not drive. Turning
-keeps the robot's disc where it is, and the others already keep clear of a lost robot. So the certificate still holds.
+keeps the robot's disc where it is, and the others already keep clear of a lost robot. So it touches nobody.
 """
 
 from __future__ import annotations

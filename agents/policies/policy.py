@@ -1,7 +1,7 @@
 """The seam to a policy: it is told how a team stands, and answers where each robot should be.
 
-Sightline does the rest. It makes a plan of the answer, finds motions to there, and has each robot certify its own
-(:mod:`agents.driving.certificate_judge`). So no policy can make robots collide.
+Sightline does the rest. It makes a plan of the answer, and the robots drive there on ground that each holds alone
+(:mod:`agents.steering`), or in certified stages. So no policy can make robots collide.
 """
 
 from __future__ import annotations
