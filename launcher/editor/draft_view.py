@@ -36,7 +36,7 @@ def view_draft(draft: PlanDraft, *, with_team: bool) -> DraftView:
         bounds=reading.bounds,
         needs_scale=reading.needs_scale,
         ruler=draft.ruler,
-        refusal=reading.refusal,
+        refusal="" if draft.strokes and _is_mended(reading, survey) else reading.refusal,
         assumptions=assumptions_of(reading.floor) if reading.floor else [],
         floor=_view_floor(survey) if survey else None,
         doubts=_view_doubts(reading, survey) if survey else [],
@@ -79,3 +79,8 @@ def _view_rooms(draft: PlanDraft, survey: FloorSurvey) -> list[RoomView]:
 
 def _rings(shape: shapely.Geometry) -> Rings:
     return [shapely.get_coordinates(ring).round(3).tolist() for ring in shapely.get_rings(shapely.get_parts(shape))]
+
+
+def _is_mended(reading: PlanReading, survey: FloorSurvey | None) -> bool:
+    """Whether the user's corrections have outdated a warning that the floor is too small: they have doubled it."""
+    return survey is not None and reading.floor is not None and survey.floor.area > 2 * reading.floor.area

@@ -1,4 +1,4 @@
-"""Adds to the walls what is drawn like them: pieces between doors, pillars, double lines, fills, and solid cores.
+"""Adds to the walls what is drawn like them: pieces between doors, pillars, fills, and solid cores.
 
 Lengths and widths alone leave these out. Once the walls are known, their own pen and shade tell what else is wall.
 """
@@ -13,7 +13,7 @@ from scipy import ndimage
 
 from planning.arrays import Bools, Bytes
 from planning.map_files.pictures.ink import TINT_M, Ink
-from planning.map_files.pictures.strokes import Blots, at_least, closed, grown, opened, pen_width, straight
+from planning.map_files.pictures.strokes import Blots, at_least, grown, opened, pen_width, straight
 
 _SHORTEST_M: Final = 0.5
 _CRACK_M: Final = 0.12
@@ -22,8 +22,6 @@ _DOOR_M: Final = 2.0
 _PILLARS_M: Final = (0.3, 1.5)
 _SAME_GREY: Final = 14
 """Of 255."""
-_DOUBLE_M: Final = (0.07, 0.32)
-"""The two lines of a wall are so far apart."""
 _FILLS: Final = (140, 232)
 """Greys that are too pale for ink, and are not paper."""
 
@@ -100,25 +98,6 @@ def with_cores(walls: Bools, greys: Bytes, inside: Bools, cell_m: float) -> Bool
     cores = Blots(opened(same, round(TINT_M / 2 / cell_m)))
     is_core = (cores.shares(grown(walls, 2)) > 0.0) | (cores.shares(inside) > 0.9)
     return walls | (grown(cores.cells(is_core & ~cores.at_border()), round(TINT_M / 2 / cell_m)) & same)
-
-
-def with_double_lines(walls: Bools, black: Bools, lines: Bools, cell_m: float) -> Bools:
-    """The walls with the pairs of lines that continue them, if they are hollow; all masks are (h, w).
-
-    Such a pair encloses nothing if it is broken, or if one of its ``lines`` is faint or lies under a coloured one.
-    """
-    if np.count_nonzero(walls & ~black) < 0.3 * np.count_nonzero(walls):
-        return walls
-    free = lines & ~grown(walls, 1)
-    long = straight(closed(lines, 1), free, round(0.7 / cell_m)) & free
-    pairs = closed(long, round(_DOUBLE_M[1] / 2 / cell_m))
-    pairs &= ~grown(opened(pairs, round(_DOUBLE_M[1] / cell_m)), 2)  # hatching, tiles and stairs
-    strips = Blots(at_least(pairs & ~long, max(2, round(_DOUBLE_M[0] / cell_m))))
-    is_wall = strips.lengths * cell_m > _SHORTEST_M
-    is_wall &= strips.shares(grown(black & free, 2)) > 0.25 * strips.shares(grown(free, 2))
-    found = grown(strips.cells(is_wall), 2) & pairs
-    chains = Blots(grown(found, round(_DOUBLE_M[1] / 2 / cell_m)))
-    return walls | (found & chains.cells(chains.shares(grown(walls, 1)) > 0.0))
 
 
 def with_fills(walls: Bools, ink: Ink, inside: Bools, cell_m: float) -> Bools:

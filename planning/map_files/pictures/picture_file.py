@@ -77,9 +77,10 @@ def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Envi
     reading = read_picture(path, wanted, containing)
     if reading.grave_doubt:
         choices = Choices(path, wanted, *_KEYS)
+        named = shlex.quote(str(path.parent / choices.spell()))
         raise UnreadableMap(
             f"{path}: {reading.grave_doubt}: {reading.remedy}correct the floor by clicks with `sightline new "
-            f"{shlex.quote(choices.spell())}`, or take it as it is with {choices.spell(part='largest')}"
+            f"{named}`, or take it as it is with {choices.spell(part='largest')}"
         )
     return reading.floor
 
@@ -139,7 +140,8 @@ def _doubt_gravely(
             f"its walls make an empty hall of {floor.area:,.0f} m², and other lines draw rooms in it",
             f"write {every_line} if these are walls, ",
         )
-    missed = [doubt for doubt in floor.doubts if doubt.kind == "line"]
+    edge = floor.polygon.boundary  # lines that stand free are furniture
+    missed = [doubt for doubt in floor.doubts if doubt.kind == "line" and doubt.shape.dwithin(edge, 0.3)]
     if (missed_m := sum(doubt.size for doubt in missed)) > _MOST_MISSED * floor.polygon.length / 2:
         x, y = missed[0].position
         return (

@@ -25,6 +25,8 @@ _LEAST_WALL_M: Final = 1.2
 """A shorter line is the leaf of a door, or hides nobody."""
 _HEAVY_M: Final = (0.07, 0.1)
 """No thinner line is heavy, and every broader one is."""
+_DOUBLE_M: Final = (0.07, 0.32)
+"""The two lines of a hollow wall are so far apart."""
 _ROOM_M: Final = 1.2
 """A room is wider than this, and a door is not."""
 _TREADS_M: Final = (0.14, 0.42)
@@ -77,7 +79,7 @@ def _as_doubts(kind: DoubtKind, grid: SheetGrid, cells: Bools, margin_m: float) 
 
 
 def _missed_walls(walls: PrintedWalls, on_floor: Bools) -> Bools:
-    """The straight strokes on the floor that are as wide as walls, or that part two rooms however thin they are."""
+    """The straight strokes on the floor that are drawn like walls, or that part two rooms however thin they are."""
     grid = walls.grid
     clear = on_floor & ~grown(walls.cells, 2)
     # Inner walls may be much thinner than those that were found, but they are heavier than furniture.
@@ -88,7 +90,28 @@ def _missed_walls(walls: PrintedWalls, on_floor: Bools) -> Bools:
     lines = straight(near, walls.lines & clear, grid.count(_LEAST_WALL_M)) & on_floor
     like, rim = straight(like, like, grid.count(_LEAST_WALL_M)), grid.count(0.1)
     like &= grown(like & ~grown(~on_floor, rim), rim + 1)  # not the rim of a wall, but up to the walls at its ends
+    like |= _double_lines(walls, on_floor)
     return closed((like | _partitions(grid, lines, on_floor)) & on_floor, grid.count(0.15))  # a window is one doubt
+
+
+def _double_lines(printed: PrintedWalls, on_floor: Bools) -> Bools:
+    """The pairs of lines on the floor that continue the walls, if these are hollow.
+
+    Such a pair was not filled if it is broken, or if one of its lines is faint or lies under a coloured one.
+    """
+    walls, black, lines, cell_m = printed.cells, printed.ink.black, printed.lines & on_floor, printed.grid.cell_m
+    if np.count_nonzero(walls & printed.drawn & ~black) < 0.3 * np.count_nonzero(walls):
+        return np.zeros_like(walls)
+    free = lines & ~grown(walls, 1)
+    long = straight(closed(lines, 1), free, round(0.7 / cell_m)) & free
+    pairs = closed(long, round(_DOUBLE_M[1] / 2 / cell_m))
+    pairs &= ~grown(opened(pairs, round(_DOUBLE_M[1] / cell_m)), 2)  # hatching, tiles and stairs
+    strips = Blots(at_least(pairs & ~long, max(2, round(_DOUBLE_M[0] / cell_m))))
+    is_wall = strips.lengths * cell_m > _LEAST_WALL_M / 2
+    is_wall &= strips.shares(grown(black & free, 2)) > 0.25 * strips.shares(grown(free, 2))
+    found = grown(strips.cells(is_wall), 2) & pairs
+    chains = Blots(grown(found, round(_DOUBLE_M[1] / 2 / cell_m)))
+    return found & chains.cells(chains.shares(grown(walls, 1)) > 0.0)
 
 
 def _partitions(grid: SheetGrid, lines: Bools, on_floor: Bools) -> Bools:

@@ -20,7 +20,7 @@ LEAST_ROOM_M2: Final = 3.0
 
 _THIN: Final = 0.55
 """A door has less than this share of the ink of the wall around it."""
-_WALLED: Final = (0.65, 0.9)
+_WALLED: Final = (0.65, 0.95)
 """Least shares of a room's outline that run along heavy walls, and along any."""
 _THICKEST_M: Final = 1.0
 _FARTHEST_M: Final = 1.6

@@ -20,7 +20,7 @@ from planning.map_files.pictures.hollow_walls import THICKEST_M, fill_walls, wit
 from planning.map_files.pictures.ink import Ink
 from planning.map_files.pictures.layout import Layout
 from planning.map_files.pictures.lettering import large_print, small_print
-from planning.map_files.pictures.mending import with_cores, with_double_lines, with_fills, with_pieces
+from planning.map_files.pictures.mending import with_cores, with_fills, with_pieces
 from planning.map_files.pictures.other_readings import OtherReading, pick_readings
 from planning.map_files.pictures.strokes import Blots, at_least, grown, opened, straight
 
@@ -112,15 +112,13 @@ def find_walls(
     box = _box_around(walls | inside, round(_MARGIN_M / cell_m))
     walls, inside, ink, drawn = walls[box], inside[box], ink.within(box), drawing.filled[box]
     walls = with_windows(walls, drawing.panes[box] & grown(inside, round(0.3 / cell_m)), inside, cell_m)
-    lines = ink.black | ink.faint | strokes[box]
-    walls = with_double_lines(walls, ink.black, lines & inside & ~grown(drawing.panes[box], 3), cell_m)
     walls = with_fills(walls, ink, inside, cell_m)
     return PrintedWalls(
         SheetGrid(drawing.large.shape, cell_m, 0.0, top_m).within(box),
         with_cores(with_pieces(walls, drawn, inside, cell_m), ink.greys, inside, cell_m),
         ink,
         drawn,
-        lines,
+        ink.black | ink.faint | strokes[box],
         width * cell_m,
         drawing.has_frame,
         bool(colour),

@@ -8,7 +8,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 import shapely
-from PIL import Image
+from PIL import Image, ImageDraw
 
 from launcher.editor.draft import EditRefused, PlanDraft, RoomName, Stroke
 from launcher.editor.draft_files import make_files
@@ -185,3 +185,17 @@ def test_one_answer_settles_each_doubt_and_the_open_ones_are_saved(tmp_path: Pat
         assert floor_of(answered).line_of_sight(*across_line) == sees
     floor = floor_of(edit_draft(draft, SettleDoubts(numbers=(numbers["stairs"],), answer="clear")))
     assert (floor.contains(on_stairs)[0], floor.in_sight.contains(on_stairs)[0]) == (False, True)
+
+
+@pytest.mark.long
+def test_the_warning_of_a_small_floor_goes_when_its_rooms_have_doors(tmp_path: Path) -> None:
+    picture = Image.new("RGB", (840, 240), "white")
+    for left in range(20, 800, 160):
+        ImageDraw.Draw(picture).rectangle((left, 20, left + 165, 220), outline="black", width=6)
+    picture.save(tmp_path / "plan.png")
+    draft = opened(tmp_path / "plan.png#resolution=0.025")
+    before = view_draft(draft, with_team=False)
+    assert "probably wrong" in before.refusal
+    draft = edit_draft(draft, SettleDoubts(numbers=tuple(doubt.number for doubt in before.doubts), answer="floor"))
+    assert floor_of(draft).area == pytest.approx(5 * 3.85 * 4.7, rel=0.03)
+    assert not view_draft(draft, with_team=False).refusal

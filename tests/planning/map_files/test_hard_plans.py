@@ -263,11 +263,13 @@ def test_thick_walls_with_a_pale_fill_are_no_floor(tmp_path: Path) -> None:
     assert not floor.cut_off
 
 
-def test_a_hollow_wall_stays_under_a_coloured_dimension_line(tmp_path: Path) -> None:
+def test_a_hollow_wall_under_a_coloured_dimension_line_is_not_lost_in_silence(tmp_path: Path) -> None:
     style = Style(hollow=True, inner_m=0.24, line_m=0.025)
     picture = draw(style)
     ImageDraw.Draw(picture).line(box(12.12, 4.3, 12.12, 8.7), "#e03030", 3)
-    assert not read(tmp_path, picture).line_of_sight([(11.5, 5), (11.5, 8)], [(12.5, 5), (12.5, 8)]).any()
+    floor = read(tmp_path, picture)
+    sure = floor.polygon - shapely.union_all([doubt.shape for doubt in floor.doubts] or [shapely.Polygon()])
+    assert not any(sure.contains(shapely.LineString([(11.5, y), (12.5, y)])) for y in (5, 6.5, 8))
 
 
 def test_the_paper_between_two_storeys_is_no_room(tmp_path: Path) -> None:
