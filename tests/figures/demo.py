@@ -4,11 +4,16 @@ from __future__ import annotations
 
 import os
 from pathlib import Path
+from statistics import mean
 
+from launcher.wording import counted
 from tests.figures.live_runs import SIGHTLINE, started
 from tests.figures.table import MissingInput, Size, Table, contact_of, judged, percent
 from tests.figures.trees import environment_of
 from tests.places import ROOT
+
+RUNS = 5
+"""On two cores. Live runs do not repeat."""
 
 MOST_POINTS = 3.0
 """Of contact that one core may cost."""
@@ -22,25 +27,27 @@ def measure(size: Size, folder: Path) -> Table:
         raise MissingInput("this process may use only one core; give it two")
     shortened = ["--duration", str(size.seconds(60.0))] if size.scale < 1.0 else []
     runs = []
-    for count in (2, 1):
+    for count in (*[2] * size.count(RUNS), 1):
         os.sched_setaffinity(0, cores[:count])  # all processes of the run inherit it
         with started([*SIGHTLINE, "demo", *shortened], folder, environment_of(ROOT)) as run:
             runs.append(run.metrics())
-    two, one = runs
-    met = leaders_lost(one) == 0 and 100.0 * (contact_of(two) - contact_of(one)) <= MOST_POINTS
+    *on_two, one = runs
+    shares, method = (
+        [contact_of(run) for run in on_two],
+        f"{counted(len(on_two), 'run')} of real processes on two cores",
+    )
+    met = leaders_lost(one) == 0 and 100.0 * (mean(shares) - contact_of(one)) <= MOST_POINTS
     aim = judged(f"no leader lost, contact within {MOST_POINTS:g} points of two cores", met=met)
-    if two["found_s"] is None:
-        headline = "In the demo the person was not found (one run of real processes on two cores)."
+    if any(run["found_s"] is None for run in on_two):
+        headline = f"In the demo the person was not always found ({method})."
     else:
         headline = (
-            f"In the demo the person is found after {two['found_s']:.0f} s, and is then in contact "
-            f"{100 * contact_of(two):.0f} % of the time (one run of real processes on two cores)."
+            f"In the demo the person is found after {mean(run['found_s'] for run in on_two):.0f} s, and is then in "
+            f"contact {100 * mean(shares):.0f} % of the time (mean of {method}; worst: {100 * min(shares):.0f} %)."
         )
-    rows = [("2", *_cells(two), ""), ("1", *_cells(one), aim)]
-    failures = [
-        f"on {name}: {text}" for name, run in (("two cores", two), ("one core", one)) for text in run["failures"]
-    ]
-    return Table(TITLES, rows, [f"One run of {two['duration_s']:.0f} s each."], headline, failures)
+    rows = [*(("2", *_cells(run), "") for run in on_two), ("1", *_cells(one), aim)]
+    failures = [f"in run {number}: {text}" for number, run in enumerate(runs, 1) for text in run["failures"]]
+    return Table(TITLES, rows, [f"Each row is one run of {one['duration_s']:.0f} s."], headline, failures)
 
 
 def leaders_lost(metrics: dict) -> int:

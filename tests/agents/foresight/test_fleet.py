@@ -35,7 +35,6 @@ def test_small_robots_keep_contact_through_a_door_that_a_wide_one_cannot_pass():
 
 
 @pytest.mark.long
-@pytest.mark.xfail(reason="the slow robot rests short of the corner, and a small one has to hold that instead")
 def test_a_slow_and_wide_robot_holds_the_first_corner_while_small_ones_follow_through_the_door():
     trails = {trail.peer: trail for trail in walk_through_the_door().trails}
     assert max(trails[name].positions[-1, 0] for name in ("robot1", "robot2")) > 12.2
