@@ -4,7 +4,7 @@ It shares no code with the robots or the leader. It keeps its own ledger of grou
 
 - A robot's true disc is neither on ground that it was granted and still holds, nor where it has last been on some.
 - A robot says that it holds ground that it was not granted, or has let go of before.
-- A grant overlaps the ground of another robot, and deeper than the robot that gets it stands in that ground already.
+- A grant overlaps the ground of another robot, and deeper than the robot that gets it, or its way out, does already.
 
 Positions are metres in the map frame. A capsule is x and y of two ends, and a radius.
 """
@@ -95,7 +95,7 @@ class GroundLedger:
                 # The leader knows the robot's position only as its pose has it.
                 x, y = positions[holding.robot]
                 reach_m = entry.stands_on_m + entry.pose_error_m + math.dist((x, y), holding.granted[0][:2])
-                if depth_m > _overlap([(x, y, x, y, reach_m)], ground) + ROUNDING_M:
+                if depth_m > _overlap([(x, y, x, y, reach_m), *entry.ground], ground) + ROUNDING_M:
                     text = f"was granted ground that reaches {depth_m:.2f} m into that of {other}"
                     self._note(holding.robot, "no two robots are granted the same ground", text, now_s)
             entry.unanswered[grants.authority.epoch, grants.authority.sequence] = holding.granted

@@ -69,3 +69,15 @@ def test_ground_is_free_only_after_a_report_that_names_its_grant(ledger, heard, 
 def test_the_ground_of_a_freed_robot_may_be_granted(ledger):
     grant(ledger, 2, ["robot2"], robot2=(SOUTH,))
     assert not ledger.breaches
+
+
+def test_a_way_out_may_be_granted_again_after_the_robot_has_set_off_on_it():
+    ledger, way_out = GroundLedger(dict.fromkeys(STARTS, (0.2, 0.0))), (0.0, 0.0, -1.0, 0.0, 0.25)
+    report(ledger, 0)
+    for sequence, (x, radius_m) in enumerate([(0.0, 0.25), (-0.1, 0.25), (-0.1, 0.4)], 1):
+        assert not ledger.breaches
+        granted = ((x, 0.0, -1.0, 0.0, radius_m), way_out)
+        holdings = (Holding(robot="robot1", within=EAST, granted=granted), Holding(robot="robot2", within=EAST))
+        places = {"robot1": (x, 0.0), "robot2": (0.42, 0.0)}
+        ledger.hear_grants(Grants(authority=number(sequence), holdings=holdings), places, 0.0)
+    assert rules(ledger) == ["no two robots are granted the same ground"], "the last grant reaches deeper"
