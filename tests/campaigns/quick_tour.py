@@ -28,6 +28,7 @@ from agents.steering.held_ground import HeldGround
 from agents.steering.lookout import PersonLookout
 from agents.targets.tracker import RangedTracker
 from agents.team.latest_reports import LatestReports
+from launcher.scenario_file.scenario import ScenarioFault
 from planning.environment.connectivity import component_labels
 from protocol.election import LEASE_S
 from protocol.keys import Address
@@ -232,9 +233,10 @@ class _Loop:
 def run_quick_tour(mission: Mission, casting: Casting, duration_s: float | None = None) -> Tour:
     """Run a mission whose robots steer themselves. Equal arguments give equal tours."""
     assert mission.motion == "steering", "robots that drive in stages need the full simulation"
-    assert not (mission.scanner or mission.drivers or mission.heeds or casting.scenery), (
-        "that needs the full simulation"
-    )
+    if mission.scanner or mission.drivers or mission.heeds or casting.scenery:
+        raise ScenarioFault(
+            "a quick tour has no scanners, drivers, things, bystanders or persons who heed: use `sightline simulate`"
+        )
     loop, periods = _Loop(mission, casting), round((duration_s or mission.duration_s) * mission.control_hz)
     places, contact, reports = {name: [] for name in loop.bodies}, [], {name: [] for name in loop.seats}
     planned = round(mission.planning_period_s * mission.control_hz)

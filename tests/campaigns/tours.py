@@ -1,7 +1,7 @@
 """Campaign: quick tours of some scenarios, to compare two versions of the steering on paired seeds.
 
-    python -m tests.campaigns.tours ../shared/inputs/tours/*.toml
-    python -m tests.campaigns.tours office.toml --seeds 8 --picture breaks.png
+    python -m tests.campaigns.tours my_tours/*.toml
+    python -m tests.campaigns.tours office --seeds 8 --picture breaks.png
 
 A quick tour (:mod:`tests.campaigns.quick_tour`) costs a little more than half of a full one. The command ends with
 status 1 if a robot has driven into somebody.
@@ -21,6 +21,7 @@ from msgspec import structs
 
 from launcher.scenario_file.ground import read_with_map
 from launcher.scenario_file.preparation import prepare
+from launcher.scenario_file.scenario import ScenarioFault, find_scenario
 from planning.environment import Environment
 from tests.campaigns.quick_tour import Tour, run_quick_tour
 
@@ -83,15 +84,19 @@ def draw_breaks(toured: Sequence[Toured], file: Path, count: int = 12, reach_m: 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("scenarios", type=Path, nargs="+")
+    parser.add_argument("scenarios", nargs="+", help="TOML files, or names of packaged scenarios")
     parser.add_argument("--seeds", type=int, default=1, help="tours of each scenario")
     parser.add_argument("--duration", type=float, help="seconds, instead of the scenario's")
     parser.add_argument("--picture", type=Path, help="draw the longest breaks into this file")
     parser.add_argument("--processes", type=int, default=2)
     options = parser.parse_args()
-    work = [(file, more, options.duration) for more in range(options.seeds) for file in options.scenarios]
-    with ProcessPoolExecutor(options.processes) as pool:
-        toured = list(pool.map(run_one, work))
+    try:
+        files = [find_scenario(name) for name in options.scenarios]
+        work = [(file, more, options.duration) for more in range(options.seeds) for file in files]
+        with ProcessPoolExecutor(options.processes) as pool:
+            toured = list(pool.map(run_one, work))
+    except ScenarioFault as fault:
+        parser.error(str(fault))
     print(sum_up([tour for *_, tour in toured]))
     if options.picture is not None:
         draw_breaks(toured, options.picture)
