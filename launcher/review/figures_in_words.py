@@ -203,7 +203,7 @@ def _describe_driving(metrics: Metrics) -> list[tuple[str, str]]:
         ("motion", f"robots steered themselves, drove freely {free:.1f} % of their time, and rested {resting:.1f} %"),
         ("robots waited", describe_shares([driving.waiting])),
         ("robots slowed down", describe_shares([driving.slowed])),
-        ("longest wait for a teammate", "none" if wait is None else f"{wait.at_s:.1f} s: {describe_wait(wait)}"),
+        ("longest wait for a teammate", "none" if wait is None else f"at {wait.at_s:.1f} s: {describe_wait(wait)}"),
     ]
 
 

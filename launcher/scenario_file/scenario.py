@@ -386,7 +386,8 @@ def _beyond_stages(scenario: Scenario) -> str:
         "robots.door_margin_m": robots.door_margin_m is not None,
         "robots with scanners": robots.scanner,
         "robots.battery_s": robots.battery_s is not None,
-        "a floor in [world] that differs from the map": world.map or world.things or world.bystanders,
+        "a floor in [world] that differs from the map": world.map or world.things,
+        "world.bystanders": world.bystanders,
     }
     return next((what for what, value in has.items() if value), "")
 

@@ -24,7 +24,7 @@ STAGED = 'base.position = [1.5, 11]\nplanning.motion = "stages"\nrobots.starts =
         (MAP + PERSON + "robots.scanner = true\nrobots.door_margin_m = 0.1", "door_margin_m"),
         (MAP + PERSON + "robots.scanner = true", "scanners"),
         (MAP + PERSON + "robots.battery_s = 600", "battery_s"),
-        (MAP + PERSON + "world.bystanders = 1", r"\[world\]"),
+        (MAP + PERSON + "world.bystanders = 1", "has world.bystanders"),
     ],
 )
 def test_a_scenario_is_refused_with_the_remedy(tmp_path, text, named):
