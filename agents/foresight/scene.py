@@ -39,7 +39,7 @@ class MoveScene:
     target: Target
     target_speed_m_s: float
     person: PathForecast
-    """Where the person may be at the moments of a move. Robots keep out of that way."""
+    """Where the person may be at the moments of a move."""
     aim: PathForecast
     """Where the chain has to reach at the model's forecast times: the person, or the farthest stop towards them."""
     radio: RadioModel | None

@@ -51,15 +51,15 @@ class PlanRequest:
     robots: Mapping[str, RobotTraits]
     """The traits of each robot on the roster."""
     onset: Onset
-    """Where the robots that take part will be when a new motion can begin."""
+    """Where the robots that take part will be when they get their tasks, or can begin a new motion in stages."""
     time_s: float = 0.0
     """Mission time of the request."""
     lead_s: float = 0.0
-    """How long it takes until the onset."""
+    """How long it takes until the onset of a motion in stages; 0 if robots steer themselves."""
     previous: Plan | None = None
     """The plan that stands; None before the first."""
     heading: Mapping[str, Point] = field(default_factory=dict)
-    """Goals of the motion under way; empty if there is none, or if it ends before them."""
+    """Goals of the motion in stages under way; empty if it ends before them, or there is none: see :attr:`tasks`."""
     lost: Mapping[str, Floats] = field(default_factory=dict)
     """Robot that takes no part, because it is lost or set aside → positions where it may be, (m, 2) float."""
     in_way: Floats | None = None
@@ -71,7 +71,7 @@ class PlanRequest:
     must_arrive: bool = False
     """Whether a robot has been sent home whatever becomes of the chain."""
     tree_rests: bool = False
-    """Whether the tree has only just changed. Then it stays, unless it makes no chain."""
+    """Whether the tree of a team in stages has only just changed. Then it stays, unless it makes no chain."""
     bids: Bids | None = None
     """Offers of the auction just before; None without one."""
     memory: PlanMemory = field(default_factory=PlanMemory)
