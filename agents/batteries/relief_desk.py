@@ -121,7 +121,8 @@ class ReliefDesk:
         """The request with the robots that are to charge.
 
         The default planner weighs their way home against the chain. Other policies and searches know nothing of
-        batteries, so these robots are sent as an operator would send them. So is a robot that is overdue.
+        batteries, so these robots are sent as an operator would send them. So is a robot that is overdue. Only
+        that one insists: the others are ``homeward`` too, and wait until the new relays are at their posts.
         """
         if not any(one.place for one in self._duties.values()):
             return request
@@ -131,9 +132,9 @@ class ReliefDesk:
         for name, one in self._duties.items():
             if one.place is None:
                 continue
-            if weighs and name not in self._rota.overdue and name not in sent:
+            if name not in self._rota.overdue and name not in sent:
                 homeward[name] = one.place
-            else:
+            if not weighs or name not in homeward:
                 sent[name] = one.place
         return replace(request, homeward=homeward, sent=sent, must_arrive=bool(self._rota.overdue))
 

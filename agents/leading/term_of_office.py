@@ -33,7 +33,7 @@ from agents.tree.surroundings import OwnBody
 from agents.tree.topology import TeamTree
 from agents.wording import describe_left_out, describe_plan, is_on_its_way
 from protocol.election.membership import Presence
-from protocol.messages import Authority, Instruction, OrderedMotion, Plan, RobotTask, Term
+from protocol.messages import Authority, Instruction, OrderedMotion, Plan, Point, RobotTask, Term
 
 REPEAT_S: Final = 0.4
 """Time between two repetitions of an order. Peers that come late, or lose some, hear it within a second."""
@@ -101,6 +101,7 @@ class TermOfOffice:
         self._urgent, self._order_at_s, self._ordered_s = True, now_s, -math.inf
         self._complaints: dict[str, str] = {}
         """Subject → last complaint about it, so that the log has each complaint once."""
+        self._left_out: dict[str, Point] = {}
         self._effects: list[Effect] = []
         self._begin(now_s)
 
@@ -130,7 +131,9 @@ class TermOfOffice:
         result: PlanResult = done.result
         self._memory, costs = result.memory, {robot: dict(terms) for robot, terms in result.costs.items()}
         self._effects.append(Record(Planned(planning_s=done.duration_s, in_sight_s=result.in_sight_s, costs=costs)))
-        self._complain("warning", "excluded from the plan: ", describe_left_out(result.left_out))
+        # The first position of each robot stands for all, or the noise of its pose would fill the log.
+        self._left_out = {name: self._left_out.get(name, place) for name, place in result.left_out.items()}
+        self._complain("warning", "excluded from the plan: ", describe_left_out(self._left_out))
         return result
 
     def _propose(self, plan: Plan, motion: OrderedMotion | None, planning_s: float, now_s: float) -> None:

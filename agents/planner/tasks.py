@@ -7,6 +7,7 @@ A person who announces routes needs no escort while they stand.
 
 from __future__ import annotations
 
+import math
 from collections.abc import Collection, Mapping
 from typing import Final
 
@@ -28,6 +29,9 @@ SOON_S: Final = 0.4
 
 LOYAL_M: Final = 0.6
 """A robot keeps its place in the file until another is so much nearer."""
+
+THERE_M: Final = 0.3
+"""A relay that is so near to its goal has taken its post."""
 
 
 def make_tasks(
@@ -62,8 +66,14 @@ def make_tasks(
         ]
         relays = {one.robot for one in plan.relays}
         escorts |= {one.robot: one for one in _line_up(target, able, relays, goals, request, fleet)}
+    insisting, places = {*sent} - request.homeward.keys(), request.onset.places
+    if any(one.robot not in escorts and math.dist(places[one.robot], one.position) > THERE_M for one in plan.relays):
+        # The policy has planned without the robots that are to charge, so they keep their posts until it has a chain.
+        goals |= {name: places[name] for name in sent if name in request.homeward}
     others = (
-        RobotTask(robot=name, goal=goal, insists=name in sent) for name, goal in goals.items() if name not in escorts
+        RobotTask(robot=name, goal=goal, insists=name in insisting)
+        for name, goal in goals.items()
+        if name not in escorts
     )
     # Relays come from the base station outward, and those farther out have less time.
     relays_last = sorted(others, key=lambda one: (one.insists, one.robot in {relay.robot for relay in plan.relays}))

@@ -97,8 +97,6 @@ class DriverSeat:
         self._measure = measure
         self._floors: tuple[SteeredFloor, SteeredFloor] | None = None
         """The floor of the map in force, and the same as measured."""
-        self.manoeuvre = Manoeuvre(Drive((0.0, 0.0)))
-        """That of the last period."""
 
     def drive(
         self, woken: Woken, tasks: Sequence[RobotTask], lease_s: float, now_s: float, *, may_retreat: bool = True
@@ -129,7 +127,7 @@ class DriverSeat:
         )  # fmt: skip
         if task is not None and lease_s > 0.0:
             snapshot = self.scans.add_to(self._look_around(snapshot, task, tasks), body)
-        manoeuvre = self.manoeuvre = self._pilot.steer(snapshot, self._watch.haste(now_s))
+        manoeuvre = self._pilot.steer(snapshot, self._watch.haste(now_s))
         if manoeuvre.track is not None:
             self._held.commit(manoeuvre.track, body, now_s)
         goal = None if task is None or task.escorts else task.goal

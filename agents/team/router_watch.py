@@ -80,13 +80,18 @@ class RouterWatch:
         for run in before.runs:
             if run.far in before.there and run.far not in places and run.near in places:
                 self._found_s |= dict.fromkeys(run.routers, now_s)
+        # The person says nothing of whom they hear, so a run from the base station to them fails when that is gone.
+        cut_off = {
+            run for run in self._over_routers(edges) if (run.near, run.far) == (edges[0][0], edges[-1][1])
+            and run.near not in places
+        }  # fmt: skip
         runs = tuple(
             run
             for run in self._over_routers(edges)
-            if (run.near in places or run.far in places)
+            if (run.near in places or run.far in places or run in cut_off)
             and all(sees[frozenset(ends)] is not False for ends in _links(run))
         )
-        unheard = {run: before.since_s.get(run, now_s) for run in runs if not self._is_heard(run)}
+        unheard = {run: before.since_s.get(run, now_s) for run in runs if run in cut_off or not self._is_heard(run)}
         self._chains[person] = _Chain(runs, self._peers & places.keys(), unheard)
         for run, since_s in unheard.items():
             if now_s >= since_s + PATIENCE_S:

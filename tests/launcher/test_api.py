@@ -79,9 +79,7 @@ def test_the_recording_has_each_cost_term_of_each_chosen_move(write, tmp_path):
 def test_a_true_floor_is_measured_and_travels_with_the_run(write, tmp_path):
     file = write(box_at=6.0)
     figures = simulate_scenario(file)
-    assert figures.whole_run.chain_connected == 0.0
-    (bump,) = figures.wall_contacts  # an escort without a scanner meets the box that the plan lacks
-    assert bump.first_position == pytest.approx((6.0 - 0.3 - 0.2, 1.5), abs=0.01)
+    assert (figures.whole_run.chain_connected, figures.wall_contacts) == (0.0, ())
     ready = prepare(file, lambda _: None)
     for true_floor, holes in ((ready.true_floor, 1), (None, None)):
         save_floors(tmp_path, ready.mission, ready.environment, true_floor)

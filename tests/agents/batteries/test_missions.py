@@ -82,7 +82,7 @@ def test_a_relay_is_relieved_at_its_post_and_charges(tmp_path, more):
 
 @pytest.mark.long
 def test_without_relief_the_alarm_comes_first_and_the_robot_returns(tmp_path):
-    heard, _ = run(tmp_path, 40.0, "starts = [[10.5, 1.5]]", 0.28)
+    heard, _ = run(tmp_path, 48.0, "starts = [[10.5, 1.5]]", 0.28)
     left_s = next(time_s for time_s, (x, _) in heard.track if x < 7.0)
     assert heard.alarms[0][1] == "no_relief"
     assert heard.alarms[0][0] < left_s - 5.0

@@ -48,7 +48,7 @@ def test_a_robot_without_a_scanner_tells_where_it_was_blocked(settings):
 
 
 def test_a_door_that_opens_leaves_the_map():
-    team = in_ring(box(*DOOR, from_s=1.0, until_s=4.0), person=(1.0, 4.0))
+    team = in_ring(box(*DOOR, from_s=1.0, until_s=4.0), person=(1.0, 4.0), robots=((3.0, 1.0),), robot_speed_m_s=0.05)
     assert team.until(1.0).shape("obstacle").is_empty and not team.until(3.0).shape("obstacle").is_empty
     assert team.until(7.0).tables().corrections.areas == ()
 

@@ -68,6 +68,14 @@ def test_a_base_station_that_is_gone_has_some_time_to_come_back() -> None:
     assert looks.look(0.25, without) == {"router1", "router2"}
 
 
+def test_robots_that_lose_the_base_station_doubt_the_router_that_serves_the_person() -> None:
+    looks, edges = Looks(base={"agent"}), (("base", "router1"), ("router1", "agent"))
+    assert not looks.look(1.0, edges=edges)
+    without = {name: place for name, place in PLACES.items() if name != "base"}
+    assert not looks.look(PATIENCE_S, without, edges=edges)
+    assert looks.look(0.25, without, edges=edges) == {"router1"}
+
+
 def test_others_that_are_gone_tell_nothing_of_routers() -> None:
     looks = Looks(base={"robot1"}, robot1={"base"})
     assert not looks.look(1.0)

@@ -55,7 +55,7 @@ def test_one_robot_and_two_routers_hold_what_needs_two_relays(announces: bool) -
     assert figures.errors == 0
     last = trace.decisions[-1][1].deployment
     assert last.serves
-    names = ["base", "router1", "router2", "agent"] if announces else ["base", "router1", "robot1", "agent"]
+    names = ["base", "router1", "router2", *(() if announces else ["robot1"]), "agent"]
     assert last.edges == tuple(pairwise(names)), "a router ranges nobody"
     without = measure(trace_of((), announces=announces), SNAKE).whole_run.chain_connected
     assert without is not None
