@@ -1,8 +1,8 @@
 """A driver for bodies that are moved by another program, in any language: both speak JSON over zenoh.
 
 The program dials the driver and says ``pose``, ``range``, ``link``, ``scan`` and ``battery``; the driver says
-``waypoints`` and ``stop`` (:mod:`protocol.messages.bodies`). While the program is silent, nobody knows where the body
-is.
+``waypoints`` or ``velocity``, and ``stop`` (:mod:`protocol.messages.bodies`). While the program is silent, nobody knows
+where the body is.
 """
 
 from __future__ import annotations
@@ -10,13 +10,14 @@ from __future__ import annotations
 import re
 import time
 from collections import deque
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, Final
 
 import msgspec
 
-from agents.driver import Battery, Driver, Pose, Ranged, Scan
+from agents.driver import Battery, Driver, Pose, Ranged, Scan, WheelLimits
+from agents.drivers.checked_limits import RANGES
 from protocol.buses.zenoh_settings import open_session
 from protocol.credentials.holders import is_exposed
 from protocol.messages import (
@@ -27,6 +28,7 @@ from protocol.messages import (
     BodyRange,
     BodyScan,
     BodyStop,
+    BodyVelocity,
     BodyWaypoints,
     Point,
     body_key,
@@ -51,13 +53,15 @@ class ZenohDriver(Driver):
             plus the robot's number.
         keys: folder of the team's keys, by which a program on another machine proves that it may move this body
             (docs/keys.md).
+        wheels: the fields of :class:`WheelLimits`, if the program takes ``velocity`` instead of ``waypoints``.
 
     Raises:
         BusUnavailable: the endpoint is malformed, or not available.
         KeyFault: the robot has no valid key.
     """
 
-    def __init__(self, name: str, listen: str = "", keys: str = "") -> None:
+    def __init__(self, name: str, listen: str = "", keys: str = "", wheels: Mapping[str, float] | None = None) -> None:
+        self._wheels = _read_wheels(wheels)
         number = int((re.search(r"\d+\Z", name) or ["0"])[0])
         self._name, self._number = name, time.time_ns() // 1_000_000  # greater than all of the process before
         self._pose: tuple[BodyPose, float] | None = None
@@ -82,6 +86,16 @@ class ZenohDriver(Driver):
             self._session.declare_subscriber(body_key(name, "scan"), self._hear_scan),
             self._session.declare_subscriber(body_key(name, "battery"), self._hear_battery),
         ]
+
+    @staticmethod
+    def check_options(name: str, listen: str = "", keys: str = "", wheels: Mapping[str, float] | None = None) -> None:
+        """Raises ValueError if ``wheels`` lacks a limit, or has one that cannot be."""
+        del name, listen, keys  # the signature tells `check` which options there are
+        _read_wheels(wheels)
+
+    def wheel_limits(self) -> WheelLimits | None:
+        """Those of the option ``wheels``."""
+        return self._wheels
 
     def pose(self) -> Pose:
         """The last pose.
@@ -155,6 +169,15 @@ class ZenohDriver(Driver):
         waypoints = BodyWaypoints(number=self._number, way=tuple(way), speed_m_s=speed_m_s, valid_for_s=valid_for_s)
         self._say("waypoints", waypoints)
 
+    def set_velocity(self, speed_m_s: float, turning_rad_s: float, valid_for_s: float) -> None:
+        """Say ``velocity``."""
+        self._number += 1
+        velocity = BodyVelocity(
+            number=self._number, speed_m_s=float(speed_m_s), turning_rad_s=float(turning_rad_s),
+            valid_for_s=float(valid_for_s),
+        )  # fmt: skip
+        self._say("velocity", velocity)
+
     def stop(self) -> None:
         """Say ``stop``."""
         self._number += 1
@@ -212,3 +235,15 @@ class ZenohDriver(Driver):
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as problem:
             self._wrong[kind] = f"{sample.key_expr} is not a valid message: {problem}"
             return None
+
+
+def _read_wheels(wheels: Mapping[str, float] | None) -> WheelLimits | None:
+    if wheels is None:
+        return None
+    if not isinstance(wheels, Mapping) or not RANGES.keys() - {"latency_s"} <= wheels.keys() <= RANGES.keys():
+        raise ValueError("wheels has to be a table of gain_m_s2, turning_rad_s, turn_gain_rad_s2 and perhaps latency_s")
+    for field, value in wheels.items():
+        least, most = RANGES[field]
+        if not isinstance(value, int | float) or not least <= value <= most:
+            raise ValueError(f"wheels.{field} is {value!r:.40}; give a number from {least:g} to {most:g}")
+    return WheelLimits(**wheels)

@@ -15,6 +15,7 @@ from protocol.messages.bodies import (
     BodyRange,
     BodyScan,
     BodyStop,
+    BodyVelocity,
     BodyWaypoints,
     body_key,
 )
@@ -169,6 +170,7 @@ __all__ = [
     "BodyRange",
     "BodyScan",
     "BodyStop",
+    "BodyVelocity",
     "BodyWaypoints",
     "Branch",
     "Capsule",

@@ -87,6 +87,19 @@ class BodyWaypoints(msgspec.Struct, frozen=True, kw_only=True):
     """Stop after this time, unless a newer message has arrived."""
 
 
+class BodyVelocity(msgspec.Struct, frozen=True, kw_only=True):
+    """A velocity, which replaces the previous command. Sent instead of ``waypoints`` if the driver has ``wheels``."""
+
+    number: Count
+    """Counted together with ``number`` of ``waypoints``."""
+    speed_m_s: float
+    """Along the heading; below 0 in reverse."""
+    turning_rad_s: float
+    """Counter-clockwise."""
+    valid_for_s: Seconds
+    """Brake after this time, unless a newer message has arrived."""
+
+
 class BodyStop(msgspec.Struct, frozen=True, kw_only=True):
     """Stop as soon as possible, without leaving the path. Repeated while the robot is to stand still."""
 
@@ -94,7 +107,9 @@ class BodyStop(msgspec.Struct, frozen=True, kw_only=True):
     """Counted together with ``number`` of ``waypoints``."""
 
 
-BodyMessage: TypeAlias = BodyPose | BodyRange | BodyLink | BodyScan | BodyBattery | BodyWaypoints | BodyStop
+BodyMessage: TypeAlias = (
+    BodyPose | BodyRange | BodyLink | BodyScan | BodyBattery | BodyWaypoints | BodyVelocity | BodyStop
+)
 
 BODY_MESSAGES: dict[str, type[BodyMessage]] = {
     "pose": BodyPose,
@@ -103,6 +118,7 @@ BODY_MESSAGES: dict[str, type[BodyMessage]] = {
     "scan": BodyScan,
     "battery": BodyBattery,
     "waypoints": BodyWaypoints,
+    "velocity": BodyVelocity,
     "stop": BodyStop,
 }
 """Kind, which ends the key, → message."""

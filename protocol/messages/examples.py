@@ -21,6 +21,7 @@ from protocol.messages import (
     BodyRange,
     BodyScan,
     BodyStop,
+    BodyVelocity,
     BodyWaypoints,
     ChainLink,
     ChainReason,
@@ -337,6 +338,7 @@ BODY_EXAMPLES: Final[dict[str, BodyMessage]] = {
     "scan": BodyScan(x_m=4.0, y_m=2.5, heading_rad=1.57, first_rad=-0.02, step_rad=0.02, ranges_m=(2.41, 2.4, None)),
     "battery": BodyBattery(charge=0.42),
     "waypoints": BodyWaypoints(number=311, way=((6.5, 2.5), (7.0, 3.0)), speed_m_s=0.6, valid_for_s=0.5),
+    "velocity": BodyVelocity(number=311, speed_m_s=0.6, turning_rad_s=-0.4, valid_for_s=0.15),
     "stop": BodyStop(number=312),
 }
 """Kind → a message between a robot and the program that moves its body."""

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
-from agents.driver import Battery, Pose
+from agents.driver import Battery, Pose, WheelLimits
 from agents.drivers.guarded import GuardedDriver
 from agents.drivers.zenoh_driver import ZenohDriver
 from protocol.buses.zenoh_bus import free_endpoints
@@ -154,3 +154,26 @@ def test_a_charge_reaches_the_peer_checked(driver: tuple[ZenohDriver, str]) -> N
 
         wait_for(lambda: "battery" not in say(0.4) and body.battery == Battery(0.4))
         wait_for(lambda: "body/v1/robot2/battery is not a valid message" in say(40))
+
+
+WHEELS = {"gain_m_s2": 1.0, "turning_rad_s": 1.9, "turn_gain_rad_s2": 3.2}
+
+
+def test_a_program_with_wheels_is_told_velocities() -> None:
+    (endpoint,) = free_endpoints(1)
+    robot, session, heard = ZenohDriver("robot2", listen=endpoint, wheels=WHEELS), open_session(None, [endpoint]), []
+    try:
+        session.declare_subscriber("body/v1/robot2/velocity", heard.append)
+        assert robot.wheel_limits() == WheelLimits(1.0, 1.9, 3.2)
+        wait_for(lambda: robot.set_velocity(-0.2, 0.5, 0.15) or heard)
+        said = json.loads(heard[0].payload.to_string())
+        assert said == {"number": said["number"], "speed_m_s": -0.2, "turning_rad_s": 0.5, "valid_for_s": 0.15}
+    finally:
+        session.close()
+        robot.close()
+
+
+@pytest.mark.parametrize("wheels", [True, {"gain_m_s2": 1.0}, WHEELS | {"gain": 1.0}, WHEELS | {"gain_m_s2": "1"}])
+def test_wheels_that_cannot_be_are_refused(wheels) -> None:
+    with pytest.raises(ValueError, match="gain_m_s2"):
+        ZenohDriver.check_options("robot2", wheels=wheels)
