@@ -173,7 +173,7 @@ class HazardFinder:
             rates = [(np.hypot(*(there - one.anchor).T) - m) / max(last.time_s - one.time_s, 1e-3) for one, m in before]
             away_m_s = np.min(rates, axis=0)
         places = last.anchor + arms * (np.maximum(least_m, PITCH_M) / lengths_m)[:, None]
-        creep_m_s = CRAWL_M_S * _find_beside(arms, lengths_m, self._touch_m)
+        creep_m_s = np.where(_find_beside(arms, lengths_m, self._touch_m), CRAWL_M_S, 0.0)
         # An error of the pose has moved both the anchor and the robot, so it does not count.
         return self._rows(places, self._pose_error_m, now_s - last.time_s, away_m_s, self._speed_m_s, creep_m_s)
 
