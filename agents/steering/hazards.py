@@ -8,7 +8,7 @@ the robot                              takes the person
 has just ranged the person             to be anywhere in the set, but no nearer than its own ranges allow, and to
                                        turn round as hard as people can from the speed that these show
 does not range them, but others do     to walk at it at full speed, from the set round the corners that hide them
-ranges them right beside itself        to be on the side of the set's middle; it may crawl away from there
+and another range them right beside it to be on the side of the set's middle; it may crawl away from there
 has just seen them walk out of sight   to stand behind the corner; it may always creep
 ranges nobody, and they are lost       to come round any corner that the set is near; it may always creep
 cannot trust its radio's silence       to walk at it from anywhere in the set, also in plain sight
@@ -173,7 +173,9 @@ class HazardFinder:
             rates = [(np.hypot(*(there - one.anchor).T) - m) / max(last.time_s - one.time_s, 1e-3) for one, m in before]
             away_m_s = np.min(rates, axis=0)
         places = last.anchor + arms * (np.maximum(least_m, PITCH_M) / lengths_m)[:, None]
-        creep_m_s = np.where(_find_beside(arms, lengths_m, self._touch_m), CRAWL_M_S, 0.0)
+        # Own ranges alone give no side, and a robot that has just driven has the middle of their set behind it.
+        knows_side = math.dist(own[0].anchor, last.anchor) < 0.5 * self._touch_m and len(estimate.seen_by(now_s)) > 1
+        creep_m_s = np.where(knows_side & _find_beside(arms, lengths_m, self._touch_m), CRAWL_M_S, 0.0)
         # An error of the pose has moved both the anchor and the robot, so it does not count.
         return self._rows(places, self._pose_error_m, now_s - last.time_s, away_m_s, self._speed_m_s, creep_m_s)
 
