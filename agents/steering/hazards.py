@@ -8,7 +8,6 @@ the robot                              takes the person
 has just ranged the person             to be anywhere in the set, but no nearer than its own ranges allow, and to
                                        turn round as hard as people can from the speed that these show
 does not range them, but others do     to walk at it at full speed, from the set round the corners that hide them
-and another range them right beside it to be on the side of the set's middle; it may crawl away from there
 has just seen them walk out of sight   to stand behind the corner; it may always creep
 ranges nobody, and they are lost       to come round any corner that the set is near; it may always creep
 cannot trust its radio's silence       to walk at it from anywhere in the set, also in plain sight
@@ -32,9 +31,9 @@ from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.latest_ranges import read_least
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.walked_region import WalkedRegion
-from agents.steering.body import CRAWL_M_S, SteeredBody
+from agents.steering.body import SteeredBody
 from agents.steering.snapshot import SteeredFloor
-from planning.arrays import Bools, Floats
+from planning.arrays import Floats
 from planning.steering.blind_corners import find_blind_corners
 from protocol.messages import Point
 
@@ -55,12 +54,6 @@ GONE_S: Final = 3.0
 
 CREEP_M: Final = 0.2
 """A robot that creeps covers so much between two of its ranges; near a person who may be gone, until it stands."""
-
-BESIDE: Final = 3.0
-"""A person is right beside a robot if all of the set is within so many times the distance at which the two touch."""
-
-TOWARDS: Final = math.cos(math.radians(20.0))
-"""The directions from a robot to the middle of such a set."""
 
 _AROUND: Final = PITCH_M * np.array([(1.0, 0.0), (0.0, 1.0), (-1.0, 0.0), (0.0, -1.0)])
 
@@ -173,11 +166,8 @@ class HazardFinder:
             rates = [(np.hypot(*(there - one.anchor).T) - m) / max(last.time_s - one.time_s, 1e-3) for one, m in before]
             away_m_s = np.min(rates, axis=0)
         places = last.anchor + arms * (np.maximum(least_m, PITCH_M) / lengths_m)[:, None]
-        # Own ranges alone give no side, and a robot that has just driven has the middle of their set behind it.
-        knows_side = math.dist(own[0].anchor, last.anchor) < 0.5 * self._touch_m and len(estimate.seen_by(now_s)) > 1
-        creep_m_s = np.where(knows_side & _find_beside(arms, lengths_m, self._touch_m), CRAWL_M_S, 0.0)
         # An error of the pose has moved both the anchor and the robot, so it does not count.
-        return self._rows(places, self._pose_error_m, now_s - last.time_s, away_m_s, self._speed_m_s, creep_m_s)
+        return self._rows(places, self._pose_error_m, now_s - last.time_s, away_m_s, self._speed_m_s, 0.0)
 
     def _announced(
         self, source: AnnouncedPlace, position: Point, floor: SteeredFloor, reach_m: float, now_s: float
@@ -225,20 +215,9 @@ class HazardFinder:
 
     def _rows(
         self, places: Floats | Sequence[Point], behind_m: Floats | float, age_s: float, away_m_s: Floats | float,
-        top_m_s: float, creep_m_s: Floats | float,
+        top_m_s: float, creep_m_s: float,
     ) -> Floats:  # fmt: skip
         rows = np.empty((len(places), 7))
         rows[:, :2], rows[:, 2] = places, self._touch_m + self._pose_error_m - behind_m
         rows[:, 3], rows[:, 4], rows[:, 5], rows[:, 6] = max(age_s, 0.0), away_m_s, top_m_s, creep_m_s
         return rows
-
-
-def _find_beside(arms: Floats, lengths_m: Floats, touch_m: float) -> Bools:
-    """Which points (n, 2) of a set's outline, relative to a robot, do not keep it from crawling.
-
-    The set of a person who stands right before a robot reaches round that robot, which could then never back away.
-    """
-    middle = arms.mean(axis=0)
-    middle_m = math.hypot(*middle)
-    is_beside = lengths_m.max() < BESIDE * touch_m and middle_m > 0.5 * touch_m
-    return np.asarray(is_beside & (arms @ middle < TOWARDS * lengths_m * middle_m))

@@ -16,7 +16,6 @@ from estimation.measurements.range_log import TimedRange
 from launcher.scenario_file.preparation import prepare
 from planning.environment import Environment
 from planning.paths.corner_paths import list_corners
-from planning.steering.stopping import POINTS, SPEEDS, give_way
 from tests.campaigns.manoeuvres import write_manoeuvre
 
 
@@ -29,7 +28,6 @@ def test_a_person_who_walks_at_a_robot_is_no_nearer_than_its_hazards(tmp_path, b
     ring = shapely.Point(0, 0).buffer(last_m + bound_m) - shapely.Point(0, 0).buffer(last_m - bound_m)
     radios = LearnedBounds(bound_m)
     estimate = SimpleNamespace(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
-    estimate.seen_by = lambda _: {"robot1"}
     estimate.where = lambda _: (SimpleNamespace(shape=ring, is_near=lambda *_: True), 0.5)
     hazards = HazardFinder(mission, estimate, None).find((0.0, 0.0), SteeredBody.of(mission), None, 0.5)
     assert np.hypot(*hazards[:, :2].T).min() <= last_m
@@ -48,19 +46,3 @@ def test_a_robot_that_has_seen_the_person_leave_from_afar_does_not_creep_up_to_t
     assert finder.find((0.0, 0.0), body, floor, 0.5) is None
     assert (finder.find((2.5, 0.0), body, floor, 2.2)[:, 5] == 0.0).all(), "the person is taken to stand there"
     assert finder.find((2.5, 0.0), body, floor, 4.0)[:, 5].max() == mission.agent_speed_m_s
-
-
-@pytest.mark.parametrize(
-    ("middle_m", "velocity_m_s", "peers", "may"),
-    [(0.3, -0.3, 2, True), (0.3, 0.3, 2, False), (0.3, -1.0, 2, False), (0.0, -0.3, 2, False), (0.3, -0.3, 1, False)],
-)
-def test_a_robot_within_the_set_may_only_crawl_away_from_its_middle(tmp_path, middle_m, velocity_m_s, peers, may):
-    mission = prepare(write_manoeuvre("corner", 2.0, 0.0, tmp_path), lambda _: None).mission.for_robot("robot1")
-    own, radios = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), 0.45, 0.2) for k in range(3)], LearnedBounds(0.2)
-    estimate = SimpleNamespace(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
-    region = SimpleNamespace(shape=shapely.Point(middle_m, 0.0).buffer(0.5), is_near=lambda *_: True)
-    estimate.where = lambda _: (region, 0.5)
-    estimate.seen_by = lambda _: {"robot1", "robot2"} if peers > 1 else {"robot1"}
-    hazards = HazardFinder(mission, estimate, None).find((0.0, 0.0), SteeredBody.of(mission), None, 0.5)
-    track = [(velocity_m_s * time_s, 0.0, time_s, abs(velocity_m_s)) for time_s in np.linspace(0.0, 0.3, POINTS)]
-    assert give_way(np.array([[track] * SPEEDS]), hazards).all() == may
