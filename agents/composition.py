@@ -34,6 +34,7 @@ from agents.team.link_meter import LinkMeter
 from agents.team.team_links import TeamLinks
 from agents.voter_factory import VoterFactory
 from planning.environment import Environment
+from planning.world.start_floor import has_plan
 from planning.world.world import World
 from protocol.messages import Instructed, Point, Term
 
@@ -153,8 +154,12 @@ class Casting:
                 parts[before:before] = self.truth.radio(mission.for_person(person), name, rangers[person])
         if (choice := mission.drivers.get(name)) is None:
             return Mind(parts), self.truth.body(mission, name, incarnation)
-        guard = BaseRadio if entry.role == "base_station" else GuardedDriver
-        return Mind(parts), guard(mission, name, partial(build, choice, name, mission.keys))
+        driver = partial(build, choice, name, mission.keys)
+        if entry.role == "base_station":
+            return Mind(parts), BaseRadio(mission, name, driver)
+        return Mind(parts), GuardedDriver(
+            mission, name, driver, self.environment if has_plan(self.environment) else None
+        )
 
     @property
     def certain_sight(self) -> Environment:

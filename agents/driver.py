@@ -10,7 +10,7 @@ from __future__ import annotations
 import math
 from abc import abstractmethod
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from random import Random
 from typing import Final, Protocol, TypeAlias, runtime_checkable
 
@@ -60,6 +60,9 @@ class Pose:
     """Counter-clockwise from the x axis; None: not known."""
     error_m: float = 0.0
     """Greatest distance between this place and where the body truly is."""
+    odometry: tuple[float, float, float] | None = field(default=None, compare=False, repr=False)
+    """x, y and heading by the wheels alone, in their own frame. Give it if ``error_m`` is only three standard
+    deviations of a particle filter. If there are scans, these then bound the error instead."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,12 +70,14 @@ class Scan:
     """One sweep of a laser scanner, at the height at which things stop the robot."""
 
     pose: Pose
-    """Where the scanner was when it measured, with its heading."""
+    """Where the scanner was at the first ray, with its heading."""
     first_rad: float
     step_rad: float
     """Direction of the first ray, counter-clockwise from that heading, and the angle from each ray to the next."""
     ranges_m: Sequence[float]
-    """The distance along each ray. Infinity, NaN or 0 where the ray hit nothing."""
+    """The distance along each ray. Infinity where nothing is within range; NaN or 0 where the measurement failed."""
+    sweep: Sequence[Pose] = ()
+    """The scanner's poses at later rays, evenly spread, and the last one at the last ray. Empty if it did not move."""
 
 
 @dataclass(frozen=True, slots=True)

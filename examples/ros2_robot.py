@@ -1,15 +1,16 @@
 """A simulated ROS 2 robot, for those who have none at hand: it publishes odometry and obeys velocities.
 
     python examples/ros2_robot.py robot2 --at 3,4
-    python examples/ros2_robot.py robot2 --at 3,4 --amcl 0.5    # as with Nav2, after a rough initial pose
+    python examples/ros2_robot.py robot2 --at 3,4 --amcl 0.5    # with AMCL's pose, but without a scanner
 
-The scenario says `driver = "ros2"` for this robot. docs/ros2.md tells more.
+The scenario says `driver = "ros2"` for this robot. docs/ros2.md tells more. ros2_turtlebot.py is a whole robot.
 """
 
 import argparse
 import cmath
 import math
 import time
+from random import Random
 from typing import Any
 
 from agents.ros2.messages import message
@@ -22,9 +23,14 @@ TF, POSE = "tf2_msgs/TFMessage", "geometry_msgs/PoseWithCovarianceStamped"
 class Base:
     """Moves as told, and stands when commands stay away. Positions are complex numbers x + iy, in metres."""
 
+    SLIP = 0.0
+    """The share of the distance and of the turning that its odometry counts in excess."""
+
     def __init__(self, node: Node, namespace: str, at: complex, timeout_s: float = 0.5, stamped: bool = False) -> None:
         self.at, self.heading_rad, self.now_s = at, 0.0, 0.0
         """Where it truly is in the map, and its clock."""
+        self.odometry, self.odometry_rad, self.carried = 0j, 0.0, 0j
+        """Where its wheels say that it is, and how far it has been carried."""
         self._commands = node.subscription(f"{namespace}/cmd_vel", f"geometry_msgs/Twist{'Stamped' * stamped}")
         self._odometry = node.publisher(f"{namespace}/odom", "nav_msgs/Odometry")
         self._told, self._told_s, self._timeout_s = message("geometry_msgs/Twist"), 0.0, timeout_s
@@ -33,10 +39,21 @@ class Base:
         """Let time pass."""
         if (said := self._commands.take()) is not None:
             self._told, self._told_s = getattr(said, "twist", said), self.now_s
-        if self.now_s < self._told_s + self._timeout_s:
-            self.heading_rad += for_s * self._told.angular.z
-            self.at += cmath.rect(for_s * self._told.linear.x, self.heading_rad)
+        obeys = self.now_s < self._told_s + self._timeout_s
+        speed_m_s, turning_rad_s = self.drive(obeys * self._told.linear.x, obeys * self._told.angular.z, for_s)
+        self.heading_rad += for_s * turning_rad_s
+        self.at += cmath.rect(for_s * speed_m_s, self.heading_rad)
+        self.odometry_rad += (1.0 + self.SLIP) * for_s * turning_rad_s
+        self.odometry += cmath.rect((1.0 + self.SLIP) * for_s * speed_m_s, self.odometry_rad)
         self.now_s += for_s
+
+    def drive(self, speed_m_s: float, turning_rad_s: float, _for_s: float) -> tuple[float, float]:
+        """The speed and the turning rate that a command brings about."""
+        return speed_m_s, turning_rad_s
+
+    def carry(self, by: complex) -> None:
+        """Put it elsewhere, without its wheels turning."""
+        self.at, self.carried = self.at + by, self.carried + by
 
     def publish(self, frame: str, at: complex, heading_rad: float, base_frame: str = "") -> None:
         """Publish odometry with this pose."""
@@ -45,48 +62,64 @@ class Base:
 
 
 class Amcl:
-    """Publishes what a TurtleBot 3 with Nav2's AMCL does, with their QoS and timing. It is no particle filter.
+    """Publishes what a TurtleBot with Nav2's AMCL does, with their QoS and timing. It is no particle filter.
 
-    The odometry begins at zero. Each update takes 30 % off the excess of ``sigma_m`` over ``converged_m``, and the
-    estimate is wrong by one standard deviation.
+    As in a recording of AMCL (MichaelGrupp/evo, nav2_turtlebot.mcap), three of its standard deviations grow to about
+    1.1 m while the robot drives, and turning brings them no lower than 0.6 m. Its true error wanders around 0.1 m
+    and 0.08 rad.
+    It does not notice when the robot is carried away.
     """
 
     SCAN_S, UPDATE_M, UPDATE_RAD, POST_DATED_S = 0.2, 0.25, 0.2, 1.0
+    DRIVING_M, TURNING_M = 0.38, 0.2
+    """The standard deviations that it tends to."""
+    ERROR_M, ERROR_RAD = 0.08, 0.08
+    """Those of its true error, on each axis and in the heading."""
 
     def __init__(self, node: Node, namespace: str, base: Base, sigma_m: float, prefix: str = "") -> None:
-        self.sigma_m, self.converged_m = sigma_m, 0.05
-        self._base, self._start, self._prefix = base, base.at, prefix
+        self.sigma_m, self.off, self.off_rad = sigma_m, cmath.rect(min(sigma_m, 0.15), 1.0), 0.0
+        """The standard deviation that it reports, and its true error."""
+        self._base, self._prefix, self._chance = base, prefix, Random(str(base.at))
         self._tf = node.publisher(f"{namespace}/tf", TF)
         self._poses = node.publisher(f"{namespace}/amcl_pose", POSE, latched=True)
         self._statics = [node.publisher(f"{namespace}/tf_static", TF, latched=True) for _ in range(2)]
         self._statics[0].write(transform(0.0, f"{prefix}base_footprint", f"{prefix}base_link", 0j, 0.0))
         self._statics[1].write(transform(0.0, f"{prefix}base_link", f"{prefix}base_scan", -0.032 + 0j, 0.0))
-        self._scanned_s, self._off = -math.inf, 0j
+        self._scanned_s, self._correction = -math.inf, (0j, 0.0)
         self._updated: tuple[complex, float] | None = None
 
     def publish(self) -> None:
         """Publish the odometry; and with each scan, what AMCL makes of it."""
         base, odom, footprint = self._base, f"{self._prefix}odom", f"{self._prefix}base_footprint"
-        base.publish(odom, base.at - self._start, base.heading_rad, footprint)
-        self._tf.write(transform(base.now_s, odom, footprint, base.at - self._start, base.heading_rad))
+        base.publish(odom, base.odometry, base.odometry_rad, footprint)
+        self._tf.write(transform(base.now_s, odom, footprint, base.odometry, base.odometry_rad))
         if abs(base.now_s - self._scanned_s) >= self.SCAN_S:
             self._scanned_s = base.now_s
             if self._updated is None:
                 self.estimate(self.sigma_m)
-            elif (
-                abs(base.at - self._updated[0]) > self.UPDATE_M
-                or abs(base.heading_rad - self._updated[1]) > self.UPDATE_RAD
-            ):
-                self.estimate(self.converged_m + 0.7 * (self.sigma_m - self.converged_m))
-            self._tf.write(transform(base.now_s + self.POST_DATED_S, "map", odom, self._start + self._off, 0.0))
+            elif abs(base.odometry - self._updated[0]) > self.UPDATE_M:
+                self.update(self.DRIVING_M)
+            elif abs(base.odometry_rad - self._updated[1]) > self.UPDATE_RAD:
+                self.update(self.TURNING_M)
+            self._tf.write(transform(base.now_s + self.POST_DATED_S, "map", odom, *self._correction))
+
+    def update(self, towards_m: float) -> None:
+        """Make a new estimate, whose standard deviation comes nearer to this one."""
+        noise = [0.44 * self._chance.gauss() for _ in range(4)]  # with a memory of 0.9, their variance tends to 1
+        self.off = 0.9 * self.off + self.ERROR_M * complex(*noise[:2])
+        self.off_rad = 0.9 * self.off_rad + self.ERROR_RAD * noise[2]
+        self.estimate(max(0.75 * self.sigma_m + 0.25 * towards_m * (1.0 + noise[3]), 0.9 * self.TURNING_M))
 
     def estimate(self, sigma_m: float) -> None:
         """Publish a new pose with this standard deviation, as after an update or an initial pose."""
         base, covariance = self._base, [0.0] * 36
-        self.sigma_m, self._off, self._updated = sigma_m, cmath.rect(sigma_m, 1.0), (base.at, base.heading_rad)
+        self.sigma_m, self._updated = sigma_m, (base.odometry, base.odometry_rad)
+        at, heading_rad = base.at - base.carried + self.off, base.heading_rad + self.off_rad
+        turn_rad = heading_rad - base.odometry_rad
+        self._correction = at - base.odometry * cmath.rect(1.0, turn_rad), turn_rad
         covariance[0] = covariance[7] = sigma_m**2
-        covariance[35] = (0.5 * sigma_m) ** 2
-        estimate = {"pose": pose(base.at + self._off, base.heading_rad), "covariance": covariance}
+        covariance[35] = (0.75 * sigma_m) ** 2
+        estimate = {"pose": pose(at, heading_rad), "covariance": covariance}
         self._poses.write(message(POSE, header=header(base.now_s, "map"), pose=estimate))
 
 

@@ -56,10 +56,12 @@ def checked_pose(answer: Any, error_m: float) -> Pose | Wrong:
         return Wrong(f"pose() returned {_kind(answer)} instead of a Pose")
     try:
         heading_rad = None if answer.heading_rad is None else float(answer.heading_rad)
-        pose = Pose(float(answer.x_m), float(answer.y_m), heading_rad, float(answer.error_m))
+        x, y, turned_rad = map(float, answer.odometry or (0.0, 0.0, 0.0))
+        odometry = (x, y, turned_rad) if answer.odometry and heading_rad is not None else None
+        pose = Pose(float(answer.x_m), float(answer.y_m), heading_rad, float(answer.error_m), odometry)
     except (TypeError, ValueError):
         return Wrong(f"pose() returned values that are not numbers: {str(answer)[:200]}")
-    is_place = abs(pose.x_m) <= FARTHEST_M and abs(pose.y_m) <= FARTHEST_M
+    is_place = all(abs(value) <= FARTHEST_M for value in (pose.x_m, pose.y_m, x, y, turned_rad))
     if not (is_place and pose.error_m >= 0.0 and math.isfinite(heading_rad or 0.0)):
         return Wrong(f"pose() returned an impossible pose: {str(pose)[:200]}")
     if pose.error_m > error_m + 1e-9:

@@ -129,7 +129,8 @@ class DifferentialDriver:
 
     def scan(self) -> Scanned | None:
         """As :meth:`agents.driver.SensingDriver.scan`."""
-        return None if self._scanner is None else self._scanner.scan(self._place, self.pose, self._now_s)
+        scanner = self._scanner
+        return None if scanner is None else scanner.scan(self._place, self.pose, self._now_s, self._heading_rad)
 
     def drive(self, velocity: Point, for_s: float) -> None:
         """Drive to where this command leads from its pose, and stand there; without a velocity, brake."""

@@ -9,6 +9,7 @@ the driver                                                  the robot counts as
 ==========================================================  ===================================================
 hangs, cannot be built, or does not say where the body is   *lost*: others keep clear of wherever it may be
 says too large an error                                     lost; it stops at once, and may turn on the spot
+says a place that its scans refute                          the same
 says a place that cannot be, or jumps                       lost, until its place has been steady for a while
 fails to drive or stop, or says that the body is blocked    stuck, if it does not get on
 says limits of its wheels that cannot be                    taking only paths
@@ -23,25 +24,36 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Sequence
 from concurrent.futures import Future, wait
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, fields, replace
 from time import monotonic
 from typing import Any, Final, NamedTuple, cast
 
 from agents.driver import Battery, ClockedDriver, Driver, Pose, Ranged, patience_s
 from agents.drivers.call_thread import CallThread
-from agents.drivers.checked_answers import BLOCKED, RangeCheckpoint, Wrong, checked_obstacle, checked_qualities, said
+from agents.drivers.checked_answers import (
+    BLOCKED,
+    RangeCheckpoint,
+    Wrong,
+    checked_obstacle,
+    checked_pose,
+    checked_qualities,
+    said,
+)
 from agents.drivers.checked_battery import checked_battery
 from agents.drivers.checked_limits import checked_limits
 from agents.drivers.checked_scans import checked_scan
+from agents.drivers.frames import carried, inverted
 from agents.drivers.limits import WheelLimits
 from agents.drivers.loading import follows_clock
 from agents.drivers.localising_turn import LocalisingTurn
 from agents.drivers.pose_checkpoint import PoseCheckpoint
+from agents.drivers.pose_judge import PoseJudge
 from agents.drivers.scanned import Scanned
 from agents.drivers.troubles import Troubles
 from agents.mission import Mission
 from agents.records import LogLine, Mishap
 from agents.wording import describe_place
+from planning.environment import Environment
 from protocol.messages import Point
 
 LOOKS_S: Final = 0.05
@@ -97,15 +109,18 @@ class _Look:
 
 
 class GuardedDriver:
-    """See the module. For its peer it is a :class:`agents.driver.WayDriver`, and may be a ``VelocityDriver``.
+    """Checks all that a driver says. For its peer it is a ``WayDriver``, and may be a ``VelocityDriver``.
 
     Args:
         mission: names, speeds, rates and errors.
         name: of the robot.
         build: makes the driver, which happens in its own thread.
+        plan: the map by which scans judge the pose; None if there is none.
     """
 
-    def __init__(self, mission: Mission, name: str, build: Callable[[], Driver]) -> None:
+    def __init__(
+        self, mission: Mission, name: str, build: Callable[[], Driver], plan: Environment | None = None
+    ) -> None:
         self.pace = 1.0
         """Share of the commanded speed that is passed on."""
         self.place: Point = mission.entry(name).start
@@ -129,6 +144,7 @@ class GuardedDriver:
         """The same, if it follows a given clock."""
         self._patience_s, self._virtual = patience_s(mission.control_hz), False
         self._poses, self._ranges = PoseCheckpoint(mission), RangeCheckpoint(mission, name)
+        self._judge = PoseJudge(plan, mission.pose_error_m)
         self._measured: list[Ranged] = []
         self._scan: Scanned | None = None
         self.is_blocked = False
@@ -207,6 +223,8 @@ class GuardedDriver:
         speed_m_s *= self.pace
         self._turning_s(0.0)
         drives = way and speed_m_s > 0.0 and not self._turn.is_unsure
+        back = inverted(self._judge.correction)  # the driver steers by its own pose
+        way = [carried(back, point) for point in way] if any(back) else way
         self._pass_on(_Command(tuple(way), speed_m_s, for_s, monotonic()) if drives else None)
 
     def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
@@ -307,14 +325,15 @@ class GuardedDriver:
         if seen is None:
             self._lose(self._failed)
             return
-        self._turn.see(seen.pose, seen.laser_scan, now_s)
+        pose, scan = self._judged(seen, at_s)
+        self._turn.see(pose, scan, now_s, has_scanner=not isinstance(seen.laser_scan, tuple | None))
         if not self._turn.settles:
-            self._take_pose(seen.pose, at_s)
+            self._take_pose(Wrong(self._judge.doubt) if self._judge.doubt and self._turn.is_unsure else pose, at_s)
         if not self.lost:
             ranges, wrong = self._ranges.check(seen.ranges, self.place, at_s)
-            self._measured += ranges
+            self._measured += [replace(one, anchor=carried(self._judge.correction, one.anchor)) for one in ranges]
             self._troubles.judge("ranges", f"{wrong}; such ranges are ignored" if wrong else "", now_s)
-            self._take_scan(seen.laser_scan)
+            self._take_scan(scan)
         obstacle = checked_obstacle(seen.blocked)
         self.is_blocked = obstacle.startswith(BLOCKED)
         self._troubles.judge("blocked", obstacle, now_s)
@@ -323,6 +342,15 @@ class GuardedDriver:
         self._take_battery(seen.battery)
         self._troubles.judge("caveat", _sentence(seen.caveat), now_s)
 
+    def _judged(self, seen: _Look, at_s: float) -> tuple[Pose | Wrong, Scanned | Wrong | None]:
+        """The pose and the scan of a look, as the plan's walls correct them."""
+        pose = checked_pose(seen.pose, math.inf)
+        if isinstance(pose, Wrong):
+            return pose, checked_scan(seen.laser_scan, self.place)
+        scan = checked_scan(seen.laser_scan, (pose.x_m, pose.y_m))
+        pose, judged = self._judge.judge(pose, None if isinstance(scan, Wrong) else scan, at_s)
+        return pose, judged or scan
+
     def _take_battery(self, answer: Any) -> None:
         battery = checked_battery(answer)
         if isinstance(battery, Battery):
@@ -330,15 +358,14 @@ class GuardedDriver:
         wrong = f"{battery}; the answer is ignored" if isinstance(battery, Wrong) else ""
         self._troubles.judge("battery", wrong, self._now_s)
 
-    def _take_scan(self, answer: Any) -> None:
-        scan = checked_scan(answer, self.place)
+    def _take_scan(self, scan: Scanned | Wrong | None) -> None:
         if isinstance(scan, Wrong):
             self._troubles.judge("scans", f"{scan}; such scans are ignored", self._now_s)
-        elif scan is not None:
+        elif scan is not None and not self._judge.doubt:
             self._scan = scan
             self._troubles.judge("scans", "", self._now_s)
 
-    def _take_pose(self, answer: Any, at_s: float) -> None:
+    def _take_pose(self, answer: Pose | Wrong, at_s: float) -> None:
         begins = self._poses.known_s == -math.inf
         if self.wheel_limits is not None and isinstance(answer, Pose) and answer.heading_rad is None:
             answer = Wrong("pose() gave no heading, which set_velocity() needs")

@@ -27,6 +27,19 @@ class WheelLimits:
     """Greatest change of the turning rate."""
     latency_s: float | None = None
     """The usual time from a command until the pose shows its effect; None: a little less than the scenario's."""
+    wheel_m_s: float | None = None
+    """Greatest speed of each wheel; None: only the body's own speed is limited."""
+    axle_m: float | None = None
+    """Distance between the wheels, which that limit needs."""
+
+    def within_wheels(self, speed_m_s: float, turning_rad_s: float) -> tuple[float, float]:
+        """The speed and the turning rate, slowed so that no wheel is too fast. Turning goes first."""
+        if self.wheel_m_s is None or self.axle_m is None:
+            return speed_m_s, turning_rad_s
+        most_rad_s = 2.0 * self.wheel_m_s / self.axle_m
+        turning_rad_s = max(-most_rad_s, min(turning_rad_s, most_rad_s))
+        most_m_s = max(self.wheel_m_s - 0.5 * self.axle_m * abs(turning_rad_s), 0.0)
+        return max(-most_m_s, min(speed_m_s, most_m_s)), turning_rad_s
 
 
 BUILT_IN_LIMITS: Final = WheelLimits()

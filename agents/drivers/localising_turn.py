@@ -7,12 +7,12 @@ keeps the robot's disc where it is, and the others already keep clear of a lost 
 from __future__ import annotations
 
 import math
-from typing import Any, Final, Protocol, runtime_checkable
+from typing import Final, Protocol, runtime_checkable
 
 import numpy as np
 
+from agents.driver import Pose
 from agents.drivers.checked_answers import Wrong, checked_pose
-from agents.drivers.checked_scans import checked_scan
 from agents.drivers.scanned import Scanned
 from agents.drivers.troubles import Troubles
 from agents.mission import Mission
@@ -72,13 +72,12 @@ class LocalisingTurn:
         self._failure: tuple[str, float] | None = None
         """Why the robot has given up, and its error then."""
 
-    def see(self, pose: Any, scan: Any, now_s: float) -> None:
-        """Take in what the driver's ``pose()`` and ``laser_scan()`` have answered."""
+    def see(self, estimate: Pose | Wrong, scan: Scanned | Wrong | None, now_s: float, *, has_scanner: bool) -> None:
+        """Take in the pose and the new scan of a look, and whether the driver has shown that it has a scanner."""
         passed_s = now_s - self._now_s
         self._left_s -= max(0.0, min(now_s, self._turns_until_s) - self._now_s) if math.isfinite(passed_s) else 0.0
         has_turned, self._now_s = self._turns_until_s > self._now_s, now_s
-        estimate = checked_pose(pose, math.inf)
-        self._has_scanner = self._has_scanner or not isinstance(scan, tuple | None)
+        self._has_scanner = self._has_scanner or has_scanner
         self.is_unsure = self.settles = False
         if isinstance(estimate, Wrong):
             return
@@ -96,9 +95,9 @@ class LocalisingTurn:
         if self._failure is not None and self._error_m > NEW_ESTIMATE * self._failure[1]:
             self._left_s, self._failure = TURNS_S, None
         place = estimate.x_m, estimate.y_m
-        if isinstance(scanned := checked_scan(scan, place), Scanned):
+        if isinstance(scan, Scanned):
             self._scanned_s = now_s
-            self._has_room = not (np.hypot(*(scanned.hits - place).T) < self._clear_m).any()
+            self._has_room = not (np.hypot(*(scan.hits - place).T) < self._clear_m).any()
 
     def grant(self, for_s: float, *, charging: bool, blocked: bool) -> float:
         """For how long the robot turns now; zero: it stands.
@@ -112,7 +111,8 @@ class LocalisingTurn:
         if not (self.is_unsure or self.settles):
             return 0.0
         if self._left_s < SHORTEST_S:
-            self.give_up(f"turning on the spot has left an error of {self._error_m:.2f} m")
+            left = f"an error of {self._error_m:.2f} m" if math.isfinite(self._error_m) else "a pose that cannot be"
+            self.give_up(f"turning on the spot has left {left}")
         if self._failure is not None:
             remedy = "give its localiser the pose anew, drive it a little by hand, or raise robots.pose_error_m"
             self._troubles.judge("turn", f"{self._failure[0]}; {remedy}", self._now_s)

@@ -1,10 +1,11 @@
 """Robots as they are sold: what their makers publish about size, speed, braking and topics.
 
 ============  ======================================================================================================
-turtlebot3    The Burger. Speed: ROBOTIS' e-manual, "Specifications". Radius: ROBOTIS-GIT/turtlebot3,
+turtlebot3    The Burger. Speed and turning: what its wheels can do, 0.16 m apart. Radius: ROBOTIS-GIT/turtlebot3,
               ``turtlebot3_navigation/param/costmap_common_params_burger.yaml``. Braking: ``decel_lim_x`` in
-              ``turtlebot3_navigation2/param/jazzy/burger.yaml``. Turning: ``BURGER_MAX_ANG_VEL`` of its teleoperation.
-              Its battery reports percent, from 0 to 100: ``turtlebot3_node/src/sensors/battery_state.cpp``.
+              ``turtlebot3_navigation2/param/jazzy/burger.yaml``. Its battery reports percent, from 0 to 100:
+              ``turtlebot3_node/src/sensors/battery_state.cpp``. It switches its motors off at 11.0 V, which is 28 %:
+              ROBOTIS-GIT/OpenCR, ``turtlebot3_diagnosis.cpp``.
 turtlebot4    Radius: turtlebot/turtlebot4, ``turtlebot4_navigation/config/nav2.yaml``. Speed with the cliff sensors
               on, turning and braking: those of its base, the Create 3, in iRobotEducation/create3_sim,
               ``irobot_create_common/irobot_create_control/config/control.yaml``.
@@ -29,8 +30,11 @@ ROS_2_DRIVER: Final = "agents.ros2.ros2_driver:Ros2Driver"
 """The driver whose options the profiles give."""
 
 AMCL_ERROR_M: Final = 0.3
-"""AMCL reports three standard deviations of about 0.2 m when it has converged. Until its next update, the error of the
-heading and the drift of the odometry add 0.05 m. The rest keeps a robot from being lost at each worse update."""
+"""Scans bound the error to 0.07 m across the walls. The rest lets the odometry drift along 4.6 m of bare corridor."""
+
+BURGER_WHEEL_M_S: Final = 0.205
+"""A Burger's servo rejects a higher speed and keeps its last one, although the robot is sold with 0.22 m/s
+(ROBOTIS-GIT/turtlebot3, issue 765)."""
 
 ROS_LATENCY_S: Final = 0.3
 """Time until a ROS 2 robot obeys. No maker gives it. It is one period of the peer (0.1 s), one of the driver (0.05 s),
@@ -59,14 +63,17 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
     "turtlebot3": RobotProfile(
         model="TurtleBot 3 Burger",
         radius_m=0.105,
-        speed_m_s=0.22,
+        speed_m_s=BURGER_WHEEL_M_S,
         deceleration_m_s2=2.5,
         ros2={
-            "turning_rad_s": 2.84,
+            "turning_rad_s": 2.56,
+            "wheel_m_s": BURGER_WHEEL_M_S,
+            "axle_m": 0.16,
             "turning_rad_s2": NAV2_TURNING_RAD_S2,
             "scan": "scan",
             "battery": "battery_state",
             "battery_full": 100.0,
+            "battery_empty": 28.0,
         },
     ),
     "turtlebot4": RobotProfile(

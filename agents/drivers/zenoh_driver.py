@@ -7,6 +7,7 @@ where the body is.
 
 from __future__ import annotations
 
+import math
 import re
 import time
 from collections import deque
@@ -17,7 +18,7 @@ from typing import Any, Final
 import msgspec
 
 from agents.driver import Battery, Driver, Pose, Ranged, Scan, WheelLimits
-from agents.drivers.checked_limits import RANGES
+from agents.drivers.checked_limits import OPTIONAL, RANGES
 from protocol.buses.zenoh_settings import open_session
 from protocol.credentials.holders import is_exposed
 from protocol.messages import (
@@ -147,8 +148,9 @@ class ZenohDriver(Driver):
         if not self._scans:
             return None
         said = self._scans.pop()
-        ranges_m = [range_m or 0.0 for range_m in said.ranges_m]
-        return Scan(Pose(said.x_m, said.y_m, said.heading_rad), said.first_rad, said.step_rad, ranges_m)
+        ranges_m = [math.inf if range_m is None else range_m for range_m in said.ranges_m]
+        sweep = tuple(Pose(*place) for place in said.sweep)
+        return Scan(Pose(said.x_m, said.y_m, said.heading_rad), said.first_rad, said.step_rad, ranges_m, sweep)
 
     def battery(self) -> Battery | None:
         """The battery, if the program has said it since the last call.
@@ -240,8 +242,9 @@ class ZenohDriver(Driver):
 def _read_wheels(wheels: Mapping[str, float] | None) -> WheelLimits | None:
     if wheels is None:
         return None
-    if not isinstance(wheels, Mapping) or not RANGES.keys() - {"latency_s"} <= wheels.keys() <= RANGES.keys():
-        raise ValueError("wheels has to be a table of gain_m_s2, turning_rad_s, turn_gain_rad_s2 and perhaps latency_s")
+    if not isinstance(wheels, Mapping) or not RANGES.keys() - OPTIONAL <= wheels.keys() <= RANGES.keys():
+        optional = "perhaps latency_s, or wheel_m_s with axle_m"
+        raise ValueError(f"wheels has to be a table of gain_m_s2, turning_rad_s, turn_gain_rad_s2 and {optional}")
     for field, value in wheels.items():
         least, most = RANGES[field]
         if not isinstance(value, int | float) or not least <= value <= most:

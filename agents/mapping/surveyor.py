@@ -13,6 +13,7 @@ from typing import Final, NamedTuple, Protocol
 
 import numpy as np
 
+from agents.drivers.frames import composed
 from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_tables import MapTables
 from agents.mapping.tile_message import pack_tile
@@ -21,7 +22,7 @@ from agents.role import Effect, Event, Publish, Scanned, Woken
 from agents.steering.scan_view import ScanView
 from planning.mapping.raster import Index
 from planning.mapping.scan_grid import REACH_M, ScanGrid
-from planning.mapping.scan_matching import match_scan
+from planning.mapping.scan_matching import match_scan, walls_near
 from protocol.messages import MOST_TILES, MapObservation, Point, State
 
 SCAN_S: Final = 0.15
@@ -112,7 +113,7 @@ class Surveyor:
             return
         self._added_s, marks = now_s, np.isfinite(scan.ranges_m)
         marks[marks] = ~known
-        grid.add(scan.origin, scan.angles_rad, scan.ranges_m, marks)
+        grid.add(scan.starts, scan.angles_rad, scan.ranges_m, marks)
         if now_s >= self._told_s + TELL_S:
             self._told_s = now_s
             if tiles := tuple(pack_tile(index, grid.tile(index)) for index in self._due(grid, now_s)):
@@ -120,15 +121,12 @@ class Surveyor:
 
     def _matched(self, scan: Scanned) -> Scanned:
         """The scan laid onto the walls."""
-        walls, (x, y) = self._tables.world.free.walls, scan.origin
-        near = (
-            (walls.min(axis=1) < (x + REACH_M, y + REACH_M)) & (walls.max(axis=1) > (x - REACH_M, y - REACH_M))
-        ).all(axis=1)
-        dx, dy, turn_rad = match_scan(scan.origin, scan.hits, walls[near], self._mission.pose_error_m)
+        walls, (x, y) = walls_near(self._tables.world.free.walls, scan.origin, REACH_M), scan.origin
+        dx, dy, turn_rad = match_scan(scan.origin, scan.hits, walls, self._mission.pose_error_m)
         if not self._steers_by_walls:
             dx, dy = 0.0, 0.0  # the guard needs hits and pose in one frame
         self._guard.shift = dx, dy
-        return Scanned((x + dx, y + dy), scan.angles_rad + turn_rad, scan.ranges_m)
+        return scan.carried(composed((x + dx, y + dy, turn_rad), (-x, -y, 0.0)))
 
     def _due(self, grid: ScanGrid, now_s: float) -> list[Index]:
         """The tiles to tell now: those with news, and those that the map has not followed for long."""

@@ -17,13 +17,14 @@ OVERFULL: Final = 1.2
 """A robot that derives its charge from the voltage reports a little more than 1 when it is full."""
 
 
-def battery_of(message: Any, topic: str, full: float = 1.0) -> Battery:
+def battery_of(message: Any, topic: str, full: float = 1.0, empty: float = 0.0) -> Battery:
     """The battery by ``percentage``, or by ``charge`` and ``capacity`` if that is not measured.
 
     Args:
         message: as it came.
         topic: of the message, for the text of an error.
         full: the ``percentage`` of a full battery.
+        empty: the one at which the robot switches its motors off. That is a charge of 0.
 
     Raises:
         ValueError: the message tells no charge from 0 to 1.
@@ -34,5 +35,5 @@ def battery_of(message: Any, topic: str, full: float = 1.0) -> Battery:
     if not 0.0 <= charge <= OVERFULL:
         remedy = "publish it from 0 to 1, as BatteryState defines it, or set the option battery_full"
         raise ValueError(f"{topic} has a percentage of {charge * full:g}; {remedy}")
-    status = message.power_supply_status
+    charge, status = max(charge - empty / full, 0.0) / (1.0 - empty / full), message.power_supply_status
     return Battery(min(charge, 1.0), charging=status in ON_CHARGER or (status == UNKNOWN and message.current > 0.0))

@@ -10,15 +10,17 @@ from __future__ import annotations
 import math
 from collections import deque
 from collections.abc import Iterable
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
+
+import numpy as np
 
 from agents.driver import Pose
+from agents.drivers.frames import SAME_FRAME, Place, composed, inverted
+from agents.drivers.pose_judge import DRIFT
+from planning.arrays import Floats
 
 SIGMAS: Final = 3.0
-"""A pose is taken to be wrong by so many standard deviations at most; 1.1 % of normally distributed ones are worse."""
-
-DRIFT: Final = 0.05
-"""Odometry is taken to be wrong by at most this share of the way."""
+"""A pose's error is given as so many standard deviations; 1.1 % of normally distributed ones are worse."""
 
 ROUNDING: Final = 1e-9
 """A variance this near to zero is zero. AMCL takes it as a difference of squares, which can be just below zero."""
@@ -29,8 +31,9 @@ KEPT: Final = 100
 FITS_S: Final = 0.2
 """A pose counts only if odometry was heard within so much of its time; older ones are of before somebody listened."""
 
-Place: TypeAlias = tuple[float, float, float]
-"""x and y in metres, heading in radians."""
+PACE_S: Final = 0.07
+AHEAD_S: Final = 0.5
+"""A track goes on beyond its last pose at the pace that it had for the first of these times, and for the second."""
 
 
 class BodyPlace:
@@ -39,9 +42,13 @@ class BodyPlace:
     Args:
         frame: that of the map.
         odometry, localisation: where the two are said; empty: nowhere.
+        is_spread: whether the localiser's covariance is the spread of a filter, and no bound on its error.
     """
 
-    def __init__(self, frame: str, odometry: str, localisation: str) -> None:
+    def __init__(self, frame: str, odometry: str, localisation: str, *, is_spread: bool = False) -> None:
+        self.frame = SAME_FRAME
+        """The odometry's frame in the map, by the latest pose."""
+        self._is_spread = is_spread
         self._frame, self._odometry, self._localisation = frame, odometry, localisation
         self._driven: deque[tuple[float, Place, float]] = deque(maxlen=KEPT)
         """Stamp, place, and metres driven until then, by odometry."""
@@ -50,7 +57,7 @@ class BodyPlace:
         self._heard_s = -math.inf
         self._pose: Pose | None = None
         self._recent: deque[tuple[float, Place]] = deque(maxlen=KEPT)
-        """Stamp and place in the map of the last poses."""
+        """Stamp and place in the odometry's frame of the last poses. A localiser's jumps are not in it."""
 
     def hear_odometry(self, message: Any, now_s: float) -> None:
         """Take in a ``nav_msgs/Odometry``.
@@ -74,7 +81,8 @@ class BodyPlace:
         self._driven.append((stamp_of(message), place, gone_m))
         if self._origin is not None:
             origin, error_m, since_m = self._origin
-            self.take(composed(origin, place), error_m + DRIFT * (gone_m - since_m), stamp_of(message), now_s)
+            error_m += DRIFT * (gone_m - since_m)
+            self.take(composed(origin, place), error_m, stamp_of(message), now_s, place, is_spread=self._is_spread)
 
     def hear_localisation(self, message: Any, now_s: float) -> None:
         """Take in a ``geometry_msgs/PoseWithCovarianceStamped``.
@@ -122,12 +130,54 @@ class BodyPlace:
             mount: the sensor's place on the body.
         """
         place = place_at(self._recent, stamp_of(message))
-        return None if place is None else Pose(*composed(place, mount))
+        return None if place is None else Pose(*composed(self.frame, composed(place, mount)))
 
-    def take(self, place: Place, error_m: float, stamp_s: float, now_s: float) -> None:
-        """Take in a place in the map and its error, which are of ``stamp_s`` and have arrived at ``now_s``."""
-        self._pose, self._heard_s = Pose(*place, error_m=error_m), now_s
-        self._recent.append((stamp_s, place))
+    def was_heard_at(self, stamp_s: float) -> bool:
+        """Whether a pose has a stamp within :data:`FITS_S` of this one."""
+        return any(abs(at_s - stamp_s) <= FITS_S for at_s, _ in self._recent)
+
+    def track(self, stamps_s: Floats, mount: Place) -> Floats:
+        """The places (n, 3) of a sensor in the odometry's frame at some stamps (n,). There must have been a pose.
+
+        Headings do not wrap. After the last pose, the body is taken to go on as it did.
+        """
+        times_s, rows = np.unique([at_s for at_s, _ in self._recent], return_index=True)
+        places = np.array([place for _, place in self._recent])[rows]
+        places[:, 2] = np.unwrap(places[:, 2])
+        if len(times_s) > 1:
+            before = min(int(np.searchsorted(times_s, times_s[-1] - PACE_S)), len(times_s) - 2)
+            pace = (places[-1] - places[before]) / (times_s[-1] - times_s[before])
+            times_s, places = (
+                np.append(times_s, times_s[-1] + AHEAD_S),
+                np.vstack([places, places[-1] + AHEAD_S * pace]),
+            )
+        x, y, heading = (np.interp(stamps_s, times_s, column) for column in places.T)
+        cos, sin, (u, v, turn) = np.cos(heading), np.sin(heading), mount
+        return np.column_stack([x + cos * u - sin * v, y + sin * u + cos * v, heading + turn])
+
+    def take(
+        self,
+        place: Place,
+        error_m: float,
+        stamp_s: float,
+        now_s: float,
+        odometry: Place | None = None,
+        *,
+        is_spread: bool = False,
+    ) -> None:
+        """Take in a pose.
+
+        Args:
+            place: in the map.
+            error_m: of that.
+            stamp_s: the robot's time of it.
+            now_s: when it has arrived.
+            odometry: the same place in the odometry's frame; None if there is no other frame than the map's.
+            is_spread: whether the error is only the spread of a filter.
+        """
+        self._pose, self._heard_s = Pose(*place, error_m, odometry if is_spread else None), now_s
+        self.frame = SAME_FRAME if odometry is None else composed(place, inverted(odometry))
+        self._recent.append((stamp_s, odometry or place))
 
     @property
     def has_pose(self) -> bool:
@@ -181,17 +231,3 @@ def bound_of(variance: float) -> float:
 def stamp_of(message: Any) -> float:
     """The stamp of a message with a header, in seconds."""
     return float(message.header.stamp.sec + 1e-9 * message.header.stamp.nanosec)
-
-
-def composed(origin: Place, place: Place) -> Place:
-    """A place that is given in the frame of another one."""
-    (x, y, heading), (u, v, turn) = origin, place
-    cos, sin = math.cos(heading), math.sin(heading)
-    return x + cos * u - sin * v, y + sin * u + cos * v, math.remainder(heading + turn, math.tau)
-
-
-def inverted(place: Place) -> Place:
-    """The origin, in the frame of a place."""
-    x, y, heading = place
-    cos, sin = math.cos(heading), math.sin(heading)
-    return -cos * x - sin * y, sin * x - cos * y, -heading

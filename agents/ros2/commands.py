@@ -97,7 +97,8 @@ class VelocityCommands:
         return self._twists.unheard()
 
     def publish(self, wanted: Wheels) -> None:
-        """Publish a velocity as it is."""
+        """Publish a velocity, slowed to what each wheel can do."""
+        wanted = Wheels(*self._limits.within_wheels(wanted.speed_m_s, wanted.turning_rad_s))
         self._decided.append(wanted)
         self._wheels = self._wheels.approach(self._decided.popleft(), TICK_S, self._limits)
         self._twists.publish(wanted.speed_m_s, wanted.turning_rad_s)

@@ -1,31 +1,129 @@
-"""A ``sensor_msgs/LaserScan`` as a scan in the frame of the map."""
+"""Turns each ``sensor_msgs/LaserScan`` into a scan in the map, in which each ray has the pose of its own moment.
+
+ROS defines the stamp as the time of the first ray, and the rays as following each other in time. Real drivers keep to
+neither. The LDS-01 and LDS-02 of a TurtleBot 3 are stamped after their last ray. They and the RPLIDAR spin clockwise,
+and their drivers list the rays counter-clockwise, so the first ray of a message is the last in time (ROBOTIS-GIT's
+hls_lfcd_lds_driver and ld08_driver, Slamtec's rplidar_ros). No message says so. The reader therefore tries each timing
+whenever the robot begins to turn, and keeps the one under which the surroundings stay in place.
+"""
 
 from __future__ import annotations
 
 import math
-from typing import Any
+from typing import Any, Final, NamedTuple
 
-from agents.driver import Scan
-from agents.ros2.body_place import FITS_S, BodyPlace, Place
+import numpy as np
+from scipy.spatial import KDTree
+
+from agents.driver import Pose, Scan
+from agents.drivers.frames import Place, composed
+from agents.ros2.body_place import FITS_S, BodyPlace, stamp_of
+from planning.arrays import Floats
+
+TIMINGS: Final = ((0.0, 1.0), (1.0, 0.0), (-1.0, 0.0), (0.0, -1.0), (0.0, 0.0))
+"""When the first and the last ray of a message may have been measured, in sweeps after its stamp. ROS defines the first
+of these; the last is that of simulators."""
+
+LONGEST_S: Final = 0.5
+"""No sweep takes longer. A message that says so has its ``time_increment`` in another unit."""
+
+POSES: Final = 5
+"""Of the scanner in one sweep. A robot changes its turning rate within that time."""
+
+STILL_RAD: Final = 0.02
+TURNS_RAD: Final = 0.06
+"""Within a sweep before and after its stamp, a robot turns less than the first of these for a scan to be right under
+each timing, and more than the second for a scan to tell them apart."""
+
+COMPARED_S: Final = 1.2
+"""A scan is compared with one that is no older, because the odometry drifts."""
+
+COMPARED_HITS: Final = 90
+APART_M: Final = 0.2
+"""So many hits are compared, and each counts as at most so far from its place: people move."""
+
+FADES: Final = 0.95
+"""At each comparison, those before keep this share of their weight."""
 
 
-def scan_of(message: Any, place: BodyPlace, mount: Place, topic: str) -> Scan:
-    """The scan, with its special ranges read as REP 117 defines them.
+class _Still(NamedTuple):
+    """The last scan during which the robot did not turn."""
+
+    stamp_s: float
+    hits: Floats
+    """(m, 2), in the odometry's frame."""
+
+
+class LaserReader:
+    """Reads the scans of one scanner, and learns its timing.
 
     Args:
-        message: as it came.
-        place: knows where the body was.
-        mount: the scanner's place on the body: metres ahead and to the left, and its heading in radians.
-        topic: of the message, for the text of an error.
-
-    Raises:
-        ValueError: no pose has a stamp near to that of the scan.
+        topic: of the scans, for the text of an error.
     """
-    pose = place.sensor_pose(message, mount)
-    if pose is None:
-        raise ValueError(f"no pose has a stamp within {FITS_S} s of the scans on {topic}; give both the same clock")
-    least_m, most_m = message.range_min, message.range_max
-    ranges_m = [
-        least_m if one == -math.inf else one if least_m <= one <= most_m else math.inf for one in message.ranges
-    ]
-    return Scan(pose, message.angle_min, message.angle_increment, ranges_m)
+
+    def __init__(self, topic: str) -> None:
+        self._topic, self._misfits_m = topic, np.zeros(len(TIMINGS))
+        self._still: _Still | None = None
+
+    @property
+    def timing(self) -> tuple[float, float]:
+        """The one of :data:`TIMINGS` that has fitted best."""
+        return TIMINGS[int(self._misfits_m.argmin())]
+
+    def read(self, message: Any, body: BodyPlace, frame: Place, mount: Place, *, is_upside_down: bool = False) -> Scan:
+        """The scan, with its special ranges read as REP 117 defines them.
+
+        Args:
+            message: as it came.
+            body: knows where the robot was.
+            frame: the odometry's frame in the map.
+            mount: the scanner's place on the robot: metres ahead and to the left, and its heading in radians.
+            is_upside_down: whether the scanner hangs, so that its angles run clockwise.
+
+        Raises:
+            ValueError: no pose has a stamp near to that of the scan.
+        """
+        stamp_s, ranges_m, sense = stamp_of(message), _ranges_m(message), -1.0 if is_upside_down else 1.0
+        if not body.was_heard_at(stamp_s):
+            fault = f"no pose has a stamp within {FITS_S} s of the scans on {self._topic}"
+            raise ValueError(f"{fault}; give both the same clock")
+        first_rad, step_rad = sense * message.angle_min, sense * message.angle_increment
+        sweep_s = abs(message.time_increment) * max(len(ranges_m) - 1, 0)
+        if not sweep_s <= LONGEST_S:
+            sweep_s = message.scan_time if 0.0 < message.scan_time <= LONGEST_S else 0.0
+        if sweep_s:
+            self._learn(body, mount, stamp_s, sweep_s, first_rad + step_rad * np.arange(len(ranges_m)), ranges_m)
+        places = body.track(stamp_s + sweep_s * np.linspace(*self.timing, POSES if sweep_s else 1), mount)
+        poses = [Pose(*composed(frame, (x, y, heading_rad))) for x, y, heading_rad in places.tolist()]
+        if is_upside_down:
+            first_rad, step_rad = first_rad + step_rad * (len(ranges_m) - 1), -step_rad
+            poses, ranges_m = poses[::-1], ranges_m[::-1]
+        return Scan(poses[0], first_rad, step_rad, ranges_m.tolist(), tuple(poses[1:]))
+
+    def _learn(
+        self, body: BodyPlace, mount: Place, stamp_s: float, sweep_s: float, angles_rad: Floats, ranges_m: Floats
+    ) -> None:
+        def hits(timing: tuple[float, float], rays: Any) -> Floats:
+            places = body.track(stamp_s + sweep_s * np.linspace(*timing, len(ranges_m))[rays], mount)
+            directions_rad = places[:, 2] + angles_rad[rays]
+            arms = ranges_m[rays, None] * np.column_stack([np.cos(directions_rad), np.sin(directions_rad)])
+            return np.asarray(places[:, :2] + arms)
+
+        rays = np.flatnonzero(np.isfinite(ranges_m))
+        if len(rays) < COMPARED_HITS / 3 or not np.isfinite(angles_rad).all():
+            return
+        turned_rad = np.ptp(body.track(stamp_s + sweep_s * np.linspace(-1.0, 1.0, POSES), mount)[:, 2])
+        if turned_rad < STILL_RAD:
+            self._still = _Still(stamp_s, hits(self.timing, rays))
+        elif turned_rad > TURNS_RAD and self._still is not None and 0.0 < stamp_s - self._still.stamp_s <= COMPARED_S:
+            before, some = KDTree(self._still.hits), rays[:: max(len(rays) // COMPARED_HITS, 1)]
+            misfits_m = [np.minimum(before.query(hits(timing, some))[0], APART_M).mean() for timing in TIMINGS]
+            self._misfits_m = FADES * self._misfits_m + misfits_m
+
+
+def _ranges_m(message: Any) -> Floats:
+    """A hit that is too near is at the least range. NaN, zero and other values below that are failures."""
+    ranges_m = np.array(message.ranges, dtype=np.float64)
+    least_m = max(message.range_min, 1e-3)
+    kinds = [ranges_m == -math.inf, ranges_m > message.range_max, ranges_m >= least_m]
+    return np.select(kinds, [least_m, math.inf, ranges_m], math.nan)

@@ -17,6 +17,9 @@ from agents.ros2.transport import LOOPBACK
 LAST_DOMAIN: Final = 232
 """The ports of greater domains do not exist in DDS."""
 
+ESTIMATES: Final = ("amcl_pose", "pose")
+"""Where AMCL and slam_toolbox publish their poses with a covariance."""
+
 _TOPIC: Final = re.compile(r"/?\w+(/\w+)*", re.ASCII)
 _ENDPOINT: Final = re.compile(r"[a-z]+/[^/?#\s]+:[0-9]{1,5}([?#].*)?")
 
@@ -53,6 +56,9 @@ class Ros2Options:
         turn_to_localise: whether the robot may turn on the spot while its pose is too uncertain to drive.
         ranges: topic of ``sensor_msgs/Range`` to the person, or tables for :func:`range_topics`; empty: none.
         turning_rad_s2: how fast it changes its turning rate; None: it needs a quarter of a second for the greatest.
+        battery_empty: the ``percentage`` at which the robot switches its motors off.
+        wheel_m_s: the greatest speed of each wheel; None: only the robot's own speed is limited.
+        axle_m: the distance between the wheels, which that limit needs.
 
     Raises:
         ValueError: a value cannot be, or DDS is needed and not installed. The text has a remedy.
@@ -89,6 +95,9 @@ class Ros2Options:
     turn_to_localise: bool = True
     ranges: str | Mapping[str, object] | Sequence[str | Mapping[str, object]] = ()
     turning_rad_s2: float | None = None
+    battery_empty: float = 0.0
+    wheel_m_s: float | None = None
+    axle_m: float | None = None
 
     def __post_init__(self) -> None:
         topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf"
@@ -119,6 +128,11 @@ class Ros2Options:
         return namespace and f"/{namespace}"
 
     @property
+    def is_usual_localiser(self) -> bool:
+        """Whether the pose comes from AMCL or its like, whose covariance is a spread and no bound."""
+        return self.localisation.rpartition("/")[2] in ("", *ESTIMATES)
+
+    @property
     def commands_to(self) -> str:
         """The full name of the commands' topic."""
         return self.resolve(self.command_topic or self.TOPICS[self.command])
@@ -132,7 +146,9 @@ class Ros2Options:
     def limits(self) -> WheelLimits:
         """What the driver takes the base to be able to do."""
         turn_gain_rad_s2 = self.turning_rad_s2 or 4.0 * self.turning_rad_s
-        return WheelLimits(self.acceleration_m_s2, self.turning_rad_s, turn_gain_rad_s2, self.latency_s)
+        return WheelLimits(
+            self.acceleration_m_s2, self.turning_rad_s, turn_gain_rad_s2, self.latency_s, self.wheel_m_s, self.axle_m
+        )
 
     def _check_namespace(self) -> None:
         given = self.namespace
@@ -140,12 +156,17 @@ class Ros2Options:
             raise ValueError(f'namespace = {given!r} is invalid; write it as "/j100_0001", or "" for none')
 
     def _check_values(self) -> None:
-        optional = () if self.turning_rad_s2 is None else ("turning_rad_s2",)
+        optional = (key for key in ("turning_rad_s2", "wheel_m_s", "axle_m") if getattr(self, key) is not None)
         for key in ("latency_s", "acceleration_m_s2", "turning_rad_s", "battery_full", *optional):
             value = getattr(self, key)
             is_number = isinstance(value, int | float) and 0.0 <= value < math.inf
             if not is_number or (value == 0.0 and key != "latency_s"):
                 raise ValueError(f"{key} = {value!r} is invalid; give a positive number")
+        if (self.wheel_m_s is None) != (self.axle_m is None):
+            raise ValueError("the limit of a wheel needs both wheel_m_s and axle_m; give the other one, too")
+        if not (isinstance(self.battery_empty, int | float) and 0.0 <= self.battery_empty < self.battery_full):
+            remedy = f"give a number from 0 to below battery_full = {self.battery_full:g}"
+            raise ValueError(f"battery_empty = {self.battery_empty!r} is invalid; {remedy}")
         for key in ("use_sim_time", "turn_to_localise"):
             if not isinstance(value := getattr(self, key), bool):
                 raise ValueError(f"{key} = {value!r} is invalid; write true or false")

@@ -9,12 +9,12 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from agents.driver import Battery, Driver, Pose, Ranged, Scan
+from agents.drivers.frames import Place
 from agents.drivers.limits import WheelLimits
 from agents.drivers.steering import Wheels
 from agents.ros2.battery_state import battery_of
-from agents.ros2.body_place import Place
 from agents.ros2.commands import TICK_S, Commands, VelocityCommands, WayCommands
-from agents.ros2.laser import scan_of
+from agents.ros2.laser import LaserReader
 from agents.ros2.locating import locator
 from agents.ros2.locating.locator import Locator
 from agents.ros2.options import Ros2Options
@@ -58,15 +58,17 @@ class Ros2Driver(Driver):
         self._speed_m_s, self._until_s, self._limits = 0.0, 0.0, options.limits
         self._turned_from: Place | None = None
         """Where by its odometry the robot began to turn on the spot; None: it does not turn."""
+        self._frame: Place | None = None
+        """The localiser's correction in the last pose. The next scan gets it, too, even if a new one has come."""
         self._unsent = ""
         """Why the last command could not be published."""
-        self._may_turn, self._battery_full = options.turn_to_localise, options.battery_full
+        self._may_turn, self._battery_scale = options.turn_to_localise, (options.battery_full, options.battery_empty)
         self._node = node = open_node(options.domain, options.interface, options.zenoh_router, f"sightline_{name}")
         self._discovered_s = time.monotonic() + DISCOVERY_S
         self._locator = Locator(node, options)
         self._radio = RangeRadio(node, range_topics(options.ranges, options.resolve))
-        self._scan_topic = options.resolve(options.scan)
-        self._scans = node.subscription(self._scan_topic, "sensor_msgs/LaserScan") if options.scan else None
+        self._laser = LaserReader(scans := options.resolve(options.scan))
+        self._scans = node.subscription(scans, "sensor_msgs/LaserScan") if scans else None
         self._battery_topic = charges = options.resolve(options.battery)
         self._batteries = node.subscription(charges, "sensor_msgs/BatteryState") if charges else None
         self._commands: Commands
@@ -89,7 +91,8 @@ class Ros2Driver(Driver):
         with self._lock:
             if self._unsent:
                 raise ValueError(self._unsent)
-            return self._locator.pose(time.monotonic())
+            pose, self._frame = self._locator.pose(time.monotonic()), self._locator.place.frame
+            return pose
 
     def drive(self, way: Sequence[Point], speed_m_s: float, valid_for_s: float) -> None:
         """Follow the way, in the thread of this driver."""
@@ -141,15 +144,12 @@ class Ros2Driver(Driver):
             ValueError: the message is no scan, its stamp fits no pose, or the place of the scanner is unknown.
         """
         with self._lock:
+            frame, self._frame = self._frame or self._locator.place.frame, None
             said = None if self._scans is None or self._ended.is_set() else self._scans.take()
             if said is None:
                 return None
             mount, is_upside_down = self._locator.scanner(said.header.frame_id)
-            scan = scan_of(said, self._locator.place, mount, self._scan_topic)
-        if not is_upside_down:
-            return scan
-        last_rad = scan.first_rad + scan.step_rad * (len(scan.ranges_m) - 1)
-        return Scan(scan.pose, -last_rad, scan.step_rad, scan.ranges_m[::-1])
+            return self._laser.read(said, self._locator.place, frame, mount, is_upside_down=is_upside_down)
 
     def ranges(self) -> Sequence[Ranged]:
         """The ranges that are new.
@@ -180,7 +180,7 @@ class Ros2Driver(Driver):
         """
         with self._lock:
             said = None if self._batteries is None or self._ended.is_set() else self._batteries.take()
-            return None if said is None else battery_of(said, self._battery_topic, self._battery_full)
+            return None if said is None else battery_of(said, self._battery_topic, *self._battery_scale)
 
     def blocked(self) -> str:
         """Why no node receives the commands, with a remedy; empty if a node does."""

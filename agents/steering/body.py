@@ -44,6 +44,7 @@ class SteeredBody:
     takes: Literal["velocities", "paths", "steps"]
     """What its driver is told: speed and turning rate, a path, or the straight steps of an ideal disc."""
     dynamics: Dynamics
+    wheels: WheelLimits = BUILT_IN_LIMITS
     late_s: float
     """Longest time until a command takes effect."""
     usual_s: float
@@ -81,12 +82,17 @@ class SteeredBody:
         wall_m = mission.clear_radius_m - (min(slack_m, PATH_SLACK_M) if takes == "paths" else slack_m)
         door_m = mission.door_radii.least_m(mission.clear_radius_m)
         ground_m = mission.clear_radius_m if takes == "paths" else wall_m
+        top_m_s, turning_rad_s = (
+            limits.within_wheels(top_m_s, 0.0)[0],
+            limits.within_wheels(0.0, limits.turning_rad_s)[1],
+        )
         return cls(
             takes=takes,
             dynamics=(
-                float(top_m_s), REVERSE * top_m_s * (takes == "velocities"), gain_m_s2, float(limits.turning_rad_s),
+                float(top_m_s), REVERSE * top_m_s * (takes == "velocities"), gain_m_s2, float(turning_rad_s),
                 float(limits.turn_gain_rad_s2), period_s,
             ),
+            wheels=limits,
             late_s=max(late_s, usual_s),
             usual_s=usual_s,
             lasts_s=(PATH_PERIODS if takes == "paths" else LASTS_PERIODS) * period_s,

@@ -111,6 +111,9 @@ class Commander:
     ) -> tuple[_Verdict, Drive | None]:
         body = self._body
         speeds = _list_speeds(state[3], commands[:, 0].copy(), body.dynamics[2] * body.lasts_s)
+        if body.wheels.wheel_m_s is not None:
+            most_m_s = np.array([body.wheels.within_wheels(math.inf, rate)[0] for rate in commands[:, 1]])[:, None]
+            speeds = np.clip(speeds, -most_m_s, most_m_s)
         lasts_s = body.late_s - body.usual_s + body.lasts_s
         stops = stop_on_wheels(state, body.dynamics, speeds, commands[:, 1].copy(), body.usual_s, lasts_s)
         verdict = self._judge(snapshot, totals, speeds, stops)

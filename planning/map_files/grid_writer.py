@@ -11,6 +11,7 @@ import shapely
 import yaml
 from numpy.typing import NDArray
 from PIL import Image
+from scipy import ndimage
 
 from planning.arrays import Bools, Floats
 from planning.map_files.grid_file import FREE_BELOW, OCCUPIED_ABOVE
@@ -30,9 +31,10 @@ _OUTSIDE_M: Final = 0.001
 
 
 def write_grid(path: Path, floor: shapely.Geometry, unexplored: shapely.Geometry) -> Path:
-    """Write a grid, and return the path of its image. All that is neither floor nor unexplored is occupied.
+    """Write a grid, and return the path of its image.
 
-    A cell has the state of its centre. A cell that a wall crosses is occupied, so thin walls and legs are kept.
+    A cell has the state of its centre. A cell that a wall crosses is occupied, so thin walls and legs are kept. Walls
+    are one cell thick, and unknown behind that. To AMCL, a ray that ends anywhere in an occupied area fits perfectly.
 
     Args:
         path: the YAML file. The image gets its name, with ``.pgm``.
@@ -46,7 +48,9 @@ def write_grid(path: Path, floor: shapely.Geometry, unexplored: shapely.Geometry
     cell_m = round(CELL_M * math.ceil(math.sqrt(np.prod(high - low) / MOST_CELLS) / CELL_M), 3)
     origin = (np.floor(low / cell_m) * cell_m).round(3)
     image = path.with_suffix(".pgm")
-    Image.fromarray(grid_shades(floor, unexplored, origin, high, cell_m)[::-1]).save(image)  # its first row is the top
+    shades = grid_shades(floor, unexplored, origin, high, cell_m)
+    shades[~ndimage.binary_dilation(shades != OCCUPIED, np.ones((3, 3), dtype=np.bool_))] = UNKNOWN
+    Image.fromarray(shades[::-1]).save(image)  # its first row is the top
     keys = {
         "image": image.name,
         "mode": "trinary",

@@ -11,6 +11,7 @@ import math
 from typing import Final, NamedTuple
 
 import numpy as np
+from numpy.typing import ArrayLike
 
 from planning.arrays import Bools, Floats, Int8s, Int32s, Ints
 from planning.kernel import kernel
@@ -33,6 +34,9 @@ CLEAR: Final = 3
 
 JOINED: Final = 5.0
 """Hits of neighbouring rays that are at most so many cells apart lie on one surface."""
+
+SEAM: Final = 3
+"""So many rays are taken again after the last one, to join the surface at the seam of a full turn."""
 
 THIN_REACH: Final = 40.0
 """Cells up to which no thin thing fits between two rays."""
@@ -75,23 +79,23 @@ class ScanGrid:
             before, self._flags = self._flags, expectation.flags(self._corner, self._odds.shape)
             _forget_overruled(self._odds, before, self._flags, self._stamps, self._stamp)
 
-    def add(self, origin: tuple[float, float], angles_rad: Floats, ranges_m: Floats, marks: Bools) -> None:
+    def add(self, origins: ArrayLike, angles_rad: Floats, ranges_m: Floats, marks: Bools) -> None:
         """Take in a scan of n rays.
 
         Args:
-            origin: of the rays; metres, map frame.
-            angles_rad: (n,) in the order of the sweep.
+            origins: (n, 2) of the rays, or (2,) for all of them; metres, map frame.
+            angles_rad: (n,) neighbours follow each other.
             ranges_m: (n,) infinite where a ray hit nothing. Such a ray counts up to the longest range ever measured,
-                and passes no wall of the plan, which may be of glass.
+                and passes no wall of the plan, which may be of glass. NaN where a ray failed, which changes no cell.
             marks: (n,) False where a ray ends on somebody who will move on.
         """
-        self.centre(origin)
+        starts = np.broadcast_to(origins, (len(ranges_m), 2))
+        self.centre(tuple(starts[len(starts) // 2].tolist()))
         self._longest_m = max(self._longest_m, float(ranges_m.max(initial=0.0, where=np.isfinite(ranges_m))))
         self._stamp += 1
-        x, y = (np.array(origin) / CELL_M - self._corner).tolist()
-        reach = min(self._longest_m, REACH_M) / CELL_M
-        _add_hits(self._odds, self._stamps, self._stamp, x, y, angles_rad, ranges_m / CELL_M, marks, reach)
-        _add_misses(self._odds, self._stamps, self._stamp, self._flags, x, y, angles_rad, ranges_m / CELL_M, reach)
+        starts, reach = np.ascontiguousarray(starts / CELL_M - self._corner), min(self._longest_m, REACH_M) / CELL_M
+        _add_hits(self._odds, self._stamps, self._stamp, starts, angles_rad, ranges_m / CELL_M, marks, reach)
+        _add_misses(self._odds, self._stamps, self._stamp, self._flags, starts, angles_rad, ranges_m / CELL_M, reach)
 
     def centre(self, origin: tuple[float, float]) -> None:
         """Move the grid, if need be, so that it holds all within reach of a position (metres)."""
@@ -149,8 +153,7 @@ def _add_hits(
     odds: Int8s,
     stamps: Int32s,
     stamp: int,
-    x: float,
-    y: float,
+    starts: Floats,
     angles: Floats,
     ranges: Floats,
     marks: Bools,
@@ -158,11 +161,15 @@ def _add_hits(
 ) -> None:
     """Lengths are in cells. Far rays are several cells apart, so the surface between their ends counts as hit."""
     size, has_before, u0, v0 = len(odds), False, 0.0, 0.0
-    for ray in range(len(ranges)):
+    for turn in range(len(ranges) + SEAM):
+        ray = turn % len(ranges)
+        if math.isnan(ranges[ray]):
+            continue
         if not (marks[ray] and ranges[ray] <= reach):
             has_before = False
             continue
-        u, v = x + ranges[ray] * math.cos(angles[ray]), y + ranges[ray] * math.sin(angles[ray])
+        u = starts[ray, 0] + ranges[ray] * math.cos(angles[ray])
+        v = starts[ray, 1] + ranges[ray] * math.sin(angles[ray])
         apart = math.hypot(u - u0, v - v0)
         steps = math.ceil(apart) if has_before and 1.0 < apart <= JOINED else 1
         for step in range(steps):
@@ -178,8 +185,7 @@ def _add_misses(
     stamps: Int32s,
     stamp: int,
     flags: Int8s,
-    x: float,
-    y: float,
+    starts: Floats,
     angles: Floats,
     ranges: Floats,
     reach: float,
@@ -187,9 +193,11 @@ def _add_misses(
     """Lower the wedge between each ray and the next, up to a cell before the nearer of their ends."""
     size, rays = len(odds), len(ranges)
     for ray in range(rays):
-        after = (ray + 1) % rays
+        after, x, y = (ray + 1) % rays, starts[ray, 0], starts[ray, 1]
+        if math.isnan(ranges[ray]) or math.isnan(ranges[after]):
+            continue
         wedge = (angles[after] - angles[ray] + math.pi) % (2.0 * math.pi) - math.pi
-        if abs(wedge) > WIDEST_RAD:
+        if abs(wedge) > WIDEST_RAD or math.hypot(starts[after, 0] - x, starts[after, 1] - y) > 1.0:
             wedge, after = 0.0, ray
         nearest = min(ranges[ray], ranges[after])
         depth, is_blank = min(nearest - 1.0, reach), nearest == np.inf

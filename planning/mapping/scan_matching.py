@@ -24,8 +24,30 @@ INERTIA: Final = 0.5
 
 MOST_TURN_RAD: Final = 0.05
 
+ON_WALL_M: Final = 0.08
+"""When the normals are weighed, a hit that is so far from its wall counts half."""
 
-def match_scan(origin: tuple[float, float], hits: Floats, walls: Floats, bound_m: float) -> tuple[float, float, float]:
+
+def walls_near(walls: Floats, position: tuple[float, ...], reach_m: float) -> Floats:
+    """Those of some walls (w, 2, 2) whose boxes meet the square that reaches so far around a position; metres."""
+    low, high = np.subtract(position, reach_m), np.add(position, reach_m)
+    return np.asarray(walls[((walls.min(axis=1) < high) & (walls.max(axis=1) > low)).all(axis=1)])
+
+
+def weigh_normals(arms: Floats, walls: Floats) -> Floats:
+    """How firmly the walls hold a scanner in each direction, as a matrix (2, 2) in hits, if its heading is unknown.
+
+    Args:
+        arms: (m, 2) float: the hits, in metres from the scanner.
+        walls: (w, 2, 2) float, likewise, with the floor on their left.
+    """
+    system = _weigh(np.ascontiguousarray(arms), np.ascontiguousarray(walls), np.zeros(3), ON_WALL_M, 2.0 * ON_WALL_M)
+    return np.asarray(system[:2, :2] - np.outer(system[:2, 2], system[:2, 2]) / (system[2, 2] + 10.0 * INERTIA))
+
+
+def match_scan(
+    origin: tuple[float, float], hits: Floats, walls: Floats, bound_m: float, bound_rad: float = MOST_TURN_RAD
+) -> tuple[float, float, float]:
     """The shift (x, y) in metres, and the turn about the origin in radians, that bring a scan onto the walls.
 
     Args:
@@ -33,6 +55,7 @@ def match_scan(origin: tuple[float, float], hits: Floats, walls: Floats, bound_m
         hits: (m, 2) float, the same.
         walls: (w, 2, 2) float, with the floor on their left.
         bound_m: the greatest error of the origin, and so the longest shift.
+        bound_rad: the greatest turn.
 
     Complexity: O(w) for each of at most :data:`MOST_HITS`.
     """
@@ -44,7 +67,7 @@ def match_scan(origin: tuple[float, float], hits: Floats, walls: Floats, bound_m
         change = change + np.linalg.solve(system[:, :3] + np.diag(inertia), -system[:, 3] - inertia * change)
     x, y, turn_rad = change.tolist()
     share = min(1.0, bound_m / max(math.hypot(x, y), 1e-12))
-    return share * x, share * y, min(max(turn_rad, -MOST_TURN_RAD), MOST_TURN_RAD)
+    return share * x, share * y, min(max(turn_rad, -bound_rad), bound_rad)
 
 
 @kernel

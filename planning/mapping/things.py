@@ -35,8 +35,9 @@ from planning.mapping.raster import (
     window_around,
 )
 
-LINKED_M: Final = 0.3
-"""Cells that are at most so far apart belong to one thing. Nothing passes between them."""
+LINKED_M: Final = 6.1 * CELL_M
+"""Cells that are at most so far apart belong to one thing. Nothing passes between them, and no later scan could close
+a gap of five cells, since the gates of two things hide it."""
 
 SNAPS_M: Final = PLAN_GATE_M + SEEN_GATE_M + 2.5 * CELL_M
 """A thing that comes so near to a wall reaches to it. The gates around both hide the ends of a shut door."""

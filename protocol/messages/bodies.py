@@ -54,13 +54,15 @@ class BodyScan(msgspec.Struct, frozen=True, kw_only=True):
     x_m: Coordinate
     y_m: Coordinate
     heading_rad: float
-    """The scanner's pose when it measured."""
+    """The scanner's pose at the first ray."""
     first_rad: float
     """The direction of the first ray, counter-clockwise from that heading."""
     step_rad: float
     """The angle from each ray to the next."""
     ranges_m: Annotated[tuple[float | None, ...], msgspec.Meta(min_length=1, max_length=10000)]
-    """The distance along each ray; null or 0 where the ray hit nothing."""
+    """The distance along each ray; null where nothing is within range, and 0 where the measurement failed."""
+    sweep: Annotated[tuple[tuple[Coordinate, Coordinate, float], ...], msgspec.Meta(max_length=100)] = ()
+    """x, y and heading of the scanner at later rays, evenly spread, and the last at the last ray. Empty if it stood."""
 
 
 class BodyBattery(msgspec.Struct, frozen=True, kw_only=True):

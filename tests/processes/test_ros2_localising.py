@@ -34,7 +34,7 @@ def router(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> I
             pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
         else:
             stack.enter_context(open_router(endpoint := free_endpoints(1)[0]))
-        options = ["--at", "3,4", "--amcl", "0.12", "--clock", "1", "--zenoh-router", endpoint]
+        options = ["--at", "3,4", "--amcl", "0.5", "--clock", "1", "--zenoh-router", endpoint]
         body = stack.enter_context(subprocess.Popen([sys.executable, ROOT / "examples/ros2_robot.py", "tb", *options]))
         stack.callback(body.kill)
         yield endpoint
@@ -47,16 +47,15 @@ def pose(robot: Ros2Driver) -> Pose | None:
 
 
 @pytest.mark.long
-def test_a_robot_converges_on_the_spot_and_is_located_after_a_restart(router: str) -> None:
+def test_a_robot_turns_on_the_spot_and_is_located_after_a_restart(router: str) -> None:
     options = {"zenoh_router": router, "use_sim_time": True, "scan": "scan"}
     with closing(Ros2Driver("tb", **options)) as robot:
-        assert wait_for(lambda: pose(robot)).error_m == pytest.approx(0.36)
-        wait_for(lambda: not robot.turn_to_localise(0.5) and (now := pose(robot)) and now.error_m < 0.25)
+        assert wait_for(lambda: pose(robot)).error_m == pytest.approx(1.5)
+        wait_for(lambda: not robot.turn_to_localise(0.5) and (now := pose(robot)) and now.error_m < 1.0)
 
     with closing(open_node(zenoh_router=router)) as node, closing(Ros2Driver("tb", **options)) as robot:
         found = wait_for(lambda: pose(robot))
-        assert math.dist((found.x_m, found.y_m), (3.0, 4.0)) == pytest.approx(found.error_m / 3.0, abs=0.02)
-        assert found.error_m < 0.25
+        assert math.dist((found.x_m, found.y_m), (3.0, 4.0)) < 0.3 < found.error_m < 1.1
 
         # A third static publisher hangs a scanner upside down: what it sees at +0.5 rad is to the robot's right.
         static = node.publisher("/tb/tf_static", "tf2_msgs/TFMessage", latched=True)
@@ -76,4 +75,4 @@ def test_a_robot_converges_on_the_spot_and_is_located_after_a_restart(router: st
 
         scan = wait_for(scanned)
         assert (scan.first_rad, scan.step_rad, scan.ranges_m) == (-0.5, 0.5, [2.0, 1.0])
-        assert math.dist((scan.pose.x_m, scan.pose.y_m), (3.0, 4.0)) == pytest.approx(0.1, abs=found.error_m / 3.0)
+        assert math.dist((scan.pose.x_m, scan.pose.y_m), (found.x_m, found.y_m)) == pytest.approx(0.1, abs=0.01)

@@ -1,6 +1,6 @@
 """A live mission with a TurtleBot 3 as it is sold, and a person whom only that robot ranges.
 
-The robot is played by examples/ros2_robot.py, over rmw_zenoh, with a base that has a timeout. If
+The robot is played by examples/ros2_turtlebot.py, over rmw_zenoh, with a base that has a timeout. If
 ``SIGHTLINE_ROS_PYTHON`` names a Python that has rclpy, sensor_msgs and tf2_msgs, a real node of rclpy plays it, too:
 over DDS, with the watchdog.
 """
@@ -11,7 +11,6 @@ import contextlib
 import json
 import math
 import os
-import runpy
 import subprocess
 import sys
 import threading
@@ -28,11 +27,13 @@ from agents.mission import read_mission
 from agents.ros2.messages import message
 from agents.ros2.transport import Node, open_node
 from launcher.cli import app
+from planning.environment import Environment
 from protocol.buses.bus import Received
 from protocol.buses.inbox import Inbox
 from protocol.buses.zenoh_bus import ZenohBus
 from protocol.buses.zenoh_settings import free_endpoints
 from protocol.messages import Envelope, decode
+from tests.agents.ros2.virtual_turtlebot import TURTLEBOT
 from tests.places import ROOT
 from tests.processes.stock_senses import ROOMS, Senses
 from tests.processes.test_rmw_zenoh import open_router
@@ -40,7 +41,6 @@ from tests.processes.test_rmw_zenoh import open_router
 pytestmark = pytest.mark.processes
 
 PYTHON = os.environ.get("SIGHTLINE_ROS_PYTHON", "")
-EXAMPLE = runpy.run_path(str(ROOT / "examples" / "ros2_robot.py"))
 POINT = "geometry_msgs/Point"
 START, GOAL = 2 + 2j, 0.8 + 3.2j
 
@@ -89,20 +89,16 @@ class Floor:
             yield
 
     def _play(self) -> Iterator[None]:
-        base, senses = EXAMPLE["Base"](self._node, "", START, stamped=True), Senses()
-        amcl = EXAMPLE["Amcl"](self._node, "", base, 0.05)
-        scans = self._node.publisher("/scan", "sensor_msgs/LaserScan")
+        robot, senses = TURTLEBOT.TurtleBot(self._node, START, Environment(ROOMS, []).walls, time.monotonic()), Senses()
         ranges = self._node.publisher("/uwb/range", "sensor_msgs/Range")
-        base.now_s = sensed_s = time.monotonic()
+        base, sensed_s = robot.base, robot.base.now_s
         while True:
-            base.move(time.monotonic() - base.now_s)
-            amcl.publish()
+            robot.live(time.monotonic() - base.now_s)
             self.robot, senses.person = base.at, self.person
             if base.now_s >= sensed_s + 0.18:
-                sensed_s, scan = base.now_s, senses.scan(base.at, base.heading_rad)
-                scans.write(message("sensor_msgs/LaserScan", header=EXAMPLE["header"](sensed_s, "base_scan"), **scan))
+                sensed_s = base.now_s
                 for tag, values in senses.ranges(base.at).items():
-                    ranges.write(message("sensor_msgs/Range", header=EXAMPLE["header"](sensed_s, tag), **values))
+                    ranges.write(message("sensor_msgs/Range", header=TURTLEBOT.header(sensed_s, tag), **values))
             yield
 
 

@@ -1,4 +1,4 @@
-"""How wrong a pose from tf can be, by the estimates that the localiser publishes now and then.
+"""How wrong a pose from tf can be if the localiser's covariance is true. A robot with scans relies on those instead.
 
 Odometry carries an estimate forward. With σ and σ_θ as its deviations of position and heading, d as the distance from
 where it was made, and s as the distance driven since, the carried estimate is wrong by at most
@@ -17,18 +17,9 @@ from collections import deque
 from dataclasses import dataclass
 from typing import Any, Final
 
-from agents.ros2.body_place import (
-    DRIFT,
-    KEPT,
-    Place,
-    bound_of,
-    composed,
-    error_of,
-    inverted,
-    place_at,
-    place_of,
-    stamp_of,
-)
+from agents.drivers.frames import Place, composed, inverted
+from agents.drivers.pose_judge import DRIFT
+from agents.ros2.body_place import KEPT, bound_of, error_of, place_at, place_of, stamp_of
 
 MOMENT_S: Final = 3.0
 """After the next estimate has arrived, an estimate counts until the robot has moved for so long."""

@@ -18,20 +18,18 @@ from functools import partial
 from typing import Any, Final, cast
 
 from agents.driver import Pose
-from agents.ros2.body_place import BodyPlace, Place, place_of
+from agents.drivers.frames import Place
+from agents.ros2.body_place import BodyPlace, place_of
 from agents.ros2.graph import GraphNode
 from agents.ros2.locating import robot_clock
 from agents.ros2.locating.robot_clock import RobotClock
 from agents.ros2.locating.tf_place import TfPlace
-from agents.ros2.options import Ros2Options
+from agents.ros2.options import ESTIMATES, Ros2Options
 from agents.ros2.transport import Node, Receiver
 from agents.ros2.twists import CommandHeader
 
 SILENT_S: Final = 0.5
 """Older poses say nothing about where the body is now."""
-
-ESTIMATES: Final = ("amcl_pose", "pose")
-"""Where AMCL and slam_toolbox publish their poses with a covariance."""
 
 TF_DEPTH: Final = 100
 """Many nodes publish on one topic of transforms. So many of their messages are kept, as in tf2."""
@@ -51,7 +49,7 @@ class Locator:
         self.trees = self._tf.trees
         """What has been heard on each topic of transforms."""
         self._odometry, self._localisation = options.resolve(options.odometry), options.resolve(options.localisation)
-        self._topics = BodyPlace(options.frame, self._odometry, self._localisation)
+        self._topics = self._new_topics()
         self._last_odometry: Any = None
         self._real_s = 0.0
         self._wrong: dict[int, str] = {}
@@ -177,6 +175,10 @@ class Locator:
     def _now_s(self) -> float:
         return self.clock.now_s(self._real_s)
 
+    def _new_topics(self) -> BodyPlace:
+        options = self._options
+        return BodyPlace(options.frame, self._odometry, self._localisation, is_spread=options.is_usual_localiser)
+
     def _subscribe(
         self, topic: str, kind: str, hear: Callable[[Any], None], *, latched: bool = False, depth: int = 1
     ) -> None:
@@ -196,7 +198,7 @@ class Locator:
         self.header.follow_clock(message)
         if self.clock.hear(message.clock.sec + 1e-9 * message.clock.nanosec, self._real_s):
             self._tf.reset()
-            self._topics = BodyPlace(self._options.frame, self._odometry, self._localisation)
+            self._topics = self._new_topics()
 
     def _hear_odometry(self, message: Any) -> None:
         self.header.follow(message, self._real_s)

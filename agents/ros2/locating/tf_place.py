@@ -11,7 +11,8 @@ from collections.abc import Callable
 from typing import Any, Final
 
 from agents.driver import Pose
-from agents.ros2.body_place import BodyPlace, Place
+from agents.drivers.frames import Place
+from agents.ros2.body_place import BodyPlace
 from agents.ros2.locating.error_bound import ErrorBound
 from agents.ros2.locating.transforms import FrameLink, Transform, TransformTree
 from agents.ros2.options import Ros2Options
@@ -93,7 +94,9 @@ class TfPlace:
         if self._needs_estimate is None and now_s >= self._linked_s + ESTIMATE_WITHIN_S:
             self._needs_estimate = self._keeps_estimate()
         if error_m is not None or self._needs_estimate is False:
-            self.place.take(place, error_m or 0.0, link.stamp_s, link.heard_s)
+            odometry = in_odometry.on_floor() if self.is_corrected and in_odometry is not None else None
+            is_spread = error_m is not None and self._options.is_usual_localiser
+            self.place.take(place, error_m or 0.0, link.stamp_s, link.heard_s, odometry, is_spread=is_spread)
 
     def pose(self, now_s: float, within_s: float) -> Pose:
         """The pose. Its error is zero if the localiser publishes no covariance: the scenario's bound is then assumed.

@@ -9,7 +9,8 @@ from __future__ import annotations
 import math
 from typing import Any, Final, NamedTuple
 
-from agents.ros2.body_place import Place, stamp_of
+from agents.drivers.frames import Place
+from agents.ros2.body_place import stamp_of
 
 UNIT_WITHIN: Final = 0.01
 """tf2 refuses a quaternion whose squared length differs from 1 by more than this."""

@@ -14,7 +14,7 @@ from agents.driver import Pose, Scan
 from agents.ros2.battery_state import battery_of
 from agents.ros2.commands import TICK_S
 from agents.ros2.graph import Endpoint, GraphNode
-from agents.ros2.laser import scan_of
+from agents.ros2.laser import LaserReader
 from agents.ros2.locating.locator import Locator
 from agents.ros2.options import Ros2Options
 from agents.ros2.ranging.readings import NewRanges
@@ -107,6 +107,7 @@ class _Listener:
         self._topics: list[tuple[str, _Topic]] = []
         self._pose: Pose | str = ""
         self._scan: Scan | None = None
+        self._laser = LaserReader(options.resolve(options.scan))
         self._ranges_m: dict[str, dict[str, float]] = {}
         self._commanded = False
         self._robot_s = self._before_s = 0.0
@@ -194,8 +195,8 @@ class _Listener:
     def _use_scan(self, message: Any) -> None:
         if isinstance(self._pose, Pose):
             mount, is_upside_down = self._locator.scanner(message.header.frame_id)
-            scan = scan_of(message, self._locator.place, mount, self._options.resolve(self._options.scan))
-            self._scan = Scan(scan.pose, -scan.first_rad, -scan.step_rad, scan.ranges_m) if is_upside_down else scan
+            body = self._locator.place
+            self._scan = self._laser.read(message, body, body.frame, mount, is_upside_down=is_upside_down)
 
     def _use_command(self, message: Any) -> None:
         twist = getattr(message, "twist", message)

@@ -55,13 +55,10 @@ def judge_grid(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
 
 def judge_scan_fit(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """Whether the scan lies on the walls. That shows a wrong initial pose, of which the covariance knows nothing."""
-    scan, floor = survey.scan, setup.floor
+    scan, floor = survey.scanned, setup.floor
     if scan is None or floor is None or not isinstance(survey.pose, Pose):
         return
-    name, ranges_m = setup.options.name, np.asarray(scan.ranges_m, dtype=float)
-    angles_rad = (scan.pose.heading_rad or 0.0) + scan.first_rad + scan.step_rad * np.arange(len(ranges_m))
-    near = ranges_m <= SCAN_M
-    hits = complex(scan.pose.x_m, scan.pose.y_m) + ranges_m[near] * np.exp(1j * angles_rad[near])
+    name, hits = setup.options.name, scan.hits[np.hypot(*(scan.hits - scan.origin).T) <= SCAN_M] @ np.array([1.0, 1.0j])
     if not len(hits):
         return
     if own := int((np.abs(hits - complex(survey.pose.x_m, survey.pose.y_m)) < setup.radius_m).sum()):

@@ -7,13 +7,18 @@ from collections.abc import Iterator
 from typing import Final
 
 from agents.driver import Pose
-from agents.ros2.locating.locator import ESTIMATE, ESTIMATES
+from agents.drivers.pose_judge import STRIKES, PoseJudge
+from agents.ros2.locating.locator import ESTIMATE
 from agents.ros2.locating.robot_clock import TOPIC as CLOCK
+from agents.ros2.options import ESTIMATES
 from launcher.hosts.finding import Finding
 from launcher.hosts.ros2.survey import RobotSetup, RobotSurvey, wrong
 from protocol.messages import Point
 
 SAME_CLOCK_S: Final = 1.0
+
+AMCL_SPREAD_M: Final = 2.0
+"""Three standard deviations of AMCL with Nav2's parameters reach 1.94 m in MichaelGrupp/evo, nav2_turtlebot.mcap."""
 
 
 def judge_clock(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
@@ -60,17 +65,46 @@ def _judge_latching(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]
 
 
 def _judge_error(setup: RobotSetup, survey: RobotSurvey, pose: Pose) -> Finding:
+    """The error as the robot's peer will judge it."""
     name, bound = setup.options.name, f"pose_error_m = {setup.pose_error_m:g}"
+    judge, judged, scan = PoseJudge(setup.floor, setup.pose_error_m), pose, survey.scanned
+    for _ in range(STRIKES):
+        judged = judge.judge(pose, scan, 0.0)[0]
+    if judge.doubt:
+        return wrong(name, f"would be lost, because {judge.doubt}")
+    source, within = survey.covariance_topic or survey.pose_topic, f"within {bound}"
+    doors = f"its margins need doors wider than {setup.door_width_m:.2f} m"
+    if pose.odometry is not None and judge.fit is not None:
+        off_m = math.dist((pose.x_m, pose.y_m), (judged.x_m, judged.y_m))
+        localiser = f"{source} says {pose.error_m:.2f} m, and is {off_m:.2f} m off"
+        return Finding(name, f"its pose is good to {judged.error_m:.2f} m by its scan, {within} ({localiser}); {doors}")
     if round(pose.error_m, 2) == 0.0:  # to a covariance of zero, only the drift since is added
-        return Finding(name, f"reports no covariance, so nothing checks {bound}", careful=True)
-    error = f"its pose is good to {pose.error_m:.2f} m by {survey.covariance_topic or survey.pose_topic}"
+        return Finding(name, f"reports no covariance, so Sightline assumes {bound}", careful=True)
+    error = f"its pose is good to {pose.error_m:.2f} m by {source}"
+    if pose.odometry is not None:
+        return _judge_spread(setup, survey, error, is_within=pose.error_m <= setup.pose_error_m)
     if pose.error_m <= setup.pose_error_m:
-        return Finding(name, f"{error}, within {bound}; its margins need doors wider than {setup.door_width_m:.2f} m")
-    remedy = "drive it by hand until its localiser converges, or raise pose_error_m"
-    if setup.options.turn_to_localise and setup.options.command != "path" and survey.covariance_topic:
-        text = f"{error}, above {bound}, so it will first TURN on the spot; if that does not help, {remedy}"
-        return Finding(name, text, careful=True)
-    return Finding(name, f"{error}, above {bound}, so it would be lost", remedy)
+        return Finding(name, f"{error}, {within}; {doors}")
+    return Finding(name, f"{error}, above {bound}, so it would be lost", "improve its localiser, or raise pose_error_m")
+
+
+def _judge_spread(setup: RobotSetup, survey: RobotSurvey, error: str, *, is_within: bool) -> Finding:
+    """What follows if only a particle filter's covariance tells the error."""
+    name, bound = setup.options.name, f"pose_error_m = {setup.pose_error_m:g}"
+    why, remedy = "the scenario has no map", "give the scenario the robot's map"
+    if not setup.options.scan:
+        why, remedy = "the option scan names no topic", "set scanner = true and the option scan"
+    elif setup.floor is not None:
+        why = "no scan has arrived" if survey.scan is None else "its scan hits too little"
+        remedy = "start it with its scanner running, near walls"
+    grows = f"{why}, so only that covariance counts, and AMCL's grows to {AMCL_SPREAD_M:g} m while a robot drives"
+    if setup.pose_error_m >= AMCL_SPREAD_M:
+        return Finding(name, f"{error}; {grows}, and does not show a robot that was carried away", careful=True)
+    remedy = f"{remedy}, or raise pose_error_m to {AMCL_SPREAD_M:g}"
+    if is_within:
+        return Finding(name, f"{error}, within {bound}; but {grows}. If it stops for that, {remedy}", careful=True)
+    turns = ", and TURN on the spot" if setup.options.turn_to_localise and setup.options.command != "path" else ""
+    return Finding(name, f"{error}, above {bound}, so it would be lost{turns}; {grows}", remedy)
 
 
 def _judge_position(setup: RobotSetup, pose: Pose) -> Iterator[Finding]:

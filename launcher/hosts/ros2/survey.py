@@ -7,6 +7,8 @@ from dataclasses import dataclass, field
 from typing import Any, Final
 
 from agents.driver import Pose, Scan
+from agents.drivers.checked_scans import checked_scan
+from agents.drivers.scanned import Scanned
 from agents.ros2.graph import Endpoint
 from agents.ros2.options import Ros2Options
 from launcher.hosts.finding import Finding
@@ -84,6 +86,12 @@ class RobotSurvey:
     """Whether another node has commanded a motion."""
     grid_topic: str = ""
     """Where the robot's own map is published; empty: nowhere."""
+
+    @property
+    def scanned(self) -> Scanned | None:
+        """The last scan in the map frame; None if there is no valid one, or no pose."""
+        scan = checked_scan(self.scan, (self.pose.x_m, self.pose.y_m)) if isinstance(self.pose, Pose) else None
+        return scan if isinstance(scan, Scanned) else None
 
     def publishers(self, topic: str) -> list[Endpoint]:
         """Those of a topic."""

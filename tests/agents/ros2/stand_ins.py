@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import cmath
 import math
 import runpy
 from collections import defaultdict, deque
@@ -16,6 +17,19 @@ from tests.places import ROOT
 
 EXAMPLE = SimpleNamespace(**runpy.run_path(str(ROOT / "examples" / "ros2_robot.py")))
 """The example robot, with its ``Base`` and its ``Amcl``."""
+
+
+class TruthfulAmcl(EXAMPLE.Amcl):
+    """A localiser whose covariance is true: it is wrong by one standard deviation, which tends to ``converged_m``."""
+
+    converged_m = 0.05
+
+    def update(self, _towards_m: float) -> None:
+        self.estimate(self.converged_m + 0.7 * (self.sigma_m - self.converged_m))
+
+    def estimate(self, sigma_m: float) -> None:
+        self.off = cmath.rect(sigma_m, 1.0)
+        super().estimate(sigma_m)
 
 
 class Domain:

@@ -2,12 +2,17 @@
 
 import math
 
+import numpy as np
 import pytest
+import shapely
 
+from agents.drivers.checked_scans import checked_scan
 from agents.ros2.body_place import BodyPlace
-from agents.ros2.laser import scan_of
+from agents.ros2.laser import TIMINGS, LaserReader
 from agents.ros2.messages import message
 from agents.ros2.options import Ros2Options
+from tests.agents.ros2.virtual_turtlebot import VirtualTurtleBot, virtual_time
+from tests.launcher.starter.test_places import offices
 
 
 def header(time_s):
@@ -24,27 +29,59 @@ def turning():
     return place
 
 
-def laser(time_s, *ranges_m):
+def scan_of(said, place, mount, **named):
+    return LaserReader("/scan").read(said, place, place.frame, mount, **named)
+
+
+def laser(time_s, *ranges_m, **fields):
     limits = {"angle_min": -1.0, "angle_increment": 0.5, "range_min": 0.1, "range_max": 3.5}
-    return message("sensor_msgs/LaserScan", header=header(time_s), ranges=list(ranges_m), **limits)
+    return message("sensor_msgs/LaserScan", header=header(time_s), ranges=list(ranges_m), **limits, **fields)
 
 
 @pytest.mark.parametrize("after_s", [0.0, 0.02, 0.06, 0.08, 0.18])
 def test_a_scan_is_taken_where_the_scanner_was_at_its_stamp(after_s):
-    pose = scan_of(laser(100 + after_s, 1.0), turning(), (0.2, 0.0, 0.5), "/scan").pose
+    pose = scan_of(laser(100 + after_s, 1.0), turning(), (0.2, 0.0, 0.5)).pose
     heading = 3.0 + 2.0 * after_s
     assert (pose.x_m, pose.y_m) == pytest.approx((3.0 + 0.2 * math.cos(heading), 4.0 + 0.2 * math.sin(heading)))
     assert math.remainder(pose.heading_rad - heading - 0.5, math.tau) == pytest.approx(0.0, abs=1e-6)
 
 
-def test_what_is_too_near_is_a_hit_and_other_special_ranges_are_none():
-    scan = scan_of(laser(100, 2.0, -math.inf, math.nan, 0.0, 4.5, math.inf), turning(), (0, 0, 0), "/scan")
-    assert (scan.first_rad, scan.step_rad, scan.ranges_m) == (-1.0, 0.5, [2.0, 0.1, *4 * [math.inf]])
+def test_what_is_too_near_is_a_hit_and_failures_differ_from_free_space():
+    scan = scan_of(laser(100, 2.0, -math.inf, math.nan, 0.0, 0.05, 4.5, math.inf), turning(), (0, 0, 0))
+    assert (scan.first_rad, scan.step_rad) == (-1.0, 0.5)
+    assert scan.ranges_m == pytest.approx([2.0, 0.1, *3 * [math.nan], *2 * [math.inf]], nan_ok=True)
+
+
+@pytest.mark.parametrize("sense", [1.0, -1.0])
+def test_each_ray_has_the_heading_of_its_own_moment(sense):
+    said = laser(100.02, *[1.0] * 7, time_increment=0.02)
+    scan = checked_scan(scan_of(said, turning(), (0, 0, 0), is_upside_down=sense < 0.0), (3.0, 4.0))
+    rays = np.arange(7)
+    directions_rad = 3.0 + 2.0 * (0.02 + 0.02 * rays) + sense * (-1.0 + 0.5 * rays)
+    assert scan.hits @ [1.0, 1.0j] == pytest.approx((3 + 4j + np.exp(1j * directions_rad))[:: int(sense)], abs=1e-6)
+
+
+@pytest.mark.parametrize("timing", TIMINGS)
+def test_the_timing_of_a_lidar_is_learned_in_its_first_turn(timing):
+    with virtual_time():
+        driver = VirtualTurtleBot("robot1", offices(0.9, rooms=1))
+        driver.begin(1.5, -1.0)
+        driver.robot.lidar.TIMING = timing
+        driver.robot.amcl.ERROR_M = driver.robot.amcl.ERROR_RAD = driver.robot.amcl.off = driver.robot.base.SLIP = 0.0
+        off_m = []
+        for step in range(16):
+            driver.advance(0.1 * step)
+            driver.set_velocity(0.0, 2.5 * (step > 7), 0.2)
+            if step > 1 and (scan := driver.laser_scan()):
+                hits = shapely.points(checked_scan(scan, (1.5, -1.0)).hits)
+                off_m.append(np.percentile(shapely.distance(driver.floor.polygon.boundary, hits), 90))
+    assert driver._laser.timing == timing
+    assert max(off_m[-2:]) < 0.04, "the noise of a range is 0.015 m"
 
 
 def test_scans_by_another_clock_are_refused():
     with pytest.raises(ValueError, match="scans on /scan; give both the same clock"):
-        scan_of(laser(3700, 1.0), turning(), (0, 0, 0), "/scan")
+        scan_of(laser(3700, 1.0), turning(), (0, 0, 0))
 
 
 @pytest.mark.parametrize("mount", [0.1, [0.1, 0.0], ["a", 0, 0], [0, 0, math.nan]])

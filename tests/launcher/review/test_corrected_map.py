@@ -77,10 +77,16 @@ def test_nav2_reads_free_occupied_and_unknown_cells(tmp_path: Path) -> None:
     assert path.with_suffix(".pgm").stat().st_size < 50_000  # and not a square kilometre
 
 
+def test_a_wall_is_one_cell_thick_because_amcl_takes_any_occupied_cell_for_a_hit(tmp_path: Path) -> None:
+    save_corrected_map(PLAN, CHANGED, path := tmp_path / "map.yaml")
+    outer_wall, cart = [(-0.02, 3), (-0.08, 3), (-0.8, 3)], [(4.02, 2.5), (4.12, 2.5), (4.5, 2.5)]
+    assert as_nav2_reads(path, *outer_wall, *cart) == 2 * ["occupied", "unknown", "unknown"]
+
+
 def test_a_shut_door_does_not_erase_the_room_behind_it(tmp_path: Path) -> None:
     shut = MapCorrections(revision=(1, 1), areas=(DOOR, *CHANGED.areas[:2]))
     save_corrected_map(PLAN, shut, tmp_path / "map.yaml")
-    assert as_nav2_reads(tmp_path / "map.yaml", (8.1, 4.5), (10, 3)) == ["occupied", "free"]
+    assert as_nav2_reads(tmp_path / "map.yaml", (8.02, 4.5), (10, 3)) == ["occupied", "free"]
     saved = read_back(PLAN, shut, tmp_path / "map.json")
     assert saved.unwalled is not None
     door_room_leg_cart = [(8.1, 4.5), (10, 3), (2.025, 4.025), (4.5, 2.5)]

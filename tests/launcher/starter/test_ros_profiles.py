@@ -39,8 +39,9 @@ def test_one_line_connects_a_turtlebot_as_it_is_sold() -> None:
     (options,) = options_of(with_one_line("turtlebot3"))
     topics = [options.resolve(topic) for topic in (options.odometry, options.scan, options.battery)]
     assert [*topics, options.commands_to] == ["/odom", "/scan", "/battery_state", "/cmd_vel"]
-    nearly_empty = message("sensor_msgs/BatteryState", percentage=1.0)
-    assert battery_of(nearly_empty, "/battery_state", options.battery_full).charge == 0.01
+    states = [message("sensor_msgs/BatteryState", percentage=percent) for percent in (100.0, 64.0, 28.0, 1.0)]
+    charges = [battery_of(one, "/battery_state", options.battery_full, options.battery_empty).charge for one in states]
+    assert charges == pytest.approx([1.0, 0.5, 0.0, 0.0]), "its motors go off at 28 %"
 
 
 def test_the_users_keys_go_first_and_robots_of_one_domain_have_namespaces() -> None:

@@ -1,4 +1,4 @@
-"""The pose of a stand-in for a TurtleBot with AMCL, against where that stand-in truly is."""
+"""The pose of a stand-in for a TurtleBot with a truthful localiser, against where that stand-in truly is."""
 
 import math
 
@@ -9,7 +9,7 @@ from agents.ros2.locating.locator import Locator
 from agents.ros2.messages import message
 from agents.ros2.options import Ros2Options
 from tests.agents.ros2.locating.test_transforms import said
-from tests.agents.ros2.stand_ins import EXAMPLE, Domain
+from tests.agents.ros2.stand_ins import EXAMPLE, Domain, TruthfulAmcl
 
 TF = "tf2_msgs/TFMessage"
 
@@ -22,7 +22,7 @@ class Trial:
         publisher = domain.publisher
         domain.publisher = lambda topic, *rest, **named: publisher((moved or {}).get(topic, topic), *rest, **named)
         self.base = EXAMPLE.Base(domain, topics, 3 + 4j, math.inf)
-        self.amcl = EXAMPLE.Amcl(domain, topics, self.base, 0.05, prefix)
+        self.amcl = TruthfulAmcl(domain, topics, self.base, 0.05, prefix)
         self.commands = domain.publisher(f"{topics}/cmd_vel", "geometry_msgs/Twist")
         self.clock = domain.publisher("/clock", "rosgraph_msgs/Clock")
         self.amcl.publish()
@@ -172,7 +172,7 @@ def test_an_initial_pose_without_a_covariance_locates_the_robot_but_vouches_for_
     trial = Trial()
     trial.run(0.05)
     poses = trial.domain.publisher("/robot2/amcl_pose", EXAMPLE.POSE)
-    poses.write(estimate_of(trial.base.at + trial.amcl._off, -4e-15, -2e-16))
+    poses.write(estimate_of(trial.base.at + trial.amcl.off, -4e-15, -2e-16))
     assert trial.run(0.05).error_m == pytest.approx(0.0, abs=1e-6)
     trial.amcl.estimate(0.05)
     assert trial.run(0.05).error_m == pytest.approx(0.15)

@@ -61,13 +61,20 @@ def findings(
 
 
 def test_a_stock_robot_has_no_fault() -> None:
-    assert findings() == []
+    assert findings() == findings(pose=AMCL) == []
+
+
+def test_a_wrong_pose_is_found_although_the_localiser_is_sure() -> None:
+    pose = replace(AMCL, x_m=2.5, error_m=0.1)
+    line, *_ = findings(pose=pose, scan=replace(SEEN, pose=pose), scenario={"start": (2.5, -1.0)})
+    assert line.startswith("wrong would be lost, because its scans fit the map 1.0 m from its pose")
 
 
 ROUTER = {"zenoh_router": "tcp/127.0.0.1:7447"}
 CLOCK = Endpoint("/clock", "rosgraph_msgs/Clock", True)
 NAV2 = Endpoint("/cmd_vel", STAMPED, True, node="/collision_monitor")
 RANGE = Endpoint("/uwb", "sensor_msgs/Range", True)
+AMCL = replace(HERE, error_m=1.2, odometry=(0.0, 0.0, 0.0))
 VOLATILE_AMCL = Endpoint("/amcl_pose", "geometry_msgs/PoseWithCovarianceStamped", True)
 FAULTS: list[tuple[dict[str, Any], str]] = [
     ({"endpoints": ()}, "wrong no node publishes in ROS domain 0 on 127.0.0.1: ... ROS_DOMAIN_ID ... set interface"),
@@ -114,12 +121,17 @@ FAULTS: list[tuple[dict[str, Any], str]] = [
     ({"more": (VOLATILE_AMCL,), "covariance_topic": ""}, "wrong /amcl_pose is volatile"),
     ({"clock_ahead_s": -1.7e9, "more": (CLOCK,)}, "wrong ... use_sim_time = true"),
     ({"clock_ahead_s": 3600.0}, "note its stamps are 3600.0 s ahead of this machine's clock"),
-    ({"pose": replace(HERE, error_m=1.5)}, "note ... 1.50 m by /amcl_pose, above pose_error_m = 0.3 ... TURN"),
-    ({"pose": replace(HERE, error_m=1.5), "options": {"turn_to_localise": False}}, "wrong ... would be lost"),
+    ({"pose": replace(HERE, error_m=1.5)}, "wrong ... 1.50 m by /amcl_pose, above pose_error_m = 0.3 ... be lost"),
+    ({"pose": replace(AMCL, error_m=4.0)}, "wrong would be lost, because its localiser is unsure by 4.0 m"),
+    ({"pose": AMCL, "scan": None}, "wrong ... 1.20 m ... TURN ... no scan has arrived, so only that covariance counts"),
+    (
+        {"pose": replace(AMCL, error_m=0.2), "scan": None},
+        "note ... within ... AMCL's grows to 2 m while a robot drives",
+    ),
     ({"pose": replace(HERE, error_m=0.0)}, "note reports no covariance"),
     ({"pose": replace(HERE, x_m=4.5), "scan": None}, "wrong is 3.00 m from its start ... write [4.50, -1.00]"),
     ({"pose": replace(HERE, y_m=0.1), "scan": None}, "wrong [1.50, 0.10] is inside a wall"),
-    ({"scan": replace(SEEN, pose=replace(HERE, x_m=3.0, y_m=3.0))}, "note only ... give its localiser the right pose"),
+    ({"scan": replace(SEEN, ranges_m=[0.5] * len(SEEN.ranges_m))}, "note only ... give its localiser the right pose"),
     ({"scan": replace(SEEN, ranges_m=[0.08, 0.08, *SEEN.ranges_m[2:]])}, "wrong 2 rays ... laser_filters"),
     ({"heard": {"/map": Traffic()}}, "note no latched map has arrived on /map"),
     ({"heard": {"/map": Traffic(last=grid_of(FLOOR, yaw_rad=0.3))}}, "wrong ... a yaw of 0.300 rad"),

@@ -1,0 +1,64 @@
+"""The example TurtleBot behind the ROS 2 driver, in virtual time and without a middleware."""
+
+import math
+import runpy
+import sys
+import threading
+from contextlib import contextmanager
+from types import SimpleNamespace
+from unittest.mock import patch
+
+from agents.drivers.profiles import PROFILES
+from agents.ros2 import ros2_driver
+from agents.ros2.ros2_driver import Ros2Driver
+from agents.ros2.twists import TWIST_STAMPED
+from planning.environment import Environment
+from tests.agents.ros2.stand_ins import Domain
+from tests.places import ROOT
+
+with patch.object(sys, "path", [str(ROOT / "examples"), *sys.path]):
+    TURTLEBOT = SimpleNamespace(**runpy.run_path(str(ROOT / "examples" / "ros2_turtlebot.py")))
+
+STEP_S = 0.025
+_own = threading.local()
+
+
+@contextmanager
+def virtual_time():
+    """Lets each thread's driver go by the clock of its robot; gives the list of all robots that are built."""
+    robots = []
+    clock = SimpleNamespace(monotonic=lambda: _own.now_s)
+    with patch.multiple(ros2_driver, time=clock, open_node=lambda *_: _own.node):
+        with patch.object(VirtualTurtleBot, "built", robots):
+            yield robots
+
+
+class VirtualTurtleBot(Ros2Driver):
+    """``floor`` is the true floor, or the name of its map."""
+
+    built = None
+    check_options = staticmethod(lambda *_, **__: None)
+
+    def __init__(self, name, floor):
+        _own.now_s, _own.node = 0.0, Domain()
+        _own.node.subscribed_types, _own.node.close = lambda _: {TWIST_STAMPED}, lambda: None
+        self.floor = Environment.load(floor) if isinstance(floor, str) else floor
+        self.robot, self.track, self._lived_s = None, [], -math.inf
+        options = {"namespace": "", "zenoh_router": "tcp/127.0.0.1:7447", "acceleration_m_s2": 2.5}
+        super().__init__(name, **PROFILES["turtlebot3"].ros2, **options)
+        self.built.append(self)
+
+    def begin(self, x_m, y_m):
+        self.robot = TURTLEBOT.TurtleBot(self._node, complex(x_m, y_m), self.floor.walls, 1000.0)
+
+    def advance(self, now_s):
+        self._lived_s = max(self._lived_s, now_s - 1.0)
+        while self._lived_s + STEP_S <= now_s + 1e-9:
+            _own.now_s = self._lived_s = self._lived_s + STEP_S
+            self.robot.live(STEP_S)
+            if round(self._lived_s / STEP_S) % 2 == 0:
+                self._tick(self._lived_s)
+        self.track.append((now_s, self.robot.base.at))
+
+    def _live(self):
+        """`advance` does the work of the driver's thread."""
