@@ -90,10 +90,13 @@ class Surveyor:
         self._told: dict[Index, _Told] = {}
 
     def use_map(self, tables: MapTables) -> None:
-        """Compare with another revision."""
+        """Compare with another revision. Where that has followed a tile only in part, the rest is news."""
         self._tables = tables
         if self._grid is not None:
+            before = self._grid.contradictions()
             self._grid.use_map(tables.expectation)
+            after = self._grid.contradictions()
+            self._told = {index: told for index, told in self._told.items() if before.get(index) == after.get(index)}
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take in a scan, or that the body is blocked."""

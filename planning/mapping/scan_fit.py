@@ -99,7 +99,9 @@ class ScanFit(NamedTuple):
             return self.on_walls >= other.on_walls + max(STRAY_RAYS, 0.25 * spared)
         if spared < -STRAY_RAYS or self.on_walls < other.on_walls + 2 * LEAST_HITS:
             return False
-        return self.on_walls >= 1.5 * other.on_walls if self.held == 2 else other.share < 0.25 and self.share > 0.85
+        if self.held == 2:
+            return self.share > max(0.6, 1.5 * other.share)
+        return self.share > 0.85 and other.share < 0.25
 
 
 class ScanOnMap:

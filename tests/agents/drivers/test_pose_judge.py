@@ -37,7 +37,7 @@ def _virtual_time():
 
 
 class Peer:
-    """Drives a TurtleBot on the true floor. ``amcl`` are values of its localiser, which is 0.15 m off unless they say."""
+    """Drives a TurtleBot on the true floor. ``amcl`` changes its localiser, which is otherwise 0.15 m off."""
 
     def __init__(self, plan, start, true_floor=None, allowed_m=0.3, **amcl):
         def build():

@@ -28,9 +28,9 @@ def virtual_time():
     """Lets each thread's driver go by the clock of its robot; gives the list of all robots that are built."""
     robots = []
     clock = SimpleNamespace(monotonic=lambda: _own.now_s)
-    with patch.multiple(ros2_driver, time=clock, open_node=lambda *_: _own.node):
-        with patch.object(VirtualTurtleBot, "built", robots):
-            yield robots
+    surroundings = patch.multiple(ros2_driver, time=clock, open_node=lambda *_: _own.node)
+    with surroundings, patch.object(VirtualTurtleBot, "built", robots):
+        yield robots
 
 
 class VirtualTurtleBot(Ros2Driver):

@@ -32,7 +32,8 @@ def test_a_robots_keys_go_before_its_profile_and_that_before_the_teams() -> None
     )
     mission = make_mission(scenario, ((1.0, 1.0), (2.0, 1.0), (3.0, 1.0)), None, {}, None)
     robots = [mission.for_robot(f"robot{number}") for number in (1, 2, 3)]
-    assert [(one.robot_radius_m, one.robot_speed_m_s) for one in robots] == [
+    sizes = [(one.robot_radius_m, one.robot_speed_m_s) for one in robots]
+    assert sizes == [
         (0.334, 1.2),
         (0.105, 0.205),
         (0.175, 0.46),
