@@ -114,6 +114,11 @@ class Leadership:
         return {} if self._leading is None else self._leading.aside
 
     @property
+    def left_out(self) -> Mapping[str, Point]:
+        """Robots for which the map has no room where they stand, and their positions; empty unless it leads."""
+        return {} if self._leading is None else self._leading.left_out
+
+    @property
     def battery_concerns(self) -> Sequence[Concern]:
         """What is wrong with batteries; empty unless it leads."""
         return () if self._relief is None else self._relief.concerns

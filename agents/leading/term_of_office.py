@@ -9,7 +9,7 @@ negotiate its tree (:mod:`agents.tree.topology`).
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Final, Literal, NamedTuple
 
 from msgspec import structs
@@ -104,6 +104,11 @@ class TermOfOffice:
         self._left_out: dict[str, Point] = {}
         self._effects: list[Effect] = []
         self._begin(now_s)
+
+    @property
+    def left_out(self) -> Mapping[str, Point]:
+        """Robots that the last plan excludes because the map has no room for them where they stand."""
+        return self._left_out
 
     def _begin(self, now_s: float) -> None:
         """Set up what this kind of motion needs besides."""
