@@ -1,7 +1,7 @@
 """Which alarms last: none is raised for a moment's concern, none is raised twice while it lasts, and each one ends.
 
 A concern becomes an alarm when it has lasted for as long as it says. It is over when it has been absent for a while, so
-that one that comes and goes is one alarm.
+that one that comes and goes is one alarm. Meanwhile the alarm is marked as abated.
 """
 
 from __future__ import annotations
@@ -53,9 +53,11 @@ class AlarmBook:
     def __init__(self) -> None:
         self._entries: dict[Subject, _Entry] = {}
         self._over: list[tuple[float, Alarm]] = []
+        self._noted_s = -math.inf
 
     def note(self, concerns: list[Concern], now_s: float) -> tuple[list[Concern], list[Concern]]:
         """Note all concerns of this moment; return those that have become alarms now, and those whose alarm is over."""
+        self._noted_s = now_s
         for concern in concerns:
             subject = concern.cause, concern.who
             entry = self._entries.setdefault(subject, _Entry(concern, now_s, now_s))
@@ -82,7 +84,7 @@ class AlarmBook:
     def lasting(self, now_s: float) -> tuple[Alarm, ...]:
         """The alarms that last, the newest first."""
         entries = sorted((entry for entry in self._entries.values() if entry.raised), key=lambda entry: -entry.began_s)
-        return tuple(_alarm(entry.concern, now_s - entry.began_s) for entry in entries)
+        return tuple(_alarm(one.concern, now_s - one.began_s, abated=one.seen_s < self._noted_s) for one in entries)
 
     @property
     def over(self) -> tuple[Alarm, ...]:
@@ -90,6 +92,8 @@ class AlarmBook:
         return tuple(alarm for _, alarm in self._over)
 
 
-def _alarm(concern: Concern, since_s: float) -> Alarm:
+def _alarm(concern: Concern, since_s: float, *, abated: bool = True) -> Alarm:
     text, remedy = concern.text[:LONGEST], concern.remedy[:LONGEST]
-    return Alarm(cause=concern.cause, who=concern.who, text=text, remedy=remedy, since_s=max(0.0, since_s))
+    return Alarm(
+        cause=concern.cause, who=concern.who, text=text, remedy=remedy, since_s=max(0.0, since_s), abated=abated
+    )

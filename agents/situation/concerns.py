@@ -14,7 +14,7 @@ from agents.situation.alarm_book import Concern
 from agents.situation.chain_watch import ChainWatch
 from agents.situation.situation_words import describe_region, describe_time
 from agents.wording import count_relays, describe_hold_up, describe_place, describe_position, hold_up_of
-from planning.environment.named_rooms import Room, room_at
+from planning.environment.named_rooms import Room
 from protocol.election.roster import Roster
 from protocol.messages import DeploymentOrder, Instruction, MapArea, Plan, Point, State
 from protocol.relaying.neighbour_table import HOLDS_S
@@ -85,14 +85,13 @@ def chain_concerns(
     searches = plan is not None and plan.why is not None and plan.why.searches
     if last is None or last.age_s > UNHEARD_S:
         known = "yet" if last is None else f"for {describe_time(last.age_s)}"
-        where = "" if last is None else f"; last known position: {describe_place(last.center)}"
-        if last is not None and room_at(rooms, last.center):
-            where = f"; last heard {describe_region(last, rooms)}"
+        where = "" if last is None else f"; last heard {describe_region(last, rooms)}"
+        lacks = "position of" if chain.holds else "signal from"  # the person's device may still be heard
         remedy = f"reach {agent} by other means, ask for the position, and check that the ranging radio is on"
         if searches and Instruction(what="hold") not in instructions:
             remedy += "; robots are searching meanwhile"
         patience_s = UNHEARD_S if last is None else 0.0
-        unheard = Concern("agent_unheard", f"no signal from {agent} {known}{where}", remedy, patience_s=patience_s)
+        unheard = Concern("agent_unheard", f"no {lacks} {agent} {known}{where}", remedy, patience_s=patience_s)
         concerns.append(_under_orders(unheard, instructions))
     # A policy may plan its chain to another position, as the thesis' does to the person's goal, and still keep contact.
     if plan is None or plan.decision == 0 or plan.serves or searches or chain.holds:
@@ -163,8 +162,8 @@ def way_concerns(
         place = standing.get(robot)
         if place is None or math.dist(place, goal) < THERE_M or math.dist(place, last.center) > BESIDE_M:
             continue
-        where, there = describe_place(last.center, rooms), describe_place(goal, rooms)
-        text = f"{robot} is on its way to {there}, but cannot get past {agent} near {where}"
+        where, there = describe_position(place, rooms), describe_place(goal, rooms)
+        text = f"{robot} is on its way to {there}, but stands {where} and cannot get past {agent}"
         concerns.append(Concern("agent_in_way", text, f"ask {agent} to make room", robot))
     return concerns
 
@@ -235,6 +234,17 @@ def blocked_concerns(states: Mapping[str, State], rooms: Sequence[Room] = ()) ->
             if driving.waits_for is not None:
                 remedy = f"order {robot} or {driving.waits_for} to go elsewhere"
             concerns.append(Concern("robot_stuck", text, remedy, robot, patience_s=BLOCKED_S))
+    return concerns
+
+
+def floor_concerns(left_out: Mapping[str, Point], rooms: Sequence[Room] = ()) -> list[Concern]:
+    """Why some robots get no task, given where they stand: the team's map has no room for them there."""
+    concerns = []
+    for robot, place in left_out.items():
+        where = describe_position(place, rooms)
+        text = f"{robot} gets no task, because the team's map is closed where it stands, {where}"
+        remedy = "clear the passage, open it in the map, or move the robot; if it is elsewhere, check its localisation"
+        concerns.append(Concern("robot_off_floor", text, remedy, robot))
     return concerns
 
 

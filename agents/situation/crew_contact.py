@@ -38,5 +38,6 @@ def sum_up(persons: Sequence[PersonContact]) -> PersonContact:
         links=tuple({link.ends: link for person in inside for link in person.links}.values()),
         last_place=worst.last_place,
         last_place_s=worst.last_place_s,
+        last_within_m=worst.last_within_m,
         text=text[:LONGEST],
     )

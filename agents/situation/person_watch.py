@@ -13,6 +13,7 @@ from agents.situation.alarm_book import Concern
 from agents.situation.chain_watch import ChainWatch
 from agents.situation.concerns import chain_concerns, priority_concerns, way_concerns
 from agents.situation.situation_words import describe_chain
+from agents.situation.whereabouts import reach_m, rooms_touched
 from agents.team.link_watch import LinkWatch
 from agents.team.team_links import LinkFinding, TeamLinks
 from agents.wording import PERSON
@@ -95,6 +96,7 @@ class PersonWatch:
             links=chain.links,
             last_place=None if last is None else _short(last.center),
             last_place_s=None if last is None else last.age_s,
+            last_within_m=None if last is None else reach_m(_short(last.center), last.outline),
             text=describe_chain(
                 chain.holds, since_s, chain.links, self.name, last, silent=None if chain.joined else self._base,
                 dead=chain.dead, by_map=chain.by_map, called=self._called, rooms=self._rooms,
@@ -108,6 +110,7 @@ class PersonWatch:
         return EstimateReport(
             epoch=epoch, agent=self.name, center=_short(region.center), area_m2=region.area_m2, age_s=region.age_s,
             outline=tuple(tuple(map(_short, ring)) for ring in region.outline if len(ring) > 2),
+            rooms=rooms_touched(region.center, region.outline, self._rooms),
         )  # fmt: skip
 
     def concerns(

@@ -17,7 +17,7 @@ from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Publish, Record, Woken
 from agents.situation.agent_in_view import AgentInView
 from agents.situation.alarm_book import AlarmBook, Concern
-from agents.situation.concerns import blocked_concerns, robot_concerns, voter_concerns, wall_concerns
+from agents.situation.concerns import blocked_concerns, floor_concerns, robot_concerns, voter_concerns, wall_concerns
 from agents.situation.crew_contact import outside, sum_up
 from agents.situation.map_report import describe_map
 from agents.situation.person_watch import PersonWatch
@@ -59,6 +59,10 @@ class Leading(Protocol):
     @property
     def aside(self) -> Mapping[str, Point]:
         """Robots that do not get on, and where they stand; empty unless it leads."""
+
+    @property
+    def left_out(self) -> Mapping[str, Point]:
+        """Robots for which the map has no room where they stand, and their positions; empty unless it leads."""
 
     @property
     def battery_concerns(self) -> Sequence[Concern]:
@@ -214,6 +218,7 @@ class SituationReports:
             instructions=() if self._orders.latest is None else self._orders.latest.instructions,
             last_place=whole.last_place,
             last_place_s=whole.last_place_s,
+            last_within_m=whole.last_within_m,
             text=whole.text,
             persons=tuple(persons) if self._mission.crew else (),
         )
@@ -253,6 +258,7 @@ class SituationReports:
             *self._leading.battery_concerns,
             *wall_concerns(self._doubted, now_s, self._environment.rooms),
             *blocked_concerns(self._states(), self._environment.rooms),
+            *floor_concerns(self._leading.left_out, self._environment.rooms),
             *robot_concerns(stood, silent, lost, stuck, self._environment.rooms),
             *voter_concerns(self._mission, self._voters, 1 + len(self._robots) - len(silent), led=led or not speaks),
         ]

@@ -3,17 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from typing import Final
-
-import shapely
 
 from agents.situation.agent_in_view import AgentRegion
-from agents.wording import LONGEST, PERSON, describe_place, describe_position
-from planning.environment.named_rooms import Room, room_at
+from agents.situation.whereabouts import PersonDisc, describe_disc, reach_m, rooms_touched
+from agents.wording import LONGEST, PERSON, describe_position
+from planning.environment.named_rooms import Room
 from protocol.messages import ChainLink, NamedEdge
-
-_MOSTLY: Final = 0.9
-"""A person is said to be in a room that holds this share of the person's region."""
 
 
 def describe_chain(
@@ -45,7 +40,7 @@ def describe_chain(
     """
     where = ""
     if last is not None and not holds:
-        where = f"; {called} was {describe_region(last, rooms)} {describe_time(last.age_s)} ago"
+        where = f"; {describe_time(last.age_s)} ago, {called} was {describe_region(last, rooms)}"
     since = f"for {describe_time(since_s)}"
     if by_map and holds is not None and silent is None:
         since += ", by the map"
@@ -68,14 +63,11 @@ def describe_chain(
 
 
 def describe_region(region: AgentRegion, rooms: Sequence[Room]) -> str:
-    """The centre of a person's region: ``in`` its room, or only ``near`` it if the region reaches well beyond."""
-    room = room_at(rooms, region.center)
-    rings = [shapely.LinearRing(ring) for ring in region.outline if len(ring) > 2] if room else []
-    if room is not None and rings:
-        shape = shapely.build_area(shapely.union_all(rings))
-        if shapely.intersection(shape, room.polygon).area < _MOSTLY * shape.area:
-            return f"near {describe_place(region.center, rooms)}"
-    return describe_position(region.center, rooms)
+    """A person's region with its rooms and its bound, or the position that the person has announced."""
+    center, outline = region.center, region.outline
+    if not outline:
+        return describe_position(center, rooms)
+    return describe_disc(PersonDisc(center, reach_m(center, outline), rooms_touched(center, outline, rooms)))
 
 
 def describe_time(time_s: float) -> str:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from agents.mission import Mission
+from agents.situation.whereabouts import PersonDisc
 from launcher.live.person_view import (
     REPORT_LASTS_S,
     SILENT_AFTER_S,
@@ -17,7 +18,6 @@ from launcher.live.person_view import (
     PersonView,
     replaces,
 )
-from launcher.whereabouts import PersonDisc
 from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.election import LEASE_S
 from protocol.keys import AGENT, parse

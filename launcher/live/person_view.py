@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Final
 
-from launcher.whereabouts import PersonDisc, disc_around
+from agents.situation.whereabouts import PersonDisc, disc_around
 from protocol.messages import ChainReport, EstimateReport, Point, ReliefReport
 
 SILENT_AFTER_S: Final = 2.0

@@ -12,6 +12,7 @@ from rich.table import Table
 from rich.text import Text
 
 from agents.mission import Mission
+from agents.situation.whereabouts import describe_disc
 from agents.wording import describe_escort, describe_hold_up, hold_up_of, is_standing
 from launcher.live.observer import PeerStatus, Status
 from launcher.live.person_view import STATES, PersonStatus
@@ -189,14 +190,13 @@ def _leads(status: Status, mission: Mission) -> str:
 
 
 def _person(person: PersonStatus, mission: Mission, rooms: Sequence[Room]) -> str:
-    """What is known of the person: the announced goal, or a distance that is rounded up so that it stays a bound."""
+    """What is known of the person: the announced goal, or the rooms of the region and its bound."""
     if mission.person_traits[person.name].announces:
         return f"walks to ({_place(person.goal)}){_room(person.goal, rooms)}" if person.goal else "has no goal"
     if (known := person.whereabouts) is None:
         # The first report of contact can arrive before the first estimate.
         return "not located yet" if person.contact is not None and person.contact.holds else "not found yet"
-    bound_m = math.ceil(10.0 * known.radius_m) / 10.0
-    return f"within {bound_m:.1f} m of ({_place(known.center)}){_room(known.center, rooms)}"
+    return describe_disc(known)
 
 
 def _room(point: Point | None, rooms: Sequence[Room]) -> str:

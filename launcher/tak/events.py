@@ -12,6 +12,7 @@ from typing import Final
 from xml.etree.ElementTree import Element, SubElement, tostring
 
 from agents.mission import GeographicAnchor, Mission
+from agents.situation.whereabouts import describe_disc
 from launcher.live.observer import Status
 from launcher.live.person_view import STATES, PersonStatus
 from planning.map_files.reference_systems import metres_per_radian
@@ -58,10 +59,12 @@ def describe_status(
             places[person.name], errors_m[person.name] = person.whereabouts.center, person.whereabouts.radius_m
         mayday = "MAYDAY, " * (person.name in calling)
         labels[person.name] = f"{name_of(mission, person.name)}: {mayday}{_in_words(person)}"
-    events = []
+    events, discs = [], {person.name: person.whereabouts for person in status.persons}
     for name, place in places.items():
         kind, error_m = TYPES[mission.entry(name).role], errors_m.get(name, 0.0)
         events.append(_labelled(uid_of(mission, name), kind, labels[name], to_degrees(anchor, place), error_m, unix_s))
+        if (disc := discs.get(name)) is not None:
+            SubElement(events[-1][-1], "remarks").text = f"The person is {describe_disc(disc)}."
     if status.deployment is not None:
         places |= {router.name: router.position for router in status.deployment.routers}
         for person in status.persons:  # a line in TAK cannot branch

@@ -19,7 +19,6 @@ from agents.mission_clock import MissionClock
 from agents.team_identity import identity_of
 from launcher.console.talk import Talk
 from launcher.live.observer import HEARD_KINDS, TeamView
-from launcher.live.room_words import floor_of
 from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.tak.events import describe_status
@@ -72,7 +71,7 @@ class _HeardTeam:
     """A running team as events for TAK."""
 
     def __init__(self, folder: RunFolder, mission: Mission, anchor: GeographicAnchor) -> None:
-        self._mission, self._anchor, self._rooms = mission, anchor, floor_of(folder).rooms
+        self._mission, self._anchor = mission, anchor
         self._clock = MissionClock(folder.path, mission.epoch_unix_s)
         self._view, self._inbox = TeamView(mission), Inbox[None]()
         identity = identity_of(mission, LAUNCHER, self._clock.unix_s)
@@ -85,7 +84,7 @@ class _HeardTeam:
 
     def begin_anew(self) -> None:
         """Forget what TAK has been told."""
-        self._talk_events = TalkEvents(self._mission, self._anchor, self._rooms)
+        self._talk_events = TalkEvents(self._mission, self._anchor)
 
     async def listen(self) -> None:
         """Read the team's messages, without end. It goes on while TAK does not answer, so none is taken for new."""

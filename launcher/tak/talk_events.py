@@ -12,10 +12,9 @@ from typing import Final
 from xml.etree.ElementTree import Element, SubElement
 
 from agents.mission import GeographicAnchor, Mission
+from agents.situation.whereabouts import PersonDisc, describe_disc
 from launcher.console.frames import TextLine
 from launcher.tak.events import TYPES, as_document, make_event, name_of, time_text, to_degrees, uid_of
-from launcher.whereabouts import PersonDisc, describe_disc
-from planning.environment.named_rooms import Room, room_at
 from protocol.carrying.channels import MAYDAY
 
 LASTS_S: Final = 3600.0
@@ -38,11 +37,10 @@ class TalkEvents:
     Args:
         mission: the team's.
         anchor: places its map.
-        rooms: of that map.
     """
 
-    def __init__(self, mission: Mission, anchor: GeographicAnchor, rooms: Sequence[Room]) -> None:
-        self._mission, self._anchor, self._rooms = mission, anchor, rooms
+    def __init__(self, mission: Mission, anchor: GeographicAnchor) -> None:
+        self._mission, self._anchor = mission, anchor
         self._chatted: set[str] = set()
         self._cancels: dict[str, int] = {}
         """Caller → how often the end of their emergency has been sent."""
@@ -96,8 +94,7 @@ class TalkEvents:
         SubElement(detail, "link", uid=uid, type=TYPES["tracked_agent"], relation="p-p")
         SubElement(detail, "contact", callsign=f"{name}: MAYDAY{', position unknown' * (disc is None)}")
         SubElement(detail, "emergency", type="911 Alert").text = name
-        room = None if disc is None else room_at(self._rooms, disc.center)
-        where = describe_disc(disc, room.name if room else None) + "; this mark is at the base station" * (disc is None)
+        where = describe_disc(disc) + "; this mark is at the base station" * (disc is None)
         called, now = (time_text(at_s)[11:19] for at_s in (self._mission.epoch_unix_s + call.at_s, unix_s))
         answer = "acknowledged" if call.acknowledgement else "not acknowledged"
         remarks = f"Mayday at {called} UTC, {answer}. At {now} UTC {where}. {call.text}"

@@ -8,9 +8,9 @@ from typing import Final
 
 import msgspec
 
+from agents.situation.whereabouts import PersonDisc, describe_disc, disc_around
 from launcher.mayday_answers import acknowledgement_of, ending_of, is_answer
 from launcher.trace.mission_trace import MissionTrace
-from launcher.whereabouts import PersonDisc, describe_disc, disc_around
 from launcher.wording import in_prose
 from planning.environment.named_rooms import Room, room_at
 from protocol.carrying.channels import MAYDAY
@@ -32,7 +32,9 @@ class MaydayCall(msgspec.Struct, frozen=True, kw_only=True):
     within_m: float | None
     """The caller was at most this far from that centre at the time of the call."""
     room: str | None
-    """The named room that holds the centre."""
+    """The named room that holds the centre. The caller may have been in another one."""
+    where: str = ""
+    """The position in words, with the bound and all rooms that the caller's region touched."""
     arrived_s: float | None
     """When the base station had the call. None: never, as for the next two."""
     acknowledged_s: float | None
@@ -70,7 +72,8 @@ def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall
             found.append(
                 MaydayCall(
                     caller=caller, at_s=at_s, text=text, center=disc.center if disc else None,
-                    within_m=disc.radius_m if disc else None, room=room.name if room else None, arrived_s=reached_s,
+                    within_m=disc.radius_m if disc else None, room=room.name if room else None,
+                    where=describe_disc(disc), arrived_s=reached_s,
                     acknowledged_s=answered_s(acknowledgement_of, caller, at_s),
                     ended_s=answered_s(ending_of, caller, at_s),
                 )
@@ -89,8 +92,7 @@ def _locate(trace: MissionTrace, person: str, at_s: float) -> PersonDisc | None:
 
 def describe_mayday(call: MaydayCall) -> str:
     """Who called, when and where, and what became of the call."""
-    disc = None if call.center is None or call.within_m is None else PersonDisc(call.center, call.within_m)
-    parts = [f"{in_prose(call.caller)} called at {call.at_s:.1f} s, {describe_disc(disc, call.room)}"]
+    parts = [f"{in_prose(call.caller)} called at {call.at_s:.1f} s, {call.where}"]
     if call.arrived_s is None:
         return f"{parts[0]}; the call never reached the base station"
     if call.arrived_s >= call.at_s + 1.0:

@@ -275,6 +275,7 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
         area_m2=0.42,
         outline=(((8.8, 3.1), (9.5, 3.2), (9.3, 3.8), (8.9, 3.7)),),
         age_s=0.11,
+        rooms=("Office 3",),
     ),
     ChainReport(
         epoch=3,
@@ -289,7 +290,8 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
         ),
         last_place=(9.1, 3.4),
         last_place_s=0.11,
-        text="broken between robot2 and robot5 for 3.2 s; the person was at (9.1, 3.4) m 0.2 s ago",
+        last_within_m=0.45,
+        text="broken between robot2 and robot5 for 3.2 s; 0.1 s ago, the person was within 0.5 m of (9.1, 3.4)",
     ),
     AlarmReport(
         epoch=3,

@@ -34,13 +34,17 @@ class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     agent: Name
     """The person's peer name."""
     center: Point | None = None
-    """The centre of the region, or the position that the person announces; null: nothing is known yet."""
+    """The centre of the region, or the position that the person announces; null: nothing is known yet. The person may
+    be anywhere in the region, and so in another room than its centre."""
     area_m2: Extent = 0.0
     """Area of the region; 0 for a person who announces a position."""
     outline: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=1000)] = ()
     """Borders of the region's parts and of their holes. A hole lies within a part."""
     age_s: Seconds | None = None
     """Time since the last range to the person, or the person's last announcement. The region has grown since then."""
+    rooms: Annotated[tuple[Text, ...], msgspec.Meta(max_length=2001)] = ()
+    """The names of all rooms that the region touches, the one with most of it first. An empty name at the end stands
+    for floor outside the named rooms. The list is empty if the region touches no named room."""
 
 
 class ChainLink(msgspec.Struct, frozen=True, kw_only=True):
@@ -72,6 +76,7 @@ class PersonContact(msgspec.Struct, frozen=True, kw_only=True):
     links: Annotated[tuple[ChainLink, ...], msgspec.Meta(max_length=63)] = ()
     last_place: Point | None = None
     last_place_s: Seconds | None = None
+    last_within_m: Extent | None = None
     text: Text
 
 
@@ -102,6 +107,8 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     """The person's position at the last range or announcement; null: there has been none yet."""
     last_place_s: Seconds | None = None
     """The age of ``last_place``."""
+    last_within_m: Extent | None = None
+    """The person was then at most this far from ``last_place``; 0 for a person who announces a position."""
     text: Text
     """The state of the chain in words."""
     persons: Annotated[tuple[PersonContact, ...], msgspec.Meta(max_length=8)] = ()
@@ -121,9 +128,9 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
 
     cause: Name
     """The kind of problem, for programs: ``chain_broken``, ``link_dead``, ``router_silent``, ``agent_unheard``,
-    ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``nobody_leads``,
-    ``few_voters``, ``wall_doubted``, ``too_few_robots``, ``no_relief``, ``battery_low`` or ``battery_empty``. Later
-    versions may add more."""
+    ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``robot_off_floor``,
+    ``nobody_leads``, ``few_voters``, ``wall_doubted``, ``too_few_robots``, ``no_relief``, ``battery_low`` or
+    ``battery_empty``. Later versions may add more."""
     who: Name | None = None
     """The robot, or the person of a crew, that has the problem; null: it concerns the team."""
     text: Text
@@ -132,6 +139,9 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     """What the operator can do."""
     since_s: Seconds
     """How long the alarm has lasted. For an alarm that has ended, its total duration."""
+    abated: bool = False
+    """True if the problem is absent at present, so that ``text`` is about the past. The alarm stays active for 2 s
+    more, because the problem may come back."""
 
 
 class AlarmReport(MessageBody, frozen=True, kw_only=True, tag="alarm"):

@@ -33,6 +33,14 @@ def test_a_trouble_that_comes_and_goes_is_one_alarm() -> None:
     assert raised_and_ended(times_s, 20.0) == ([3.0], [9.0 + CALM_S + 0.5])
 
 
+def test_an_alarm_says_while_its_trouble_is_absent() -> None:
+    book, abated = AlarmBook(), []
+    for now_s, concerns in enumerate(([SILENT], [], [SILENT])):
+        book.note(concerns, now_s)
+        abated += [alarm.abated for alarm in book.lasting(now_s)]
+    assert abated == [False, True, False]
+
+
 def test_what_is_over_is_told_for_a_while_with_how_long_it_lasted() -> None:
     book = AlarmBook()
     for now_s in span(0.0, 6.0):

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import shapely
+
 from agents.situation.agent_in_view import AgentRegion
 from agents.situation.map_report import describe_map
 from agents.situation.situation_words import describe_chain, describe_region
@@ -27,12 +29,31 @@ def test_a_room_is_closed_and_opened_and_alarms_still_name_rooms() -> None:
         assert team.shape("closed", "opened").is_empty
 
 
-def test_a_region_that_reaches_beyond_its_room_is_only_near_it() -> None:
-    rooms = named_floor("Office 3").rooms
-    small, large = (((3.0 - r, 4.0), (3.0 + r, 4.0), (3.0 + r, 6.0), (3.0 - r, 6.0)) for r in (1.0, 5.0))
-    assert describe_region(AgentRegion((3.0, 5.0), 0.0, 4.0, (small,)), rooms) == "in Office 3 at (3.0, 5.0) m"
-    assert describe_region(AgentRegion((3.0, 5.0), 0.0, 20.0, (large,)), rooms) == "near Office 3 at (3.0, 5.0) m"
-    assert describe_region(AgentRegion((9.0, 5.0), 0.0), rooms) == "at (9.0, 5.0) m"
+def test_a_robot_behind_a_closed_door_is_said_to_get_no_task_for_that_reason() -> None:
+    team = MappedTeam(named_floor("Office 3", "Lab"), (0.5, 1.0), (4.0, 1.0), [(1.5, 1.0), (9.0, 6.0)], scanner=False)
+    door = (9.8, 1.9), (11.2, 1.9), (11.2, 2.3), (9.8, 2.3)
+    assert team.until(0.5).order("close", door).accepted
+    assert team.until(9.0).logged("alarm: robot2 gets no task, because the team's map is closed where it stands")
+    assert not team.logged("alarm: robot1")
+    assert team.order("open", door, keeps_walls=True).accepted
+    assert team.until(14.0).logged("over: robot2 gets no task")
+
+
+def test_a_region_is_told_with_its_bound_and_all_rooms_that_it_touches() -> None:
+    def told(shape: shapely.Geometry, *names: str) -> str:
+        rings = tuple(tuple(ring.coords[:-1]) for ring in shapely.get_rings(shapely.get_parts(shape)))
+        return describe_region(AgentRegion((3.0, 5.0), 0.0, shape.area, rings), named_floor(*names).rooms)
+
+    here, names = shapely.box(2.7, 4.6, 3.3, 5.4), ("Office", "Lab", "Corridor")
+    assert told(here, *names) == "in Office, within 0.5 m of (3.0, 5.0)"
+    pieces = here | shapely.box(9.0, 5.0, 11.0, 6.0)
+    assert told(pieces, *names) == "in Lab or Office, within 8.1 m of (3.0, 5.0)"
+    assert told(pieces, "Office") == "in Office or an unnamed area, within 8.1 m of (3.0, 5.0)"
+    assert told(pieces) == "within 8.1 m of (3.0, 5.0)"
+    assert told(shapely.box(1.0, 2.05, 3.0, 5.0), *names).startswith("in Office, ")  # and in its door
+    around_the_office = shapely.box(-1.0, 1.0, 7.0, 9.0) - shapely.box(-0.1, 2.1, 6.1, 8.1)
+    assert "Office" not in told(around_the_office, *names)
+    assert describe_region(AgentRegion((9.0, 5.0), 0.0), ()) == "at (9.0, 5.0) m"
 
 
 def test_a_long_report_keeps_the_room_and_fits_its_message() -> None:
@@ -40,5 +61,5 @@ def test_a_long_report_keeps_the_room_and_fits_its_message() -> None:
     links = [ChainLink(ends=(f"robot{n}", f"robot{n + 1}"), sees=False, since_s=1.0) for n in range(60)]
     text = describe_chain(False, 3.0, links, "agent", AgentRegion((6.0, 1.0), 2.0), rooms=floor.rooms)
     assert len(text) <= 500
-    assert text.endswith("lo… at (6.0, 1.0) m 2.0 s ago")
+    assert text.endswith("lo… at (6.0, 1.0) m")
     assert [room.name for room in describe_map(floor).rooms] == [room.name for room in floor.rooms]

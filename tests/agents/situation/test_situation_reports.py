@@ -172,7 +172,7 @@ def test_who_stands_in_the_way_of_a_team_that_is_to_meet_elsewhere_is_told() -> 
     team.time.run_until(19.0)  # the robots close up first
     (alarm,) = told[-1].alarms
     assert alarm.cause == "agent_in_way"
-    assert alarm.text.endswith("cannot get past the person near (2.9, 0.4) m")
+    assert alarm.text.endswith("and cannot get past the person")
     assert alarm.remedy == "ask the person to make room"
 
 

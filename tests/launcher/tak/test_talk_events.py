@@ -7,9 +7,9 @@ from xml.etree.ElementTree import fromstring
 from msgspec import structs
 
 from agents.mission import GeographicAnchor
+from agents.situation.whereabouts import PersonDisc
 from launcher.console.frames import TextLine
 from launcher.tak.talk_events import CANCELS, TalkEvents
-from launcher.whereabouts import PersonDisc
 from tests.launcher.crew_messages import CREW
 
 ANCHOR = GeographicAnchor(latitude_deg=0.0, longitude_deg=0.0)
@@ -26,7 +26,7 @@ def due(told, *lines, kinds=("b-a-o-tbl", "b-a-o-can")):
 
 
 def test_an_emergency_stands_until_all_calls_of_its_person_are_ended():
-    told, call = TalkEvents(CREW, ANCHOR, ()), line("anna")
+    told, call = TalkEvents(CREW, ANCHOR), line("anna")
     (first,) = due(told, call)
     assert (first.get("type"), first.find("detail/emergency").attrib) == ("b-a-o-tbl", {"type": "911 Alert"})
     assert (first.find("point").get("lon"), first.find("point").get("ce")) == ("0.0000449", "1.3")
@@ -44,7 +44,7 @@ def test_an_emergency_stands_until_all_calls_of_its_person_are_ended():
 
 
 def test_a_caller_who_was_never_found_has_an_emergency_that_says_so():
-    anna, ben = due(TalkEvents(CREW, ANCHOR, ()), line("anna"), line("ben"))
+    anna, ben = due(TalkEvents(CREW, ANCHOR), line("anna"), line("ben"))
     assert anna.get("uid") != ben.get("uid")
     assert ben.find("point").get("ce") == "9999999.0"
     assert ben.find("detail/contact").get("callsign") == "team ben: MAYDAY, position unknown"
@@ -57,7 +57,7 @@ def test_each_text_is_one_chat_message_whatever_it_holds():
         line("ben", "text", "Stay", state="waiting"),
         line("ben", "text", "Too long", state="refused"),
     ]
-    told = TalkEvents(CREW, ANCHOR, ())
+    told = TalkEvents(CREW, ANCHOR)
     chat = due(told, *lines, kinds=["b-t-f"])
     assert [(one.find("detail/__chat").get("senderCallsign"), one.findtext("detail/remarks")) for one in chat] == [
         ("team anna", "</remarks> & ü\ufffd\ufffd\U0001f692"),
@@ -65,6 +65,6 @@ def test_each_text_is_one_chat_message_whatever_it_holds():
         ("team base", "To ben: Stay"),
     ]
     assert due(told, *lines, kinds=["b-t-f"]) == []
-    after_a_break = due(TalkEvents(CREW, ANCHOR, ()), *lines, kinds=["b-t-f"])
+    after_a_break = due(TalkEvents(CREW, ANCHOR), *lines, kinds=["b-t-f"])
     assert [one.get("uid") for one in after_a_break] == [one.get("uid") for one in chat]
     assert len({one.get("uid") for one in chat}) == 3

@@ -11,6 +11,7 @@ from msgspec import structs
 
 from agents.mission import Remark, Scripted
 from agents.records import Carried, MaydaySent, Told
+from agents.situation.whereabouts import PersonDisc, describe_disc
 from launcher.pages.run_page import RunPage
 from launcher.review.conclusion import MeasuredRun
 from launcher.review.report import measure
@@ -18,7 +19,6 @@ from launcher.review.verdict import tell_verdict
 from launcher.simulation import simulate
 from launcher.trace.maydays import describe_mayday, list_maydays
 from launcher.trace.mission_trace import MissionTrace
-from launcher.whereabouts import PersonDisc, describe_disc
 from planning.environment import Environment
 from planning.environment.named_rooms import Room
 from protocol.messages import EstimateReport
@@ -32,8 +32,9 @@ def arrival(sender, text, took_s):
 
 def test_each_call_has_its_caller_its_bound_and_its_fate():
     ring = (7.0, 6.0), (6.0, 7.0), (5.0, 6.0)
+    estimate = EstimateReport(epoch=1, agent="anna", center=(6.0, 6.0), outline=(ring,), rooms=("Lab", "Hall"))
     records = [
-        (9.0, "base", Told(body=EstimateReport(epoch=1, agent="anna", center=(6.0, 6.0), outline=(ring,)))),
+        (9.0, "base", Told(body=estimate)),
         (10.0, "anna", MaydaySent(sender="watch", text="Help")),
         (10.0, "ben", MaydaySent(sender="ben", text="Help")),
         (14.0, "base", arrival("watch", "Help", 4.0)),
@@ -44,7 +45,7 @@ def test_each_call_has_its_caller_its_bound_and_its_fate():
     ]
     rooms = [Room(name="Lab", outline=((4.0, 4.0), (8.0, 4.0), (8.0, 8.0), (4.0, 8.0)))]
     assert list(map(describe_mayday, list_maydays(MissionTrace.of(records, CREW), rooms))) == [
-        "anna called at 10.0 s, within 1.5 m of (6.0, 6.0), a point in Lab; arrived at 14.0 s; "
+        "anna called at 10.0 s, in Lab or Hall, within 1.5 m of (6.0, 6.0); arrived at 14.0 s; "
         "acknowledged at 15.0 s; ended at 20.0 s",  # 1 m to a corner, and 1 s at 0.5 m/s
         "ben called at 10.0 s, at an unknown position; the call never reached the base station",
         "carl called at 29.8 s, at an unknown position; not acknowledged",
@@ -52,7 +53,7 @@ def test_each_call_has_its_caller_its_bound_and_its_fate():
 
 
 def test_rounding_keeps_the_bound():
-    assert describe_disc(PersonDisc((1.04, -0.04), 0.5), None) == "within 0.6 m of (1.0, 0.0)"
+    assert describe_disc(PersonDisc((1.04, -0.04), 0.5)) == "within 0.6 m of (1.0, 0.0)"
 
 
 @pytest.mark.long

@@ -1,0 +1,96 @@
+"""Where a person is for certain, as a disc with the rooms that the region touches, and in words."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final
+
+import shapely
+
+from planning.environment.named_rooms import Room, room_at
+from protocol.messages import EstimateReport, Point
+
+WALL_M: Final = 0.05
+"""A region that reaches no deeper into a room does not touch it. The outlines of rooms run along or within walls."""
+
+DOORWAY_M: Final = 0.3
+"""Floor that is this near to a named room is its doorway, and no place of its own."""
+
+NEAR_M: Final = 1.0
+"""A person who can have walked farther since the estimate may have left its rooms."""
+
+MOST_NAMED: Final = 4
+"""Of more rooms, the words name all but one of this number, and count the others."""
+
+
+@dataclass(frozen=True, slots=True)
+class PersonDisc:
+    """A disc that contains the team's whole estimate of where the person is. Metres, map frame."""
+
+    center: Point
+    radius_m: float
+    rooms: tuple[str, ...] = ()
+    """As in the estimate."""
+    walked_m: float = 0.0
+    """The part of the radius that the person can have walked since the estimate."""
+
+
+def rooms_touched(center: Point, outline: Sequence[Sequence[Point]], rooms: Sequence[Room]) -> tuple[str, ...]:
+    """The ``rooms`` of an estimate with this centre and outline: metres, map frame. O(corners of all rooms)."""
+    rings = [shapely.LinearRing(ring) for ring in outline if len(ring) > 2] if rooms else []
+    areas_m2: dict[str, float] = {}
+    if rings:
+        rest = shapely.build_area(shapely.union_all(rings))
+        distances_m = shapely.distance([room.polygon for room in rooms], rest)
+        near = [room for room, away_m in zip(rooms, distances_m, strict=True) if away_m <= DOORWAY_M]
+        for room in sorted(near, key=lambda room: room.polygon.area):  # where rooms overlap, the smallest one counts
+            if (area_m2 := rest.intersection(room.polygon.buffer(-WALL_M, quad_segs=1)).area) > 0.0:
+                areas_m2[room.name] = areas_m2.get(room.name, 0.0) + area_m2
+                rest = rest.difference(room.polygon)
+        if areas_m2 and not rest.is_empty:
+            beside = shapely.union_all([room.polygon.buffer(DOORWAY_M, join_style="mitre") for room in near])
+            areas_m2 |= {} if beside.covers(rest) else {"": 0.0}
+    if not areas_m2 and (holder := room_at(rooms, center)) is not None:
+        return (holder.name,)
+    return tuple(sorted(areas_m2, key=lambda name: -areas_m2[name]))
+
+
+def reach_m(center: Point, outline: Sequence[Sequence[Point]]) -> float:
+    """The distance from a point to the farthest corner of a region; 0 without an outline."""
+    return max((math.dist(center, corner) for ring in outline for corner in ring), default=0.0)
+
+
+def disc_around(estimate: EstimateReport, speed_m_s: float, later_s: float) -> PersonDisc | None:
+    """The disc that contains the person some time after an estimate; None if the team has not found the person.
+
+    Args:
+        estimate: the team's report.
+        speed_m_s: the person's greatest speed.
+        later_s: time since the report; negative for a moment before it.
+    """
+    if (center := estimate.center) is None:
+        return None
+    # The team lets a region grow until it reports it, but not an announced position.
+    walked_m = speed_m_s * abs(later_s + (0.0 if estimate.outline else estimate.age_s or 0.0))
+    return PersonDisc(center, reach_m(center, estimate.outline) + walked_m, estimate.rooms, walked_m)
+
+
+def describe_disc(disc: PersonDisc | None) -> str:
+    """Such as "in Office 3 or Lab, within 1.3 m of (12.1, 4.0)". Rounding keeps the bound.
+
+    The console's ``whereabouts.js`` has the same words.
+    """
+    if disc is None:
+        return "at an unknown position"
+    x, y = (round(value, 1) + 0.0 for value in disc.center)
+    bound_m = max(math.ceil(10.0 * (disc.radius_m + math.dist(disc.center, (x, y))) - 1e-9), 1) / 10.0
+    bound = f"within {bound_m:.1f} m of ({x:.1f}, {y:.1f})"
+    if not disc.rooms:
+        return bound
+    names = [name or "an unnamed area" for name in disc.rooms]
+    if len(names) > MOST_NAMED:
+        names[MOST_NAMED - 1 :] = [f"{len(names) - MOST_NAMED + 1} other rooms"]
+    listed = " or ".join(filter(None, (", ".join(names[:-1]), names[-1])))
+    return f"{'in or near' if disc.walked_m > NEAR_M else 'in'} {listed}, {bound}"
