@@ -1,5 +1,6 @@
 /** What the operator sees and can do; puts the parts together. */
 
+import { showAttention } from "./attention.js";
 import {
   choicesAt,
   choicesFor,
@@ -22,7 +23,7 @@ import { placeOf } from "./map/scene.js";
 import { MaydayBanner } from "./mayday.js";
 import { Menu } from "./menu.js";
 import { note } from "./notes.js";
-import { showAlarms, showFacts, showInstructions, showPeers } from "./panel.js";
+import { showFacts, showInstructions, showPeers } from "./panel.js";
 import { setPlaying, showPlayer } from "./player.js";
 import { Questions } from "./questions.js";
 import { Revisions } from "./revisions.js";
@@ -30,11 +31,12 @@ import { showRoute } from "./route.js";
 import { Strip } from "./strip.js";
 import { Talk } from "./talk/talk.js";
 import { Team } from "./team.js";
-import { judge, judgeUnheard } from "./verdict.js";
+import { judge, judgePast, judgeUnheard } from "./verdict.js";
+import { describeDisc, isSpread } from "./whereabouts.js";
 import { clock, lasting } from "./words.js";
 
 /** @import {Choice} from "./choices.js" */
-/** @import {Askable, Frame, Mission, MissionFrame, Moment, Peer, Playing, Point, Source, TextLine} from "./types.js" */
+/** @import {Askable, CapacityFrame, Frame, Mission, MissionFrame, Moment, Peer, Playing, Point, Source, TextLine} from "./types.js" */
 
 /** Time between two looks at words and lists; the map is quicker. */
 const WORDS_MS = 250;
@@ -55,7 +57,12 @@ export class OperatorConsole {
     (connected) => this.setConnected(connected),
     (packet) => this.talk.speaker.play(packet),
   );
-  talk = new Talk(this.feed, { near: "the base station", far: "the person’s device", sender });
+  talk = new Talk(this.feed, {
+    near: "the base station",
+    far: "the person’s device",
+    unlinked: "this console has no direct link to the base station",
+    sender,
+  });
   mayday = new MaydayBanner(this.talk, sender, this);
   menu = new Menu(part("menu"), (choice) => this.choose(choice));
   chart = new Chart(
@@ -124,6 +131,7 @@ export class OperatorConsole {
     if (frame.kind === "mission") return this.start(frame);
     if (frame.kind === "texts" || frame.kind === "capacity") {
       this.talk.take(frame);
+      if (frame.kind === "capacity") this.takeProbes(frame);
       return this.write(); // the timers of a hidden page are slow, and a mayday must not wait for them
     }
     if (frame.kind === "map") return this.chart.setMap(frame.map);
@@ -153,6 +161,14 @@ export class OperatorConsole {
       this.ended = "";
       if (!this.past) this.show(this.latest, false);
     }
+  }
+
+  /** Probes bear on the contact, so the moment is made anew. @param {CapacityFrame} frame */
+  takeProbes(frame) {
+    this.team?.setProbed(frame);
+    if (!this.team || !this.latest || !frame.capacity) return;
+    this.latest = this.team.moment();
+    if (!this.past) this.show(this.latest, false);
   }
 
   /** @param {MissionFrame} frame the first one of a connection */
@@ -192,7 +208,8 @@ export class OperatorConsole {
     const { time_s } = moment;
     const trails = [...moment.peers.values()].map(({ name, role }) => {
       const own = role === "tracked_agent";
-      const place = (/** @type {Moment} */ then) => placeOf(then, name);
+      const place = (/** @type {Moment} */ then) =>
+        then.persons.some((one) => one.name === name && isSpread(one)) ? null : placeOf(then, name);
       return { name, points: this.history.trail(place, time_s - (own ? PERSON_TRAIL_S : ROBOT_TRAIL_S), time_s) };
     });
     this.chart.setAreas(this.revisions.at(time_s));
@@ -201,8 +218,10 @@ export class OperatorConsole {
 
   /** Bring words and lists up to date. */
   write() {
-    const { standing, title, detail, remedy = "" } = this.verdict();
-    const headline = this.mayday.show() ? "MAYDAY" : title;
+    const { latest, shown, past, playing, source } = this;
+    const now = this.verdict();
+    const { standing, title, detail, remedy = "" } = past ? judgePast(past, now) : now;
+    const headline = this.mayday.show() ? "MAYDAY" : now.title;
     document.title = `${headline} · ${this.mission?.team ?? "Sightline"}`; // is seen while another page is in front
     if (document.hidden) return;
     this.writeTalk();
@@ -210,12 +229,14 @@ export class OperatorConsole {
     part("title").textContent = title;
     part("detail").textContent = detail;
     part("remedy").textContent = remedy;
-    showRoute(part("route"), this.connected ? this.latest : null);
-    showBadges(part("badges"), this.isHeard ? this.latest : null);
-    const { latest, shown, past, playing, source } = this;
-    part("clock").textContent = latest ? clock(latest.time_s) : "";
+    const known = past || this.isHeard ? shown : null;
+    document.body.classList.toggle("outdated", !known);
+    showRoute(part("route"), known);
+    showBadges(part("badges"), known);
+    part("clock").textContent = shown ? clock(shown.time_s) : "";
     const kind = { live: "Live", simulation: "Simulation", recording: "Recording" }[source];
-    part("source").textContent = this.ended ? `${kind}, ended` : playing?.paused ? `${kind}, paused` : kind;
+    const phase = past ? "earlier" : this.ended ? "ended" : playing?.paused ? "paused" : "";
+    part("source").textContent = phase ? `${kind}, ${phase}` : kind;
     part("now").hidden = !past;
     part("follow").ariaPressed = String(this.chart.following);
     part("plan").hidden = !this.chart.underlay;
@@ -226,8 +247,8 @@ export class OperatorConsole {
     const given = latest.chain?.instructions ?? [];
     /** @type {HTMLButtonElement} */ (part("go-on")).disabled = given.every((order) => order.robot || order.agent);
     const { rooms } = this.chart;
-    showFacts(part("facts"), shown, this.ledFor(shown), rooms);
-    showAlarms(part("alarms"), shown);
+    showFacts(part("facts"), shown, this.ledFor(shown));
+    showAttention(part("alarms"), shown, past ? judge(past, 0) : now, this.mayday.callers);
     this.questions.show(this.may.includes("order") ? this.revisions.at(latest.time_s) : [], rooms);
     showLinks(part("links"), shown);
     showInstructions(part("standing"), shown.chain?.instructions ?? [], rooms, (order) =>
@@ -237,7 +258,7 @@ export class OperatorConsole {
       const box = button.getBoundingClientRect();
       this.tap(null, peer, [box.left, box.bottom - 10]);
     };
-    showPersons(part("persons"), shown, rooms, this.chart.selected, pick);
+    showPersons(part("persons"), shown, this.chart.selected, pick);
     showPeers(part("peers"), shown, rooms, this.chart.selected, pick);
     const span = playing
       ? { from_s: 0, to_s: playing.duration_s }
@@ -251,7 +272,7 @@ export class OperatorConsole {
     part("talk").hidden = !talk.chain && !talk.lines.length;
     part("answering").hidden = !talk.chain;
     talk.show();
-    showCapacity(talk);
+    showCapacity(talk, this.isHeard && !this.past ? this.latest : null);
   }
 
   /** Whether the latest moment is the present one, as far as the page can tell. */
@@ -272,10 +293,10 @@ export class OperatorConsole {
   }
 
   hintText() {
-    const { chart, sends, past } = this;
+    const { chart, sends, past, shown } = this;
     if (chart.marking) return chart.box ? "Click on the opposite corner" : "Drag over the area to close or open";
     if (sends) return `Click on the goal for ${sends}, or press T`;
-    return past ? `The map as it was at ${clock(past.time_s)}` : "";
+    return shown && (past || !this.isHeard) ? `The map and the lists as they were at ${clock(shown.time_s)}` : "";
   }
 
   /** @param {string} text */
@@ -293,10 +314,9 @@ export class OperatorConsole {
   locate(name, time_s) {
     const moment = this.history.at(time_s);
     const person = moment?.persons.find((one) => one.name === name);
-    if (!moment || !this.mission || !person?.estimate?.center || person.within_m === null) return "";
+    if (!moment || !this.mission || !person) return "";
     const speed_m_s = moment.isCrew ? this.mission.crew[name].speed_m_s : this.mission.agent_speed_m_s;
-    const walked_m = speed_m_s * Math.abs(time_s - moment.time_s);
-    return this.chart.rooms.describeDisc(person.estimate.center, person.within_m + walked_m);
+    return describeDisc(person, speed_m_s * Math.abs(time_s - moment.time_s));
   }
 
   /** For how long the leader of a moment had led. @param {Moment} moment */

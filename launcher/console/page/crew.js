@@ -2,9 +2,9 @@
 
 import { linkHolds } from "./links.js";
 import { fill, keep } from "./lists.js";
+import { describeRooms } from "./whereabouts.js";
 import { ADVICE, lasting, shortened, within } from "./words.js";
 
-/** @import {Rooms} from "./rooms.js" */
 /** @import {Moment, Peer, Person, PersonState, Standing} from "./types.js" */
 
 /** @type {Partial<Record<PersonState, string>>} what an operator must be told besides the contact */
@@ -61,11 +61,10 @@ export function showBadges(list, moment) {
 /**
  * @param {HTMLElement} list
  * @param {Moment} moment
- * @param {Rooms} rooms
  * @param {string | null} selected
  * @param {(peer: Peer, button: HTMLElement) => void} choose
  */
-export function showPersons(list, moment, rooms, selected, choose) {
+export function showPersons(list, moment, selected, choose) {
   keep(
     list,
     moment.isCrew ? moment.persons : [],
@@ -79,7 +78,7 @@ export function showPersons(list, moment, rooms, selected, choose) {
         ["b", shortened(name, 14)],
         ["em", priority],
         ["span", words],
-        ["small", person.outside ? "" : details(person, rooms)],
+        ["small", person.outside ? "" : details(person)],
       ]);
       button.className = `${standing} ${priority}`;
       button.ariaPressed = String(name === selected);
@@ -89,14 +88,15 @@ export function showPersons(list, moment, rooms, selected, choose) {
   );
 }
 
-/** The person's link, room, region and advice. @param {Person} person @param {Rooms} rooms */
-function details({ name, contact, estimate, within_m, advice }, rooms) {
+/** The person's link, room, region and advice. @param {Person} person */
+function details(person) {
+  const { name, contact, estimate, within_m, advice } = person;
   const last = contact?.links.at(-1);
   const via = last?.ends.includes(name) && linkHolds(last) ? `via ${last.ends.find((end) => end !== name)}` : "";
-  const link = contact?.holds === false ? `for ${lasting(contact.since_s)}` : via;
+  const link = contact?.holds ? via : contact ? `for ${lasting(contact.since_s)}` : "";
   const age_s = estimate?.age_s ?? 0;
   const old = age_s >= FRESH_S ? `, ${lasting(age_s)} ago` : "";
   const region = within_m === null ? "not found yet" : `within ${within(within_m)}${old}`;
   const told = advice ? `“${ADVICE[advice.body.what]}”${advice.onDevice ? "" : " not confirmed"}` : "";
-  return [link, rooms.locate(estimate), region, told].filter((part) => part).join(" · ");
+  return [link, describeRooms(person), region, told].filter((part) => part).join(" · ");
 }

@@ -16,6 +16,10 @@ const robot = { radius: 9, heading_rad: 0, relay: true, there: true };
 const SIGNS = [
   ["base station", (context, colours) => drawBase(context, [32, 16], colours)],
   ["the person’s estimated position", (context, colours) => drawPerson(context, [32, 16], colours, true)],
+  [
+    "the same, but old, or the room is not certain",
+    (context, colours) => drawPerson(context, [32, 16], colours, false),
+  ],
   ["relay, moving", (context, colours) => drawRobot(context, [32, 16], { ...robot, mode: "moving" }, colours)],
   [
     "spare robot, arrived",
@@ -41,7 +45,7 @@ const SIGNS = [
   ["ground that a robot holds", (context, colours) => drawGround(context, [[18, 16, 46, 16, 10]], colours.robot)],
   ["link that holds", (context, colours) => drawLink(context, [8, 16], [56, 16], "sees", colours)],
   [
-    "changing link; other links keep contact",
+    "bypassed link; other links keep contact",
     (context, colours) => drawLink(context, [8, 16], [56, 16], "changing", colours),
   ],
   ["broken link", (context, colours) => drawLink(context, [4, 16], [60, 16], "gap", colours)],

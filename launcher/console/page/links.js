@@ -56,9 +56,11 @@ export function showLinks(list, { chain, peers, isCrew }) {
       entry.className = chain ? kindOf(link, chain) : "";
       entry.style.setProperty("--depth", String(depths?.get(link) ?? 0));
       entry.title = delivery === null ? "" : "Share of the recent messages or ranges that got through";
+      const state = holds === null ? "unknown" : `${holds ? share : "broken"}, ${EVIDENCE[link.rests_on ?? "map"]}`;
+      const isBypassed = entry.className === "changing";
       fill(entry, [
         ["b", link.ends.map(called).join(" – ")],
-        ["span", holds === null ? "unknown" : `${holds ? share : "broken"}, ${EVIDENCE[link.rests_on ?? "map"]}`],
+        ["span", isBypassed ? "bypassed" : state],
       ]);
     },
   );
@@ -82,9 +84,14 @@ function branching(links) {
   return depths;
 }
 
-/** Say what the chain carries at present. @param {Talk} talk */
-export function showCapacity({ chain, capacity, obstacle, to }) {
-  if (!capacity || obstacle) return setText(part("capacity"), chain ? `No data gets through: ${obstacle}.` : "");
+/**
+ * Say what the chain carries. The last probe may be older than a break, so only a chain that holds has a rate.
+ * @param {Talk} talk
+ * @param {Moment | null} moment null: the panels do not show the present
+ */
+export function showCapacity({ chain, capacity, obstacle, to }, moment) {
+  const isReached = moment?.persons.some(({ name, contact }) => (!to || name === to) && contact?.holds);
+  if (!capacity || obstacle || !isReached) return setText(part("capacity"), "");
   const { at_least_bit_s: bit_s, round_trip_s, route } = capacity;
   const rate = bit_s < 1e6 ? `${Math.floor(bit_s / 1e3)}\u00a0kbit/s` : `${Math.floor(bit_s / 1e5) / 10}\u00a0Mbit/s`;
   const hops = route.length > 2 ? `over ${route.length - 1} links` : "directly";

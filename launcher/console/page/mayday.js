@@ -38,12 +38,20 @@ export class MaydayBanner {
     this.#page = page;
   }
 
-  /** Bring banner and siren up to date. Return whether a mayday waits for an operator. */
-  show() {
-    const talk = this.#talk;
-    const open = talk.lines.filter(
+  /** Those whose mayday no operator has ended. */
+  get callers() {
+    return [...new Set(this.#open.map(this.#sender))];
+  }
+
+  get #open() {
+    return this.#talk.lines.filter(
       ({ channel, state, ending }) => channel === "mayday" && state === "received" && !ending,
     );
+  }
+
+  /** Bring banner and siren up to date. Return whether a mayday waits for an operator. */
+  show() {
+    const [talk, open] = [this.#talk, this.#open];
     const waiting = talk.chain ? open.filter(({ acknowledgement }) => !acknowledgement) : []; // a film takes no answer
     const calls = waiting.length ? waiting : open;
     const last = calls.at(-1);

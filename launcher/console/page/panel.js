@@ -4,11 +4,11 @@ import { describeOutlook, dutyOf, LOW, percent } from "./batteries.js";
 import { describeDriving, escortOf } from "./driving.js";
 import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
-import { subject } from "./verdict.js";
+import { describeRooms } from "./whereabouts.js";
 import { ADVICE, instruction, lasting, MODES, sentence, shortened, within } from "./words.js";
 
 /** @import {Rooms} from "./rooms.js" */
-/** @import {Alarm, Instruction, Moment, Peer, Person} from "./types.js" */
+/** @import {Instruction, Moment, Peer, Person} from "./types.js" */
 
 /**
  * Let a long name go on in the next line after `_`.
@@ -37,9 +37,8 @@ function describeAdvice(advice) {
  * @param {HTMLElement} list
  * @param {Moment} moment
  * @param {number} led_s for how long the present leader has led
- * @param {Rooms} rooms
  */
-export function showFacts(list, moment, led_s, rooms) {
+export function showFacts(list, moment, led_s) {
   const { chain, peers, relays, persons, isCrew } = moment;
   const [{ estimate, within_m, advice }, outlook] = [persons[0], describeOutlook(moment)];
   const robots = [...peers.values()].filter((peer) => peer.role === "robot");
@@ -48,7 +47,7 @@ export function showFacts(list, moment, led_s, rooms) {
   const age_s = estimate?.age_s ?? null;
   const heard = age_s === null ? "no signal yet" : age_s < 2 ? "updated just now" : `updated ${lasting(age_s)} ago`;
   const size = within_m === null ? "unknown" : `within ${within(within_m)}`;
-  const room = rooms.locate(estimate);
+  const room = describeRooms(persons[0]);
   const leader = chain?.leader;
   const gone = leader && peers.get(leader)?.up === false;
   const led = gone ? "no contact; election under way" : leader ? `for ${lasting(led_s)}` : "election under way";
@@ -83,41 +82,6 @@ export function showFacts(list, moment, led_s, rooms) {
 }
 
 /**
- * @param {HTMLElement} list
- * @param {Moment} moment
- */
-export function showAlarms(list, { alarms, over, chain, peers }) {
-  const lasts = new Set(alarms.map(subject));
-  const ended = over.filter((alarm) => !lasts.has(subject(alarm)));
-  /** @type {{alarm: Alarm | null, kind: string}[]} */
-  const entries = [...alarms.map((alarm) => ({ alarm, kind: "" })), ...ended.map((alarm) => ({ alarm, kind: "over" }))];
-  const well = chain?.holds && [...peers.values()].every((peer) => isThere(peer) || peer.role === "tracked_agent");
-  if (!entries.length) entries.push({ alarm: null, kind: well ? "none" : "quiet" });
-  keep(
-    list,
-    entries,
-    ({ alarm, kind }) => `${kind} ${alarm ? subject(alarm) : ""}`,
-    (entry, { alarm, kind }) => {
-      entry.className = kind;
-      if (!alarm) fill(entry, [["span", well ? "The team has no alarm." : "No alarm yet."]]);
-      else if (kind)
-        fill(entry, [
-          ["strong", sentence(alarm.text)],
-          ["small", "Resolved."],
-        ]);
-      else {
-        const since = `For ${lasting(alarm.since_s)}`;
-        fill(entry, [
-          ["strong", sentence(alarm.text)],
-          ["span", sentence(alarm.remedy)],
-          ["small", since],
-        ]);
-      }
-    },
-  );
-}
-
-/**
  * @param {HTMLElement} section
  * @param {Instruction[]} instructions
  * @param {Rooms} rooms
@@ -145,7 +109,7 @@ export function showInstructions(section, instructions, rooms, takeBack) {
  * @param {string | null} selected
  * @param {(peer: Peer, button: HTMLElement) => void} choose
  */
-export function showPeers(list, { peers, relays, chain }, rooms, selected, choose) {
+export function showPeers(list, { peers, relays, chain, alarms }, rooms, selected, choose) {
   const rank = (/** @type {Peer} */ { name, role }) => (role === "base_station" ? 0 : relays.has(name) ? 1 : 2);
   const team = [...peers.values()].filter((peer) => peer.role !== "tracked_agent");
   team.sort((one, other) => rank(one) - rank(other));
@@ -163,11 +127,13 @@ export function showPeers(list, { peers, relays, chain }, rooms, selected, choos
         ? "base station"
         : dutyOf(peer) || escortOf(peer) || (peer.mode ? MODES[peer.mode] : "starting");
       const state = out.has(name) ? "taken out" : lost ? "not localised" : up ? mode : "no contact";
+      const isOffFloor = alarms.some(({ cause, who }) => cause === "robot_off_floor" && who === name);
+      const why = isOffFloor ? "stands where the map is closed" : describeDriving(peer, rooms);
       fill(button, [
         ["b", shortened(name, 18)],
         ["span", up && chain?.leader === name ? `leader, ${state}` : state],
         ["output", peer.battery ? percent(peer.battery) : ""],
-        ["small", isThere(peer) ? describeDriving(peer, rooms) : ""],
+        ["small", isThere(peer) ? why : ""],
       ]);
       showCharge(/** @type {HTMLElement} */ (button.children[2]), peer.battery);
       const kind = fixed ? "base" : relays.has(name) ? "relay" : "spare";

@@ -24,10 +24,10 @@ export class PersonNews {
     this.advice.clear();
   }
 
-  /** @param {number} now_s @returns {Pick<Person, "estimate" | "within_m" | "advice" | "truth">} */
+  /** @param {number} now_s @returns {Pick<Person, "estimate" | "within_m" | "walked_m" | "advice" | "truth">} */
   at(now_s) {
     const { truth } = this;
-    return { estimate: this.#aged(now_s), within_m: this.#within_m(now_s), advice: this.#adviceInForce(now_s), truth };
+    return { estimate: this.#aged(now_s), ...this.#bound(now_s), advice: this.#adviceInForce(now_s), truth };
   }
 
   /**
@@ -53,13 +53,13 @@ export class PersonNews {
    * The distance to the farthest corner of the person's region, and what the person can have walked since.
    * @param {number} now_s
    */
-  #within_m(now_s) {
-    if (!this.estimate) return null;
+  #bound(now_s) {
+    if (!this.estimate?.body.center) return { within_m: null, walked_m: 0 };
     const { center, outline, age_s } = this.estimate.body;
-    if (!center) return null;
     const farthest_m = outline.flat().reduce((most_m, corner) => Math.max(most_m, distance_m(center, corner)), 0);
     // The team lets a region grow until it reports it. An announced position stays a point.
     const walked_s = now_s - this.estimate.time_s + (outline.length ? 0 : (age_s ?? 0));
-    return farthest_m + this.#speed_m_s * walked_s;
+    const walked_m = this.#speed_m_s * walked_s;
+    return { within_m: farthest_m + walked_m, walked_m };
   }
 }

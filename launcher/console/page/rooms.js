@@ -1,8 +1,8 @@
 /** The named rooms of the map: which one holds a position, and where its name can stand. */
 
-import { distance_m, place, within } from "./words.js";
+import { place } from "./words.js";
 
-/** @import {Estimate, MapRoom, Point} from "./types.js" */
+/** @import {MapRoom, Point} from "./types.js" */
 
 /** A position this near to a room counts as in it, as it does in the team's alarms. */
 const DOORWAY_M = 0.15;
@@ -36,30 +36,6 @@ export class Rooms {
   describe(point) {
     const name = this.at(point);
     return name ? `${name} (${place(point)})` : place(point);
-  }
-
-  /**
-   * A disc in words: "within 1.3 m of (12.1, 4.0), a point in Office 3". Rounding keeps the bound.
-   * @param {Point} center
-   * @param {number} radius_m
-   */
-  describeDisc(center, radius_m) {
-    const [name, rounded] = [this.at(center), /** @type {Point} */ (center.map((value) => Number(value.toFixed(1))))];
-    const room = name && `, a point in ${name}`;
-    return `within ${within(radius_m + distance_m(center, rounded))} of (${place(rounded)})${room}`;
-  }
-
-  /**
-   * Where a person is: "in Office 3", or "near Office 3" if the region reaches well beyond that room.
-   * @param {Estimate | null} estimate
-   * @returns {string} empty if the region's centre is in no named room
-   */
-  locate(estimate) {
-    const name = estimate?.center ? this.at(estimate.center) : "";
-    if (!estimate || !name) return "";
-    const outlines = this.#rooms.filter((room) => room.name === name).map(({ outline }) => outline);
-    const isIn = (/** @type {Point} */ point) => outlines.some((outline) => depth(outline, point) >= -2 * DOORWAY_M);
-    return `${estimate.outline.flat().every(isIn) ? "in" : "near"} ${name}`;
   }
 }
 

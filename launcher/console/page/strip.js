@@ -1,8 +1,9 @@
-/** The last minutes: contact, how well the person's place is known, who led, and what was wrong. */
+/** The last minutes: contact, how well the person's place is known, who led, and what failed. */
 
 import { standingOf } from "./crew.js";
 import { FONT } from "./map/marks.js";
 import { hatching, prepared } from "./map/palette.js";
+import { isGone } from "./one_state.js";
 import { clock, shortened } from "./words.js";
 
 /** @import {History} from "./history.js" */
@@ -21,6 +22,9 @@ const PERSON_PX = 13;
 
 /** A region of this radius fills its row. */
 const FULL_M = 5;
+
+/** Alarms of something that has failed. The others are about the contact, or warn of what may come. */
+const FAULTS = new Set(["robot_lost", "robot_stuck", "link_dead", "router_silent", "battery_empty"]);
 
 /** @typedef {{from_s: number, to_s: number}} Span */
 
@@ -186,8 +190,12 @@ export class Strip {
   #drawFaults(context, history, colours) {
     context.strokeStyle = colours.ink;
     context.lineWidth = 2;
+    let before = [""];
     for (const { value, from_s } of this.#runs(history, whoIsGone)) {
-      if (!value) continue;
+      const gone = value.split(",");
+      const isNew = gone.some((name) => name && !before.includes(name));
+      before = gone;
+      if (!isNew) continue;
       const x = this.#x(from_s);
       context.beginPath();
       context.moveTo(x, ROWS.faults + 4);
@@ -197,7 +205,7 @@ export class Strip {
       context.stroke();
     }
     context.fillStyle = colours.broken;
-    for (const { value, from_s, to_s } of this.#runs(history, ({ alarms }) => alarms.length)) {
+    for (const { value, from_s, to_s } of this.#runs(history, countFaults)) {
       if (!value) continue;
       const x = this.#x(from_s);
       context.fillRect(x, ROWS.faults + 12, this.#x(to_s) - x, 2);
@@ -234,10 +242,15 @@ function largestRegion_m({ persons }) {
   return radii_m.length ? Math.max(...radii_m) : null;
 }
 
+/** @param {Moment} moment */
+function countFaults({ alarms }) {
+  return alarms.filter(({ cause }) => FAULTS.has(cause)).length;
+}
+
 /** Names of those who have spoken and are silent. @param {Moment} moment */
 function whoIsGone({ peers }) {
   return [...peers.values()]
-    .filter((peer) => peer.mode && !peer.up)
+    .filter(isGone)
     .map((peer) => peer.name)
     .join();
 }

@@ -1,8 +1,9 @@
 /** What the team has said, as one moment after the other. */
 
+import { reconcile } from "./one_state.js";
 import { PersonNews } from "./person_news.js";
 
-/** @import {Alarms, Battery, Chain, Deployment, Envelope, Mission, MessagesFrame, Moment, Peer, Point, Relief} from "./types.js" */
+/** @import {Alarms, Battery, CapacityFrame, Chain, Deployment, Envelope, Mission, MessagesFrame, Moment, Peer, Point, Relief} from "./types.js" */
 
 /** Somebody who speaks for the team with an earlier epoch counts only after such a silence. */
 const SILENCE_S = 2;
@@ -35,6 +36,10 @@ export class Team {
   #relief = null;
   /** @type {Deployment | null} */
   #deployment = null;
+  /** @type {CapacityFrame | null} */
+  #probed = null;
+  /** @type {Moment | null} the one that was made last */
+  #last = null;
   #time_s = 0;
   /** @type {ReadonlyMap<string, Point>} */
   #routers;
@@ -59,6 +64,11 @@ export class Team {
     this.#up = new Set(names);
   }
 
+  /** @param {CapacityFrame} frame what the base station's probes have found */
+  setProbed(frame) {
+    this.#probed = frame;
+  }
+
   /** @param {{agent: Point, crew: {[name: string]: Point}}} truth where the persons really are */
   setTruth({ agent, crew }) {
     for (const [name, news] of this.#persons) {
@@ -70,7 +80,7 @@ export class Team {
   /** @param {MessagesFrame} frame */
   take(frame) {
     if (frame.time_s < this.#time_s) {
-      this.#chain = this.#relief = this.#alarms = this.#deployment = null; // wound back
+      this.#chain = this.#relief = this.#alarms = this.#deployment = this.#last = null; // wound back
       this.#batteries.clear();
       for (const news of this.#persons.values()) news.forget();
     }
@@ -78,8 +88,14 @@ export class Team {
     for (const envelope of frame.messages) this.#hear(envelope);
   }
 
-  /** @returns {Moment} */
+  /** The one state that all panels show. @returns {Moment} */
   moment() {
+    this.#last = reconcile(this.#heard(), this.#probed, this.#last);
+    return this.#last;
+  }
+
+  /** The last word of each source. @returns {Moment} */
+  #heard() {
     const untold_s = this.#chain && this.#time_s - this.#chain.time_s;
     const placements = this.#deployment?.placements ?? [];
     const nodes = this.#deployment?.nodes ?? [];
@@ -90,7 +106,7 @@ export class Team {
     });
     const persons = [...this.#persons].map(([name, news]) => {
       const last = this.#chain?.body.persons.find(({ agent }) => agent === name) ?? null;
-      return { name, ...news.at(this.#time_s), contact: chain && last, outside: last?.state === "outside" };
+      return { name, ...news.at(this.#time_s), contact: chain && last, doubt: "", outside: last?.state === "outside" };
     });
     return {
       time_s: this.#time_s,

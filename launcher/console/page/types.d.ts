@@ -121,6 +121,7 @@ export interface Estimate {
   area_m2: number;
   outline: Point[][];
   age_s: number | null;
+  rooms: string[];
 }
 
 export type Evidence = "heard" | "ranged" | "driver" | "map";
@@ -167,6 +168,7 @@ export interface Alarm {
   text: string;
   remedy: string;
   since_s: number;
+  abated: boolean;
 }
 
 export interface Alarms {
@@ -343,11 +345,15 @@ export interface Person {
   estimate: Estimate | null;
   /** The person is at most this far from the estimate's centre; null: nothing is known. */
   within_m: number | null;
+  /** The part of that distance that the person can have walked since the estimate. */
+  walked_m: number;
   truth: Point | null;
   /** The advice in force, and whether the person's own peer reports it; null: none is known. */
   advice: { body: Advice; onDevice: boolean } | null;
-  /** Of a person of a crew, as the chain's report has it; null: there is no report, or no crew. */
+  /** Null: the team has not reported it lately. */
   contact: PersonContact | null;
+  /** What speaks against the team's report that the person is in contact; empty: nothing. */
+  doubt: string;
   /** Whether the person has not come in yet, or has left, by the last report however old. */
   outside: boolean;
 }

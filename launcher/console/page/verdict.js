@@ -3,7 +3,7 @@
 import { linkHolds } from "./links.js";
 import { clock, lasting, listed, sentence } from "./words.js";
 
-/** @import {Alarm, Chain, Evidence, Moment, Peer, PersonContact, Standing} from "./types.js" */
+/** @import {Chain, Evidence, Moment, Peer, PersonContact, Standing} from "./types.js" */
 
 /** @typedef {{standing: Standing, title: string, detail: string, remedy?: string}} Verdict */
 
@@ -33,7 +33,10 @@ export function judge(moment, steady_s) {
   const unheard = moment.alarms.find((alarm) => alarm.cause === "agent_unheard");
   if (unheard) {
     const remedy = sentence(unheard.remedy);
-    return { standing: "broken", title: "No signal from the person", detail: sentence(unheard.text), remedy };
+    const detail = sentence(unheard.text);
+    return chain.holds
+      ? { standing: "shaky", title: "The person is in contact, but not located", detail, remedy }
+      : { standing: "broken", title: "No signal from the person", detail, remedy };
   }
   const basis = chain.rests_on === "map" ? ", by the map" : "";
   if (chain.holds) {
@@ -44,7 +47,7 @@ export function judge(moment, steady_s) {
     return {
       standing: "unsure",
       title: "Contact is uncertain",
-      detail: `For ${since}, the team has not known whether the chain is connected.`,
+      detail: describeDoubts(moment) || `For ${since}, the team has not known whether the chain is connected.`,
     };
   }
   const held = chain.instructions.some(({ what, robot }) => what === "hold" && robot === null);
@@ -93,7 +96,8 @@ function judgeCrew(moment, chain, since) {
   }
   const unknown = inside.filter(({ holds }) => holds === null);
   if (unknown.length) {
-    const detail = [`The team does not know whether ${are(unknown)} connected.`, ...wants].join(" ");
+    const why = describeDoubts(moment) || `The team does not know whether ${are(unknown)} connected.`;
+    const detail = [why, ...wants].join(" ");
     return { standing: "unsure", title: "Contact is uncertain", detail };
   }
   const all = inside.length > 2 ? `All ${inside.length} persons are` : are(inside);
@@ -101,6 +105,21 @@ function judgeCrew(moment, chain, since) {
   return givenUp.length || atRisk.length
     ? { standing: "shaky", title, detail: wants.join(" "), remedy: remedyOf(["too_few_robots"]) }
     : { standing: "held", title, detail: `Linked to the base station, without a break for ${since}.` };
+}
+
+/**
+ * The same while the operator looks at an earlier moment. The band is then never green, but red for a present break.
+ * @param {Moment} past
+ * @param {Verdict} now
+ * @returns {Verdict}
+ */
+export function judgePast(past, now) {
+  const detail = `Then: ${judge(past, 0).title}. Now: ${now.title}.`;
+  return {
+    standing: now.standing === "broken" ? "broken" : "unsure",
+    title: `Looking back at ${clock(past.time_s)}`,
+    detail,
+  };
 }
 
 /**
@@ -113,6 +132,12 @@ function judgeCrew(moment, chain, since) {
 export function judgeUnheard(moment, title, why) {
   const last = moment?.chain ? ` At ${clock(moment.time_s)}: ${judge(moment, 0).title.toLowerCase()}.` : "";
   return { standing: "unsure", title, detail: `${why}${last}` };
+}
+
+/** Why the console does not believe that a person is in contact; empty if it has no reason. @param {Moment} moment */
+function describeDoubts({ persons }) {
+  const doubt = persons.find((person) => person.doubt)?.doubt;
+  return doubt ? `The team reports a chain, but ${doubt}.` : "";
 }
 
 /** @param {number} many @param {string} what */
@@ -152,12 +177,4 @@ function whereBroken({ peers }, links, person) {
   if (!gap) return `No link reaches ${person}`;
   const ends = gap.ends.map((end) => (isPerson(peers.get(end)) ? person : end));
   return `${MISSING[gap.rests_on]} between ${ends[0]} and ${ends[1]}`;
-}
-
-/**
- * What identifies an alarm while it lasts.
- * @param {Alarm} alarm
- */
-export function subject(alarm) {
-  return `${alarm.cause} ${alarm.who ?? ""}`;
 }

@@ -25,6 +25,7 @@ class Phone {
   talk = new Talk(this.feed, {
     near: "your radio",
     far: "the base station",
+    unlinked: "your radio does not answer",
     sender: ({ sender }) => (["base", "launcher"].includes(sender) ? "base station" : sender),
   });
   mayday = new MaydayButton(this.talk);

@@ -4,6 +4,7 @@ import { dutyOf, LOW } from "../batteries.js";
 import { priorityOf, standingOf } from "../crew.js";
 import { escortOf } from "../driving.js";
 import { kindOf } from "../links.js";
+import { isSpread } from "../whereabouts.js";
 import { distance_m, lasting, MODES, shortened, within } from "../words.js";
 import { placeSigns } from "./apart.js";
 import { outlined } from "./floor.js";
@@ -56,9 +57,13 @@ export function drawScene(context, view, colours, moment, extras) {
   const chosen = inside.find(({ name }) => name === extras.selected);
   for (const person of inside) {
     const share = person === chosen || !moment.isCrew ? 1 : chosen ? FADED : 0.6;
-    if (person.estimate) drawRegion(context, view, colours, person.estimate, share);
+    if (person.estimate) drawRegion(context, view, colours, person.estimate, share, isSpread(person));
   }
-  const trails = extras.trails.map(({ name, points }) => ({ name, points: [...points, extras.place(name)] }));
+  const spread = new Set(inside.filter(isSpread).map(({ name }) => name));
+  const trails = extras.trails.map(({ name, points }) => ({
+    name,
+    points: [...points, spread.has(name) ? null : extras.place(name)],
+  }));
   drawTrails(context, view, colours, trails, moment);
   for (const peer of moment.peers.values()) {
     drawWay(context, view, colours, peer, extras.place(peer.name));
@@ -97,12 +102,13 @@ export function placeOf({ peers, persons }, name) {
  * @param {Palette} colours
  * @param {Estimate} estimate
  * @param {number} share of the full opacity
+ * @param {boolean} isAlone whether no sign stands for the person, so that the region has to catch the eye
  */
-function drawRegion(context, view, colours, { outline }, share) {
+function drawRegion(context, view, colours, { outline }, share, isAlone) {
   if (!outline.length) return;
   const path = outlined(outline.map((ring) => ring.map((point) => view.toScreen(point))));
   context.save();
-  context.globalAlpha = 0.16 * share;
+  context.globalAlpha = (isAlone ? 0.4 : 0.16) * share;
   context.fillStyle = colours.person;
   context.fill(path, "evenodd");
   context.globalAlpha = 0.35 * share;
@@ -248,15 +254,15 @@ function drawPeers(context, colours, moment, extras, { signs, screen, radius: ra
   for (const person of moment.persons) {
     const at = signs.get(person.name);
     if (!at) continue;
-    drawTether(context, screen(person.name), at, colours.person);
-    if (person.name === extras.selected) drawRing(context, at, 23, colours.ink);
+    if (!isSpread(person)) drawTether(context, screen(person.name), at, colours.person);
+    if (person.name === extras.selected && !isSpread(person)) drawRing(context, at, 23, colours.ink);
     labels.unshift(markPerson(context, colours, moment, person, at));
   }
   drawLabels(context, labels, colours);
 }
 
 /**
- * Draw a person's sign. In a crew, a ring and a word mark those who need attention.
+ * Draw a person's sign, unless the region is too spread for one. In a crew, a ring and a word mark those who need attention.
  * @param {CanvasRenderingContext2D} context
  * @param {Palette} colours
  * @param {Moment} moment
@@ -266,19 +272,20 @@ function drawPeers(context, colours, moment, extras, { signs, screen, radius: ra
  */
 function markPerson(context, colours, moment, person, at) {
   const age_s = person.estimate?.age_s ?? 0;
-  const fresh = age_s < FRESH_S && (person.within_m ?? 0) < PLACE_M;
-  drawPerson(context, at, colours, fresh);
-  const words = [shortened(person.name, 18)];
+  const [spread, isInOneRoom] = [isSpread(person), (person.estimate?.rooms.length ?? 0) <= 1];
+  const fresh = age_s < FRESH_S && (person.within_m ?? 0) < PLACE_M && isInOneRoom;
+  if (!spread) drawPerson(context, at, colours, fresh);
+  const words = [shortened(person.name, 18), spread ? "somewhere in this region" : ""];
   let colour = colours.person;
   if (moment.isCrew) {
     const [{ standing, note }, hasCalled] = [standingOf(person), priorityOf(moment, person.name) === "mayday"];
     words.push(hasCalled ? "MAYDAY" : "", note);
     if (hasCalled || standing === "broken" || standing === "shaky") {
       colour = hasCalled || standing === "broken" ? colours.broken : colours.shaky;
-      drawRing(context, at, 18, colour);
+      if (!spread) drawRing(context, at, 18, colour);
     }
-  } else if (!fresh) {
-    words.push(`within ${within(person.within_m ?? 0)}`, age_s >= FRESH_S ? `${lasting(age_s)} ago` : "");
+  } else if (!fresh || spread) {
+    words.push(spread ? "" : `within ${within(person.within_m ?? 0)}`, age_s >= FRESH_S ? `${lasting(age_s)} ago` : "");
   }
   return { text: words.filter((word) => word).join(" · "), at, gap: 18, colour, weight: 700, needed: true };
 }

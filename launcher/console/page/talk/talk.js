@@ -15,6 +15,7 @@ import { Speaker } from "./speaker.js";
  * @typedef {object} Ends how a page calls the two ends of the chain
  * @property {string} near
  * @property {string} far
+ * @property {string} unlinked says that the near end does not answer the page's server
  * @property {(line: TextLine) => string} sender
  */
 
@@ -89,7 +90,7 @@ export class Talk {
   /** Why nothing gets to the other end at present; empty if something does. */
   get obstacle() {
     const { capacity, to, isCrew } = this;
-    if (!capacity) return `${this.#ends.near} does not answer`;
+    if (!capacity) return this.#ends.unlinked;
     if (capacity.route.length) return "";
     return isCrew && !to ? "no device answers" : `${to ? `the device of ${to}` : this.#ends.far} does not answer`;
   }

@@ -147,9 +147,12 @@ def test_a_broken_chain_is_told_once_and_the_map_can_be_seen_as_it_was(page: Pag
 
         strip = page.locator("#strip")
         strip.click(position={"x": 120, "y": 20})
-        expect(hint).to_contain_text("The map as it was at 0:0")
-        expect(alarms).to_have_text("No alarm yet.")  # yet robots are not heard
-        expect(title).to_have_text("Contact is broken, by the map")  # that is about now, whatever the map shows
+        expect(hint).to_contain_text("as they were at 0:0")
+        expect(alarms).to_have_text("robot1 is not available.")
+        expect(title).to_contain_text("Looking back at 0:0")
+        expect(page.locator("#detail")).to_have_text(
+            "Then: The person is in contact, by the map. Now: Contact is broken, by the map."
+        )
         page.keyboard.press("Escape")
         expect(hint).to_be_hidden()
         expect(alarms).to_contain_text("Wait.")
@@ -247,7 +250,7 @@ REPORTS = """async () => {
     const roster = [{ name: "base" }, { name: "agent", role: "tracked_agent" }];
     const team = new Team({ roster, routers: {}, crew: {}, agent_speed_m_s: 1.5 });
     const history = new History();
-    const common = { epoch: 1, agent: "agent", persons: [] };
+    const common = { epoch: 1, agent: "agent", persons: [], links: [] };
     const say = (time_s, ...bodies) => {
         team.take({ time_s, messages: bodies.map((body) => ({ sender: "base", body: { ...common, ...body } })) });
         history.add(team.moment());
@@ -308,7 +311,7 @@ MEASURED = """async () => {
         const chain = { holds, rests_on: "measurements", links, instructions: [], persons: [] };
         const list = document.createElement("ul");
         showLinks(list, { chain, peers });
-        const { title, detail } = judge({ peers, routers: new Map(), alarms: [], chain }, 7);
+        const { title, detail } = judge({ peers, routers: new Map(), alarms: [], persons: [], chain }, 7);
         return [title, detail, list.querySelector("span").textContent];
     };
     return [told(true, false, "heard", 0.987), told(false, true, "ranged", 0), told(null, true, "heard", null)];

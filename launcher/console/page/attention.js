@@ -1,0 +1,96 @@
+/** The list "Needs attention": maydays, alarms, and alarms that have lately ended. */
+
+import { fill, keep } from "./lists.js";
+import { isGone } from "./one_state.js";
+import { lasting, sentence } from "./words.js";
+
+/** @import {Alarm, Moment} from "./types.js" */
+/** @import {Verdict} from "./verdict.js" */
+
+/** @typedef {{key: string, kind: "" | "over" | "none" | "quiet", words: [keyof HTMLElementTagNameMap, string][]}} Entry */
+
+/** @type {Record<string, (who: string) => string>} an alarm's own text is about the time in which it stood */
+const ENDED = {
+  chain_broken: (who) => `Contact with ${who} is back`,
+  out_of_reach: (who) => `The chain reaches ${who} again`,
+  agent_unheard: (who) => `The team has located ${who}`,
+  agent_in_way: (who) => `The person no longer blocks ${who}`,
+  robot_silent: (who) => `${who} is heard again`,
+  robot_lost: (who) => `${who} is localised again`,
+  nobody_leads: () => "The team has a leader again",
+};
+
+/**
+ * @param {HTMLElement} list
+ * @param {Moment} moment
+ * @param {Verdict} verdict on that moment
+ * @param {string[]} callers whose mayday no operator has ended
+ */
+export function showAttention(list, moment, verdict, callers) {
+  /** @type {Entry[]} */
+  const entries = [
+    ...callers.map((caller) => entry(`mayday ${caller}`, "", ["strong", `Mayday from ${caller}.`])),
+    ...moment.alarms.map((alarm) =>
+      entry(
+        subject(alarm),
+        "",
+        ["strong", sentence(alarm.text)],
+        ["span", sentence(alarm.remedy)],
+        ["small", `For ${lasting(alarm.since_s)}`],
+      ),
+    ),
+  ];
+  if (!entries.length) entries.push(withoutAlarm(moment, verdict));
+  const told = new Set(moment.alarms.map(subject));
+  for (const alarm of moment.over) {
+    if (told.has(subject(alarm)) || !isMended(alarm, moment)) continue;
+    told.add(subject(alarm));
+    const about = alarm.who ? ` about ${alarm.who}` : "";
+    const words =
+      ENDED[alarm.cause]?.(alarm.who ?? "the person") ??
+      `The alarm “${alarm.cause.replaceAll("_", " ")}”${about} is over`;
+    entries.push(entry(subject(alarm), "over", ["span", `${words}.`]));
+  }
+  keep(
+    list,
+    entries,
+    ({ key, kind }) => `${kind} ${key}`,
+    (item, { kind, words }) => {
+      item.className = kind;
+      fill(item, words);
+    },
+  );
+}
+
+/**
+ * The team raises an alarm only after a moment. Until then the list says what the other panels show.
+ * @param {Moment} moment
+ * @param {Verdict} verdict
+ */
+function withoutAlarm({ peers }, { standing, title }) {
+  const robots = [...peers.values()].filter(({ role }) => role === "robot");
+  const away = robots.find(({ up, lost }) => !up || lost);
+  if (standing !== "held") return entry("", "quiet", ["span", `${title}.`]);
+  if (away) return entry("", "quiet", ["span", `${away.name} is not available.`]);
+  return entry("", "none", ["span", "The team has no alarm."]);
+}
+
+/**
+ * An alarm that has ended is no good news if a worse one has taken its place, or its cause is back.
+ * @param {Alarm} alarm
+ * @param {Moment} moment
+ */
+function isMended({ cause, who }, { peers, chain }) {
+  const robot = peers.get(who ?? "");
+  return cause === "nobody_leads" ? Boolean(chain?.leader) : !isGone(robot) && !robot?.lost;
+}
+
+/** @param {string} key @param {Entry["kind"]} kind @param {Entry["words"]} words @returns {Entry} */
+function entry(key, kind, ...words) {
+  return { key, kind, words };
+}
+
+/** What identifies an alarm while it lasts. @param {Alarm} alarm */
+function subject({ cause, who }) {
+  return `${cause} ${who ?? ""}`;
+}
