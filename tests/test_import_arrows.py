@@ -111,10 +111,10 @@ MAY_USE = {
     "launcher/editor": "launcher launcher/console launcher/scenario_file launcher/sizing launcher/starter"
     " planning/environment planning/map_files protocol/messages",
     "launcher/sizing": "launcher launcher/* agents agents/policies planning/* protocol/messages",
-    "launcher/tak": "launcher launcher/console launcher/live launcher/scenario_file agents planning/environment"
+    "launcher/tak": "launcher launcher/console launcher/live launcher/scenario_file agents agents/situation"
     " planning/map_files protocol protocol/*",
     "launcher/trace": "launcher agents planning/environment planning/radio protocol/carrying protocol/messages"
-    " protocol/tree",
+    " protocol/tree agents/situation",
     "launcher/simulation": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment"
     " planning/radio protocol protocol/*",
     "launcher/rules": "launcher/scenario_file launcher/simulation launcher/trace agents agents/* protocol protocol/*",
