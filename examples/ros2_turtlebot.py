@@ -1,8 +1,8 @@
 """A simulated TurtleBot 3 Burger with Nav2's AMCL, with the quirks of the real one, for those who have none at hand.
 
-    sightline new room1 --profile turtlebot3 --robots 1     # then add `driver = "ros2"` under [robots]
-    python examples/ros2_turtlebot.py room1.toml
-    sightline run room1.toml                                # in a second terminal
+    sightline new office --profile turtlebot3 --robots 1    # then add `driver = "ros2"` under [robots]
+    python examples/ros2_turtlebot.py office.toml
+    sightline run office.toml                               # in a second terminal
 
 It stands at the scenario's first start. Its scanner sees the walls of the scenario's map, and no people.
 """
@@ -125,7 +125,7 @@ def main() -> None:
     parser.add_argument("scenario", type=Path, help="gives its map and its start")
     parser.add_argument("--zenoh-router", default="", metavar="ENDPOINT", help="use rmw_zenoh instead of DDS")
     options = parser.parse_args()
-    prepared = prepare(options.scenario, print)
+    prepared = prepare(options.scenario, lambda _: None)
     node = open_node(zenoh_router=options.zenoh_router, name="turtlebot3_node")
     robot = TurtleBot(node, complex(*prepared.mission.robots[0].start), prepared.environment.walls, time.time())
     moved_s = time.monotonic()

@@ -69,6 +69,8 @@ class LocalisingTurn:
         self._error_m, self._now_s, self._left_s, self._good_s = math.inf, -math.inf, TURNS_S, math.inf
         self._turns_until_s = -math.inf
         self._has_scanner, self._scanned_s, self._has_room = mission.scanner, -math.inf, True
+        self._first_scan_s = math.inf
+        """By when the first scan should have come. It may show that the pose is good."""
         self._failure: tuple[str, float] | None = None
         """Why the robot has given up, and its error then."""
 
@@ -81,7 +83,7 @@ class LocalisingTurn:
         self.is_unsure = self.settles = False
         if isinstance(estimate, Wrong):
             return
-        self._error_m = estimate.error_m
+        self._error_m, self._first_scan_s = estimate.error_m, min(self._first_scan_s, now_s + SCAN_S)
         self.is_unsure = isinstance(checked_pose(estimate, self._bound_m), Wrong)
         self._good_s = math.inf if self.is_unsure else min(self._good_s, now_s)
         if has_turned and not self.is_unsure and self._left_s >= SHORTEST_S:
@@ -117,7 +119,7 @@ class LocalisingTurn:
             remedy = "give its localiser the pose anew, drive it a little by hand, or raise robots.pose_error_m"
             self._troubles.judge("turn", f"{self._failure[0]}; {remedy}", self._now_s)
             return 0.0
-        if for_s <= 0.0:
+        if for_s <= 0.0 or (self._has_scanner and self._scanned_s == -math.inf and self._now_s < self._first_scan_s):
             return 0.0
         hindrances = {
             "while it charges; take it off its charger": charging,

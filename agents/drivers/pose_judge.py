@@ -28,22 +28,19 @@ from protocol.messages import Point
 HELD_M: Final = 0.07
 """Greatest error of a position across the walls that hold it."""
 
-DRIFT: Final = 0.05
-"""Odometry is taken to be wrong by at most this share of the distance driven."""
-
-TURN_DRIFT: Final = 0.03
-"""Its heading is taken to be wrong by at most this share of the angle turned."""
+DRIFT: Final = 0.03
+"""Odometry is taken to be wrong by at most this share of the distance driven, and of the angle turned."""
 
 ASSUMED_M: Final = 0.15
 """A localiser whose first pose fits the walls is taken to be this near along them, too, where no scan can check it."""
 
-TOLERATED_M: Final = 0.6
+TOLERATED_M: Final = 0.7
 """A localiser that is off by up to this is corrected. One that is farther off has lost the robot."""
 
 NEW_POSE_RAD: Final = 0.5
 """A localiser that turns the robot by more at once, or moves it by more than is tolerated, was given a new pose."""
 
-TROUBLE_M: Final = 3.0
+TROUBLE_M: Final = 4.0
 """A localiser with a larger spread does not know the room. Scans cannot make up for that, since rooms look alike."""
 
 STRIKES: Final = 3
@@ -69,7 +66,8 @@ class _Belief:
     radius_m: float
     half: Floats = field(default_factory=lambda: np.zeros(2))
     """(2,): from the middle of the segment to one end, metres."""
-    error_rad: float = 0.0
+    turned_rad: float = 0.0
+    """By how much the robot has turned since walls last held its heading."""
 
     @property
     def error_m(self) -> float:
@@ -147,8 +145,8 @@ class PoseJudge:
         if math.dist(was[:2], now[:2]) > TOLERATED_M or (is_tracked and _apart_rad(was, now) > NEW_POSE_RAD):
             self._belief, self._scene, self._refuted, self._strikes = None, None, "", 0
         elif (belief := self._belief) is not None:
-            belief.error_rad += TURN_DRIFT * _apart_rad(before[1], odometry)
-            belief.radius_m += math.hypot(DRIFT, belief.error_rad) * math.dist(before[1][:2], odometry[:2])
+            belief.turned_rad += math.remainder(odometry[2] - before[1][2], math.tau)
+            belief.radius_m += DRIFT * math.hypot(1.0, belief.turned_rad) * math.dist(before[1][:2], odometry[:2])
 
     def _is_off_the_plan(self, place: Place) -> bool:
         """Whether the robot is in unexplored space, where the plan has no walls to compare with."""

@@ -15,7 +15,7 @@ jackal        clearpathrobotics/clearpath_nav2_demos, ``config/j100/nav2.yaml``:
               ``config/j100/control.yaml``, at which it would take bends too fast to stay within 0.1 m of its path.
 ============  ======================================================================================================
 
-No maker bounds the error of the pose. All three localise by AMCL, so they share :data:`AMCL_ERROR_M`.
+No maker bounds the error of the pose. All three localise by AMCL, and their scans bound its error.
 """
 
 from __future__ import annotations
@@ -30,7 +30,10 @@ ROS_2_DRIVER: Final = "agents.ros2.ros2_driver:Ros2Driver"
 """The driver whose options the profiles give."""
 
 AMCL_ERROR_M: Final = 0.3
-"""Scans bound the error to 0.07 m across the walls. The rest lets the odometry drift along 4.6 m of bare corridor."""
+"""Scans bound the error to 0.07 m across the walls. The rest lets the odometry drift along 7.7 m of bare corridor."""
+
+SHORT_SIGHTED_ERROR_M: Final = 0.5
+"""A TurtleBot 3 may scan only 3.5 m far. With this it crosses 14 m in which it sees no corner and no open door."""
 
 BURGER_WHEEL_M_S: Final = 0.205
 """A Burger's servo rejects a higher speed and keeps its last one, although the robot is sold with 0.22 m/s
@@ -55,6 +58,8 @@ class RobotProfile:
     speed_m_s: float
     deceleration_m_s2: float
     pose_error_m: float = AMCL_ERROR_M
+    scanned_error_m: float = AMCL_ERROR_M
+    """Takes the place of that for a ROS 2 robot, whose scans have to prove it."""
     ros2: Mapping[str, Any]
     """Options of the ROS 2 driver that differ from its defaults, with topics relative to the robot's namespace."""
 
@@ -65,6 +70,7 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
         radius_m=0.105,
         speed_m_s=BURGER_WHEEL_M_S,
         deceleration_m_s2=2.5,
+        scanned_error_m=SHORT_SIGHTED_ERROR_M,
         ros2={
             "turning_rad_s": 2.56,
             "wheel_m_s": BURGER_WHEEL_M_S,

@@ -16,11 +16,13 @@ import numpy as np
 
 from agents.driver import Pose
 from agents.drivers.frames import SAME_FRAME, Place, composed, inverted
-from agents.drivers.pose_judge import DRIFT
 from planning.arrays import Floats
 
 SIGMAS: Final = 3.0
 """A pose's error is given as so many standard deviations; 1.1 % of normally distributed ones are worse."""
+
+DRIFT: Final = 0.05
+"""Between two estimates, the error of a pose is taken to grow by this share of the distance driven."""
 
 ROUNDING: Final = 1e-9
 """A variance this near to zero is zero. AMCL takes it as a difference of squares, which can be just below zero."""

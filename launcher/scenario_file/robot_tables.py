@@ -144,6 +144,8 @@ def with_profile(table: Any, team: Mapping[str, Any] | None = None) -> Any:
     if both.get("driver") in ROS_2 and _keys_of(both.get("profile")):
         # The scanner is the one that the robot's localisation needs.
         keys |= {key: value for key, value in (("scanner", True), ("latency_s", ROS_LATENCY_S)) if key not in shared}
+        if "pose_error_m" not in (team or {}) and (both | keys | table).get("scanner"):
+            keys["pose_error_m"] = PROFILES[both["profile"]].scanned_error_m
     return keys | table
 
 

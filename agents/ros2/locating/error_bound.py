@@ -18,8 +18,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from agents.drivers.frames import Place, composed, inverted
-from agents.drivers.pose_judge import DRIFT
-from agents.ros2.body_place import KEPT, bound_of, error_of, place_at, place_of, stamp_of
+from agents.ros2.body_place import DRIFT, KEPT, bound_of, error_of, place_at, place_of, stamp_of
 
 MOMENT_S: Final = 3.0
 """After the next estimate has arrived, an estimate counts until the robot has moved for so long."""

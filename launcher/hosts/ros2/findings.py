@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from agents.ros2.transport import LOOPBACK
 from launcher.hosts.finding import Finding
-from launcher.hosts.ros2.map_findings import judge_grid, judge_scan_fit
+from launcher.hosts.ros2.map_findings import judge_grid, judge_scan_fit, judge_scan_reach
 from launcher.hosts.ros2.pose_findings import judge_clock, judge_pose
 from launcher.hosts.ros2.survey import ODOMETRY, RobotSetup, RobotSurvey, listed
 from launcher.hosts.ros2.topic_findings import judge_commands, judge_inputs
@@ -19,7 +19,7 @@ def judge(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
         return
     topics = {one.topic for one in survey.endpoints}
     yield Finding(setup.options.name, f"{_describe_graph(setup, survey)} has {len(topics)} topics")
-    for check in (judge_inputs, judge_clock, judge_pose, judge_grid, judge_scan_fit, judge_commands):
+    for check in (judge_inputs, judge_clock, judge_pose, judge_grid, judge_scan_fit, judge_scan_reach, judge_commands):
         yield from check(setup, survey)
 
 

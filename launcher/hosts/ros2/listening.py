@@ -118,7 +118,9 @@ class _Listener:
         self._subscribe(resolve(options.odometry), ODOMETRY, lambda _: None)
         self._subscribe(resolve(options.scan), SCAN, self._use_scan)
         battery = resolve(options.battery)
-        self._subscribe(battery, BATTERY, lambda message: battery_of(message, battery, options.battery_full))
+        self._subscribe(
+            battery, BATTERY, lambda message: battery_of(message, battery, options.battery_full, options.battery_empty)
+        )
         for topic in range_topics(options.ranges, resolve):
             self._subscribe(topic.topic, topic.kind, self._range_user(topic))
         for kind in (TWIST, TWIST_STAMPED):  # other types would make a running driver publish them

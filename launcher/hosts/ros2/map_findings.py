@@ -9,12 +9,16 @@ from typing import Any, Final
 import numpy as np
 import shapely
 from scipy import ndimage
+from scipy.spatial import KDTree
 
 from agents.driver import Pose
+from agents.drivers.pose_judge import DRIFT, HELD_M
 from launcher.hosts.finding import Finding
 from launcher.hosts.ros2.survey import RobotSetup, RobotSurvey, Traffic, wrong
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.mapping.scan_fit import ECHOES
+from planning.mapping.scan_grid import REACH_M
 
 NEAR_M: Final = 0.15
 """Walls of two maps that are this near are the same wall. An outline is within two cells of its grid, 0.1 m."""
@@ -70,6 +74,25 @@ def judge_scan_fit(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     if share < ON_WALLS:
         text = f"only {text}; unless furniture hides them, give its localiser the right pose"
     yield Finding(name, text, careful=share < ON_WALLS)
+
+
+def judge_scan_reach(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
+    """Whether the robot can cross all of the floor before the drift of its odometry exceeds ``pose_error_m``."""
+    floor, said = setup.floor, survey.heard.get(setup.options.resolve(setup.options.scan), Traffic()).last
+    if floor is None or survey.scan is None or not isinstance(survey.pose, Pose) or survey.pose.odometry is None:
+        return
+    reach_m = min(getattr(said, "range_max", REACH_M), REACH_M)
+    xs, ys = np.meshgrid(*(np.linspace(floor.bounds[axis], floor.bounds[axis + 2], 100) for axis in (0, 1)))
+    places = np.column_stack([xs.ravel(), ys.ravel()])
+    places = places[floor.contains(places)]
+    away_m = np.asarray(KDTree(floor.vertices).query(places)[0])
+    needed_m = HELD_M + DRIFT * 2.0 * (away_m.max(initial=0.0) - ECHOES * reach_m)
+    if needed_m > setup.pose_error_m:
+        x, y = places[away_m.argmax()]
+        bare = f"its scanner reaches {reach_m:g} m, and the map has no corner within {away_m.max():.0f} m"
+        remedy = f"raise pose_error_m to {math.ceil(10.0 * needed_m) / 10.0:g} or more if it has to drive there"
+        text = f"{bare} of [{x:.0f}, {y:.0f}], so it would get lost there; {remedy}"
+        yield Finding(setup.options.name, text, careful=True)
 
 
 def _is_sound(grid: Any) -> bool:

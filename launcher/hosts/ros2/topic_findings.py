@@ -133,7 +133,8 @@ def _judge_messages(setup: RobotSetup, wanted: _Input, survey: RobotSurvey) -> F
         return Finding(name, f"the stamps on {topic} stand still", remedy)
     text += f", {heard.rate_hz:.0f} Hz" if heard.rate_hz and heard.rate_hz >= 1.0 else ""
     if wanted.option == "battery":
-        text += f", {100.0 * battery_of(heard.last, topic, setup.options.battery_full).charge:.0f} % charged"
+        battery = battery_of(heard.last, topic, setup.options.battery_full, setup.options.battery_empty)
+        text += f", {100.0 * battery.charge:.0f} % charged"
     ranges_m = survey.ranges_m.get(topic, {})
     text += "".join(f", {range_m:.2f} m to {to}" for to, range_m in sorted(ranges_m.items()))
     if silent := wanted.targets - ranges_m.keys():

@@ -115,11 +115,11 @@ def test_an_unsure_localiser_is_a_sign_of_trouble_even_if_the_scans_fit():
 @pytest.mark.parametrize("plan", [BARE, OFFICES], ids=["bare", "doors that are shut"])
 def test_along_a_bare_corridor_the_bound_grows_with_the_distance_driven(plan):
     peer = Peer(plan, (1.0, 1.0), BARE, DRIVING_M=0.01, TURNING_M=0.01)
-    peer.run(45.0, 0.2)
+    peer.run(60.0, 0.2)
     assert peer.body.lost
     assert "its scanner sees only walls that run one way" in peer.said
-    assert peer.robot.base.at.real == pytest.approx(3.5 + (0.3 - 0.07) / 0.05, abs=0.6), "the end wall is seen to 3.5 m"
-    assert peer.worst_m < 0.15
+    assert peer.robot.base.at.real == pytest.approx(3.5 + (0.3 - 0.07) / 0.03, abs=0.6), "the end wall is seen to 3.5 m"
+    assert peer.worst_m < 0.3
 
 
 @pytest.mark.long

@@ -44,6 +44,19 @@ def test_one_line_connects_a_turtlebot_as_it_is_sold() -> None:
     assert charges == pytest.approx([1.0, 0.5, 0.0, 0.0]), "its motors go off at 28 %"
 
 
+@pytest.mark.parametrize(
+    ("lines", "errors_m"),
+    [
+        ('driver = "ros2"', [0.5, 0.5, 0.5]),
+        ('robot2 = { driver = "ros2" }', [0.3, 0.5, 0.3]),
+        ('pose_error_m = 0.2\nrobot2 = { driver = "ros2" }', [0.2, 0.2, 0.2]),
+    ],
+)
+def test_a_real_turtlebot_3_gets_room_for_its_short_scans(lines: str, errors_m: list[float]) -> None:
+    scenario = read(f'profile = "turtlebot3"\n{lines}\n')
+    assert [one.robots.pose_error_m for one in scenario.by_robot.values()] == errors_m
+
+
 def test_the_users_keys_go_first_and_robots_of_one_domain_have_namespaces() -> None:
     scenario = read(
         'profile = "turtlebot4"\ndriver = "ros2"\noptions = { turning_rad_s = 1.5 }\n'

@@ -64,6 +64,14 @@ def test_a_stock_robot_has_no_fault() -> None:
     assert findings() == findings(pose=AMCL) == []
 
 
+def test_a_floor_that_is_too_bare_for_the_scanner_is_named() -> None:
+    hall = floor_of(FLOOR.polygon | shapely.box(6, -2, 46, 0))
+    lines = findings(pose=AMCL, scenario={"floor": hall}, heard={"/map": Traffic(last=grid_of(hall))})
+    assert len(lines) == 1
+    assert "no corner within 20 m of [26, " in lines[0]
+    assert "raise pose_error_m to 1 or more" in lines[0]  # 0.07 m, and 3 % of the 28 m in which no corner is near
+
+
 def test_a_wrong_pose_is_found_although_the_localiser_is_sure() -> None:
     pose = replace(AMCL, x_m=2.5, error_m=0.1)
     line, *_ = findings(pose=pose, scan=replace(SEEN, pose=pose), scenario={"start": (2.5, -1.0)})
@@ -122,7 +130,7 @@ FAULTS: list[tuple[dict[str, Any], str]] = [
     ({"clock_ahead_s": -1.7e9, "more": (CLOCK,)}, "wrong ... use_sim_time = true"),
     ({"clock_ahead_s": 3600.0}, "note its stamps are 3600.0 s ahead of this machine's clock"),
     ({"pose": replace(HERE, error_m=1.5)}, "wrong ... 1.50 m by /amcl_pose, above pose_error_m = 0.3 ... be lost"),
-    ({"pose": replace(AMCL, error_m=4.0)}, "wrong would be lost, because its localiser is unsure by 4.0 m"),
+    ({"pose": replace(AMCL, error_m=5.0)}, "wrong would be lost, because its localiser is unsure by 5.0 m"),
     ({"pose": AMCL, "scan": None}, "wrong ... 1.20 m ... TURN ... no scan has arrived, so only that covariance counts"),
     (
         {"pose": replace(AMCL, error_m=0.2), "scan": None},
