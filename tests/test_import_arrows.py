@@ -29,7 +29,7 @@ MAY_USE = {
     "planning/trees": "planning",
     "planning/links": "planning planning/environment",
     "planning/world": "planning planning/environment planning/mapping planning/placements",
-    "planning/mapping": "planning",
+    "planning/mapping": "planning planning/environment",
     "planning/placements": "planning planning/environment planning/cells planning/links planning/paths planning/trees",
     "planning/radio": "planning planning/environment planning/placements",
     "planning/lookouts": "planning planning/environment planning/paths planning/placements",
@@ -56,7 +56,7 @@ MAY_USE = {
     # Beside its folders, agents has what a peer is made of: mission, role, mind, records, shell, runtime, composition.
     "agents": "maps agents agents/* planning/environment planning/links planning/radio planning/world protocol"
     " protocol/*",
-    "agents/drivers": "agents agents/driving planning/environment protocol/buses protocol/credentials"
+    "agents/drivers": "agents agents/driving planning/environment planning/mapping protocol/buses protocol/credentials"
     " protocol/messages",
     "agents/ros2": "agents agents/drivers planning/environment protocol/messages"
     " agents/mapping agents/situation planning/map_files",  # for the corrected map as a grid
@@ -99,7 +99,7 @@ MAY_USE = {
     " launcher/pages planning/map_files protocol/messages",
     "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
     "launcher/starter": "launcher launcher/scenario_file agents agents/drivers planning/* protocol/messages",
-    "launcher/hosts": "launcher launcher/scenario_file agents agents/drivers agents/policies agents/ros2"
+    "launcher/hosts": "launcher launcher/scenario_file agents agents/drivers agents/policies agents/ros2 planning/mapping"
     " planning/environment protocol/buses protocol/credentials protocol/messages",
     "launcher/live": "launcher launcher/scenario_file launcher/hosts agents agents/*"
     " planning/environment planning/radio protocol protocol/*",
