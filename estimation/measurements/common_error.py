@@ -92,6 +92,15 @@ where the target may be.
 If only a robot near by ranged the target, the filter would else be sure of a place on the wrong side, and take for a
 common error what others range later. Chosen: about the bound of usual radios."""
 
+TELLS: Final = 0.5
+"""While two checked radios measure and nobody moves, a range tells of the offset only if it shows this share of it.
+
+Two radios cannot tell an offset from another place of a target that stands. But the filter's place wavers with each
+range, which it would take for new directions, until it is sure of an offset that is not there."""
+
+SAME_M: Final = 0.2
+"""The filter's distances to a target that stands waver by less, on average."""
+
 CERTAIN: Final = 3.0
 """It is off by no more than so many."""
 
@@ -245,7 +254,9 @@ class CommonError:
         left_m = math.copysign(max(0.0, abs(off_m) - moved_m), off_m)
         # What lasts counts as noise for the common error alone: there it does not average out.
         lasting = (CHECKED_LASTS if checked else LASTS) * LASTING_M**2
-        gain[4:] = known[4:] / ((variance + lasting) * far) if learns else 0.0
+        shown, unknown = abs(along[4:] @ known[4:]), along[4:] @ covariance[4:, 4:] @ along[4:]
+        is_blind = checked and shown < TELLS * unknown and self._is_at_rest()
+        gain[4:] = known[4:] / ((variance + lasting) * far) if learns and not is_blind else 0.0
         left = _SAME - np.outer(gain, along)
         noise = (self.scatter_m2 + variance * (far - 1.0)) * np.outer(gain, gain)
         noise[4:, 4:] += lasting * far * np.outer(gain[4:], gain[4:])
@@ -257,6 +268,14 @@ class CommonError:
             (*self.remainders, Remainder(distance_m, left_m * share, share))[-KEPT:],
             surprises,
         )
+
+    def _is_at_rest(self) -> bool:
+        """Whether the last ranges measured only two distances, as those of two radios do while nobody moves."""
+        last = sorted(one.distance_m for one in self.remainders[-ENOUGH:])
+        if len(last) < ENOUGH:
+            return False
+        near_m, far_m = last[ENOUGH // 4], last[-ENOUGH // 4]
+        return sum(min(abs(one - near_m), abs(one - far_m)) for one in last) < ENOUGH * SAME_M
 
     def doubts(self, time_s: float, anchor: tuple[float, float], range_m: float, speed_m_s: float) -> bool:
         """Whether a range is far off from what all others tell; arguments as for :meth:`follow`."""

@@ -190,3 +190,16 @@ def test_what_the_target_walked_meanwhile_is_no_error_of_a_radio() -> None:
         left_m.append(after.remainders[-1].error_m / after.remainders[-1].share)
     assert left_m[0] - left_m[1] == pytest.approx(0.3)
     assert left_m[2] == 0.0
+
+
+@pytest.mark.parametrize("anchors", [[(3.0, 0.0), (0.0, 3.0)], [(3.0, 0.0), (2.0, 2.0)], [(1.5, 0.0), (0.0, 2.5)]])
+def test_two_radios_and_a_target_that_stands_feign_no_offset(anchors: list[tuple[float, float]]) -> None:
+    """Every offset fits two ranges, with another place. So a minute of them has to leave the offset unknown."""
+    rng = np.random.default_rng(1)
+    common = CommonError.begin(0.0, Middle(0.0, 0.0, 0.1, 0.0, 0.1), Correction(), 0.2, 1.3, checked=True)
+    for number in range(480):
+        anchor = anchors[number % 2]
+        range_m = float(np.hypot(*anchor)) + rng.uniform(-0.1, 0.1)
+        common = common.follow(number // 2 / 4.0, anchor, range_m, 1.3, checked=True)
+    assert common.covariance[4, 4] ** 0.5 > 0.3
+    assert common.judge((-0.2, 0.2), 1.5, 0.05, Correction(), checked=True) == Correction()
