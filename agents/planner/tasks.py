@@ -2,7 +2,7 @@
 
 Somebody is always with each person: the nearest robot escorts them, unless the policy needs it elsewhere or it cannot
 keep up. Further robots that the policy leaves near the person follow in a file. All others drive to their goals.
-A person who announces routes needs no escort while they stand.
+A person who announces routes needs no escort while they stand, nor does one whom the policy attends to.
 """
 
 from __future__ import annotations
@@ -35,7 +35,12 @@ THERE_M: Final = 0.3
 
 
 def make_tasks(
-    plan: Plan, request: PlanRequest, fleet: Fleet, speeds_m_s: Mapping[str, float], sent: Collection[str]
+    plan: Plan,
+    request: PlanRequest,
+    fleet: Fleet,
+    speeds_m_s: Mapping[str, float],
+    sent: Collection[str],
+    attended: Collection[str],
 ) -> tuple[RobotTask, ...]:
     """The task of each robot of a plan, by falling right of way.
 
@@ -45,6 +50,7 @@ def make_tasks(
         fleet: the kinds of the robots.
         speeds_m_s: the greatest speed of each person.
         sent: the robots that operators, or empty batteries, have sent somewhere.
+        attended: the persons beside whom the policy posts robots itself.
     """
     goals = {one.robot: one.position for one in plan.placements}
     escorts: dict[str, RobotTask] = {}
@@ -57,7 +63,7 @@ def make_tasks(
         needed |= {one.robot for one in own.relays}
         if target.is_meeting_place or (own.why is not None and own.why.searches) or target.position is None:
             continue
-        if len(target.announced_path) == 1:  # the person will say so before they walk on
+        if len(target.announced_path) == 1 or target.name in attended:
             continue
         able = [
             one.robot

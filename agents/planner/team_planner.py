@@ -74,7 +74,7 @@ class TeamPlanner:
         if self._motions is not None:
             result = self._move(self._motions, situation, plan, sent, posts.short_moves)
         else:
-            result = self._give_tasks(situation.plan_request, _send(plan, sent), sent)
+            result = self._give_tasks(situation.plan_request, _send(plan, sent), sent, posts.attended)
         return replace(
             result,
             left_out=left_out,
@@ -144,13 +144,15 @@ class TeamPlanner:
             return self._site.search(situation, keeps_relays=False)
         return self._policy.plan(situation)
 
-    def _give_tasks(self, request: PlanRequest, plan: Plan, sent: Mapping[str, Point]) -> PlanResult:
+    def _give_tasks(
+        self, request: PlanRequest, plan: Plan, sent: Mapping[str, Point], attended: Collection[str]
+    ) -> PlanResult:
         """The plan with the tasks of robots that steer themselves, and the paths that they will probably take."""
         fleet, speeds_m_s = (
             self._roadmap.fleet,
             {name: one.speed_m_s for name, one in self._mission.person_traits.items()},
         )
-        tasks, paths = make_tasks(plan, request, fleet, speeds_m_s, sent), {}
+        tasks, paths = make_tasks(plan, request, fleet, speeds_m_s, sent, attended), {}
         for task in tasks:
             geodesics = fleet[task.robot].graph.geodesics
             path = geodesics.path(geodesics.nearest(request.onset.places[task.robot]), geodesics.nearest(task.goal))

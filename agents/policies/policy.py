@@ -6,7 +6,7 @@ Sightline does the rest. It makes a plan of the answer, and the robots drive the
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Protocol
 
@@ -97,6 +97,8 @@ class PlannedPosts(Posts):
     """Robot → name of each cost term → its cost of the chosen move. The recording shows them."""
     memory: object = None
     """Comes back in the next request, as ``memory.of_policy``."""
+    attended: Collection[str] = ()
+    """The persons who stand, and beside whom the policy posts robots itself. They get no escorts."""
 
     @classmethod
     def of(
@@ -106,11 +108,14 @@ class PlannedPosts(Posts):
         short_moves: bool = False,
         costs: Mapping[str, Mapping[str, float]] | None = None,
         memory: object = None,
+        attended: Collection[str] = (),
     ) -> PlannedPosts:
         """The posts of a plan."""
         relays = {relay.robot: relay.position for relay in plan.relays}
         spares = {one.robot: one.position for one in plan.placements if one.spare}
-        return cls(relays, spares, plan=plan, short_moves=short_moves, costs=costs or {}, memory=memory)
+        return cls(
+            relays, spares, plan=plan, short_moves=short_moves, costs=costs or {}, memory=memory, attended=attended
+        )
 
 
 class Policy(Protocol):
