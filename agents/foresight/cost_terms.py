@@ -9,6 +9,7 @@ from agents.foresight.driving_terms import Driving, GoalChange, NearObstacle, Ta
 from agents.foresight.homeward_term import WayHome
 from agents.foresight.link_terms import BrokenLinks, LinkQuality, Rejoining
 from agents.foresight.look_ahead import LookAhead
+from agents.foresight.ranging_term import RangingPost
 from agents.foresight.readiness_terms import ChainLateness, CornerLag, OffItinerary, SecondChain, SpareLateness
 from agents.foresight.trunk import TrunkPost
 
@@ -22,6 +23,7 @@ COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
     OffItinerary,
     SecondChain,
     LookAhead,
+    RangingPost,
     TrunkPost,
     WayHome,
     TakenGoal,

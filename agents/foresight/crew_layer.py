@@ -52,7 +52,7 @@ class CrewMemory:
     parties: Mapping[str, frozenset[str]] = field(default_factory=dict)
     hideouts: Mapping[str, Point] = field(default_factory=dict)
     """Person who is sought → where the robots go to look."""
-    itineraries: Mapping[str, object] = field(default_factory=dict)
+    kept: Mapping[str, object] = field(default_factory=dict)
 
 
 def choose_hideout(

@@ -12,6 +12,7 @@ meeting place       a target that stands and is not ranged
 far person          goals that make no chain yet; they are ordered all the same
 too few robots      the aim is the farthest stop towards the person that the robots can reach
 unexplored space    a cost term
+person who stands   a cost term that draws robots to posts with good angles
 crew                a scene for each person, whose costs the robots of that branch pay
 large floor         the fine lattice exists only around the robots
 ==================  ==========================================================================
@@ -25,7 +26,7 @@ import numpy as np
 
 from agents.foresight.chain import ChainReader
 from agents.foresight.lineup import line_up
-from agents.foresight.scene_maker import DURING, SceneMaker, goals_of
+from agents.foresight.scene_maker import DURING, SceneMaker, goals_of, keep
 from agents.foresight.tree_planner import TreePlanner
 from agents.policies.policy import PlannedPosts, Situation
 from agents.policies.request import PlanRequest
@@ -66,7 +67,8 @@ class Foresight:
             ChainReader(scene, request, self._mission.base_station.name, goals_of(chosen)).plan(person.relays_needed),
             short_moves=True,
             costs={name: move.costs for name, move in chosen.items()},
-            memory=None if scene.itinerary is None else scene.itinerary.itinerary,
+            memory=keep(scene, chosen),
+            attended=[target.name] if scene.ranging_posts else [],
         )
 
     def _plan_without_robots(self, request: PlanRequest) -> Plan:

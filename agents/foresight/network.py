@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import cached_property
 
 import numpy as np
@@ -32,6 +33,11 @@ class StopNetwork:
     def relays(self) -> Ints:
         """(n,): the fewest relays of a chain that ends at each stop, with the one there; -1 if no chain reaches it."""
         return count_links(self.linked, np.arange(len(self.linked)) == 0)
+
+    @cached_property
+    def as_drawn(self) -> LinkModel:
+        """The links between members without room to spare. A link that stands may graze a corner."""
+        return replace(self.links, sight=self.target_links.sight)
 
     def reaching(self, targets: Floats) -> Bools:
         """Which stops are linked with which positions (M, 2) of the target, metres: (n, M) bool."""

@@ -13,6 +13,7 @@ from agents.foresight.constants import FORESIGHT_COSTS, PRESSED, RELAXED, Urgenc
 from agents.foresight.moves import Lineup, MoveModel, RobotMoves
 from agents.foresight.network import StopNetwork
 from agents.foresight.outlook import Outlook
+from agents.foresight.ranging_posts import RangingPosts
 from agents.targets.forecast import PathForecast
 from agents.targets.target import Target
 from planning.arrays import Bools, Floats, Ints
@@ -60,6 +61,8 @@ class MoveScene:
     """(f, 2, 2) float, metres: the borders of the floor beyond which robots can explore."""
     itinerary: Draft | None = None
     """For an announced path."""
+    ranging_posts: RangingPosts | None = None
+    """For a person who stands."""
 
     ousts: bool = True
     """Whether a robot may take a goal that another robot has chosen, if it is clearly there first."""

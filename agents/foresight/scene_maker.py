@@ -14,6 +14,7 @@ from agents.foresight.constants import FORESIGHT_COSTS
 from agents.foresight.itinerary import Itinerary, ItineraryMaker
 from agents.foresight.moves import Lineup, MoveModel, RobotMoves, Stops
 from agents.foresight.network import StopNetwork
+from agents.foresight.ranging_posts import RangingPosts, aim_at_posts, choose_posts
 from agents.foresight.scene import MoveScene
 from agents.mission import Mission
 from agents.policies.policy import Situation
@@ -98,19 +99,23 @@ class SceneMaker:
         )
 
     def choose(
-        self, scenes: Sequence[MoveScene], situation: Situation, itineraries: Mapping[str, object]
+        self, scenes: Sequence[MoveScene], situation: Situation, kept: Mapping[str, object]
     ) -> dict[str, ChosenMove]:
-        """The move of each robot. ``itineraries`` has what the last plan left for each person."""
+        """The move of each robot. ``kept`` has what the last plan left for each person (:func:`keep`)."""
         for scene in scenes:
             scene.crew = scenes
         for scene in (one for one in scenes if one.rows):
             scene.follow(scenes[0].turns)
-            target, network, before = scene.target, scene.network, itineraries.get(scene.target.name)
+            target, network, before = scene.target, scene.network, kept.get(scene.target.name)
+            scene.ranging_posts = choose_posts(scene, before if isinstance(before, RangingPosts) else None)
             if len(target.announced_path) > 1 and scene.leisure < 1.0 and scene.is_aim_person:
                 maker = self._itinerary_maker(network.links, network.target_links, scene.target_speed_m_s)
                 path, before = np.array(target.announced_path), before if isinstance(before, Itinerary) else None
                 scene.itinerary = maker.draft(path, self.model.lead_s, scene.members, before)
-        return dict(zip(situation.robots, choose_moves(scenes[0]), strict=True))
+        chosen = choose_moves(scenes[0])
+        for scene in scenes:
+            chosen = aim_at_posts(scene, chosen)
+        return dict(zip(situation.robots, chosen, strict=True))
 
     def forecast(self, target: Target, hideout: Point | None = None) -> PathForecast:
         """Where a target may be at the model's forecast times; at the hideout, if it is sought."""
@@ -152,6 +157,16 @@ class SceneMaker:
 def goals_of(chosen: Mapping[str, ChosenMove]) -> dict[str, Point]:
     """Robot → the goal of its move, metres, map frame."""
     return {name: (float(move.goal[0]), float(move.goal[1])) for name, move in chosen.items()}
+
+
+def keep(scene: MoveScene, chosen: Mapping[str, ChosenMove]) -> Itinerary | RangingPosts | None:
+    """What the next plan needs for the person of a scene. A robot that has taken another's goal takes its post too."""
+    if scene.itinerary is not None:
+        return scene.itinerary.itinerary
+    if (posts := scene.ranging_posts) is None:
+        return None
+    owners = [move.chosen_by for move in chosen.values()]
+    return replace(posts, of_row={owners.index(row): post for row, post in posts.of_row.items()})
 
 
 def _links_to(target: Target, links: LinkModel, floor: Environment) -> LinkModel:

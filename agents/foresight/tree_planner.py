@@ -15,7 +15,7 @@ from agents.foresight.crew_layer import ALLOTS_S, CrewMemory, allot_robots, choo
 from agents.foresight.lineup import line_up
 from agents.foresight.moves import Lineup, RobotMoves
 from agents.foresight.scene import MoveScene
-from agents.foresight.scene_maker import DURING, Expected, SceneMaker, goals_of
+from agents.foresight.scene_maker import DURING, Expected, SceneMaker, goals_of, keep
 from agents.policies.policy import PlannedPosts, Situation
 from agents.policies.request import PlanRequest
 from agents.policies.site import Site
@@ -66,15 +66,16 @@ class TreePlanner:
         for name, person, team in zip(forecasts, crew, lineups, strict=True):
             weight = WEIGHTS.get(allotment.states[name], 1.0) / len(memory.parties[name])
             scenes.append(maker.stage(situation, team, moves, person, allotment.robots[name], weight))
-        chosen = maker.choose(scenes, situation, memory.itineraries)
+        chosen = maker.choose(scenes, situation, memory.kept)
         successors = {names[move.chosen_by]: name for name, move in chosen.items() if move.chosen_by is not None}
         allotment = allotment.renamed(successors)
-        itineraries = {one.target.name: one.itinerary.itinerary for one in scenes if one.itinerary is not None}
+        kept = {one.target.name: keep(one, chosen) for one in scenes}
         return PlannedPosts.of(
             self._read_tree(request, crew, scenes, allotment, goals_of(chosen)),
             short_moves=True,
             costs={name: move.costs for name, move in chosen.items()},
-            memory=replace(memory, allotment=allotment, itineraries=itineraries),
+            memory=replace(memory, allotment=allotment, kept=kept),
+            attended=[one.target.name for one in scenes if one.ranging_posts],
         )
 
     def _read_tree(

@@ -75,11 +75,11 @@ def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds
     return Receding(Gap(third_m, newest.time_s - age_s, newest.time_s), away_m_s)
 
 
-def read_latest(log: Iterable[TimedRange], radios: LearnedBounds, now_s: float) -> LatestRanges:
-    """The ranges of a log that are no older than :data:`LATEST_S`."""
+def read_latest(log: Iterable[TimedRange], radios: LearnedBounds, since_s: float) -> LatestRanges:
+    """The ranges of a log from some time on."""
     ranges = []
     for one in log:
-        if one.time_s >= now_s - LATEST_S:
+        if one.time_s >= since_s:
             peer = one.peer.rpartition(".")[0]
             stated_m = one.bound_m if isinstance(one.bound_m, tuple) else (one.bound_m, one.bound_m)
             range_m, bounds_m = radios.read(peer, one.range_m, stated_m)

@@ -23,7 +23,7 @@ from agents.mission import Mission
 from agents.records import Estimate, LogLine
 from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Event, Heard, Publish, Record, Woken
-from agents.sensing.latest_ranges import Gap, LatestRanges, Receding, read_latest, read_least, read_receding
+from agents.sensing.latest_ranges import LATEST_S, Gap, LatestRanges, Receding, read_latest, read_least, read_receding
 from agents.sensing.radio_findings import findings
 from agents.sensing.range_batches import RangeBatches
 from agents.sensing.range_message import (
@@ -246,9 +246,9 @@ class SharedEstimate:
         sketch = self.state_at(now_s).sketch
         return None if sketch is None else replace(sketch, time_s=now_s, newest_s=self.newest_s)
 
-    def latest(self, now_s: float) -> LatestRanges:
-        """The ranges of the last moments."""
-        return read_latest(self._ranges.log, self.radios, now_s)
+    def latest(self, now_s: float, over_s: float = LATEST_S) -> LatestRanges:
+        """The ranges of the last moments, or of up to :data:`KEPT_S` seconds."""
+        return read_latest(self._ranges.log, self.radios, now_s - over_s)
 
     def where(self, now_s: float) -> tuple[WalkedRegion, float] | None:
         """Everywhere that the person may have been at a recent time, and that time; None before the first range."""

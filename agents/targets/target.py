@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from agents.sensing.target_set import TargetSet
 from agents.targets.track import ParticleTrack
+from planning.arrays import Floats
 from protocol.messages import Point
 
 
@@ -32,6 +33,9 @@ class Target:
     """Velocity of the middle of that set."""
     track: ParticleTrack | None = None
     """Likely positions and velocities within that set. It guides the robots, and no promise rests on it."""
+    standing: Floats | None = None
+    """(n, 2): where the person has probably stood for the last seconds. None unless the ranges show that they have,
+    and always None for a team that drives in stages."""
     ranged_by: frozenset[str] = frozenset()
     """Names of the peers that range the person at present."""
     without_radio: frozenset[str] = frozenset()
@@ -55,12 +59,13 @@ class Glance(NamedTuple):
     position: Point
     """Roughly; metres, map frame."""
     ranged_by: frozenset[str] = frozenset()
+    stands: bool = False
     others: tuple[Glance, ...] = ()
     """The same for each further person of a crew."""
 
     def differs(self, before: Glance, moved_m: float) -> bool:
-        """Whether somebody has come, gone, or moved so far since an earlier glance, or is ranged by other peers."""
-        if len(self.others) != len(before.others) or self.ranged_by != before.ranged_by:
+        """Whether somebody has since come, gone, stopped, set off or moved so far, or is ranged by other peers."""
+        if (len(self.others), self.ranged_by, self.stands) != (len(before.others), before.ranged_by, before.stands):
             return True
         pairs = zip(self.others, before.others, strict=True)
         return math.dist(self.position, before.position) >= moved_m or any(

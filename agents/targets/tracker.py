@@ -21,9 +21,11 @@ from agents.targets.explored_part import explored_part
 from agents.targets.habit import leave_footprint
 from agents.targets.particle_filter import ParticleFilter
 from agents.targets.sightings import Sightings
+from agents.targets.standing import WINDOW_S, StandingWatch
 from agents.targets.target import Glance, Target
 from agents.targets.track import ParticleTrack
 from agents.team.latest_reports import LatestReports
+from planning.arrays import Floats
 from planning.environment import Environment
 from planning.world.world import World
 from protocol.messages import Point, State
@@ -122,6 +124,7 @@ class RangedTracker:
         """The latest track; None before the first range."""
         self._standby: TargetSet | None = None
         """The set in whose middle the track is; None while the filter makes the track."""
+        self._standing = StandingWatch(1.0 / mission.ranging.rate_hz)
         self._middles: deque[tuple[float, Point]] = deque()
         """Time and middle of the sets within the last :data:`DRIFT_OVER_S`, and of the one before; oldest first."""
 
@@ -150,25 +153,21 @@ class RangedTracker:
         """Nothing: the person announces no goal."""
 
     def glance(self, now_s: float) -> Glance | None:
-        """The middle of the set, and who ranges the person; None while nobody does."""
+        """The middle of the set, who ranges the person, and whether they stand; None while nobody does."""
         known, seen_by = self._estimate.where(now_s), self._estimate.seen_by(now_s)
         circle = None if known is None or not seen_by else known[0].circle
-        return None if circle is None else Glance(circle[0], seen_by)
+        return None if circle is None else Glance(circle[0], seen_by, self._find_standing(now_s) is not None)
 
     def target(self, now_s: float) -> Target:
         """The person now. Before the first range the target has neither region nor track."""
         mission, estimate = self._mission, self._estimate
-        self._build_filter, self._outdated = self._outdated or self._build_filter, None
-        region = estimate.target(now_s)
-        if region is not None and self._explored is not None and (shape := estimate.state_at(now_s).region) is not None:
-            region = explored_part(region, shape, self._explored, estimate.latest(now_s))
-        if region is not None:
-            self._advance(region)
+        region = self._update(now_s)
         return Target(
             name=mission.tracked_agent.name,
             region=region,
             drift_m_s=self._drift_m_s(),
             track=None if region is None or self._standby is not None else self.track,
+            standing=self._find_standing(now_s),
             ranged_by=estimate.seen_by(now_s),
             without_radio=estimate.deaf,
             chains=mission.redundancy,
@@ -183,8 +182,24 @@ class RangedTracker:
     def fresh_track(self, time_s: float) -> ParticleTrack | None:
         """The filter's track at a recent time, or a later one; None before the first range."""
         if self.track is None or self._standby is not None or self.track.time_s < time_s:
-            self.target(time_s if self.track is None else max(time_s, self.track.time_s))
+            self._update(time_s if self.track is None else max(time_s, self.track.time_s))
         return self.track
+
+    def _update(self, now_s: float) -> TargetSet | None:
+        """Advance the track to the present set, and return that set."""
+        self._build_filter, self._outdated = self._outdated or self._build_filter, None
+        estimate = self._estimate
+        region = estimate.target(now_s)
+        if region is not None and self._explored is not None and (shape := estimate.state_at(now_s).region) is not None:
+            region = explored_part(region, shape, self._explored, estimate.latest(now_s))
+        if region is not None:
+            self._advance(region)
+        return region
+
+    def _find_standing(self, now_s: float) -> Floats | None:
+        if self.track is None or self._standby is not None or self._mission.motion != "steering":
+            return None
+        return self._standing.find(self.track.places, self._estimate.latest(now_s, WINDOW_S).ranges, now_s)
 
     def _may_be_at(self, position: Point, now_s: float) -> bool:
         """Whether a body that a scanner shows may be this person."""
