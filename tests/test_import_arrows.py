@@ -90,7 +90,7 @@ MAY_USE = {
     " protocol protocol/*",
     "agents/situation": "agents agents/sensing agents/team agents/tree planning/environment protocol/messages"
     " agents/mapping planning/links planning/world protocol/election protocol/relaying",
-    "agents/mapping": "agents agents/advice agents/planner agents/policies agents/sensing"
+    "agents/mapping": "agents agents/advice agents/drivers agents/planner agents/policies agents/sensing"
     " agents/steering agents/targets agents/team estimation/measurements planning/* protocol/messages",
     "agents/recording": "agents agents/driving agents/mapping agents/situation planning/environment planning/world"
     " protocol/carrying protocol/messages",
@@ -99,8 +99,8 @@ MAY_USE = {
     " launcher/pages planning/map_files protocol/messages",
     "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
     "launcher/starter": "launcher launcher/scenario_file agents agents/drivers planning/* protocol/messages",
-    "launcher/hosts": "launcher launcher/scenario_file agents agents/drivers agents/policies agents/ros2 planning/mapping"
-    " planning/environment protocol/buses protocol/credentials protocol/messages",
+    "launcher/hosts": "launcher launcher/scenario_file agents agents/drivers agents/policies agents/ros2"
+    " planning/mapping planning/environment protocol/buses protocol/credentials protocol/messages",
     "launcher/live": "launcher launcher/scenario_file launcher/hosts agents agents/*"
     " planning/environment planning/radio protocol protocol/*",
     "launcher/console": "launcher launcher/live launcher/review launcher/scenario_file launcher/simulation agents"

@@ -83,7 +83,7 @@ def test_each_robot_is_told_its_own_fault_and_none_is_commanded(router: str) -> 
         assert said in line
     sound = "\n".join(one.text for one in found if one.what == "robot1")
     for said in (
-        "83 % charged",
+        "76 % charged",  # it says 83 %, and is empty at 28 %
         "4.00 m to agent",
         "map > odom > base_footprint",
         "good to 0.07 m by its scan, within pose_error_m = 0.3 (/robot1/amcl_pose says 0.18 m, and is 0.06 m off)",
