@@ -71,7 +71,7 @@ def test_all_voters_get_the_same_map_through_loss_a_restart_and_a_change_of_lead
     leader, before = team.team.leader(), team.shape("obstacle")
     team.peers[leader].kill()
     team.until(9.0).peers[leader].start()
-    team.until(13.0)
+    team.until(16.0)  # it has to follow the leader first, and the map is then sent once a second, with losses
     (corrections,) = {team.tables(voter).corrections for voter in team.mission.voters.voters}
     assert corrections.revision[0] > 1 and not before.is_empty
     assert team.shape("obstacle").buffer(0.1).contains(shapely.union(before, shapely.Point(4.0, 0.35)))
