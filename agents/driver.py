@@ -2,7 +2,7 @@
 
 Implement :class:`Driver` for a robot of your own, and name it in a scenario (docs/drivers.md). :class:`RobotDriver` is
 how a peer sees any body: the built-in :class:`DiscDriver`, or yours behind
-:class:`agents.drivers.guarded.GuardedDriver`, which believes nothing unchecked.
+:class:`agents.hardware.guarded.GuardedDriver`, which believes nothing unchecked.
 """
 
 from __future__ import annotations
@@ -14,10 +14,10 @@ from dataclasses import dataclass, field
 from random import Random
 from typing import Final, Protocol, TypeAlias, runtime_checkable
 
-from agents.drivers.limits import WheelLimits as WheelLimits
-from agents.drivers.localisation import Localisation
-from agents.drivers.scanned import Scanned
-from agents.drivers.simulated_scanner import SimulatedScanner
+from agents.hardware.localisation import Localisation
+from agents.hardware.scanned import Scanned
+from agents.hardware.simulated_scanner import SimulatedScanner
+from agents.hardware.wheel_limits import WheelLimits as WheelLimits
 from agents.records import LogLine, Mishap
 from planning.environment import Environment
 from protocol.messages import Point

@@ -2,7 +2,7 @@
 
 Every part receives every event and answers with effects; of messages it receives only the kinds that it hears. Parts
 take their turns in a fixed order and need not know each other. A part that needs another's knowledge receives that
-other part when the mind is composed (:mod:`agents.composition`), and comes after it in the order.
+other part when the mind is composed (:mod:`agents.peer.composition`), and comes after it in the order.
 
 A part requests wake-ups through its :attr:`~Part.next_s`. A part that finds work during another event sets this to a
 time in the past, which wakes it immediately.

@@ -13,7 +13,7 @@ from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
 
-from agents.bodies.manners import Manners
+from agents.simulated.person.manners import Manners
 from planning.radio.radio_model import RadioModel
 from planning.world.door_radii import DoorRadii
 from protocol.carrying.channels import ChannelKind
@@ -51,14 +51,14 @@ class Wandering(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
 
 
 class Touring(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="tour"):
-    """The agent visits far rooms at random, by shortest paths (:mod:`agents.bodies.tour`)."""
+    """The agent visits far rooms at random, by shortest paths (:mod:`agents.simulated.person.tour`)."""
 
     pause_s: float = 2.0
     start_after_s: float = 3.0
 
 
 class Evading(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="evade"):
-    """The agent goes where nobody of the team sees it (:mod:`agents.bodies.evasion`)."""
+    """The agent goes where nobody of the team sees it (:mod:`agents.simulated.person.evasion`)."""
 
     pause_s: float = 0.0
     start_after_s: float = 3.0
@@ -67,7 +67,7 @@ class Evading(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 class Accompanying(
     msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="accompany"
 ):
-    """The agent stays with another person of the crew (:mod:`agents.bodies.company`)."""
+    """The agent stays with another person of the crew (:mod:`agents.simulated.person.company`)."""
 
     person: str
     pause_s: float = 0.0
@@ -114,7 +114,7 @@ class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     """If the robots are too few, the team keeps the persons with the higher numbers; among equals, the earlier ones."""
     enters_s: float = 0.0
     leaves_s: float | None = None
-    """Mission times at which the person comes in, and sets off to leave (:mod:`agents.crew.attendance`)."""
+    """Mission times at which the person comes in, and sets off to leave (:mod:`agents.tracking.attendance`)."""
 
 
 class GeographicAnchor(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -178,7 +178,7 @@ class RangingModel(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
 
 
 class DriverChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Whose code moves a robot's body (:mod:`agents.drivers.loading`)."""
+    """Whose code moves a robot's body (:mod:`agents.hardware.loading`)."""
 
     driver: str
     """``package.module:Class``, or the short name of a built-in driver."""
@@ -306,7 +306,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     redundancy: int = 1
     """2: spares make a second way to the agent, which shares no relay with the chain."""
     search: Literal["chain", "exact", "one-edge", "fixed"] = "chain"
-    """How the leader finds chains (:mod:`agents.policies.deployments.proposals`)."""
+    """How the leader finds chains (:mod:`agents.thesis.deployments.proposals`)."""
     policy: PolicyChoice | None = None
     """Who decides where everybody stands; None: a built-in policy (:func:`agents.policies.loading.policy_of`)."""
     motion: Literal["steering", "stages"] = "stages"
@@ -314,12 +314,13 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     a certified motion, as in the thesis. Stored missions without this field drove in stages. A mission that needs more
     than the stages offer runs by steering all the same (:meth:`as_run`)."""
     retreat_after_s: float = 10.0
-    """After so long without a leader, robots go back the way that they have come (:mod:`agents.driving.retreat`)."""
+    """After so long without a leader, robots go back the way that they have come
+    (:mod:`agents.thesis.stages.retreat`)."""
     leave_chain_to_find: bool = True
     """Whether robots leave the chain to look for an agent that has been lost for long
     (:mod:`agents.policies.search_party`)."""
     topology: TreeMethod = "optimum"
-    """How the leader finds the trees that it proposes (:mod:`agents.tree.topology`)."""
+    """How the leader finds the trees that it proposes (:mod:`agents.team.topology`)."""
     announces: bool = True
     """Whether the agent announces its position and goal; otherwise it only answers ranging."""
     ranging: RangingModel = RangingModel()
@@ -332,19 +333,20 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     pose_error_m: float = 0.0
     """Greatest distance between where a robot or the base station is and where it takes itself to be."""
     pose_noise_m: float = 0.0
-    """Standard deviation of the built-in robots' poses on each axis (:mod:`agents.drivers.localisation`)."""
+    """Standard deviation of the built-in robots' poses on each axis (:mod:`agents.hardware.localisation`)."""
     pose_jump_m: float = 0.0
     """Length of the jumps by which their localisation corrects itself."""
     tracking_error_m: float = 0.0
-    """Greatest distance between a robot's way and a body that knows its place (:mod:`agents.driving.tolerance`)."""
+    """Greatest distance between a robot's way and a body that knows its place
+    (:mod:`agents.thesis.stages.tolerance`)."""
     nodes: int = 0
     """How many small routers each robot carries, which it can leave behind (:mod:`agents.leading.node_drops`)."""
     body: Literal["disc", "differential"] = "disc"
-    """Kind of the built-in robots: :class:`agents.driver.DiscDriver`, or :mod:`agents.drivers.differential`."""
+    """Kind of the built-in robots: :class:`agents.driver.DiscDriver`, or :mod:`agents.hardware.differential`."""
     slip: float = 0.0
     """Greatest share of their way that the built-in robots' wheels lose."""
     scanner: bool = False
-    """Whether robots have laser scanners. Built-in ones get :mod:`agents.drivers.simulated_scanner`."""
+    """Whether robots have laser scanners. Built-in ones get :mod:`agents.hardware.simulated_scanner`."""
     braking_s: float = 0.0
     """Longest time that a robot drives on, along its way, when it is to stand; 0: none."""
     braking_m: float = 0.0
@@ -355,7 +357,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     agent_device: bool = False
     """Whether a real person carries a peer, which takes advice and data."""
     heeds: bool = False
-    """Whether the simulated person follows the advice (:mod:`agents.bodies.heeding`)."""
+    """Whether the simulated person follows the advice (:mod:`agents.simulated.person.heeding`)."""
     manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
     anchor: GeographicAnchor | None = None

@@ -1,8 +1,8 @@
 """The interface between a peer's decisions and their surroundings: events and the time go in, effects come out.
 
-A :class:`Role` uses no socket, clock, thread or file. :mod:`agents.shell` feeds it events and carries out its effects,
-both live (:mod:`agents.runtime`) and in virtual time (``launcher.simulation``). So the same role objects run in both. A
-role is deterministic: equal events at equal times give equal effects. Most roles are composed of parts
+A :class:`Role` uses no socket, clock, thread or file. :mod:`agents.peer.shell` feeds it events and carries out its
+effects, both live (:mod:`agents.runtime`) and in virtual time (``launcher.simulation``). So the same role objects run
+in both. A role is deterministic: equal events at equal times give equal effects. Most roles are composed of parts
 (:mod:`agents.mind`).
 """
 
@@ -14,8 +14,8 @@ from typing import Any, Final, Protocol, TypeAlias
 import msgspec
 
 from agents.driver import Battery, Ranged
-from agents.drivers.limits import WheelLimits
-from agents.drivers.scanned import Scanned
+from agents.hardware.scanned import Scanned
+from agents.hardware.wheel_limits import WheelLimits
 from agents.records import AnyRecord
 from protocol.buses.bus import PeerAppeared, PeerVanished
 from protocol.core import Persist, Written

@@ -1,6 +1,6 @@
 """One peer as a process: ``python -m agents.runtime MISSION.json NAME``. Started by the launcher's supervisor.
 
-One thread runs the role (:mod:`agents.peer_loop`). A second thread runs
+One thread runs the role (:mod:`agents.peer.peer_loop`). A second thread runs
 computations and returns their results as events. A third waits for the signal to end, and then arms a watchdog that
 needs no Python lock. So even a process whose main thread hangs ends within two seconds. If the launcher dies, the
 kernel kills this process at once.
@@ -28,9 +28,9 @@ from queue import SimpleQueue
 from typing import TYPE_CHECKING, Final
 
 if TYPE_CHECKING:
-    from agents.composition import Casting
     from agents.mission import Mission
-    from agents.recording.recorder import Recorder
+    from agents.peer.composition import Casting
+    from agents.peer.recording.recorder import Recorder
     from agents.role import Called, Compute, JobDone, Written
     from protocol.buses.inbox import Inbox
 
@@ -124,11 +124,11 @@ def call_oneself(name: str) -> None:
 def import_all() -> None:
     """Import everything that a peer needs, so that forks have it already. The recorder alone takes half a second."""
     for module in (
-        "agents.composition",
-        "agents.peer_loop",
-        "agents.recording.recorder",
-        "agents.shell",
-        "agents.user_data",
+        "agents.peer.composition",
+        "agents.peer.peer_loop",
+        "agents.peer.recording.recorder",
+        "agents.peer.shell",
+        "agents.peer.user_data",
         "protocol.buses.inbox",
         "protocol.buses.zenoh_bus",
     ):
@@ -146,18 +146,18 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
         ending: tells when to end.
         casting: the team's, if one exists already; else the map is read from the folder.
     """
-    from agents.body_places import BODIES, BodyPlaces
-    from agents.composition import Casting
-    from agents.drivers.guarded import GuardedDriver
-    from agents.drivers.simulated_battery import SimulatedBattery
-    from agents.mission_clock import MissionClock
-    from agents.passing_on import heard_kinds, pass_on
-    from agents.peer_loop import LaterRecords, PeerLoop
+    from agents.hardware.guarded import GuardedDriver
+    from agents.hardware.simulated_battery import SimulatedBattery
+    from agents.peer.composition import Casting
+    from agents.peer.mission_clock import MissionClock
+    from agents.peer.passing_on import heard_kinds, pass_on
+    from agents.peer.peer_loop import LaterRecords, PeerLoop
+    from agents.peer.shell import PeerShell
+    from agents.peer.team_identity import identity_of
+    from agents.peer.user_data import carry_data
+    from agents.peer.voter_file import VoterFile
     from agents.role import Called
-    from agents.shell import PeerShell
-    from agents.team_identity import identity_of
-    from agents.user_data import carry_data
-    from agents.voter_file import VoterFile
+    from agents.simulated.body_places import BODIES, BodyPlaces
     from protocol.buses.inbox import Inbox
     from protocol.buses.link_faults import LINKS, LinkFilter, LinkTable
     from protocol.buses.zenoh_bus import ZenohBus
@@ -286,7 +286,7 @@ def open_recorder(file: Path, mission: Mission, name: str, incarnation: int, cas
     Raises:
         AlreadyRun: an earlier process of this incarnation has left a recording.
     """
-    from agents.recording.recorder import NullRecorder, RerunRecorder
+    from agents.peer.recording.recorder import NullRecorder, RerunRecorder
 
     if file.exists():
         raise AlreadyRun(

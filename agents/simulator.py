@@ -17,7 +17,7 @@ from numpy.typing import ArrayLike, NDArray
 
 from agents.driver import Pose
 from agents.plug_ins import Socket
-from agents.scenery import Thing
+from agents.simulated.scenery import Thing
 from planning.environment import Environment
 from protocol.messages import Point
 

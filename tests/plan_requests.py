@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from agents.policies.request import PlanRequest
-from agents.targets.target import Target
+from agents.tracking.target import Target
 
 
 def make_request(casting, onset, path=(), *, region=None, links=None, **fields):

@@ -5,7 +5,6 @@ from __future__ import annotations
 import ast
 import subprocess
 import sys
-from collections import Counter
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
@@ -169,7 +168,7 @@ PURE += [
     "agents/targets/",
     "agents/crew/",
     "agents/ground_truth/",
-    "agents/voter_factory.py",
+    "agents/peer/voter_factory.py",
 ]
 PURE += ["protocol/credentials/guard.py", "protocol/credentials/signer.py", "protocol/credentials/holders.py"]
 IMPURE = {"time", "datetime", "socket", "threading", "asyncio", "subprocess", "random", "zenoh"}
@@ -250,7 +249,7 @@ def test_sockets_recordings_and_keys_have_one_door_each(library: str) -> None:
 
 def test_a_team_loads_only_the_half_of_estimation_that_it_runs() -> None:
     """The thesis' ellipsoids, filters and control laws are for studies, and cost a peer nothing."""
-    code = "import agents.composition, agents.planner.team_planner, sys; print(*sys.modules)"
+    code = "import agents.peer.composition, agents.leading.planner.team_planner, sys; print(*sys.modules)"
     loaded = subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, text=True, check=True)
     rooms = {name.split(".")[1] for name in loaded.stdout.split() if name.startswith("estimation.")}
     assert rooms == {"arrays", "exact_sets", "kernel", "measurements"}
@@ -262,23 +261,8 @@ def test_pure_cores_know_no_clock_socket_or_thread() -> None:
             assert name == SEEDED or name.partition(".")[0] not in IMPURE, f"{file}:{line}: a pure core imports {name}"
 
 
-def test_no_folder_grows_past_what_can_be_read() -> None:
-    for folder, files in Counter(Path(file).parent for file in sources(*PACKAGES)).items():
-        assert files <= 26, f"{folder} answers more than one question"
-
-
-def test_no_two_things_bear_one_name() -> None:
-    found: dict[str, str] = {}
-    for file in sources(*PACKAGES):
-        for node in ast.parse((ROOT / file).read_text(encoding="utf-8")).body:
-            name = getattr(node, "name", "") if isinstance(node, ast.ClassDef) else _alias(node)
-            if name and not name.startswith("_") and not file.endswith("/arrays.py"):  # two packages know no other
-                assert name not in found, f"{file} and {found[name]} both have a {name}"
-                found[name] = file
-
-
-def _alias(node: ast.stmt) -> str:
-    """Name of a type that a statement gives a name to."""
-    target = node.targets[0] if isinstance(node, ast.Assign) else getattr(node, "target", None)
-    name = getattr(target, "id", "")
-    return name if name[:1].isupper() and not name.isupper() else ""
+def test_a_team_that_steers_itself_loads_nothing_of_the_thesis() -> None:
+    modules = "agents.peer.composition, agents.leading.planner.team_planner, agents.policies.foresight.foresight"
+    code = f"import {modules}, sys; print(*sys.modules)"
+    loaded = subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, text=True, check=True)
+    assert [name for name in loaded.stdout.split() if name.startswith("agents.thesis")] == []

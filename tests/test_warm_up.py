@@ -36,7 +36,7 @@ from planning.placements.placement import reachable_positions
 from planning.trees.redeployment import redeploy
 from planning.trees.shortest_paths import all_pairs, from_source
 from planning.trees.steiner import steiner_tree
-from agents.policies.deployments.deployment_planner import DeploymentPlanner
+from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 from agents.policies.whereabouts import announce
 
 for name, kind in (("room1", "aspect"), ("room2", "aspect"), ("office", "inflection")):
@@ -216,7 +216,7 @@ from estimation.warm_up import TARGET, _tight_set
 from launcher import kernels
 from launcher.simulation import simulate
 from maps.compilation.kernel_cache import observers
-from tests.agents.foresight.test_foresight import BENDS, MISSION
+from tests.agents.policies.foresight.test_foresight import BENDS, MISSION
 
 kernels.load(kernels.parts_for("points", announces={announces}))
 observers.append(print)

@@ -1,4 +1,4 @@
 """What does a leader do during its term?
 
-Start with :mod:`agents.leading.leader_term`; :mod:`agents.leading.leadership` begins and ends it.
+Start with :mod:`agents.leading.steered_term`.
 """

@@ -15,15 +15,14 @@ import math
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import Final, Protocol
+from typing import TYPE_CHECKING, Final, Protocol
 
-from agents.batteries.relief_desk import ReliefDesk
-from agents.leading.leader_term import GRACE_S, LeaderTerm
+from agents.leading.batteries.relief_desk import ReliefDesk
 from agents.leading.operator_desk import OperatorDesk
+from agents.leading.planner.result import PlanResult
 from agents.leading.request_maker import RequestMaker
 from agents.leading.steered_term import SteeredTerm
 from agents.mission import Mission
-from agents.planner.result import PlanResult
 from agents.policies.request import PlanRequest
 from agents.role import Compute, Effect, Event, JobDone
 from agents.situation.alarm_book import Concern
@@ -31,18 +30,28 @@ from agents.steering.held_ground import HeldGround
 from agents.team.allegiance import AT_ONCE_S, Allegiance
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
-from agents.tree.auction import Auctioneer
-from agents.tree.surroundings import OwnBody
-from agents.tree.topology import TeamTree
+from agents.team.surroundings import OwnBody
+from agents.team.topology import TeamTree
 from protocol.messages import Mayday, Point
+
+if TYPE_CHECKING:
+    from agents.thesis.auction import Auctioneer
+    from agents.thesis.stages.leader_term import LeaderTerm
 
 PREPARING: Final = "preparing to plan"
 PLANNING: Final = "planning"
 """Names of the jobs beside the control loop."""
 
+GRACE_S: Final = 1.5
+"""How long the first plan waits for robots that have not been heard, counted from when this peer started."""
+
+
+AGAIN_S: Final = 0.2
+"""Time between two repetitions of an order while some robots have not answered it."""
+
 
 class Planner(Protocol):
-    """The part of :class:`agents.planner.planners.Planners` that is used here. Pure, so that jobs can run it."""
+    """The part of ``Planners`` that is used here. Pure, so that jobs can run it."""
 
     def prepare(self) -> None:
         """Build or load all that planning needs."""
@@ -93,7 +102,7 @@ class Leadership:
         self._reports, self._requests, self._planner, self._body = reports, requests, planner, body
         self._complete_by_s = now_s + GRACE_S
         self._auctioneer, self._relief = auctioneer, relief
-        self._begin_term = LeaderTerm if held is None else partial(SteeredTerm, held=held)
+        self._begin_term = _staged_term() if held is None else partial(SteeredTerm, held=held)
         self._desk = OperatorDesk(mission, allegiance, reports, planner.object_to)
         self._prepared = False
         self._leading: LeaderTerm | SteeredTerm | None = None
@@ -177,3 +186,9 @@ class Leadership:
         if draft is not None:
             effects += self._auctioneer.hold(draft)
         return None
+
+
+def _staged_term() -> type[LeaderTerm]:
+    from agents.thesis.stages.leader_term import LeaderTerm
+
+    return LeaderTerm

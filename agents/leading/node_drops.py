@@ -15,7 +15,7 @@ import math
 from collections.abc import Mapping
 from typing import Any, Final
 
-from agents.leading.dispatcher import has_heard
+from agents.leading.orders import has_heard
 from agents.mission import Mission
 from protocol.messages import Authority, DeploymentOrder, Plan, Point, Router, State
 

@@ -11,12 +11,12 @@ import math
 from collections.abc import Callable, Collection, Iterable
 from typing import Final, Literal
 
-from agents.leading.dispatcher import has_heard
+from agents.leading.orders import has_heard
 from agents.mission import Mission
 from agents.role import Compute, Effect, Event, Heard, JobDone, Publish
-from agents.targets.target import Target
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
+from agents.tracking.target import Target
 from protocol.messages import Instruction, Mayday, OperatorOrder, OrderReply, Point, Term, UnreadableOrder
 
 HOLD: Final = Instruction(what="hold")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from msgspec import structs
 
 from agents.wording import describe_plan
-from protocol.messages import Authority, DeploymentOrder, Plan, Warrant
+from protocol.messages import Authority, DeploymentOrder, Plan, State, Warrant
 
 UnorderedLinks = set[frozenset[object]]
 
@@ -51,3 +51,9 @@ def _links(plan: Plan) -> tuple[UnorderedLinks, UnorderedLinks]:
         {frozenset(edge) for edge in plan.edges},
         {frozenset(places.get(name, name) for name in edge) for edge in plan.edges},
     )
+
+
+def has_heard(state: State, authority: Authority) -> bool:
+    """Whether a robot says that it has heard this order or a later one."""
+    heard = state.obeying
+    return heard is not None and (heard.epoch, heard.sequence) >= (authority.epoch, authority.sequence)

@@ -9,9 +9,8 @@ from __future__ import annotations
 import math
 from typing import Final
 
-from agents.leading.dispatcher import allow_for_s
 from agents.rhythm import EARLY_S, Rhythm
-from agents.targets.target import Glance
+from agents.tracking.target import Glance
 
 MOVED_M: Final = 0.4
 """A person who has moved so far since the last plan needs another one. One who cannot have does not, while in sight."""
@@ -21,6 +20,22 @@ DRIVING_S: Final = 1.0
 
 STANDING_S: Final = 2.0
 """The same while all robots stand. The particle filter, which advances with each plan, drops an older track."""
+
+
+QUICK_S: Final = 0.1
+"""Plans that take no longer need no allowance."""
+
+SLOWEST_S: Final = 0.6
+"""The greatest allowance: one long search says little of the next plan."""
+
+
+def allow_for_s(planning_s: float) -> float:
+    """How much more to release, seconds, after a plan that took so long.
+
+    Nothing is released while the leader plans, nor until all have accepted the result. So a slow leader releases more
+    beforehand, and plans less often: else robots would stand for most of the time.
+    """
+    return min(max(planning_s - QUICK_S, 0.0), SLOWEST_S)
 
 
 class PlanTimer:

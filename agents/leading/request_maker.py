@@ -6,15 +6,15 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Protocol
 
-from agents.crew.crew_tracker import CrewTracker
-from agents.driving.movement_authority import Onset
 from agents.mission import Mission
 from agents.mission_links import planned_links
+from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
 from agents.records import LogLine
 from agents.role import Effect, Record
-from agents.targets.target import Glance, Target
 from agents.team.link_watch import LinkWatch
+from agents.tracking.crew_tracker import CrewTracker
+from agents.tracking.target import Glance, Target
 from agents.wording import describe_place
 from planning.links.link_model import LinkModel
 from planning.world.world import World
@@ -22,7 +22,7 @@ from protocol.messages import Instruction, Point
 
 
 class Tracker(Protocol):
-    """Follows the person (:mod:`agents.targets.tracker`)."""
+    """Follows the person (:mod:`agents.tracking.tracker`)."""
 
     def goal(self) -> object:
         """A value that changes when the person announces another goal."""

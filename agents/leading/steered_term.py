@@ -1,7 +1,7 @@
 """One leader's term in a team whose robots steer themselves: plan, give tasks, and have each new tree confirmed.
 
 The tasks of a plan count at once, so nobody waits for the leader or for a teammate. The plan's links become a
-*decision* only when their ends have confirmed them (:mod:`agents.tree.topology`). Until then the order names the tree
+*decision* only when their ends have confirmed them (:mod:`agents.team.topology`). Until then the order names the tree
 before.
 """
 
@@ -14,9 +14,9 @@ from typing import Any, Final
 
 import numpy as np
 
-from agents.driving.movement_authority import Onset
 from agents.leading.operator_desk import HOLD
 from agents.leading.term_of_office import PACE_S, TermOfOffice
+from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
 from agents.rhythm import EARLY_S
 from agents.role import JobDone, Publish

@@ -3,7 +3,7 @@
 A *decision* is a choice of links and relay places. The leader repeats its order while a decision stands, each time with
 a higher authority sequence. The number of the decision rises only when links or relay places change, or a search begins
 or ends, and goes on from that of the leader before. A plan with another tree is no decision yet: first the peers
-negotiate its tree (:mod:`agents.tree.topology`).
+negotiate its tree (:mod:`agents.team.topology`).
 """
 
 from __future__ import annotations
@@ -18,19 +18,19 @@ from agents.leading.node_drops import NodeDrops
 from agents.leading.operator_desk import HOLD, OperatorDesk
 from agents.leading.orders import changes_topology, first_order, is_decision, renew
 from agents.leading.plan_timer import PlanTimer
+from agents.leading.planner.result import PlanResult
 from agents.leading.request_maker import RequestMaker
 from agents.mission import Mission
-from agents.planner.result import PlanResult
 from agents.policies.loading import OWN_POLICY, policy_of
 from agents.policies.request import PlanMemory
 from agents.records import Decision, LogLine, Planned
 from agents.role import Effect, JobDone, Record
-from agents.targets.target import Target
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
-from agents.tree.surroundings import OwnBody
-from agents.tree.topology import TeamTree
+from agents.team.surroundings import OwnBody
+from agents.team.topology import TeamTree
+from agents.tracking.target import Target
 from agents.wording import describe_left_out, describe_plan, is_on_its_way
 from protocol.election.membership import Presence
 from protocol.messages import Authority, Instruction, OrderedMotion, Plan, Point, RobotTask, Term

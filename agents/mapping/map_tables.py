@@ -8,17 +8,17 @@ from typing import Final
 import numpy as np
 import shapely
 
-from agents.advice.breaks_ahead import BreaksAhead
 from agents.driver import CLEARANCE_M
+from agents.leading.planner.planners import Planners
 from agents.mapping.areas import corrected_floor, shape_of, shapes_of
 from agents.mapping.patches import PLAN
 from agents.mission_links import nominal_links
-from agents.planner.planners import Planners
 from agents.policies.roadmap import Roadmap
 from agents.sensing.sighted_set import AgentSight
+from agents.situation.advice.breaks_ahead import BreaksAhead
 from agents.steering.floors import steered_floor
 from agents.steering.snapshot import SteeredFloor
-from agents.targets.particle_filter import ParticleFilter
+from agents.tracking.particle_filter import ParticleFilter
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from planning.mapping.expectation import Expectation

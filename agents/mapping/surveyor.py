@@ -13,7 +13,7 @@ from typing import Final, NamedTuple, Protocol
 
 import numpy as np
 
-from agents.drivers.frames import composed
+from agents.hardware.frames import composed
 from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_tables import MapTables
 from agents.mapping.tile_message import pack_tile

@@ -12,16 +12,16 @@ from agents.policies.policy import Policy
 from agents.policies.site import Site
 
 SOCKET: Final = Socket(
-    {"convoy": "agents.policies.convoy:Convoy", "thesis": "agents.policies.thesis:ThesisPolicy"},
+    {"convoy": "agents.policies.convoy:Convoy", "thesis": "agents.thesis.policy:ThesisPolicy"},
     "docs/policies.md says what a policy does",
     (FORESIGHT,),
 )
 
 
-OWN_POLICY: Final = "agents.foresight.foresight:Foresight"
+OWN_POLICY: Final = "agents.policies.foresight.foresight:Foresight"
 """The class that the name ``foresight`` stands for."""
 
-WHOLE_DEPLOYMENTS: Final = "agents.policies.deployments.policy:WholeDeployments"
+WHOLE_DEPLOYMENTS: Final = "agents.thesis.deployments.policy:WholeDeployments"
 """The reference policy for the thesis' cells, searches and auction."""
 
 

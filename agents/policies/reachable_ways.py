@@ -16,12 +16,12 @@ from typing import Final
 import numpy as np
 from msgspec import structs
 
-from agents.policies.deployments import constants
+from agents.policies import constants
 from agents.policies.whereabouts import Aim, Whereabouts
 from agents.sensing.target_set import TargetSet
-from agents.targets.constants import SEARCH
-from agents.targets.samples import sample, spread, thin
-from agents.targets.search_map import SearchMap, SearchMaps, middle_of
+from agents.tracking.constants import SEARCH
+from agents.tracking.samples import sample, spread, thin
+from agents.tracking.search_map import SearchMap, SearchMaps, middle_of
 from planning.arrays import Floats, Ints
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
@@ -41,7 +41,7 @@ class ReachableWays:
         speed_m_s: its greatest speed.
         sight: the map in which robots see the agent, or the link model on it.
         home: where to take the agent to be before the first range, so that the robots wait there.
-        table: the result of :func:`agents.targets.samples.spread`, if it is known.
+        table: the result of :func:`agents.tracking.samples.spread`, if it is known.
     """
 
     def __init__(
@@ -79,11 +79,11 @@ class ReachableWays:
         return self._nodes
 
     def chances(self, known: SearchMap, now_s: float) -> Floats:
-        """See :meth:`agents.targets.search_map.SearchMaps.chances`."""
+        """See :meth:`agents.tracking.search_map.SearchMaps.chances`."""
         return self.search_maps.chances(known, now_s)
 
     def likely(self, target: TargetSet, seeing: Floats, silent: Floats) -> TargetSet:
-        """See :meth:`agents.targets.search_map.SearchMaps.likely`."""
+        """See :meth:`agents.tracking.search_map.SearchMaps.likely`."""
         return self.search_maps.likely(target, seeing, silent)
 
     def whereabouts(

@@ -6,17 +6,17 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
-from agents.driving.movement_authority import Onset
 from agents.mission import RobotTraits
-from agents.targets.search_map import SearchMap
-from agents.targets.target import Target
+from agents.policies.onset import Onset
+from agents.tracking.search_map import SearchMap
+from agents.tracking.target import Target
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
 from planning.world.world import World
 from protocol.messages import Plan, Point, RobotTask
 
 if TYPE_CHECKING:
-    from agents.policies.deployments.auction_lot import Bids
+    from agents.thesis.deployments.auction_lot import Bids
 
 
 @dataclass(frozen=True, eq=False)

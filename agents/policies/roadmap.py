@@ -11,12 +11,12 @@ from numpy.typing import ArrayLike
 
 from agents.mission import Mission
 from agents.mission_links import planned_links
-from agents.policies.deployments.constants import DEPLOYMENTS
+from agents.policies.constants import DEPLOYMENTS
 from agents.policies.fleet import Fleet, alike, each_its_own
 from agents.policies.reachable_ways import ReachableWays
 from agents.policies.search_party import SearchParty
-from agents.targets.samples import spread
-from agents.targets.search_map import SearchMaps
+from agents.tracking.samples import spread
+from agents.tracking.search_map import SearchMaps
 from planning.arrays import Ints
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
@@ -31,7 +31,7 @@ from planning.trees.deployment import NO_CHAIN
 from planning.world.world import World
 
 if TYPE_CHECKING:
-    from agents.policies.deployments.deployment_planner import DeploymentPlanner
+    from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 
 PLACEMENTS_PER_LINK: Final = 4.0
 """Where links are short, placements are so close together that this many lie along the longest link …"""
@@ -179,7 +179,7 @@ class Roadmap:
         return wanted_m if wanted_m < choose_spacing(self.links.sight, free) else None
 
     def _build_deployments(self) -> DeploymentPlanner:
-        from agents.policies.deployments.deployment_planner import DeploymentPlanner
+        from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 
         mission = self.mission
         return DeploymentPlanner(

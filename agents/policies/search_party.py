@@ -2,7 +2,7 @@
 
 A chain finds an agent round the next corner. Farther off, only its end finds anything, and slowly. So the robots leave
 the chain and spread: each goes to the place from which it soon sees most of where the agent may be
-(:mod:`agents.targets.search_map`) and no other robot looks.
+(:mod:`agents.tracking.search_map`) and no other robot looks.
 
 Robots and places are chosen one after another, the best pair first. That is no optimum, but near it in tests.
 
@@ -19,7 +19,7 @@ from functools import cached_property
 import numpy as np
 
 from agents.policies.fleet import Fleet
-from agents.targets.constants import SEARCH
+from agents.tracking.constants import SEARCH
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.links.link_model import LinkModel

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 import numpy as np
 from numpy.typing import ArrayLike
 
-from agents.policies.deployments.routed_chain import RoutedChain
 from agents.policies.policy import PlannedPosts, Posts, Situation
 from agents.policies.roadmap import Roadmap
 from agents.policies.search import plan_search
@@ -18,7 +17,8 @@ from planning.placements.placement_graph import PlacementGraph
 from protocol.messages import Point
 
 if TYPE_CHECKING:
-    from agents.policies.deployments.deployment_planner import DeploymentPlanner
+    from agents.thesis.deployments.deployment_planner import DeploymentPlanner
+    from agents.thesis.deployments.routed_chain import RoutedChain
 
 
 class Site:
@@ -104,7 +104,7 @@ class Site:
     def chain(self, situation: Situation, place: Point) -> dict[str, Point] | None:
         """The cheapest relays between the base station and a place, from the base station outward.
 
-        The cost is what they drive, and a little for each link (:mod:`agents.policies.deployments.proposals`). None:
+        The cost is what they drive, and a little for each link (:mod:`agents.thesis.deployments.proposals`). None:
         these robots make no such chain.
 
         Complexity: O(2^k N²) at worst, for k robots and N placements.

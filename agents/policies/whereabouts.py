@@ -16,7 +16,7 @@ from dataclasses import dataclass, replace
 
 import numpy as np
 
-from agents.policies.deployments import constants
+from agents.policies import constants
 from planning.arrays import Floats
 from planning.paths.polyline import length, walk
 from protocol.messages import ChainReason, Point

@@ -15,7 +15,7 @@ from typing import Any, Final
 import numpy as np
 
 from agents.driver import Pose
-from agents.drivers.frames import SAME_FRAME, Place, composed, inverted
+from agents.hardware.frames import SAME_FRAME, Place, composed, inverted
 from planning.arrays import Floats
 
 SIGMAS: Final = 3.0

@@ -9,8 +9,8 @@ from itertools import pairwise
 from typing import Any, Final, Protocol
 
 from agents.driver import Pose
-from agents.drivers.limits import WheelLimits
-from agents.drivers.steering import REST, Wheels, foresee, steer
+from agents.hardware.path_control import REST, Wheels, foresee, steer
+from agents.hardware.wheel_limits import WheelLimits
 from agents.ros2.messages import message
 from agents.ros2.transport import Node
 from agents.ros2.twists import CommandHeader, TwistPublisher

@@ -16,7 +16,7 @@ import numpy as np
 from scipy.spatial import KDTree
 
 from agents.driver import Pose, Scan
-from agents.drivers.frames import Place, composed
+from agents.hardware.frames import Place, composed
 from agents.ros2.body_place import FITS_S, BodyPlace, stamp_of
 from planning.arrays import Floats
 

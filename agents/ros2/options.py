@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from importlib import import_module
 from typing import ClassVar, Final
 
-from agents.drivers.limits import WheelLimits
+from agents.hardware.wheel_limits import WheelLimits
 from agents.plug_ins import EXTRAS
 from agents.ros2.ranging.topics import range_topics
 from agents.ros2.transport import LOOPBACK

@@ -9,9 +9,9 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from agents.driver import Battery, Driver, Pose, Ranged, Scan
-from agents.drivers.frames import Place
-from agents.drivers.limits import WheelLimits
-from agents.drivers.steering import Wheels
+from agents.hardware.frames import Place
+from agents.hardware.path_control import Wheels
+from agents.hardware.wheel_limits import WheelLimits
 from agents.ros2.battery_state import battery_of
 from agents.ros2.commands import TICK_S, Commands, VelocityCommands, WayCommands
 from agents.ros2.laser import LaserReader

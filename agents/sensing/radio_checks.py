@@ -1,7 +1,7 @@
 """Ranges to team members tell how wrong a radio is, for their places are known.
 
 The built-in radio measures one of them with each question to the agent
-(:mod:`agents.ground_truth.teammate_ranges`). A real one reports what it likes
+(:mod:`agents.simulated.teammate_ranges`). A real one reports what it likes
 (:class:`agents.driver.Ranged`). Only members that stand count: the place of one that drives is old when it is heard.
 Nor does a range through unexplored space count, for nobody knows whether walls are in it.
 """

@@ -11,7 +11,7 @@ by this distance. Answers later than :data:`LATE_S` are worth little and ignored
 
 An asker that does not know exactly where it is widens the bound by its pose error, too.
 
-In virtual time the built-in radio reads the distance off the true world (:mod:`agents.ground_truth.person_ranges`). A
+In virtual time the built-in radio reads the distance off the true world (:mod:`agents.simulated.person_ranges`). A
 question is sent only during a fault of the person's process or link.
 
 With each question the built-in radio also ranges a team member (:mod:`agents.sensing.radio_checks`). What that tells of

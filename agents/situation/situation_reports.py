@@ -27,8 +27,8 @@ from agents.team.latest_reports import LatestReports
 from agents.team.link_watch import LinkWatch
 from agents.team.routers import known_routers
 from agents.team.standing_orders import StandingOrders
+from agents.team.surroundings import OwnBody
 from agents.team.team_links import TeamLinks
-from agents.tree.surroundings import OwnBody
 from planning.links.link_model import LinkModel
 from protocol.election.membership import Presence
 from protocol.messages import AlarmReport, ChainReport, MapArea, PersonContact, Point, State

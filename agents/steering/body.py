@@ -7,7 +7,7 @@ from collections import deque
 from dataclasses import dataclass
 from typing import Final, Literal
 
-from agents.drivers.limits import BUILT_IN_LIMITS, WheelLimits
+from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
 from agents.mission import Mission
 from planning.steering.rollouts import BodyState, Dynamics, advance
 from protocol.messages import Point

@@ -13,7 +13,7 @@ from typing import Final, NamedTuple, Protocol
 import numpy as np
 from msgspec import structs
 
-from agents.drivers.limits import BUILT_IN_LIMITS
+from agents.hardware.wheel_limits import BUILT_IN_LIMITS
 from agents.mission import Mission
 from agents.role import Drive, Woken
 from agents.steering.activity import ActivityWatch

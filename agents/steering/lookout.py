@@ -10,8 +10,8 @@ import numpy as np
 from agents.mission import Mission
 from agents.steering.body import USUAL_DELAY, SteeredBody
 from agents.steering.snapshot import PersonForecast
-from agents.targets.track import ParticleTrack
-from agents.targets.tracker import AnnouncedTracker, RangedTracker
+from agents.tracking.track import ParticleTrack
+from agents.tracking.tracker import AnnouncedTracker, RangedTracker
 from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
 from planning.paths.geodesic_table import GeodesicTable

@@ -34,7 +34,7 @@ def device(
 ) -> None:
     """Serve the page for the person's phone: advice, messages, mayday and voice. Call it where their peer runs."""
     with plainly():
-        from agents.team_identity import identity_of
+        from agents.peer.team_identity import identity_of
         from launcher.device.phone_door import PhoneDoor, read_certificate
         from launcher.device.phone_page import page_served
         from launcher.live.order_words import choose_person

@@ -76,7 +76,7 @@ def order(
     run: Annotated[str | None, typer.Option(help="Folder or name of the run; the latest if not given.")] = None,
 ) -> None:
     """Give a running team an order, such as to hold, or to close an area of the map."""
-    from agents.mission_clock import MissionClock
+    from agents.peer.mission_clock import MissionClock
     from launcher.live.operator import send_order
     from launcher.live.order_words import addressed, describe_order
     from launcher.live.room_words import floor_of, read_room_order
@@ -100,7 +100,7 @@ def goal(
     person: Annotated[str | None, typer.Option(metavar="NAME", help="In a crew: the person who is to go.")] = None,
 ) -> None:
     """Send the simulated person of a running mission to a goal."""
-    from agents.mission_clock import MissionClock
+    from agents.peer.mission_clock import MissionClock
     from launcher.live.operator import send_goal
     from launcher.live.order_words import choose_person
     from launcher.live.room_words import floor_of, read_goal

@@ -6,7 +6,7 @@ import math
 from collections.abc import Iterator
 
 from agents.mission import Mission
-from agents.recording.recorder import REFEREE
+from agents.peer.recording.recorder import REFEREE
 from agents.records import Advance, AnyRecord, Charge, Connectivity, Decision, Estimate, LogLine, Ordered, Track
 from protocol.messages import (
     Alarm,

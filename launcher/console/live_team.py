@@ -15,8 +15,8 @@ import msgspec
 from msgspec import structs
 
 from agents.mission import Mission, read_mission
-from agents.mission_clock import MissionClock
-from agents.team_identity import identity_of
+from agents.peer.mission_clock import MissionClock
+from agents.peer.team_identity import identity_of
 from launcher.console.feed import KINDS, PAST_S, Feed, Past, PeersUp
 from launcher.console.frames import (
     AnswerFrame,

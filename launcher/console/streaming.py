@@ -13,11 +13,11 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Final
 
-from agents.mission_clock import MissionClock
-from agents.recording.recorder import RerunRecorder
-from agents.recording.recorder_file import Served
+from agents.peer.mission_clock import MissionClock
+from agents.peer.recording.recorder import RerunRecorder
+from agents.peer.recording.recorder_file import Served
+from agents.peer.team_identity import identity_of
 from agents.records import Told
-from agents.team_identity import identity_of
 from launcher.console.companion import Companion
 from launcher.console.feed import KINDS, Feed
 from launcher.console.live_records import LiveRecords

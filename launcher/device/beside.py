@@ -5,8 +5,8 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Iterator
 
-from agents.led_clock import LED_CLOCK
 from agents.mission import Mission, RosterEntry
+from agents.peer.led_clock import LED_CLOCK
 from launcher.console.door import LOOPBACK, is_own_address
 from launcher.device.phone_door import PhoneDoor
 from launcher.device.phone_page import page_served

@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Final
 
 import msgspec
 
-from agents.mission_clock import MissionClock
-from agents.team_identity import identity_of
+from agents.peer.mission_clock import MissionClock
+from agents.peer.team_identity import identity_of
 from launcher.console.companion import companion
 from launcher.console.door import Door
 from launcher.console.server import PAGE

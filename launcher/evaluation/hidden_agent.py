@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Final
 
 from msgspec import structs
 
-from agents.bodies.tour import Tour
 from agents.mission import Accompanying
+from agents.simulated.person.tour import Tour
 from launcher.wording import counted
 from planning.placements.compiled_map import CompiledMap
 from planning.world.world import World

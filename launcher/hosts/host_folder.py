@@ -12,11 +12,11 @@ from typing import TYPE_CHECKING, Final
 
 import msgspec
 
-from agents.drivers.loading import BUILT_IN, load
-from agents.floor_files import save_floors
+from agents.hardware.loading import BUILT_IN, load
 from agents.mission import Mission, read_mission, write_mission
+from agents.peer.floor_files import save_floors
 from agents.policies.loading import SOCKET, check_policy
-from agents.scenery import NO_SCENERY, Scenery
+from agents.simulated.scenery import NO_SCENERY, Scenery
 from launcher.hosts.driver_files import driver_files, installed_package
 from launcher.hosts.places import elsewhere, hosts_of
 from launcher.scenario_file.scenario import ScenarioFault

@@ -12,8 +12,8 @@ from typing import Final
 import msgspec
 
 from agents.mission import Mission
-from agents.mission_clock import since_start_s
-from agents.team_identity import identity_of
+from agents.peer.mission_clock import since_start_s
+from agents.peer.team_identity import identity_of
 from launcher.hosts.guest_book import GuestBook
 from launcher.hosts.host_messages import HostReport, HostWord, meeting_key, offer_key
 from launcher.hosts.parcels import parcel_key, take_into

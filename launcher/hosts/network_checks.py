@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Final
 
 from agents.mission import Mission
-from agents.mission_clock import since_start_s
+from agents.peer.mission_clock import since_start_s
 from launcher.hosts.finding import Finding
 from launcher.hosts.greeting import describe_deaf, describe_guest, describe_relays
 from launcher.hosts.guest_book import GuestBook

@@ -16,7 +16,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from agents.mission import Mission
-from agents.team_identity import identity_of
+from agents.peer.team_identity import identity_of
 from launcher.hosts.host_messages import echo_key
 from launcher.hosts.places import hosts_of
 from protocol.buses.questions import QuestionBus

@@ -15,7 +15,7 @@ from typing import Annotated, Final
 import msgspec
 
 from agents.mission import Mission
-from agents.team_identity import identity_of
+from agents.peer.team_identity import identity_of
 from launcher.hosts.host_messages import LONGEST_WAIT_S, errand_key, offer_key
 from launcher.hosts.places import launcher_endpoints
 from launcher.hosts.route_choice import HostRoute, RouteChoice

@@ -2,7 +2,7 @@
 
 A killed process gets SIGKILL, a paused one SIGSTOP. A link is cut in the process that listens
 (:mod:`protocol.buses.link_faults`), and a body's pace is set in a file that its process reads
-(:mod:`agents.body_places`). Everything goes into the recording, so that a review can say what a fault led to.
+(:mod:`agents.simulated.body_places`). Everything goes into the recording, so that a review can say what a fault led to.
 Other kinds of :mod:`launcher.scenario_file.fault_timetable` need virtual time.
 """
 
@@ -14,9 +14,9 @@ from typing import TypeAlias
 
 from msgspec import structs
 
-from agents.body_places import BodyPlaces
 from agents.mission import Mission
 from agents.records import Mishap
+from agents.simulated.body_places import BodyPlaces
 from launcher.live.supervisor import PeerProcesses
 from launcher.scenario_file.fault_timetable import (
     LEADER,

@@ -21,7 +21,7 @@ import time
 from pathlib import Path
 from typing import Final
 
-from agents.composition import Casting
+from agents.peer.composition import Casting
 from agents.runtime import call_oneself, tie_to
 from launcher.live.processes import be_peer, leave_launcher
 

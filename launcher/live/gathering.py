@@ -10,9 +10,9 @@ from typing import Final
 
 from rich.console import Console
 
-from agents.body_places import BodyPlaces
 from agents.mission import Mission
-from agents.mission_clock import MissionClock, since_start_s
+from agents.peer.mission_clock import MissionClock, since_start_s
+from agents.simulated.body_places import BodyPlaces
 from launcher.hosts.greeting import describe_deaf, describe_guest, describe_missing
 from launcher.hosts.guest_book import Guest, GuestBook
 from launcher.hosts.host_folder import digest_mission

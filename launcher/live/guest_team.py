@@ -8,12 +8,12 @@ from pathlib import Path
 from msgspec import structs
 from rich.console import Console
 
-from agents.body_places import BODIES, BodyPlaces
-from agents.composition import Casting
-from agents.floor_files import load_floors, load_scenery
-from agents.led_clock import LED_CLOCK, LedClock
 from agents.mission import Mission
-from agents.mission_clock import MissionClock, since_start_s
+from agents.peer.composition import Casting
+from agents.peer.floor_files import load_floors, load_scenery
+from agents.peer.led_clock import LED_CLOCK, LedClock
+from agents.peer.mission_clock import MissionClock, since_start_s
+from agents.simulated.body_places import BODIES, BodyPlaces
 from launcher.hosts.clock_match import ClockMatch
 from launcher.hosts.host_messages import HostWord, PeerThere, RunBegins
 from launcher.live.fork_server import ForkServer

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable
 
-from agents.body_places import BodyPlaces
 from agents.mission import Mission
-from agents.mission_clock import since_start_s
+from agents.peer.mission_clock import since_start_s
+from agents.simulated.body_places import BodyPlaces
 from launcher.hosts.meeting import Meeting
 from launcher.hosts.places import address_of
 

@@ -22,10 +22,10 @@ from typing import Any, TypeAlias
 import msgspec
 from rich.console import Console
 
-from agents.composition import Casting
-from agents.drivers.loading import NEEDED, RANGES, check
+from agents.hardware.loading import NEEDED, RANGES, check
 from agents.mission import Mission
-from agents.mission_clock import since_start_s
+from agents.peer.composition import Casting
+from agents.peer.mission_clock import since_start_s
 from agents.plug_ins import UnfitPlugIn
 from agents.runtime import import_all
 from launcher.hosts.clock_match import ClockMatch

@@ -9,7 +9,7 @@ from typing import Final
 from rich.console import Console
 
 from agents.mission import Mission
-from agents.recording.recorder import RerunRecorder
+from agents.peer.recording.recorder import RerunRecorder
 from agents.records import Mishap
 from launcher.scenario_file.run_folder import RECORDINGS
 from launcher.terminal import tell

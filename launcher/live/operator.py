@@ -11,7 +11,7 @@ from typing import TypeVar
 import msgspec
 
 from agents.mission import Mission
-from agents.team_identity import identity_of
+from agents.peer.team_identity import identity_of
 from launcher.live.order_words import why_no_goal
 from launcher.scenario_file.scenario import ScenarioFault
 from protocol.buses.bus import Received

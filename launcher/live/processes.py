@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import NoReturn
 
 from agents import runtime
-from agents.composition import Casting
+from agents.peer.composition import Casting
 
 _LOOK_S = 0.05
 """Time between two looks whether a process has ended, where the system does not tell."""

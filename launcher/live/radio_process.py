@@ -18,11 +18,11 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.body_places import BODIES, BodyPlaces
-from agents.ground_truth.changing_floor import ChangingFloor
 from agents.mission import Mission
-from agents.mission_clock import MissionClock
+from agents.peer.mission_clock import MissionClock
 from agents.runtime import call_oneself, tie_to
+from agents.simulated.body_places import BODIES, BodyPlaces
+from agents.simulated.changing_floor import ChangingFloor
 from launcher.hosts.places import address_of, endpoint
 from launcher.live.forwarded_links import ForwardedLink
 from launcher.live.processes import leave_launcher

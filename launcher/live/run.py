@@ -16,12 +16,12 @@ from pathlib import Path
 from msgspec import structs
 from rich.console import Console
 
-from agents.body_places import BODIES, BodyPlaces
 from agents.mission import Mission
-from agents.mission_clock import MissionClock
+from agents.peer.mission_clock import MissionClock
+from agents.peer.team_identity import identity_of
 from agents.records import Mishap
 from agents.runtime import import_all
-from agents.team_identity import identity_of
+from agents.simulated.body_places import BODIES, BodyPlaces
 from launcher.hosts.meeting import Meeting
 from launcher.hosts.places import elsewhere
 from launcher.kernels import load

@@ -10,11 +10,11 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any, Final
 
 from agents.mission import Mission
+from agents.peer.team_identity import identity_of
 from agents.plug_ins import EXTRAS
 from agents.ros2.map_grid import map_grid
 from agents.ros2.mission_markers import MissionMarkers
 from agents.ros2.transport import NoRosDomain, Publisher, open_node
-from agents.team_identity import identity_of
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import tell
 from planning.environment import Environment

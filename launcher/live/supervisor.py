@@ -21,10 +21,10 @@ from pathlib import Path
 from time import monotonic
 from typing import Protocol
 
-from agents.composition import Casting
 from agents.mission import Mission
+from agents.peer.composition import Casting
+from agents.peer.voter_file import VoterFile
 from agents.runtime import WOULD_JOIN_WRONGLY
-from agents.voter_file import VoterFile
 from launcher.live.fork_server import ForkServer, ServerGone
 from launcher.live.processes import fork_peer, spawn, wait_for_end
 from launcher.scenario_file.run_folder import RECORDINGS

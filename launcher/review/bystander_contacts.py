@@ -7,7 +7,7 @@ from typing import Final
 import msgspec
 import numpy as np
 
-from agents.scenery import BYSTANDER_RADIUS_M
+from agents.simulated.scenery import BYSTANDER_RADIUS_M
 from launcher.review.contacts import STANDING_M_S, TOUCHING_M
 from launcher.trace.mission_trace import MissionTrace
 from planning.arrays import Floats
@@ -34,8 +34,8 @@ def find_bystander_contacts(trace: MissionTrace) -> tuple[BystanderContact, ...]
     """All contacts by time, judged at the robots' recorded positions; None if the world has no bystanders."""
     if trace.true_floor is None or not trace.scenery.bystanders:
         return None
-    from agents.ground_truth.bystanders import bystanders_of  # loads compiled code, which other reviews do without
-    from agents.ground_truth.changing_floor import ChangingFloor
+    from agents.simulated.bystanders import bystanders_of  # loads compiled code, which other reviews do without
+    from agents.simulated.changing_floor import ChangingFloor
 
     found = []
     bystanders = bystanders_of(ChangingFloor(trace.true_floor, trace.scenery.things), trace.scenery, trace.seed)

@@ -10,10 +10,10 @@ from tempfile import TemporaryDirectory
 
 from msgspec import json, structs
 
-from agents.floor_files import load_floors, load_scenery
 from agents.mission import Mission
 from agents.mission_links import needs_referee
-from agents.recording.recorder import REFEREE, RerunRecorder
+from agents.peer.floor_files import load_floors, load_scenery
+from agents.peer.recording.recorder import REFEREE, RerunRecorder
 from launcher.review.radio_hops import record_hops
 from launcher.review.recordings import merge, read_records
 from launcher.review.referee import record_verdicts

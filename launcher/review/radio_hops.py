@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from agents.recording.recorder import RerunRecorder
-from agents.recording.recorder_radio import Hops
+from agents.peer.recording.recorder import RerunRecorder
+from agents.peer.recording.recorder_radio import Hops
 from launcher.review.report import sample
 from launcher.trace.mission_trace import MissionTrace
 from protocol.messages import Point

@@ -11,7 +11,7 @@ from launcher.review.radio_hops import record_hops
 from launcher.review.referee import record_verdicts
 
 if TYPE_CHECKING:
-    from agents.recording.recorder import Recorder
+    from agents.peer.recording.recorder import Recorder
     from launcher.scenario_file.preparation import Preparation
     from launcher.trace.mission_trace import MissionTrace
 
@@ -29,7 +29,7 @@ def record_simulation(
     """
     if file is None:
         return live(None)
-    from agents.recording.recorder import RerunRecorder
+    from agents.peer.recording.recorder import RerunRecorder
 
     mission, environment, graph = preparation.mission, preparation.environment, preparation.casting.roadmap.graph
     recorder = RerunRecorder(file, team=mission.team, recording_id=f"{mission.team}-{seed}", peer="simulation")

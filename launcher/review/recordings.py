@@ -1,7 +1,7 @@
 """Merges the recordings of a run, reads their records, and shows them.
 
-The ``.rrd`` file is the only source. A run is measured on the journal that :mod:`agents.recording.recorder` writes into
-it.
+The ``.rrd`` file is the only source. A run is measured on the journal that :mod:`agents.peer.recording.recorder` writes
+into it.
 """
 
 from __future__ import annotations
@@ -22,8 +22,8 @@ import msgspec
 from rerun.chunk import LazyChunkStream, RrdReader, StoreEntry
 from rerun.experimental import ViewerClient
 
-from agents.recording.recorder import JOURNAL
-from agents.recording.recorder_layout import TIMELINE
+from agents.peer.recording.recorder import JOURNAL
+from agents.peer.recording.recorder_layout import TIMELINE
 from agents.records import AnyRecord
 from launcher.scenario_file.run_folder import RECORDINGS, RunFolder
 

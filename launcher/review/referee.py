@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 import numpy as np
 from msgspec.structs import replace
 
-from agents.recording.recorder import REFEREE, Recorder
+from agents.peer.recording.recorder import REFEREE, Recorder
 from agents.records import Connectivity
 from agents.team.network import describe_network
 from launcher.review.connection import members_with

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import groupby
 
-from agents.driving.certificate_judge import certificate_judge
 from agents.mapping.areas import corrected_floor
 from agents.mission import Mission
+from agents.thesis.stages.certificate_judge import certificate_judge
 from launcher.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from planning.world.corrected_world import corrected_world

@@ -10,7 +10,7 @@ from typing import Final
 
 import msgspec
 
-from agents.advice.advice_words import PACES
+from agents.situation.advice.advice_words import PACES
 from launcher.trace.mission_trace import MissionTrace
 from launcher.wording import counted
 from protocol.messages import ChainReport

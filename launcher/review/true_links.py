@@ -9,7 +9,7 @@ from itertools import combinations
 
 import numpy as np
 
-from agents.ground_truth.changing_floor import ChangingFloor
+from agents.simulated.changing_floor import ChangingFloor
 from launcher.trace.mission_trace import MissionTrace
 from planning.arrays import Bools, Floats
 from planning.environment import Environment

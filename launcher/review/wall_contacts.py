@@ -14,8 +14,8 @@ import shapely
 from numpy.typing import NDArray
 
 from agents.driver import CLEARANCE_M
-from agents.drivers.limits import TICK_S
-from agents.scenery import Thing
+from agents.hardware.wheel_limits import TICK_S
+from agents.simulated.scenery import Thing
 from agents.simulator import THING, WALL, Testimony
 from launcher.trace.mission_trace import MissionTrace, Trail
 from planning.arrays import Floats

@@ -16,8 +16,8 @@ from collections.abc import Mapping, Sequence
 from typing import Final, Protocol
 
 from agents.mission import Mission
+from agents.peer.shell import PeerShell
 from agents.sensing.shared_estimate import SharedEstimate
-from agents.shell import PeerShell
 from agents.team.allegiance import Allegiance
 from launcher.rules.body_rules import BodyRules
 from launcher.rules.ground_rules import GroundRules

@@ -8,8 +8,8 @@ from functools import cache
 from itertools import chain
 from typing import Any, Final, TypeAlias
 
-from agents.composition import Casting
 from agents.mission import Mission
+from agents.peer.composition import Casting
 from protocol.election.roster import Roster
 
 OURS: Final = ("agents.", "protocol.", "estimation.")

@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from itertools import pairwise
 from typing import Final
 
-from agents.bodies.robot import Robot
-from agents.driving.path_follower import distance_off
+from agents.hardware.path_follower import distance_off
 from agents.mission import Mission
+from agents.thesis.stages.robot import Robot
 from launcher.rules.violation import BrokenRule
 from launcher.simulation.simulated_peer import SimulatedPeer
 from protocol.messages import DeploymentOrder, Envelope, MemberWay, Point

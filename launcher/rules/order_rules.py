@@ -11,11 +11,11 @@ from typing import Any, Final, Protocol
 from shapely import LineString
 from shapely import Point as Place
 
-from agents.bodies.robot import Robot
-from agents.driving.motion_message import end_stage, piece
+from agents.team.motion_message import end_stage, piece
 from agents.team.standing_orders import StandingOrders
-from agents.tree.auction import Auctioneer
-from agents.tree.topology import TeamTree
+from agents.team.topology import TeamTree
+from agents.thesis.auction import Auctioneer
+from agents.thesis.stages.robot import Robot
 from launcher.rules.violation import BrokenRule
 from launcher.simulation.simulated_peer import SimulatedPeer, holds_lease
 from protocol.messages import (

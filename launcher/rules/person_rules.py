@@ -6,8 +6,8 @@ import math
 from itertools import product
 from typing import Final
 
-from agents.ground_truth.visit import is_there
 from agents.mission import Mission
+from agents.simulated.visit import is_there
 from launcher.rules.body_rules import LOOK_S, ROUNDING_M
 from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam

@@ -6,8 +6,8 @@ from typing import Final
 
 import shapely
 
-from agents.ground_truth.changing_floor import ChangingFloor
 from agents.mission import Mission
+from agents.simulated.changing_floor import ChangingFloor
 from launcher.rules.body_rules import LOOK_S
 from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam

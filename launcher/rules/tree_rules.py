@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from agents.team.latest_reports import LatestReports
-from agents.tree.topology import TeamTree
+from agents.team.topology import TeamTree
 from launcher.rules.order_rules import agree
 from launcher.rules.violation import BrokenRule
 from launcher.simulation.simulated_peer import SimulatedPeer

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from msgspec import json
 
-from agents.drivers.loading import NEEDED, RANGES, can_range, check, follows_clock, load, range_targets
+from agents.hardware.loading import NEEDED, RANGES, can_range, check, follows_clock, load, range_targets
 from agents.mission import FORESIGHT, DriverChoice, Mission, PolicyChoice
 from agents.plug_ins import UnfitPlugIn
 from agents.policies.blame import FailedPolicy, locate

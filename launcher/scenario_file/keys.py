@@ -7,7 +7,7 @@ from pathlib import Path
 
 from msgspec import structs
 
-from agents.drivers.loading import BUILT_IN
+from agents.hardware.loading import BUILT_IN
 from agents.mission import Mission
 from launcher.scenario_file.scenario import Scenario, ScenarioFault
 from protocol.credentials.holders import LAUNCHER, KeyFault, is_exposed, why_unprotected

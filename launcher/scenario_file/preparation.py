@@ -11,8 +11,6 @@ from pathlib import Path
 
 from msgspec import structs
 
-from agents.composition import Casting
-from agents.driving.movement_authority import Onset
 from agents.mission import (
     Accompanying,
     Behaviour,
@@ -31,12 +29,14 @@ from agents.mission import (
     Touring,
     Wandering,
 )
-from agents.policies.deployments.deployment_planner import MOST_TO_PLAN_ON, remedy_for
+from agents.peer.composition import Casting
 from agents.policies.loading import OWN_POLICY, policy_of
+from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.sensing.rehearsal import rehearse
-from agents.targets.target import Target
+from agents.thesis.deployments.deployment_planner import MOST_TO_PLAN_ON, remedy_for
+from agents.tracking.target import Target
 from launcher.kernels import parts_for, warm_up
 from launcher.scenario_file.battery_checks import check_batteries
 from launcher.scenario_file.channels_table import channels_of

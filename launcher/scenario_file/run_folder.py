@@ -9,8 +9,8 @@
 ``recordings/``    one rerun file per process: ``<peer>.<incarnation>.rrd``
 ``logs/``          the output of the processes, one file per peer
 ``promises/``      the votes that each voter must remember after a restart
-``clocks/``        when mission time began, by each machine's clock (:mod:`agents.mission_clock`)
-``bodies``         where each body stands (:mod:`agents.body_places`)
+``clocks/``        when mission time began, by each machine's clock (:mod:`agents.peer.mission_clock`)
+``bodies``         where each body stands (:mod:`agents.simulated.body_places`)
 ``links``          what the links lose on purpose (:mod:`protocol.buses.link_faults`)
 ``control``        socket for ``sightline fault``, while the run lasts
 ``console``        address of the console, if one was asked for (:mod:`launcher.console`)
@@ -38,9 +38,9 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from agents.floor_files import save_floors
 from agents.mission import Mission, read_mission, write_mission
-from agents.scenery import NO_SCENERY, Scenery
+from agents.peer.floor_files import save_floors
+from agents.simulated.scenery import NO_SCENERY, Scenery
 from launcher.scenario_file.scenario import ScenarioFault
 
 if TYPE_CHECKING:

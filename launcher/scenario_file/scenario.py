@@ -18,7 +18,7 @@ import msgspec
 from msgspec import Meta
 
 import maps
-from agents.drivers.limits import OFF_M
+from agents.hardware.wheel_limits import OFF_M
 from agents.mission import FORESIGHT, GeographicAnchor, Remark, margin_of
 from launcher.scenario_file.channels_table import misdeclared
 from launcher.scenario_file.fault_timetable import Duration, Fault, FaultyTimetable, timetable_of

@@ -8,11 +8,11 @@ from pathlib import Path
 
 import shapely
 
-from agents.ground_truth.ground_truth import GroundTruth
-from agents.ground_truth.physics import SimulatorFault
 from agents.mission import Mission, Replay
 from agents.plug_ins import UnfitPlugIn
-from agents.scenery import Scenery, SimulatorChoice, Thing
+from agents.simulated.ground_truth import GroundTruth
+from agents.simulated.physics import SimulatorFault
+from agents.simulated.scenery import Scenery, SimulatorChoice, Thing
 from launcher.scenario_file.ground import named
 from launcher.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.wording import text_of

@@ -9,7 +9,7 @@ from typing import Final
 
 import shapely
 
-from agents.scenery import Thing
+from agents.simulated.scenery import Thing
 from launcher.scenario_file.ground import Ground, is_grid, named
 from launcher.scenario_file.scenario import Scenario, find_map
 

@@ -7,7 +7,7 @@ from typing import Annotated, Any, Final
 import msgspec
 from msgspec import Meta
 
-from agents.scenery import Thing
+from agents.simulated.scenery import Thing
 from protocol.messages import Point
 
 MOST_THINGS: Final = 1000
@@ -22,7 +22,7 @@ MissionSeconds = Annotated[float, Meta(ge=0, le=86400)]
 
 
 class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[[world.things]]``: a :class:`~agents.scenery.Thing`, given by either its outline or a box."""
+    """``[[world.things]]``: a :class:`~agents.simulated.scenery.Thing`, given by either its outline or a box."""
 
     outline: tuple[Point, ...] = ()
     box: tuple[float, ...] = ()

@@ -7,8 +7,8 @@ from typing import Final
 
 import shapely
 
-from agents.ground_truth.changing_floor import sides_of
-from agents.scenery import Thing
+from agents.simulated.changing_floor import sides_of
+from agents.simulated.scenery import Thing
 from agents.simulator import SimulatedDisc, SimulatorSetup
 from planning.arrays import Floats
 

@@ -15,7 +15,7 @@ import numpy as np
 import shapely
 
 from agents.driver import Pose
-from agents.ground_truth.changing_floor import ChangingFloor
+from agents.simulated.changing_floor import ChangingFloor
 from agents.simulator import THING, WALL, Simulator, SimulatorSetup
 from launcher.simulation.mujoco_model import (
     ANTENNA_M,

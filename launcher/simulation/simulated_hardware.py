@@ -8,14 +8,14 @@ from random import Random
 from typing import TYPE_CHECKING, Final
 
 from agents.driver import Battery, VelocityDriver, WayDriver
-from agents.drivers.guarded import GuardedDriver
+from agents.hardware.guarded import GuardedDriver
 from agents.role import Persist, Written
 
 if TYPE_CHECKING:
-    from agents.composition import PeerBody
     from agents.driver import Ranged
-    from agents.drivers.limits import WheelLimits
-    from agents.drivers.scanned import Scanned
+    from agents.hardware.scanned import Scanned
+    from agents.hardware.wheel_limits import WheelLimits
+    from agents.peer.composition import PeerBody
     from agents.records import LogLine, Mishap
     from protocol.buses.simulated_bus import VirtualTime
     from protocol.messages import Point

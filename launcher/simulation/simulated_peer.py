@@ -11,13 +11,13 @@ from collections.abc import Callable, Mapping
 from functools import lru_cache, partial
 from typing import TYPE_CHECKING, Final, TypeVar
 
-from agents.drivers.simulated_battery import SimulatedBattery
-from agents.ground_truth.person_ranges import PersonRanges
-from agents.passing_on import heard_kinds, pass_on
+from agents.hardware.simulated_battery import SimulatedBattery
+from agents.peer.passing_on import heard_kinds, pass_on
+from agents.peer.shell import PeerShell, read
 from agents.records import AnyRecord
 from agents.role import Compute, JobDone, Persist, Role, Written
 from agents.sensing.shared_estimate import SharedEstimate
-from agents.shell import PeerShell, read
+from agents.simulated.person_ranges import PersonRanges
 from agents.team.allegiance import Allegiance
 from agents.team.data_routes import DataRoutes
 from launcher.simulation.simulated_data import SimulatedData
@@ -29,8 +29,8 @@ from protocol.keys import CARRY, route
 from protocol.relaying.parcels import decode_frame
 
 if TYPE_CHECKING:
-    from agents.composition import Casting, PeerBody
     from agents.mission import Mission
+    from agents.peer.composition import Casting, PeerBody
     from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
     from protocol.messages import Point
     from protocol.relaying.relaying_bus import RelayingBus

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 from msgspec import structs
 
-from agents.composition import Casting
 from agents.mission import Mission
+from agents.peer.composition import Casting
 from agents.records import AnyRecord, Carried
 from launcher.scenario_file.fault_timetable import Timetable
 from launcher.simulation.fault_injection import FaultInjection
@@ -26,7 +26,7 @@ from planning.radio.coverage import Coverage
 from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
 
 if TYPE_CHECKING:
-    from agents.recording.recorder import Recorder
+    from agents.peer.recording.recorder import Recorder
 
 UNTIL_TOLD_S: Final = 60.0
 """Duration of missions that set none."""

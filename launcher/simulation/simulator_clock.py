@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from agents.drivers.limits import TICK_S
-from agents.ground_truth.physics import Physics
+from agents.hardware.wheel_limits import TICK_S
+from agents.simulated.physics import Physics
 from protocol.buses.simulated_bus import VirtualTime
 from protocol.messages import Point
 

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 import msgspec
 
-from agents.drivers.profiles import PROFILES
+from agents.hardware.profiles import PROFILES
 from launcher.scenario_file.person_tables import WALKING_M_S as WALKING_M_S
 from launcher.scenario_file.robot_tables import Robots, is_outpaced, with_profile
 from launcher.scenario_file.scenario import Agent, Base, Scenario

@@ -15,8 +15,8 @@ from tempfile import TemporaryDirectory
 from typing import Final
 
 from agents.mission import GeographicAnchor, Mission
-from agents.mission_clock import MissionClock
-from agents.team_identity import identity_of
+from agents.peer.mission_clock import MissionClock
+from agents.peer.team_identity import identity_of
 from launcher.console.talk import Talk
 from launcher.live.observer import HEARD_KINDS, TeamView
 from launcher.scenario_file.run_folder import RunFolder

@@ -30,7 +30,7 @@ from agents.records import (
     TopologyChange,
     Track,
 )
-from agents.scenery import NO_SCENERY, Scenery
+from agents.simulated.scenery import NO_SCENERY, Scenery
 from agents.simulator import Testimony
 from launcher.trace.leader_terms import LeaderTerms, find_leader_terms
 from launcher.trace.person_trace import PersonTrace

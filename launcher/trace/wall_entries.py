@@ -11,7 +11,7 @@ import numpy as np
 import shapely
 from numpy.typing import NDArray
 
-from agents.scenery import Thing
+from agents.simulated.scenery import Thing
 from launcher.trace.mission_trace import MissionTrace, Trail
 from planning.arrays import Bools
 from planning.environment import Environment

@@ -142,6 +142,10 @@ class ScanOnMap:
         counts = (int(count[0]) for count in self._count(found[None], found_rad))
         return ScanFit(found, found_rad, int(holds.sum()), axes[:, 0], len(self._arms), *counts)
 
+    def rules_out(self, position: Floats, fit: ScanFit) -> bool:
+        """Whether the scan rules out a position (2,) beside a fit. If it does not, the fit may lie on furniture."""
+        return bool(self._count(position[None], fit.turn_rad)[2][0] >= fit.against + 2 * STRAY_RAYS)
+
     def slide(self, fit: ScanFit, most_m: float) -> tuple[float, float]:
         """From where to where along ``fit.along`` the scanner can be, of all shifts up to ``most_m``, in metres.
 

@@ -8,13 +8,13 @@ import pytest
 import shapely
 from msgspec import structs
 
-from agents.composition import Casting
 from agents.driver import DiscDriver
-from agents.ground_truth.bystanders import bystanders_of
-from agents.ground_truth.changing_floor import ChangingFloor
-from agents.ground_truth.thing_bumper import ThingBumper
 from agents.mission import Scripted
-from agents.scenery import Scenery, Thing
+from agents.peer.composition import Casting
+from agents.simulated.bystanders import bystanders_of
+from agents.simulated.changing_floor import ChangingFloor
+from agents.simulated.scenery import Scenery, Thing
+from agents.simulated.thing_bumper import ThingBumper
 from launcher.review.bystander_contacts import find_bystander_contacts
 from launcher.review.chain_breaks import describe_cause
 from launcher.review.figures_in_words import tell_figures

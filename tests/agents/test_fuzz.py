@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from agents.composition import Casting
+from agents.peer.composition import Casting
 from protocol.buses.bus import Received
 from protocol.keys import ADDRESSED_KINDS, Address
 from protocol.messages import BODIES

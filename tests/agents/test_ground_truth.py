@@ -7,11 +7,11 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.composition import Casting
-from agents.ground_truth.person_ranges import PersonRanges
-from agents.ground_truth.teammate_ranges import TeammateRanges
 from agents.mission import Scripted
-from agents.scenery import Scenery, Thing
+from agents.peer.composition import Casting
+from agents.simulated.person_ranges import PersonRanges
+from agents.simulated.scenery import Scenery, Thing
+from agents.simulated.teammate_ranges import TeammateRanges
 from launcher.review.figures_in_words import tell_figures
 from launcher.review.report import measure
 from launcher.simulation import SimulatedTeam, simulate
@@ -62,8 +62,10 @@ def test_no_part_of_a_voters_mind_can_reach_the_true_floor(announces):
 
 @pytest.mark.long
 def test_only_the_composition_imports_the_ground_truth():
-    users = {file for file in sources("agents") for _, name, _ in imports(file) if "agents.ground_truth" in name}
-    assert {file for file in users if not file.startswith("agents/ground_truth/")} == {"agents/composition.py"}
+    users = {
+        file for file in sources("agents") for _, name, _ in imports(file) if "agents.simulated.ground_truth" in name
+    }
+    assert {file for file in users if not file.startswith("agents/simulated/")} == {"agents/peer/composition.py"}
 
 
 @pytest.mark.long

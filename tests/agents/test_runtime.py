@@ -7,10 +7,10 @@ from typing import NoReturn
 
 import pytest
 
-from agents.composition import Casting
 from agents.mission import Mission
-from agents.recording import recorder
-from agents.recording.recorder import NullRecorder
+from agents.peer.composition import Casting
+from agents.peer.recording import recorder
+from agents.peer.recording.recorder import NullRecorder
 from agents.runtime import open_recorder
 from planning.environment import Environment
 

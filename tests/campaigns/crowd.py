@@ -25,7 +25,7 @@ from typing import Final
 import numpy as np
 
 from agents.mission import read_mission
-from agents.team_identity import identity_of
+from agents.peer.team_identity import identity_of
 from protocol.buses.bus import BusEvent, Received
 from protocol.buses.zenoh_bus import ZenohBus
 from protocol.credentials.holders import LAUNCHER

@@ -24,11 +24,11 @@ from typing import Final, Literal
 
 import msgspec
 
-from agents.composition import Casting
 from agents.mission import Mission
+from agents.peer.composition import Casting
+from agents.peer.shell import MAXIMUM_OPERATORS, PeerShell
 from agents.records import AnyRecord, LogLine, TermChange
 from agents.role import Compute, Effect, Event, Heard, JobDone, Persist, Written
-from agents.shell import MAXIMUM_OPERATORS, PeerShell
 from planning.environment import Environment
 from protocol.buses.bus import BusEvent, Received
 from protocol.keys import Address

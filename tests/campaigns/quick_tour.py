@@ -14,11 +14,10 @@ from types import SimpleNamespace
 
 import numpy as np
 
-from agents.composition import Casting
-from agents.crew.person_senses import PersonSenses
-from agents.driving.movement_authority import Onset
 from agents.mind import Mind
 from agents.mission import Mission
+from agents.peer.composition import Casting
+from agents.peer.person_senses import PersonSenses
 from agents.policies.request import PlanMemory, PlanRequest
 from agents.role import Drive, Heard, JobDone, Publish, Woken
 from agents.sensing.ranging import Transponder
@@ -26,8 +25,9 @@ from agents.steering.driver_seat import DriverSeat
 from agents.steering.ground_book import GroundBook, ground_needs
 from agents.steering.held_ground import HeldGround
 from agents.steering.lookout import PersonLookout
-from agents.targets.tracker import RangedTracker
 from agents.team.latest_reports import LatestReports
+from agents.thesis.stages.movement_authority import Onset
+from agents.tracking.tracker import RangedTracker
 from launcher.scenario_file.scenario import ScenarioFault
 from planning.environment.connectivity import component_labels
 from protocol.election import LEASE_S

@@ -8,8 +8,8 @@ from hashlib import sha256
 
 import msgspec
 
-from agents.composition import Casting
 from agents.mission import Mission
+from agents.peer.composition import Casting
 from agents.records import AnyRecord, LogLine, Mishap, Track
 from launcher.rules.invariants import Invariants
 from launcher.rules.person_rules import PersonRules

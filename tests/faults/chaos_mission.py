@@ -9,7 +9,7 @@ from typing import Final, Literal
 import msgspec
 
 from agents.mission import Mission, RangingModel, RosterEntry, Scripted
-from agents.scenery import Thing
+from agents.simulated.scenery import Thing
 from launcher.scenario_file.fault_timetable import (
     LEADER,
     Clock,

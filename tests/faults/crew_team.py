@@ -7,9 +7,9 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.composition import Casting
-from agents.drivers.limits import OFF_M, braking_m, braking_s
+from agents.hardware.wheel_limits import OFF_M, braking_m, braking_s
 from agents.mission import Accompanying, Mission, PersonTraits, RobotBuild, RosterEntry, Touring, Wandering
+from agents.peer.composition import Casting
 from protocol.messages import Point
 from tests.faults.chaos_mission import ChaosCase, draw_case, hamper, robot_names
 from tests.faults.light_team import RADIUS_M

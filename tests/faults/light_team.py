@@ -17,13 +17,13 @@ import numpy as np
 from msgspec import structs
 from numpy.typing import NDArray
 
-from agents.composition import Casting
 from agents.driver import DiscDriver
+from agents.leading.planner.result import PlanResult
 from agents.mission import Mission
-from agents.planner.motion_planner import Option, PlannedMotion
-from agents.planner.result import PlanResult
+from agents.peer.composition import Casting
 from agents.policies.request import PlanRequest
 from agents.role import Role
+from agents.thesis.stages.motion_planner import Option, PlannedMotion
 from planning.environment import Environment
 from planning.placements.compiled_map import CompiledMap
 from protocol.messages import ChainReason, MemberWay, OrderedMotion, Placement, Plan, Point

@@ -12,11 +12,11 @@ from msgspec import structs
 from shapely import affinity
 
 import maps
-from agents.composition import Casting
-from agents.drivers.limits import OFF_M, braking_m, braking_s
+from agents.hardware.wheel_limits import OFF_M, braking_m, braking_s
 from agents.mission import SCANNED_M, Mission, RosterEntry, Wandering
-from agents.policies.deployments.deployment_planner import DeploymentPlanner
-from agents.scenery import Scenery, Thing
+from agents.peer.composition import Casting
+from agents.simulated.scenery import Scenery, Thing
+from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Point

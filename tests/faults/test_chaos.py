@@ -10,9 +10,9 @@ from types import SimpleNamespace
 import pytest
 from msgspec import structs
 
-from agents.composition import Casting
+from agents.peer.composition import Casting
 from agents.records import TermChange
-from agents.scenery import Scenery, Thing
+from agents.simulated.scenery import Scenery, Thing
 from launcher.rules.person_rules import PersonRules
 from launcher.rules.thing_rules import ThingRules
 from launcher.rules.violation import BrokenRule

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 from msgspec import structs
 
-from agents.driving import travelled_way
-from agents.leading.leader_term import LeaderTerm
 from agents.mission import Mission
 from agents.team.latest_reports import LatestReports
+from agents.thesis.stages import travelled_way
+from agents.thesis.stages.leader_term import LeaderTerm
 from tests.faults.chaos import run_chaos
 from tests.faults.chaos_mission import ChaosCase, draw_cut_case, write_case
 from tests.faults.real_team import draw_real_case, draw_real_cut_case

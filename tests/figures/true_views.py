@@ -10,8 +10,8 @@ import numpy as np
 import shapely
 from shapely.geometry.polygon import orient
 
-from agents.drivers.simulated_scanner import RAYS, REACH_M
-from agents.scenery import BYSTANDER_RADIUS_M
+from agents.hardware.simulated_scanner import RAYS, REACH_M
+from agents.simulated.scenery import BYSTANDER_RADIUS_M
 from launcher.review.report import sample
 from launcher.trace.mission_trace import MissionTrace
 from planning.arrays import Bools, Floats

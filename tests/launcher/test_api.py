@@ -7,7 +7,7 @@ import pytest
 from msgspec import to_builtins
 from typer.testing import CliRunner
 
-from agents.floor_files import load_floors, save_floors
+from agents.peer.floor_files import load_floors, save_floors
 from agents.records import Planned
 from launcher.api import ScenarioFault, simulate_scenario
 from launcher.cli import app

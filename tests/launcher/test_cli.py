@@ -14,8 +14,8 @@ import pytest
 from typer.testing import CliRunner, Result
 
 import maps
-from agents.planner.result import PlanResult
-from agents.planner.team_planner import TeamPlanner
+from agents.leading.planner.result import PlanResult
+from agents.leading.planner.team_planner import TeamPlanner
 from agents.policies.request import PlanRequest
 from launcher.cli import app
 from launcher.review.contacts import Overlap

@@ -11,7 +11,7 @@ import pytest
 from msgspec import structs
 
 from agents.mission import write_mission
-from agents.team_identity import identity_of
+from agents.peer.team_identity import identity_of
 from launcher.console.frames import AnswerFrame, Ask, ConsoleFrame, MapFrame, MessagesFrame, MissionFrame, PeersFrame
 from launcher.console.live_team import LiveTeam, Operator, join_from_elsewhere
 from protocol.buses.bus import Received, Refused

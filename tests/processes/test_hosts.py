@@ -15,7 +15,7 @@ import msgspec
 import pytest
 from typer.testing import CliRunner
 
-from agents.mission_clock import MissionClock
+from agents.peer.mission_clock import MissionClock
 from agents.records import Taken
 from launcher.cli import app
 from launcher.review.recordings import read_records

@@ -19,9 +19,9 @@ import zenoh
 from msgspec import structs
 
 from agents.driver import Pose
-from agents.drivers.loading import build
+from agents.hardware.loading import build
 from agents.mission import DriverChoice
-from agents.team_identity import identity_of
+from agents.peer.team_identity import identity_of
 from launcher.hosts.guest_book import GuestBook
 from launcher.hosts.host_messages import HostReport, HostWord, PeerThere, meeting_key
 from launcher.hosts.meeting import Meeting
@@ -234,7 +234,7 @@ def test_nobody_joins_for_another_host_or_with_a_revoked_key(
 def test_a_program_elsewhere_moves_the_body_that_its_key_is_for(
     stack: ExitStack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("agents.drivers.zenoh_driver.is_exposed", lambda _: True)  # as if it were
+    monkeypatch.setattr("agents.hardware.zenoh_driver.is_exposed", lambda _: True)  # as if it were
     ours = keys_in(tmp_path / "ours", "robot2", "robot2_driver", "robot3_driver")
     (endpoint,) = free_endpoints(1)
     driver = build(DriverChoice(driver="zenoh", options={"listen": endpoint}), "robot2", str(ours.path))

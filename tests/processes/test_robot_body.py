@@ -13,8 +13,8 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from agents.driver import Battery, Pose, WheelLimits
-from agents.drivers.guarded import GuardedDriver
-from agents.drivers.zenoh_driver import ZenohDriver
+from agents.hardware.guarded import GuardedDriver
+from agents.hardware.zenoh_driver import ZenohDriver
 from protocol.buses.zenoh_bus import free_endpoints
 from protocol.buses.zenoh_settings import open_session
 from tests.missions import make_mission

@@ -17,7 +17,7 @@ import pytest
 pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
 
 from agents.driver import Pose
-from agents.driving.path_follower import distance_off
+from agents.hardware.path_follower import distance_off
 from agents.ros2.messages import message, message_type
 from agents.ros2.node import NoRosDomain, Ros2Node
 from agents.ros2.options import LAST_DOMAIN

@@ -18,7 +18,7 @@ from functools import partial
 from typing import Any, Final, cast
 
 from agents.driver import Pose
-from agents.drivers.frames import Place
+from agents.hardware.frames import Place
 from agents.ros2.body_place import BodyPlace, place_of
 from agents.ros2.graph import GraphNode
 from agents.ros2.locating import robot_clock

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import Any, Final
 
 from agents.driver import Pose
-from agents.drivers.frames import Place
+from agents.hardware.frames import Place
 from agents.ros2.body_place import BodyPlace
 from agents.ros2.locating.error_bound import ErrorBound
 from agents.ros2.locating.transforms import FrameLink, Transform, TransformTree

@@ -9,7 +9,7 @@ from __future__ import annotations
 import math
 from typing import Any, Final, NamedTuple
 
-from agents.drivers.frames import Place
+from agents.hardware.frames import Place
 from agents.ros2.body_place import stamp_of
 
 UNIT_WITHIN: Final = 0.01

@@ -12,7 +12,7 @@ from scipy import ndimage
 from scipy.spatial import KDTree
 
 from agents.driver import Pose
-from agents.drivers.pose_judge import DRIFT, HELD_M
+from agents.hardware.pose_judge import DRIFT, HELD_M
 from launcher.hosts.finding import Finding
 from launcher.hosts.ros2.survey import RobotSetup, RobotSurvey, Traffic, wrong
 from planning.arrays import Floats

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from agents.driver import Pose
-from agents.drivers.pose_judge import STRIKES, PoseJudge
+from agents.hardware.pose_judge import STRIKES, PoseJudge
 from agents.ros2.locating.locator import ESTIMATE
 from agents.ros2.locating.robot_clock import TOPIC as CLOCK
 from agents.ros2.options import ESTIMATES

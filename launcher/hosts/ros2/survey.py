@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from typing import Any, Final
 
 from agents.driver import Pose, Scan
-from agents.drivers.checked_scans import checked_scan
-from agents.drivers.scanned import Scanned
+from agents.hardware.checked_scans import checked_scan
+from agents.hardware.scanned import Scanned
 from agents.ros2.graph import Endpoint
 from agents.ros2.options import Ros2Options
 from launcher.hosts.finding import Finding

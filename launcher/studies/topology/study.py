@@ -12,8 +12,8 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.composition import Casting
 from agents.mission import Mission, Wandering
+from agents.peer.composition import Casting
 from agents.records import AnyRecord
 from launcher.review.report import measure
 from launcher.scenario_file.preparation import prepare

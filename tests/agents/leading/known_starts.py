@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import numpy as np
 
-from agents.leading.lost_robots import NOBODY, LostWay
+from agents.thesis.stages.lost_robots import NOBODY, LostWay
 from protocol.messages import Point
 
 

@@ -7,19 +7,19 @@ from typing import Any
 
 from msgspec import structs
 
-from agents.bodies.base_station import BaseStation
 from agents.leading.leadership import PLANNING, PREPARING, Leadership
+from agents.leading.planner.result import PlanResult
 from agents.leading.request_maker import RequestMaker
 from agents.mind import Mind
 from agents.mission import Mission
-from agents.planner.motion_planner import Option, PlannedMotion
-from agents.planner.result import PlanResult
 from agents.policies.request import PlanRequest
 from agents.records import Connectivity, Decision
 from agents.role import Compute, Effect, Heard, JobDone
-from agents.targets.tracker import AnnouncedTracker
+from agents.team.base_station import BaseStation
 from agents.team.latest_reports import LatestReports
 from agents.team.link_watch import LinkWatch
+from agents.thesis.stages.motion_planner import Option, PlannedMotion
+from agents.tracking.tracker import AnnouncedTracker
 from planning.environment import Environment
 from planning.world.world import World
 from protocol.keys import Address

@@ -6,11 +6,11 @@ from itertools import pairwise
 
 from msgspec import structs
 
-from agents.leading.dispatcher import PATIENCE_S, Dispatcher
-from agents.leading.leader_term import AGAIN_S, PACE_S
-from agents.leading.lost_robots import LostRobots
 from agents.mission import Mission
 from agents.records import Ordered
+from agents.thesis.stages.dispatcher import PATIENCE_S, Dispatcher
+from agents.thesis.stages.leader_term import AGAIN_S, PACE_S
+from agents.thesis.stages.lost_robots import LostRobots
 from protocol.messages import (
     Authority,
     DeploymentOrder,

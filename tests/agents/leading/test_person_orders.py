@@ -7,9 +7,9 @@ from functools import reduce
 import pytest
 from msgspec import structs
 
-from agents.crew.crew_tracker import rank_persons
 from agents.leading.operator_desk import instruct
 from agents.mission import OnDemand, PersonTraits
+from agents.tracking.crew_tracker import rank_persons
 from protocol.messages import Instruction
 from tests.missions import make_mission
 

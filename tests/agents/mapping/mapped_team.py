@@ -2,11 +2,11 @@
 
 import shapely
 
-from agents.composition import Casting
 from agents.mapping.areas import shapes_of
 from agents.mapping.team_map import TeamMap
 from agents.mission import Scripted
-from agents.scenery import Scenery, Thing
+from agents.peer.composition import Casting
+from agents.simulated.scenery import Scenery, Thing
 from launcher.review.report import measure
 from launcher.simulation import SimulatedTeam
 from launcher.trace.mission_trace import MissionTrace

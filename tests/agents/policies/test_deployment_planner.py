@@ -14,12 +14,12 @@ import numpy as np
 import pytest
 
 import maps
-from agents.policies.deployments import constants
-from agents.policies.deployments.constants import DEPLOYMENTS
-from agents.policies.deployments.deployment_planner import DeploymentPlanner
+from agents.policies import constants
+from agents.policies.constants import DEPLOYMENTS
 from agents.policies.reachable_ways import ReachableWays
 from agents.policies.whereabouts import Whereabouts, announce
 from agents.sensing.target_set import TargetSet
+from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 from planning.cells.decomposition import decompose
 from planning.cells.mutual_visibility import TooManyCells, mutual_visibility
 from planning.environment import Environment

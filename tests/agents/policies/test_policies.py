@@ -12,16 +12,16 @@ import pytest
 from msgspec import structs
 
 import maps
-from agents.composition import Casting
 from agents.mission import PolicyChoice
+from agents.peer.composition import Casting
 from agents.plug_ins import UnfitPlugIn
 from agents.policies import Posts, Site, Situation
 from agents.policies.convoy import Convoy
-from agents.policies.deployments.deployment_planner import DeploymentPlanner
 from agents.policies.loading import check_policy
 from agents.policies.policy_planner import PolicyPlanner, UnfitPosts
-from agents.policies.thesis import ThesisPolicy
 from agents.policies.whereabouts import announce
+from agents.thesis.deployments.deployment_planner import DeploymentPlanner
+from agents.thesis.policy import ThesisPolicy
 from launcher.review.report import Metrics, measure
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.simulation import simulate

@@ -13,10 +13,10 @@ import pytest
 from msgspec import structs
 
 import maps
-from agents.policies.deployments.constants import DEPLOYMENTS
-from agents.policies.deployments.deployment_planner import DeploymentPlanner, PlacementKind
-from agents.policies.deployments.proposals import Proposer, path_between
+from agents.policies.constants import DEPLOYMENTS
 from agents.policies.whereabouts import announce
+from agents.thesis.deployments.deployment_planner import DeploymentPlanner, PlacementKind
+from agents.thesis.deployments.proposals import Proposer, path_between
 from planning.environment import Environment
 from planning.links.chain_holds import chain_holds
 from planning.paths.polyline import length, walk

@@ -7,11 +7,11 @@ import math
 import numpy as np
 import pytest
 
-from agents.policies.deployments.constants import DEPLOYMENTS
-from agents.policies.deployments.ranging_places import RangingPlaces
+from agents.policies.constants import DEPLOYMENTS
 from agents.policies.reachable_ways import ReachableWays
 from agents.policies.whereabouts import Whereabouts
 from agents.sensing.target_set import TargetSet
+from agents.thesis.deployments.ranging_places import RangingPlaces
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point

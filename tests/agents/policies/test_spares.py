@@ -9,10 +9,10 @@ from itertools import combinations
 import numpy as np
 import pytest
 
-from agents.policies.deployments.constants import DEPLOYMENTS
-from agents.policies.deployments.ranging_places import RangingPlaces
-from agents.policies.deployments.spares import Waiting
+from agents.policies.constants import DEPLOYMENTS
 from agents.policies.whereabouts import Whereabouts, announce
+from agents.thesis.deployments.ranging_places import RangingPlaces
+from agents.thesis.deployments.spares import Waiting
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length, walk

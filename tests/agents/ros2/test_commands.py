@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from agents.driver import Pose
-from agents.driving.path_follower import distance_off
+from agents.hardware.path_follower import distance_off
 from agents.ros2.commands import RENEWED_M, SAID_AGAIN, SPACING_M, WayCommands
 from tests.agents.ros2.stand_ins import FakeNode
 

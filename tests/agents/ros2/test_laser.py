@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 import shapely
 
-from agents.drivers.checked_scans import checked_scan
+from agents.hardware.checked_scans import checked_scan
 from agents.ros2.body_place import BodyPlace
 from agents.ros2.laser import TIMINGS, LaserReader
 from agents.ros2.messages import message

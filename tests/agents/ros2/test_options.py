@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from agents.drivers.loading import check
+from agents.hardware.loading import check
 from agents.mission import DriverChoice
 from agents.plug_ins import UnfitPlugIn
 from agents.ros2.ros2_driver import Ros2Driver

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from types import SimpleNamespace
 from unittest.mock import patch
 
-from agents.drivers.profiles import PROFILES
+from agents.hardware.profiles import PROFILES
 from agents.ros2 import ros2_driver
 from agents.ros2.ros2_driver import Ros2Driver
 from agents.ros2.twists import TWIST_STAMPED

@@ -3,15 +3,15 @@
 import pytest
 from msgspec import structs
 
-from agents.driving.path_follower import Leg
-from agents.driving.right_of_way import RightOfWay
+from agents.hardware.path_follower import Leg
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
 from agents.steering.hazards import HazardFinder
+from agents.thesis.stages.right_of_way import RightOfWay
 from estimation.measurements.learned_bounds import LATE_M
 from planning.environment import Environment
-from tests.agents.driving.floors import floor_of
 from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, CORNER, make_mission, settle
+from tests.agents.thesis.stages.floors import floor_of
 
 
 @pytest.mark.parametrize(("needs_sight", "least_m"), [(True, 1.9), (False, 1.9 - LATE_M)])

@@ -13,10 +13,10 @@ from msgspec import structs
 from agents.driver import DiscDriver, Ranged
 from agents.mind import Mind
 from agents.mission import SimulatedFaults
+from agents.peer.shell import PeerShell
 from agents.role import Effect, Heard, Publish, Woken
 from agents.sensing.ranging import LATE_S, MOST_OPEN, Ranger, Transponder
 from agents.sensing.shared_estimate import SharedEstimate
-from agents.shell import PeerShell
 from protocol.keys import Address
 from protocol.messages import AnyBody, Envelope, Point, RangeReply, RangeRequest, Ranges, decode, kind_of
 from tests.agents.sensing.estimate_team import CORNER, LightCasting, make_mission
@@ -183,7 +183,7 @@ def test_open_questions_are_bounded_and_asked_at_the_rate() -> None:
 
 def test_a_mind_of_an_agent_that_does_not_announce_says_only_ranges_and_that_it_lives() -> None:
     """What is said does not change when it is somewhere else, but for the ranges."""
-    from agents.composition import Casting
+    from agents.peer.composition import Casting
     from tests.agents.life import Life
 
     casting = Casting(MISSION, CORNER)

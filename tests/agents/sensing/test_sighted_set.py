@@ -10,7 +10,7 @@ import pytest
 import shapely
 
 import maps
-from agents.recording.recorder_estimate import hatch
+from agents.peer.recording.recorder_estimate import hatch
 from agents.sensing.range_message import base_to_wire
 from agents.sensing.sighted_set import AgentSight, SightedSet
 from agents.sensing.sighting import Sighting

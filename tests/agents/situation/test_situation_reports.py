@@ -12,8 +12,8 @@ from typing import TypeVar
 import pytest
 from msgspec import structs
 
-from agents.composition import Casting
 from agents.mission import Mission, Scripted
+from agents.peer.composition import Casting
 from agents.situation.concerns import blocked_concerns
 from agents.situation.situation_reports import LOOK_S, SPEAK_S
 from launcher.live.observer import TeamView

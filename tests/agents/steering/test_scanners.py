@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 import shapely
 
-from agents.drivers.differential import DifferentialDriver
+from agents.hardware.differential import DifferentialDriver
 from agents.steering.doorway import find_doorway
 from planning.environment import Environment
 from tests.agents.mapping.mapped_team import WHEELS, MappedTeam, box

@@ -12,7 +12,7 @@ from msgspec import structs
 from agents.role import Publish
 from agents.team.self_report import SelfReport
 from protocol.messages import AnyBody, Heartbeat, State
-from tests.agents.recording.synthetic_mission import mission
+from tests.agents.peer.recording.synthetic_mission import mission
 
 STATE = State(position=(1.0, 1.0), velocity=(0.0, 0.0), mode="waiting")
 RATES = st.sampled_from([0.5, 1.0, 2.0, 3.0, 4.0, 10.0])

@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from typing import Any
 
-from agents.shell import PeerShell
+from agents.peer.shell import PeerShell
 from protocol.core import Persist
 from protocol.election import LEASE_S, Election
 from protocol.election.ballot import Ballot

@@ -7,16 +7,16 @@ from typing import Any
 
 from msgspec import structs
 
-from agents.bodies.robot import Robot
-from agents.driving.movement_authority import MovementAuthority
-from agents.driving.retreat import Retreat
-from agents.driving.stage_follower import StageFollower
-from agents.driving.team_progress import TeamProgress
-from agents.driving.unheard_members import UnheardMembers
-from agents.leading import dispatcher
-from agents.leading.earlier_plans import EarlierPlans
-from agents.leading.leader_term import LeaderTerm
 from agents.team.allegiance import Allegiance
+from agents.thesis.stages import dispatcher
+from agents.thesis.stages.earlier_plans import EarlierPlans
+from agents.thesis.stages.leader_term import LeaderTerm
+from agents.thesis.stages.movement_authority import MovementAuthority
+from agents.thesis.stages.retreat import Retreat
+from agents.thesis.stages.robot import Robot
+from agents.thesis.stages.stage_follower import StageFollower
+from agents.thesis.stages.team_progress import TeamProgress
+from agents.thesis.stages.unheard_members import UnheardMembers
 from tests.faults.light_team import LightPlanner
 from tests.faults.mutants.registry import Patch, mutant
 

@@ -6,9 +6,9 @@ from typing import Any
 
 from msgspec import structs
 
-from agents.leading.dispatcher import Dispatcher
-from agents.shell import PeerShell
+from agents.peer.shell import PeerShell
 from agents.team.allegiance import Allegiance
+from agents.thesis.stages.dispatcher import Dispatcher
 from protocol.election.obedience import Obedience
 from protocol.messages import Authority, MemberTree, Term, Topology, Warrant
 from protocol.tree.held_tree import HeldTree

@@ -10,8 +10,8 @@ import pytest
 
 from agents.leading.orders import first_order
 from agents.team.standing_orders import StandingOrders
-from agents.tree.auction import Auctioneer
-from agents.tree.topology import TeamTree
+from agents.team.topology import TeamTree
+from agents.thesis.auction import Auctioneer
 from launcher.rules.order_rules import OrderRules
 from launcher.rules.violation import BrokenRule
 from protocol.messages import Auction, AuctionAim, Authority, DeploymentOrder, Envelope, Topology, Warrant

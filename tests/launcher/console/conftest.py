@@ -4,8 +4,8 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from agents.composition import Casting
 from agents.mission import Mission, Remark, Scripted
+from agents.peer.composition import Casting
 from agents.records import AnyRecord
 from launcher.console.feed import KINDS, Feed
 from launcher.scenario_file.fault_timetable import Kill, Timetable

@@ -8,8 +8,8 @@ from pathlib import Path
 
 from rerun.chunk import RrdReader
 
-from agents.recording.recorder import RerunRecorder
-from agents.recording.recorder_file import Served
+from agents.peer.recording.recorder import RerunRecorder
+from agents.peer.recording.recorder_file import Served
 from agents.records import AnyRecord, Connectivity, Decision, LogLine, Ordered, Track
 from launcher.console.live_records import LiveRecords
 from protocol.buses.zenoh_bus import free_endpoints

@@ -12,8 +12,8 @@ import pytest
 from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import InvalidStatus
 
-from agents.composition import Casting
 from agents.mission import Remark
+from agents.peer.composition import Casting
 from launcher.console.door import Door, open_door
 from launcher.console.frames import EndedFrame, MessagesFrame
 from launcher.console.player import Player

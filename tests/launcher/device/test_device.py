@@ -17,8 +17,8 @@ from msgspec import structs
 from typer.testing import CliRunner
 from websockets.sync.client import connect
 
-from agents.led_clock import LED_CLOCK
 from agents.mission import write_mission
+from agents.peer.led_clock import LED_CLOCK
 from launcher.cli import app
 from launcher.device.beside import serve_device
 from launcher.device.phone_door import PhoneDoor, read_certificate

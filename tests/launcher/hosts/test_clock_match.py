@@ -8,8 +8,8 @@ from statistics import median
 
 import pytest
 
-from agents.led_clock import HASTE, LedClock
-from agents.mission_clock import MissionClock
+from agents.peer.led_clock import HASTE, LedClock
+from agents.peer.mission_clock import MissionClock
 from launcher.hosts.clock_match import DRIFT, ClockMatch
 
 ASK_EVERY_S = 0.2

@@ -10,7 +10,7 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from agents.drivers.loading import load
+from agents.hardware.loading import load
 from agents.mission import DriverChoice, PolicyChoice
 from agents.policies.loading import check_policy
 from launcher.hosts.host_folder import (

@@ -12,7 +12,7 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from agents.mission_clock import since_start_s
+from agents.peer.mission_clock import since_start_s
 from launcher.hosts.guest_book import GuestBook
 from launcher.hosts.host_messages import HostReport, HostWord, PeerThere, meeting_key
 from launcher.hosts.meeting import Meeting

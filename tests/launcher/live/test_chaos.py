@@ -10,9 +10,9 @@ from typing import cast
 import pytest
 from typer.testing import CliRunner
 
-from agents.body_places import BodyPlaces
 from agents.mission import Mission
 from agents.records import Mishap
+from agents.simulated.body_places import BodyPlaces
 from launcher.cli import app
 from launcher.live import chaos_control
 from launcher.live.chaos import Chaos, LiveFault, check_live

@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from agents.composition import Casting
 from agents.mission import Mission
+from agents.peer.composition import Casting
+from agents.peer.voter_file import VoterFile
 from agents.runtime import WOULD_JOIN_WRONGLY
-from agents.voter_file import VoterFile
 from launcher.live import fork_server
 from launcher.live import supervisor as supervision
 from launcher.live.fork_server import ForkServer, ServerGone

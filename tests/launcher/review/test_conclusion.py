@@ -12,13 +12,13 @@ from rerun.chunk import RrdReader
 from typer.testing import CliRunner
 
 from agents.mission import Mission
-from agents.recording.recorder import RerunRecorder
+from agents.peer.recording.recorder import RerunRecorder
 from agents.records import Connectivity
 from launcher.cli import app
 from launcher.review.conclusion import conclude, measure_run
 from launcher.review.recordings import merge, read_records
 from launcher.scenario_file.run_folder import RunFolder
-from tests.agents.recording import synthetic_mission as synthetic
+from tests.agents.peer.recording import synthetic_mission as synthetic
 
 
 @pytest.fixture

@@ -7,13 +7,13 @@ from pathlib import Path
 from msgspec import structs
 from rerun.chunk import RrdReader
 
-from agents.recording.recorder import RerunRecorder
+from agents.peer.recording.recorder import RerunRecorder
 from agents.records import AnyRecord, Hearing, TermChange, Track
 from launcher.review.radio_hops import find_hops, record_hops
 from launcher.trace.mission_trace import MissionTrace
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Term
-from tests.agents.recording.synthetic_mission import mission
+from tests.agents.peer.recording.synthetic_mission import mission
 
 BASE, CORNER, FAR, AGENT = (1.0, 1.0), (9.0, 1.0), (9.0, 9.0), (5.0, 9.0)
 PLACES = {"base": BASE, "robot_1": CORNER, "robot_2": FAR, "agent": AGENT}

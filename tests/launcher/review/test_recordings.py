@@ -15,7 +15,7 @@ import pytest
 from PIL import Image
 from rerun.chunk import RrdReader
 
-from agents.recording.recorder import RerunRecorder
+from agents.peer.recording.recorder import RerunRecorder
 from agents.records import AnyRecord, Connectivity, Decision, Ordered, Track
 from launcher.review import recordings
 from launcher.review.conclusion import conclude, measure_run
@@ -23,7 +23,7 @@ from launcher.review.recordings import RecordingFault, merge, open_viewer, read_
 from launcher.review.report import MissionTrace
 from launcher.scenario_file.run_folder import RunFolder
 from protocol.messages import MemberWay, OrderedMotion
-from tests.agents.recording import synthetic_mission as synthetic
+from tests.agents.peer.recording import synthetic_mission as synthetic
 from tests.places import ROOT
 
 RESTART_S, BACK_S = 5.0, 7.0
@@ -141,7 +141,13 @@ print(*sys.modules)
     )
     loaded = done.stdout.split()
     assert "launcher.review.report" in loaded
-    needless = ["launcher.simulation", "launcher.live", "launcher.studies", "agents.planner", "agents.composition"]
+    needless = [
+        "launcher.simulation",
+        "launcher.live",
+        "launcher.studies",
+        "agents.leading.planner",
+        "agents.peer.composition",
+    ]
     needless += ["planning.cells", "planning.trees", "planning.motion", "estimation", "zenoh", "networkx", "matplotlib"]
     assert not {*needless} & {*loaded}, {*needless} & {*loaded}
 
@@ -199,9 +205,9 @@ def test_a_killed_process_leaves_what_it_recorded(run_folder: Path, tmp_path: Pa
     program = """
         import os, signal, sys, time
         from pathlib import Path
-        from agents.recording.recorder import RerunRecorder
-        from agents.recording.recorder_file import FLUSH_PERIOD_S
-        from tests.agents.recording import synthetic_mission as synthetic
+        from agents.peer.recording.recorder import RerunRecorder
+        from agents.peer.recording.recorder_file import FLUSH_PERIOD_S
+        from tests.agents.peer.recording import synthetic_mission as synthetic
 
         recorder = RerunRecorder(Path(sys.argv[1]), team="demo", recording_id="the-run", peer="agent")
         for time_s, record in synthetic.tracks("agent", 0.0, 3.1):

@@ -7,7 +7,7 @@ from dataclasses import replace
 import numpy as np
 import pytest
 
-from agents.recording.recorder import REFEREE, NullRecorder
+from agents.peer.recording.recorder import REFEREE, NullRecorder
 from agents.records import AnyRecord, Connectivity
 from launcher.review.referee import judge, record_verdicts
 from launcher.review.report import measure

@@ -9,7 +9,7 @@ import pytest
 from msgspec import structs
 
 from agents.mission import Mission, OnDemand, PersonTraits, RosterEntry
-from agents.recording.recorder import RerunRecorder
+from agents.peer.recording.recorder import RerunRecorder
 from agents.records import Attended, Charge, Estimate, Heeded, Told
 from launcher.pages.run_page import RunPage
 from launcher.review.conclusion import MeasuredRun
@@ -20,7 +20,7 @@ from launcher.review.verdict import tell_verdict
 from launcher.trace.mission_trace import MissionTrace
 from protocol.messages.batteries import Duty, ReliefReport, RobotDuty
 from tests.agents.conftest import make_mission
-from tests.agents.recording.test_recorder import rows
+from tests.agents.peer.recording.test_recorder import rows
 from tests.launcher.review.test_report import CORNER, Records, shown, tracks
 
 HOME = [*tracks("base", (2.0, 9.0)), *tracks("robot2", (3.0, 9.0))]

@@ -3,7 +3,7 @@
 import pytest
 from msgspec import structs
 
-from agents.driving.certificate_judge import certificate_judge
+from agents.thesis.stages.certificate_judge import certificate_judge
 from launcher.scenario_file.fleet_reach import describe_reach
 from launcher.scenario_file.preparation import prepare
 from launcher.scenario_file.scenario import ScenarioFault, read_scenario

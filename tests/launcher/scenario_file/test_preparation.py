@@ -11,8 +11,8 @@ import numpy as np
 import pytest
 from typer.testing import CliRunner
 
-from agents.composition import Casting
-from agents.planner import planners
+from agents.leading.planner import planners
+from agents.peer.composition import Casting
 from agents.policies import roadmap
 from launcher.cli import app
 from launcher.scenario_file import ground, preparation, scenario

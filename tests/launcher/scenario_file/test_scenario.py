@@ -11,8 +11,8 @@ import numpy as np
 import pytest
 
 from agents.mission import Mission, Scripted, Wandering
-from agents.policies.deployments import constants
-from agents.policies.deployments.constants import DEPLOYMENTS
+from agents.policies import constants
+from agents.policies.constants import DEPLOYMENTS
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario, packaged, read_scenario
 from planning.placements.placement_graph import PlacementGraph

@@ -3,8 +3,8 @@
 import pytest
 import shapely
 
-from agents.composition import Casting
-from agents.floor_files import SCENERY, save_floors
+from agents.peer.composition import Casting
+from agents.peer.floor_files import SCENERY, save_floors
 from launcher.scenario_file.preparation import prepare
 from launcher.scenario_file.scenario import ScenarioFault
 from planning.environment import Environment

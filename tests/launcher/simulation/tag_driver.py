@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 
 from agents.driver import Ranged
-from tests.agents.drivers.bad_drivers import BadDriver
+from tests.agents.hardware.bad_drivers import BadDriver
 
 TAG = (8.0, 10.0)
 

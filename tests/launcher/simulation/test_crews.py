@@ -9,8 +9,8 @@ import pytest
 import shapely
 from msgspec import structs
 
-from agents.advice.advice_words import GIVEN_UP, NEEDED_ELSEWHERE
 from agents.mission import Accompanying, OnDemand, PersonTraits, Remark, RosterEntry, Scripted
+from agents.situation.advice.advice_words import GIVEN_UP, NEEDED_ELSEWHERE
 from launcher.review.report import measure
 from launcher.simulation import simulate
 from launcher.trace.mission_trace import MissionTrace

@@ -7,7 +7,7 @@ from itertools import pairwise
 import numpy as np
 import pytest
 
-from agents.composition import Casting
+from agents.peer.composition import Casting
 from agents.records import AnyRecord, Decision
 from launcher.simulation import SimulatedTeam, simulation
 from planning.arrays import Floats

@@ -7,8 +7,8 @@ from functools import cache
 import numpy as np
 from msgspec import structs
 
-from agents.composition import Casting
 from agents.mission import DriverChoice
+from agents.peer.composition import Casting
 from launcher.review.referee import judge
 from launcher.review.report import measure
 from launcher.scenario_file.preparation import Preparation, prepare
@@ -45,7 +45,7 @@ def test_the_example_of_the_manual_drives_with_the_team() -> None:
 def test_bad_drivers_are_named_and_the_others_go_on() -> None:
     bad = {
         f"robot{number}": DriverChoice(
-            driver="tests.agents.drivers.bad_drivers:BadDriver", options={"what": what, "from_s": 2.0}
+            driver="tests.agents.hardware.bad_drivers:BadDriver", options={"what": what, "from_s": 2.0}
         )
         for number, what in enumerate(("raise", "jump", "blocked"), 1)
     }

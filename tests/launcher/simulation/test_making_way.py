@@ -7,9 +7,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from agents.bodies.manners import Manners
 from agents.mission import Scripted
 from agents.records import Hindered
+from agents.simulated.person.manners import Manners
 from launcher.review.report import measure
 from launcher.simulation import simulate
 from launcher.trace.hold_ups import find_hold_ups, longest_hold_up_s

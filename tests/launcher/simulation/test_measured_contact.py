@@ -9,9 +9,9 @@ import numpy as np
 import pytest
 import shapely
 
-from agents.composition import Casting
 from agents.driver import ClockedDriver, Pose, Ranged
 from agents.mission import DriverChoice, RangingModel, Replay
+from agents.peer.composition import Casting
 from launcher.simulation import simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel

@@ -7,9 +7,9 @@ from itertools import pairwise
 import pytest
 from msgspec import structs
 
-from agents.composition import Casting
 from agents.leading.node_drops import LONG_S, NodeDrops
 from agents.mission import Scripted
+from agents.peer.composition import Casting
 from launcher.review.report import measure
 from launcher.simulation.simulation import SimulatedTeam, simulate
 from planning.radio.radio_model import RadioModel

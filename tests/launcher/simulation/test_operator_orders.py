@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from agents.composition import Casting
 from agents.mission import RobotBuild, Scripted
+from agents.peer.composition import Casting
 from launcher.simulation.simulation import SimulatedTeam
 from planning.environment import Environment
 from protocol.buses.bus import BusEvent, Received

@@ -7,8 +7,8 @@ from itertools import pairwise
 
 import pytest
 
-from agents.composition import Casting
 from agents.mission import Mission, Scripted
+from agents.peer.composition import Casting
 from launcher.review.referee import judge
 from launcher.review.report import measure
 from launcher.simulation import simulation

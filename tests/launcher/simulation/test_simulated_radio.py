@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from agents.composition import Casting
+from agents.peer.composition import Casting
 from launcher.simulation.simulated_radio import LEASE_S, LOOK_S, SimulatedRadio
 from launcher.simulation.simulation import SimulatedTeam
 from planning.environment import Environment

@@ -10,7 +10,7 @@ import pytest
 from msgspec import structs
 
 import maps
-from agents.drivers.limits import OFF_M, braking_m, braking_s
+from agents.hardware.wheel_limits import OFF_M, braking_m, braking_s
 from agents.mission import Behaviour, Mission, Scripted, Wandering
 from agents.records import AnyRecord, Connectivity
 from launcher.review.report import measure

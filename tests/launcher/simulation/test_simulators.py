@@ -8,7 +8,7 @@ import pytest
 import shapely
 from typer.testing import CliRunner
 
-from agents.scenery import Thing
+from agents.simulated.scenery import Thing
 from agents.simulator import SimulatedDisc, SimulatorSetup
 from launcher.api import simulate_scenario
 from launcher.cli import app

@@ -14,8 +14,8 @@ import shapely
 from msgspec import structs
 
 import maps
-from agents.composition import Casting
 from agents.mission import Mission, Wandering
+from agents.peer.composition import Casting
 from agents.records import AnyRecord, LogLine, Ordered, TermChange
 from launcher.review.report import Metrics, measure
 from launcher.scenario_file.fault_timetable import Fault, Kill, Partition, Timetable

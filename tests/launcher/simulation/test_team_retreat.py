@@ -10,8 +10,8 @@ import math
 import numpy as np
 import pytest
 
-from agents.bodies.robot import SILENCE_S, Robot
 from agents.records import LogLine
+from agents.thesis.stages.robot import SILENCE_S, Robot
 from launcher.rules.invariants import Invariants
 from launcher.scenario_file.fault_timetable import Fault, Kill, Pause, Timetable
 from planning.environment.connectivity import connected

@@ -10,10 +10,10 @@ import numpy as np
 import pytest
 
 import maps
-from agents.bodies.robot import Robot
-from agents.composition import Casting
 from agents.mission import Mission, Wandering
+from agents.peer.composition import Casting
 from agents.records import AnyRecord, LogLine
+from agents.thesis.stages.robot import Robot
 from launcher.scenario_file.fault_timetable import Kill, Stuck, Timetable
 from launcher.simulation import SimulatedTeam
 from planning.environment import Environment

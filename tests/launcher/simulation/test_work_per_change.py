@@ -5,10 +5,10 @@ from itertools import pairwise
 
 import pytest
 
-from agents.composition import Casting
 from agents.leading.plan_timer import STANDING_S
 from agents.mind import Mind
 from agents.mission import OnDemand
+from agents.peer.composition import Casting
 from agents.records import Planned
 from agents.role import Heard
 from launcher.simulation.simulation import SimulatedTeam

@@ -10,8 +10,8 @@ import pytest
 import shapely
 
 from agents.driver import Pose
-from agents.drivers.profiles import PROFILES
-from agents.drivers.steering import rest
+from agents.hardware.path_control import rest
+from agents.hardware.profiles import PROFILES
 from agents.ros2.battery_state import battery_of
 from agents.ros2.commands import VelocityCommands
 from agents.ros2.messages import message

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 from msgspec import structs
 
-from agents.composition import Casting
+from agents.peer.composition import Casting
 from launcher.studies.topology.study import METHODS, MissionOutcome, live_through, sum_up
 from tests.launcher.simulation.test_simulation import CORNER, around_the_corner
 from tests.places import ROOT

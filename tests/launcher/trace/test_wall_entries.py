@@ -6,7 +6,7 @@ import pytest
 import shapely
 
 from agents.driver import Pose
-from agents.scenery import Scenery, Thing
+from agents.simulated.scenery import Scenery, Thing
 from launcher.api import simulate_scenario
 from launcher.review.report import measure
 from launcher.trace.mission_trace import MissionTrace

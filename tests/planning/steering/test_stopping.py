@@ -6,8 +6,8 @@ import numpy as np
 import pytest
 import shapely
 
-from agents.drivers.differential import DifferentialDriver
-from agents.drivers.limits import GAIN_M_S2, LATE_S, TICK_S
+from agents.hardware.differential import DifferentialDriver
+from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, TICK_S
 from agents.steering.body import CommandLog, SteeredBody
 from planning.steering.rollouts import PERSON_M_S2
 from planning.steering.stopping import (

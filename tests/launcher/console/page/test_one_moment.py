@@ -13,8 +13,8 @@ import shapely
 from msgspec import structs
 from playwright.sync_api import Page
 
-from agents.composition import Casting
 from agents.mission import Mission, PersonTraits, Remark, Scripted
+from agents.peer.composition import Casting
 from agents.situation.map_report import describe_map
 from agents.situation.whereabouts import describe_disc, disc_around
 from launcher.console.frames import (

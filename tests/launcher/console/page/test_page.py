@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from agents.composition import Casting
+from agents.peer.composition import Casting
 from agents.situation.map_report import describe_map
 from launcher.console.frames import (
     AnswerFrame,

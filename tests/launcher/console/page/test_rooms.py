@@ -8,7 +8,7 @@ import pytest
 from PIL import Image
 from playwright.sync_api import Page, expect
 
-from agents.composition import Casting
+from agents.peer.composition import Casting
 from launcher.console.player import Player
 from launcher.console.simulated_film import SimulatedFilm
 from launcher.simulation.simulation import SimulatedTeam

@@ -1,1 +1,0 @@
-"""How do simulated robots move, and how well do they know where they are?"""

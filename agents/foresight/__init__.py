@@ -1,5 +1,0 @@
-"""Where does each robot go in the next seconds, so that the team is ready wherever the person goes?
-
-This is Sightline's own policy. Start with :mod:`agents.foresight.foresight`; what it weighs is in
-:mod:`agents.foresight.cost_terms`.
-"""

@@ -1,0 +1,66 @@
+"""A driver's scans, checked, in the map frame."""
+
+from __future__ import annotations
+
+import math
+from typing import Any, Final
+
+import numpy as np
+
+from agents.driver import Pose, Scan
+from agents.hardware.checked_answers import BESIDE_M, Wrong
+from agents.hardware.scanned import Scanned
+from planning.arrays import Floats
+from protocol.messages import MOST_RAYS, Point
+
+FARTHEST_M: Final = 100.0
+"""Hits that are farther away are left out."""
+
+MOST_POSES: Final = 100
+"""Of one sweep."""
+
+
+def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
+    """The scan in the map frame; None if there is no scan; or why the answer is none.
+
+    Args:
+        answer: of :meth:`agents.driver.Driver.laser_scan`; an empty tuple if the driver lacks that method.
+        place: where the body is.
+    """
+    if answer is None or isinstance(answer, Wrong):
+        return answer
+    if isinstance(answer, tuple) and not answer:
+        return None
+    if not isinstance(answer, Scan) or not isinstance(answer.pose, Pose):
+        return Wrong(f"laser_scan() returned a value of the type {type(answer).__name__}, not a Scan with a Pose")
+    try:
+        if len(answer.ranges_m) > MOST_RAYS:
+            return Wrong(f"laser_scan() returned {len(answer.ranges_m)} rays, and at most {MOST_RAYS} are allowed")
+        if len(answer.sweep) > MOST_POSES or not all(isinstance(one, Pose) for one in answer.sweep):
+            return Wrong(f"laser_scan() returned a sweep that is no list of at most {MOST_POSES} poses")
+        poses = answer.pose, *answer.sweep
+        if any(one.heading_rad is None for one in poses):
+            return Wrong("laser_scan() returned a scan whose pose has no heading")
+        places = np.array([(float(one.x_m), float(one.y_m), float(one.heading_rad or 0.0)) for one in poses])
+        ranges_m = np.array(answer.ranges_m, dtype=np.float64)
+        first_rad, step_rad = float(answer.first_rad), float(answer.step_rad)
+    except (TypeError, ValueError, OverflowError):
+        return Wrong("laser_scan() returned values that are not numbers")
+    if ranges_m.ndim != 1 or not len(ranges_m):
+        return Wrong("laser_scan() returned no flat list of ranges")
+    is_turn = abs(step_rad) * (len(ranges_m) - 1) <= 1.01 * math.tau
+    if not (is_turn and math.isfinite(first_rad) and np.isfinite(places[:, 2]).all()):
+        return Wrong("laser_scan() returned rays that span more than a full turn; give angles in radians")
+    for x, y, _ in places.tolist():
+        if not math.dist((x, y), place) <= BESIDE_M:
+            return Wrong(f"laser_scan() returned a scan taken at ({x:.1f}, {y:.1f}) m, far from the robot")
+    ranges_m = np.select([ranges_m > FARTHEST_M, ranges_m > 0.0], [np.inf, ranges_m], np.nan)
+    return _swept(places, np.asarray(first_rad + step_rad * np.arange(len(ranges_m)), dtype=np.float64), ranges_m)
+
+
+def _swept(places: Floats, angles_rad: Floats, ranges_m: Floats) -> Scanned:
+    """The scan of a scanner that has passed some places (p, 3) at an even pace; the angles are from its heading."""
+    rays, known = np.linspace(0.0, 1.0, len(ranges_m)), np.linspace(0.0, 1.0, len(places))
+    origins = np.column_stack([np.interp(rays, known, places[:, axis]) for axis in (0, 1)])
+    x, y = origins[len(origins) // 2].tolist()
+    return Scanned((x, y), angles_rad + np.interp(rays, known, np.unwrap(places[:, 2])), ranges_m, origins)

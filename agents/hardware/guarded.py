@@ -1,0 +1,410 @@
+"""A body behind a driver that somebody else has written: it may raise, hang or lie, and never takes its peer along.
+
+The driver has a thread of its own, which looks at the body each time that its peer wakes, and passes on commands. The
+peer waits for a look for a moment only. What comes back is checked; what is wrong is noted once, and once more when it
+is over:
+
+==========================================================  ===================================================
+the driver                                                  the robot counts as
+==========================================================  ===================================================
+hangs, cannot be built, or does not say where the body is   *lost*: others keep clear of wherever it may be
+says too large an error                                     lost; it stops at once, and may turn on the spot
+says a place that its scans refute                          the same
+says a place that cannot be, or jumps                       lost, until its place has been steady for a while
+fails to drive or stop, or says that the body is blocked    stuck, if it does not get on
+says limits of its wheels that cannot be                    taking only paths
+says ranges that cannot be                                  having no radio
+says scans that cannot be, or no more                       stuck, once it has given a scan
+says a charge that cannot be, or no more                    driving on its last charge, so it is sent home
+==========================================================  ===================================================
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Sequence
+from concurrent.futures import Future, wait
+from dataclasses import dataclass, fields, replace
+from time import monotonic
+from typing import Any, Final, NamedTuple, cast
+
+from agents.driver import Battery, ClockedDriver, Driver, Pose, Ranged, patience_s
+from agents.hardware.call_thread import CallThread
+from agents.hardware.checked_answers import (
+    BLOCKED,
+    RangeCheckpoint,
+    Wrong,
+    checked_obstacle,
+    checked_pose,
+    checked_qualities,
+    said,
+)
+from agents.hardware.checked_battery import checked_battery
+from agents.hardware.checked_limits import checked_limits
+from agents.hardware.checked_scans import checked_scan
+from agents.hardware.frames import carried, inverted
+from agents.hardware.loading import follows_clock
+from agents.hardware.localising_turn import LocalisingTurn
+from agents.hardware.pose_checkpoint import PoseCheckpoint
+from agents.hardware.pose_judge import PoseJudge
+from agents.hardware.scanned import Scanned
+from agents.hardware.troubles import Troubles
+from agents.hardware.wheel_limits import WheelLimits
+from agents.mission import Mission
+from agents.records import LogLine, Mishap
+from agents.wording import describe_place
+from planning.environment import Environment
+from protocol.messages import Point
+
+LOOKS_S: Final = 0.05
+"""A live peer waits so long for a look at its body. What comes later counts at its next look."""
+
+BUILDS_EVERY_S: Final = 2.0
+"""Time until a driver that could not be built is tried again: its robot may be switched on later."""
+
+VIRTUALLY_HANGS_S: Final = 10.0
+"""In virtual time there is no late answer: a call that takes so long on the wall clock counts as never returning."""
+
+FIRST_S: Final = 2.0
+"""A body has so long to find out where it is before that is worth a word."""
+
+ARRIVES_S: Final = 8.0
+"""The first pose of a driver that waits for messages may take so long before that is a fault. DDS needs up to 4 s."""
+
+BATTERY_S: Final = 10.0
+"""A reading of the battery counts for so long."""
+
+STALE_PERIODS: Final = 2.5
+"""The peer itself steers a body that takes velocities. So that stands when its last pose is so many periods old."""
+
+
+class _Command(NamedTuple):
+    """With neither a way nor a turning rate, the body is to turn on the spot to improve its pose."""
+
+    way: tuple[Point, ...]
+    speed_m_s: float
+    for_s: float
+    given_s: float
+    """By this machine's clock."""
+    turning_rad_s: float | None = None
+
+
+class _Missing(Wrong):
+    """A driver has raised a plain ``LookupError``: what it needs has not arrived."""
+
+    __slots__ = ()
+
+
+@dataclass(frozen=True, slots=True)
+class _Look:
+    """What a driver said, by the names of its methods; an exception where it failed."""
+
+    pose: Any
+    ranges: Any
+    blocked: Any
+    link_qualities: Any
+    laser_scan: Any
+    battery: Any
+    caveat: Any
+
+
+class GuardedDriver:
+    """Checks all that a driver says. For its peer it is a ``WayDriver``, and may be a ``VelocityDriver``.
+
+    Args:
+        mission: names, speeds, rates and errors.
+        name: of the robot.
+        build: makes the driver, which happens in its own thread.
+        plan: the map by which scans judge the pose; None if there is none.
+    """
+
+    def __init__(
+        self, mission: Mission, name: str, build: Callable[[], Driver], plan: Environment | None = None
+    ) -> None:
+        self.pace = 1.0
+        """Share of the commanded speed that is passed on."""
+        self.place: Point = mission.entry(name).start
+        """Where the body was when it last said so; at first where the mission has it."""
+        self.heading_rad: float | None = None
+        self.wheel_limits: WheelLimits | None = None
+        """What the body can do if it takes velocities. That is settled with its first pose."""
+        self._said_limits: Any = None
+        self._stale_s = STALE_PERIODS / mission.control_hz
+        self.lost = True
+        """Whether nobody knows where the body is now."""
+        self.link_qualities: dict[str, float] = {}
+        """What the driver has last said of its links; empty while it hangs."""
+        self.battery: Battery | None = None
+        """What it has last said of its battery; None if that is long ago."""
+        self._battery_s = -math.inf
+        self._name, self._build = name, build
+        self._others = frozenset(entry.name for entry in mission.roster) - {name}
+        self._driver: Driver | None = None
+        self._clocked: ClockedDriver | None = None
+        """The same, if it follows a given clock."""
+        self._patience_s, self._virtual = patience_s(mission.control_hz), False
+        self._poses, self._ranges = PoseCheckpoint(mission), RangeCheckpoint(mission, name)
+        self._judge = PoseJudge(plan, mission.pose_error_m)
+        self._measured: list[Ranged] = []
+        self._scan: Scanned | None = None
+        self.is_blocked = False
+        """Whether the driver says that something keeps the body from going on."""
+        self._near_m = mission.robot_radius_m + mission.margin_m
+        self._built_s = -math.inf
+        """When it was last tried to build the driver."""
+        self._failed = ""
+        """Why that has failed."""
+        self._thread = CallThread(f"driver of {name}")
+        self._does = "__init__"
+        """The method that is being called."""
+        self._look: Future[_Look | None] | None = None
+        self._looked_s = self._now_s = -math.inf
+        self._began_s = math.inf
+        self._command: _Command | None = None
+        """None: stand."""
+        self._obeys: Future[None] | None = None
+        self._troubles = Troubles(name)
+        self._turn = LocalisingTurn(mission, name, self._troubles)
+        self._refusal = ""
+        """Why the driver did not turn when it was last asked to."""
+
+    def live_virtually(self) -> None:
+        """Wait for every call, as virtual time stands still meanwhile. A driver that hangs is not asked again."""
+        self._virtual = True
+
+    def advance(self, now_s: float) -> None:
+        """Look at the body, unless the last look still lasts."""
+        self._now_s, self._began_s = now_s, min(now_s, self._began_s)
+        if now_s > self._battery_s + BATTERY_S:
+            self.battery = None
+        if self._obeys is not None and self._obeys.done():
+            problem, self._obeys = self._obeys.exception(), None
+            wrong = f"{self._does}() raised {said(problem)}; {self._name} may be stuck" if problem else ""
+            self._troubles.judge("drive", wrong, now_s)
+        if not (self._virtual and self._look is not None):
+            self._take_look()
+            if self._look is None:
+                self._look, self._looked_s = self._thread.call(self._see, now_s), now_s
+                wait([self._look], VIRTUALLY_HANGS_S if self._virtual else LOOKS_S)
+                self._take_look()
+        if self._look is not None and (self._virtual or now_s - self._looked_s > self._patience_s):
+            self.link_qualities = {}
+            self._lose(f"{self._does}() does not return")
+
+    def place_at(self, _time_s: float) -> Point:
+        """Where it was when it last said so."""
+        return self.place
+
+    def pose(self) -> Point:
+        """Where it was when it last said so."""
+        return self.place
+
+    def ranges(self) -> Sequence[Ranged]:
+        """Ranges that can be, since the last call."""
+        measured, self._measured = self._measured, []
+        return measured
+
+    def scan(self) -> Scanned | None:
+        """The newest scan that can be; None if there is none since the last call."""
+        scan, self._scan = self._scan, None
+        return scan
+
+    def mishaps(self) -> Sequence[Mishap | LogLine]:
+        """What went wrong since the last call, and what is over."""
+        return self._troubles.take()
+
+    def drive(self, velocity: Point, for_s: float) -> None:
+        """Drive to where this command leads from its pose, and stand there."""
+        end = (self.place[0] + velocity[0] * for_s, self.place[1] + velocity[1] * for_s)
+        self.follow((end,), math.hypot(*velocity), for_s)
+
+    def follow(self, way: Sequence[Point], speed_m_s: float, for_s: float) -> None:
+        """Pass on a command; without a way or a speed, to stand."""
+        speed_m_s *= self.pace
+        self._turning_s(0.0)
+        drives = way and speed_m_s > 0.0 and not self._turn.is_unsure
+        back = inverted(self._judge.correction)  # the driver steers by its own pose
+        way = [carried(back, point) for point in way] if any(back) else way
+        self._pass_on(_Command(tuple(way), speed_m_s, for_s, monotonic()) if drives else None)
+
+    def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
+        """Pass on a velocity; without a fresh and certain pose, the command to stand."""
+        self._turning_s(0.0)
+        drives = not self._turn.is_unsure and self._now_s <= self._poses.known_s + self._stale_s
+        command = _Command((), self.pace * speed_m_s, for_s, monotonic(), self.pace * turning_rad_s)
+        self._pass_on(command if drives else None)
+
+    def may_turn(self, for_s: float) -> None:
+        """Stand, or turn on the spot for at most so long if that may improve the pose."""
+        for_s = self._turning_s(for_s)
+        self._pass_on(_Command((), 0.0, for_s, monotonic()) if for_s > 0.0 else None)
+
+    def _turning_s(self, for_s: float) -> float:
+        if not hasattr(self._driver, "turn_to_localise"):
+            return 0.0
+        if self._refusal:
+            self._turn.give_up(f"{self._name} cannot turn to improve its pose, because {self._refusal}")
+            self._refusal = ""
+        charging = self.battery is not None and self.battery.charging
+        return self._turn.grant(for_s, charging=charging, blocked=self.is_blocked)
+
+    def _pass_on(self, command: _Command | None) -> None:
+        self._command = command
+        if self._obeys is None:
+            self._obeys = self._thread.call(self._obey)
+            if self._virtual and self._look is None:
+                wait([self._obeys], VIRTUALLY_HANGS_S)
+
+    def close(self) -> None:
+        """Have the body stand, as its peer ends."""
+        self._command = None
+        wait([self._thread.call(self._obey)], self._patience_s)
+
+    def _see(self, now_s: float) -> _Look | None:
+        """Ask the driver everything, in its thread; None if there is none, as building it has failed a moment ago."""
+        if self._driver is None:
+            if now_s < self._built_s + BUILDS_EVERY_S:
+                return None
+            self._built_s, self._does = now_s, "__init__"
+            driver = self._build()
+            if follows_clock(type(driver)):
+                self._does, self._clocked = "begin", cast(ClockedDriver, driver)
+                self._clocked.begin(*self.place)
+            self._driver = driver
+            self._said_limits = self._try("wheel_limits") if callable(getattr(driver, "wheel_limits", None)) else None
+        if self._clocked is not None:
+            self._does = "advance"
+            self._clocked.advance(now_s)
+        return _Look(*(self._try(method.name) for method in fields(_Look)))
+
+    def _try(self, method: str, *arguments: float) -> Any:
+        ask = getattr(self._driver, method, None)
+        if ask is None:  # not every robot has a radio, or can say what is in its way
+            return "" if method == "blocked" else ()
+        self._does = method
+        try:
+            return ask(*arguments)
+        except Exception as problem:
+            return (_Missing if type(problem) is LookupError else Wrong)(f"{method}() raised {said(problem)}")
+
+    def _obey(self) -> None:
+        """Pass on the latest command; in the driver's thread."""
+        command = self._command
+        if self._driver is None:
+            return
+        if command is not None:
+            way, speed_m_s, for_s, given_s, turning_rad_s = command
+            if not self._virtual:
+                for_s -= monotonic() - given_s
+            if for_s > 0.0 and turning_rad_s is not None:
+                self._does = "set_velocity"
+                self._driver.set_velocity(speed_m_s, turning_rad_s, for_s)
+                return
+            if for_s > 0.0 and way:
+                self._does = "drive"
+                self._driver.drive(way, speed_m_s, for_s)
+                return
+            if for_s > 0.0:
+                if not (refusal := _sentence(self._try("turn_to_localise", for_s))):
+                    return
+                self._refusal = refusal
+        self._does = "stop"
+        self._driver.stop()
+
+    def _take_look(self) -> None:
+        """Judge what a look has brought, if it has ended."""
+        if self._look is None or not self._look.done():
+            return
+        look, self._look = self._look, None
+        problem = look.exception()
+        if problem is not None:
+            self._failed = f"{self._does}() raised {said(problem)}"
+            self._lose(self._failed)
+            return
+        seen, at_s, now_s = look.result(), self._looked_s, self._now_s
+        if seen is None:
+            self._lose(self._failed)
+            return
+        pose, scan = self._judged(seen, at_s)
+        self._turn.see(pose, scan, now_s, has_scanner=not isinstance(seen.laser_scan, tuple | None))
+        if not self._turn.settles:
+            self._take_pose(Wrong(self._judge.doubt) if self._judge.doubt and self._turn.is_unsure else pose, at_s)
+        if not self.lost:
+            ranges, wrong = self._ranges.check(seen.ranges, self.place, at_s)
+            self._measured += [replace(one, anchor=carried(self._judge.correction, one.anchor)) for one in ranges]
+            self._troubles.judge("ranges", f"{wrong}; such ranges are ignored" if wrong else "", now_s)
+            self._take_scan(scan)
+        obstacle = checked_obstacle(seen.blocked)
+        self.is_blocked = obstacle.startswith(BLOCKED)
+        self._troubles.judge("blocked", obstacle, now_s)
+        self.link_qualities, wrong = checked_qualities(seen.link_qualities, self._others)
+        self._troubles.judge("links", f"{wrong}; the answer is ignored" if wrong else "", now_s)
+        self._take_battery(seen.battery)
+        self._troubles.judge("caveat", _sentence(seen.caveat), now_s)
+
+    def _judged(self, seen: _Look, at_s: float) -> tuple[Pose | Wrong, Scanned | Wrong | None]:
+        """The pose and the scan of a look, as the plan's walls correct them."""
+        pose = checked_pose(seen.pose, math.inf)
+        if isinstance(pose, Wrong):
+            return pose, checked_scan(seen.laser_scan, self.place)
+        scan = checked_scan(seen.laser_scan, (pose.x_m, pose.y_m))
+        pose, judged = self._judge.judge(pose, None if isinstance(scan, Wrong) else scan, at_s)
+        return pose, judged or scan
+
+    def _take_battery(self, answer: Any) -> None:
+        battery = checked_battery(answer)
+        if isinstance(battery, Battery):
+            self.battery, self._battery_s = battery, self._looked_s
+        wrong = f"{battery}; the answer is ignored" if isinstance(battery, Wrong) else ""
+        self._troubles.judge("battery", wrong, self._now_s)
+
+    def _take_scan(self, scan: Scanned | Wrong | None) -> None:
+        if isinstance(scan, Wrong):
+            self._troubles.judge("scans", f"{scan}; such scans are ignored", self._now_s)
+        elif scan is not None and not self._judge.doubt:
+            self._scan = scan
+            self._troubles.judge("scans", "", self._now_s)
+
+    def _take_pose(self, answer: Pose | Wrong, at_s: float) -> None:
+        begins = self._poses.known_s == -math.inf
+        if self.wheel_limits is not None and isinstance(answer, Pose) and answer.heading_rad is None:
+            answer = Wrong("pose() gave no heading, which set_velocity() needs")
+        pose = self._poses.check(answer, at_s)
+        if isinstance(pose, Wrong):
+            self._lose(pose)
+            return
+        if begins:
+            self._take_limits(pose)
+        if begins and (off_m := math.dist(self.place, (pose.x_m, pose.y_m))) > self._near_m:
+            begun = f"the robot is {off_m:.2f} m from its start position {describe_place(self.place)}"
+            remedy = "put it there, or set robots.starts to its position"
+            self._troubles.judge("start", f"{begun}; {remedy}", self._now_s)
+        self.place, self.heading_rad, self.lost = (pose.x_m, pose.y_m), pose.heading_rad, False
+        for subject in ("pose", "place"):
+            self._troubles.judge(subject, "", self._now_s)
+
+    def _take_limits(self, first: Pose) -> None:
+        limits = checked_limits(self._said_limits, self._driver, first)
+        if isinstance(limits, Wrong):
+            self._troubles.judge("limits", f"{limits}; {self._name} gets paths instead of velocities", self._now_s)
+        else:
+            self.wheel_limits = limits
+
+    def _lose(self, why: str) -> None:
+        """Note why there is no pose now. The last one counts for a moment."""
+        now_s = self._now_s
+        self.lost = now_s - self._poses.known_s > self._patience_s
+        waited_s = math.inf if self._poses.known_s > -math.inf else now_s - self._began_s
+        if waited_s < FIRST_S:
+            return
+        if isinstance(why, _Missing) and waited_s < ARRIVES_S:
+            self._troubles.inform(f"waiting for the first pose of {self._name}")
+            return
+        self._troubles.judge("pose", why, now_s)
+        if self.lost:
+            self._troubles.judge("place", f"{self._name} counts as lost until it reports a pose", now_s)
+
+
+def _sentence(answer: Any) -> str:
+    """A driver's text in one short line; empty if the answer is no text."""
+    return " ".join(answer.split())[:200] if isinstance(answer, str) else ""

@@ -1,0 +1,108 @@
+"""Finds a driver by the name that a scenario gives it, ``package.module:Class``, and checks that it can be built."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Callable, Collection, Mapping, Sequence
+from typing import Final, TypeAlias
+
+from agents.driver import Driver
+from agents.hardware.profiles import ROS_2_DRIVER
+from agents.mission import DriverChoice
+from agents.plug_ins import Socket, UnfitPlugIn
+
+BUILT_IN: Final[Mapping[str, str]] = {
+    "ros2": ROS_2_DRIVER,
+    "zenoh": "agents.hardware.zenoh_driver:ZenohDriver",
+}
+"""Drivers that come with Sightline, by their short names."""
+
+SOCKET: Final = Socket(BUILT_IN, "docs/drivers.md says what a driver does")
+
+NEEDED: Final = ("pose", "drive", "stop")
+"""Methods that each driver of a robot must have; ``ranges`` and ``blocked`` may be missing."""
+
+
+RANGES: Final = ("ranges",)
+"""What the driver of a base station must have: it is a radio, and moves nothing."""
+
+
+DriverClass: TypeAlias = Callable[..., Driver]
+
+
+def load(choice: DriverChoice, needed: Sequence[str] = NEEDED) -> DriverClass:
+    """Import the class of a driver that has the methods ``needed``.
+
+    Raises:
+        UnfitPlugIn: there is no such module or class, importing it fails, or it lacks a method.
+    """
+    return SOCKET.load(choice.driver, choice.folder, needed)
+
+
+def build(choice: DriverChoice, robot: str, keys: str = "") -> Driver:
+    """Build the driver of a robot, which may raise anything.
+
+    Args:
+        choice: the class and its options.
+        robot: its name.
+        keys: folder of the team's keys, for a class that takes ``keys``; empty: the team has none.
+    """
+    made = load(choice, ())  # it has been checked
+    if not keys or "keys" not in inspect.signature(made).parameters:
+        return made(robot, **choice.options)
+    return made(robot, **{"keys": keys, **choice.options})
+
+
+def check(choice: DriverChoice, robot: str, needed: Sequence[str] = NEEDED) -> DriverClass:
+    """Return the class of a driver if it takes a robot's name and the options. It is not built: that may start things.
+
+    A class may define a static method ``check_options``, which takes the arguments of the class, starts nothing, and
+    raises ValueError for values that cannot be. It is called here, so they are refused before a mission starts.
+
+    Args:
+        choice: the class and its options.
+        robot: whose driver it is.
+        needed: methods that it must have; of the base station's, :data:`RANGES` alone.
+
+    Raises:
+        UnfitPlugIn: it cannot be loaded, or does not take them.
+    """
+    made = load(choice, needed)
+    if missing := getattr(made, "__abstractmethods__", None):
+        raise UnfitPlugIn(f"has no method {min(missing)}; {SOCKET.page}")
+    own = vars(made).get("check_options")  # not an inherited one: a subclass may take other options
+    check_options = own.__func__ if isinstance(own, staticmethod) else None
+    try:
+        signature = inspect.signature(check_options or made)
+    except ValueError:  # a class of an extension may not say it
+        return made
+    try:
+        signature.bind(robot, **choice.options)
+    except TypeError as problem:
+        takes = ", ".join([*signature.parameters][1:]) or "none"
+        raise UnfitPlugIn(f"does not fit its options: {problem}; it takes {takes}") from problem
+    if check_options is not None:
+        try:
+            check_options(robot, **choice.options)
+        except ValueError as problem:
+            raise UnfitPlugIn(f"cannot be used for {robot}: {problem}") from problem
+    return made
+
+
+def follows_clock(made: DriverClass) -> bool:
+    """Whether a driver can live in virtual time."""
+    return all(callable(getattr(made, method, None)) for method in ("begin", "advance"))
+
+
+def can_range(made: DriverClass) -> bool:
+    """Whether a driver may have a radio."""
+    return getattr(made, "ranges", Driver.ranges) is not Driver.ranges
+
+
+def range_targets(made: DriverClass, choice: DriverChoice, robot: str) -> Collection[str] | None:
+    """The names of those to whom a driver measures ranges with its options; None if it does not say that.
+
+    A class says it by a static method ``range_targets``, which takes the arguments of the class.
+    """
+    own = vars(made).get("range_targets")  # not an inherited one: a subclass may have another radio
+    return own.__func__(robot, **choice.options) if isinstance(own, staticmethod) else None

@@ -1,0 +1,140 @@
+"""A robot whose pose is too uncertain to drive turns on the spot, so that its localiser gets new views.
+
+AMCL improves its estimate only after a move, but a robot above ``pose_error_m`` is lost and must not drive. Turning
+keeps the robot's disc where it is, and the others already keep clear of a lost robot. So it touches nobody.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final, Protocol, runtime_checkable
+
+import numpy as np
+
+from agents.driver import Pose
+from agents.hardware.checked_answers import Wrong, checked_pose
+from agents.hardware.scanned import Scanned
+from agents.hardware.troubles import Troubles
+from agents.mission import Mission
+
+TURNS_S: Final = 20.0
+"""The longest time that a robot turns: a full turn and a half at 0.5 rad/s."""
+
+SHORTEST_S: Final = 0.01
+"""Less time than this is none: rounding would never use it up."""
+
+REGAINED: Final = 0.25
+"""A robot regains so many seconds of turning with each second in which it knows its position."""
+
+WELL_BELOW: Final = 0.8
+SETTLES_S: Final = 2.0
+"""Within ``pose_error_m``, a robot turns on until its error is that share of it, or for so long. A robot that is only
+just below the bound would be lost again after a few centimetres, and each loss stops the team for a new plan."""
+
+NEW_ESTIMATE: Final = 1.5
+"""An error that grows by this factor after the robot has given up comes from a new initial pose. It turns again."""
+
+ROOM_M: Final = 0.1
+"""A robot turns only with so much room around its disc. It may stray by some centimetres, and the scanner of a small
+robot is blind within the disc itself."""
+
+SCAN_S: Final = 1.0
+"""A scan shows for so long that the robot has room."""
+
+
+@runtime_checkable
+class TurningBody(Protocol):
+    """A body that may turn on the spot while it is lost."""
+
+    def may_turn(self, for_s: float) -> None:
+        """Stand, or turn on the spot for at most so long if that may improve the pose."""
+
+
+class LocalisingTurn:
+    """Decides when a robot turns, and says why it does or does not.
+
+    Args:
+        mission: the robot's size and bound.
+        name: of the robot.
+        troubles: receives the sentences.
+    """
+
+    def __init__(self, mission: Mission, name: str, troubles: Troubles) -> None:
+        self.is_unsure = False
+        """Whether the last answer was a pose with too large an error."""
+        self.settles = False
+        """Whether the pose is good enough, but the robot turns on to improve it."""
+        self._name, self._troubles = name, troubles
+        self._bound_m, self._clear_m = mission.pose_error_m, mission.robot_radius_m + ROOM_M
+        self._error_m, self._now_s, self._left_s, self._good_s = math.inf, -math.inf, TURNS_S, math.inf
+        self._turns_until_s = -math.inf
+        self._has_scanner, self._scanned_s, self._has_room = mission.scanner, -math.inf, True
+        self._first_scan_s = math.inf
+        """By when the first scan should have come. It may show that the pose is good."""
+        self._failure: tuple[str, float] | None = None
+        """Why the robot has given up, and its error then."""
+
+    def see(self, estimate: Pose | Wrong, scan: Scanned | Wrong | None, now_s: float, *, has_scanner: bool) -> None:
+        """Take in the pose and the new scan of a look, and whether the driver has shown that it has a scanner."""
+        passed_s = now_s - self._now_s
+        self._left_s -= max(0.0, min(now_s, self._turns_until_s) - self._now_s) if math.isfinite(passed_s) else 0.0
+        has_turned, self._now_s = self._turns_until_s > self._now_s, now_s
+        self._has_scanner = self._has_scanner or has_scanner
+        self.is_unsure = self.settles = False
+        if isinstance(estimate, Wrong):
+            return
+        self._error_m, self._first_scan_s = estimate.error_m, min(self._first_scan_s, now_s + SCAN_S)
+        self.is_unsure = isinstance(checked_pose(estimate, self._bound_m), Wrong)
+        self._good_s = math.inf if self.is_unsure else min(self._good_s, now_s)
+        if has_turned and not self.is_unsure and self._left_s >= SHORTEST_S:
+            self.settles = self._error_m > WELL_BELOW * self._bound_m and now_s < self._good_s + SETTLES_S
+        if not (self.is_unsure or self.settles):
+            self._left_s, self._failure = min(TURNS_S, self._left_s + REGAINED * passed_s), None
+            self._turns_until_s = -math.inf
+            for subject in ("turn", "no turn"):
+                self._troubles.judge(subject, "", now_s)
+            return
+        if self._failure is not None and self._error_m > NEW_ESTIMATE * self._failure[1]:
+            self._left_s, self._failure = TURNS_S, None
+        place = estimate.x_m, estimate.y_m
+        if isinstance(scan, Scanned):
+            self._scanned_s = now_s
+            self._has_room = not (np.hypot(*(scan.hits - place).T) < self._clear_m).any()
+
+    def grant(self, for_s: float, *, charging: bool, blocked: bool) -> float:
+        """For how long the robot turns now; zero: it stands.
+
+        Args:
+            for_s: for how long its peer allows that; zero: not at all.
+            charging: whether it is on its charger.
+            blocked: whether its driver says that something holds it up.
+        """
+        self._turns_until_s = -math.inf
+        if not (self.is_unsure or self.settles):
+            return 0.0
+        if self._left_s < SHORTEST_S:
+            left = f"an error of {self._error_m:.2f} m" if math.isfinite(self._error_m) else "a pose that cannot be"
+            self.give_up(f"turning on the spot has left {left}")
+        if self._failure is not None:
+            remedy = "give its localiser the pose anew, drive it a little by hand, or raise robots.pose_error_m"
+            self._troubles.judge("turn", f"{self._failure[0]}; {remedy}", self._now_s)
+            return 0.0
+        if for_s <= 0.0 or (self._has_scanner and self._scanned_s == -math.inf and self._now_s < self._first_scan_s):
+            return 0.0
+        hindrances = {
+            "while it charges; take it off its charger": charging,
+            "while it is blocked": blocked,
+            "while its scanner is silent": self._has_scanner and self._now_s > self._scanned_s + SCAN_S,
+            f"while its scanner sees something within {self._clear_m:.2f} m; make room": not self._has_room,
+        }
+        if why := next((text for text, holds in hindrances.items() if holds), ""):
+            self._troubles.judge("no turn", f"{self._name} does not turn to improve its pose {why}", self._now_s)
+            return 0.0
+        self._troubles.judge("turn", f"{self._name} turns on the spot to improve its pose", self._now_s)
+        for_s = min(for_s, self._left_s)
+        self._turns_until_s = self._now_s + for_s
+        return for_s
+
+    def give_up(self, why: str) -> None:
+        """End the turning, until the robot knows its position or gets a new initial pose."""
+        self._failure = self._failure or (why, self._error_m)

@@ -1,0 +1,177 @@
+"""Steers a body with two driven wheels along a way, so that it keeps to the way and can always stop on it.
+
+The body aims at the farthest point ahead such that the straight line there keeps to the way, turns towards it, and
+drives as fast as it can still slow down for the next bends and stop at the end. All functions are pure.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from itertools import pairwise
+from typing import Final
+
+from agents.hardware.path_follower import distance_off, nearest_between
+from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
+from protocol.messages import Point
+
+AHEAD_M: Final = 0.6
+"""The body aims at most so far ahead."""
+
+CUTS_M: Final = 0.045
+"""Greatest distance between the way and the line to the point that it aims at."""
+
+THERE_M: Final = 0.01
+"""Nearer than this to the end it stands."""
+
+BRAKES: Final = 0.85
+"""Share of the greatest deceleration that it plans with."""
+
+BEND_M: Final = 0.2
+"""Bends that are nearer to each other count as one."""
+
+ROUND: Final = 0.9
+"""Share of the greatest turning rate that it plans with. With :data:`CUTS_M` it keeps within 7 cm of its way: plans
+leave it 10 cm, and a body that used only a third of that would lose half a second more at each door."""
+
+PER_S: Final = 8.0
+"""Turning rate for each radian of error."""
+
+ASIDE_RAD: Final = 0.7
+"""With a greater error of its heading it turns on the spot."""
+
+BACK_M: Final = 0.3
+"""To a point behind it that is no farther than this, it drives backwards."""
+
+
+@dataclass(frozen=True, slots=True)
+class Wheels:
+    """How a body moves: along its heading, and turning."""
+
+    speed_m_s: float = 0.0
+    turning_rad_s: float = 0.0
+
+    def approach(self, wanted: Wheels, for_s: float, limits: WheelLimits = BUILT_IN_LIMITS) -> Wheels:
+        """What they do a moment later, if they are to do ``wanted``."""
+        gain, turn_gain = for_s * limits.gain_m_s2, for_s * limits.turn_gain_rad_s2
+        return Wheels(
+            self.speed_m_s + max(-gain, min(gain, wanted.speed_m_s - self.speed_m_s)),
+            self.turning_rad_s + max(-turn_gain, min(turn_gain, wanted.turning_rad_s - self.turning_rad_s)),
+        )
+
+
+REST: Final = Wheels()
+
+
+def foresee(
+    here: Point,
+    heading_rad: float,
+    wheels: Wheels,
+    decided: Iterable[Wheels],
+    tick_s: float,
+    limits: WheelLimits = BUILT_IN_LIMITS,
+) -> tuple[Point, float, Wheels]:
+    """Where a body will be, its heading, and what its wheels do by then.
+
+    Args:
+        here: where it is now.
+        heading_rad: counter-clockwise from the x axis.
+        wheels: what they do now.
+        decided: what they have been told for each tick to come.
+        tick_s: length of a tick.
+        limits: of the body.
+    """
+    (x, y), speed, turning = here, wheels.speed_m_s, wheels.turning_rad_s
+    gain, turn_gain = tick_s * limits.gain_m_s2, tick_s * limits.turn_gain_rad_s2
+    for wanted in decided:  # as `Wheels.approach` does, in a quarter of the time
+        more, faster = wanted.speed_m_s - speed, wanted.turning_rad_s - turning
+        speed += gain if more > gain else -gain if more < -gain else more
+        turning += turn_gain if faster > turn_gain else -turn_gain if faster < -turn_gain else faster
+        heading_rad += tick_s * turning
+        x, y = x + tick_s * speed * math.cos(heading_rad), y + tick_s * speed * math.sin(heading_rad)
+    return (x, y), heading_rad, Wheels(speed, turning)
+
+
+def steer(
+    way: Sequence[Point],
+    here: Point,
+    heading_rad: float,
+    speed_limit_m_s: float,
+    limits: WheelLimits = BUILT_IN_LIMITS,
+) -> Wheels:
+    """What the wheels shall do.
+
+    Args:
+        way: from where it was on, metres. The body is to stand at its end.
+        here: where the body is.
+        heading_rad: counter-clockwise from the x axis.
+        speed_limit_m_s: its greatest speed.
+        limits: of the body.
+
+    Complexity: O(n) for the n waypoints within :data:`AHEAD_M`, and within the distance that the body needs to brake.
+    """
+    ahead = rest(way, here)
+    end_m = math.dist(here, ahead[-1])
+    if len(ahead) <= 2 and end_m < THERE_M:
+        return REST
+    aim = _aim(ahead, here)
+    error, forth = _wrap(math.atan2(aim[1] - here[1], aim[0] - here[0]) - heading_rad), 1.0
+    if abs(error) > 0.5 * math.pi and math.dist(here, aim) < BACK_M:
+        error, forth = _wrap(error + math.pi), -1.0
+    fastest_rad_s = min(limits.turning_rad_s, math.sqrt(2.0 * limits.turn_gain_rad_s2 * abs(error)))
+    turning = max(-fastest_rad_s, min(fastest_rad_s, PER_S * error))
+    if abs(error) > ASIDE_RAD:
+        return Wheels(0.0, turning)
+    return Wheels(forth * _fastest(ahead, speed_limit_m_s, limits) * (1.0 - (error / ASIDE_RAD) ** 2), turning)
+
+
+def rest(way: Sequence[Point], here: Point) -> list[Point]:
+    """The way from its point nearest to a place on, as far as the body can see ahead."""
+    best, index, gone_m = way[0], 0, 0.0
+    off_m = math.dist(here, best)
+    for number, (a, b) in enumerate(pairwise(way)):
+        near = nearest_between(a, b, here)
+        if (apart_m := math.dist(here, near)) < off_m - 1e-9:
+            best, index, off_m = near, number + 1, apart_m
+        gone_m += math.dist(a, b)
+        if gone_m > AHEAD_M:
+            break
+    return [best, *way[index:]] if index or best != way[0] else list(way)
+
+
+def _wrap(angle_rad: float) -> float:
+    return math.remainder(angle_rad, 2.0 * math.pi)
+
+
+def _aim(ahead: Sequence[Point], here: Point) -> Point:
+    """The farthest point of the way, up to :data:`AHEAD_M` on, such that the line there cuts no corner by too much."""
+    aim, gone_m = ahead[-1], 0.0
+    for number, (a, b) in enumerate(pairwise(ahead)):
+        length_m = math.dist(a, b)
+        share = min(1.0, (AHEAD_M - gone_m) / length_m) if length_m else 1.0
+        point = a[0] + share * (b[0] - a[0]), a[1] + share * (b[1] - a[1])
+        if any(distance_off(here, point, corner) > CUTS_M for corner in ahead[1 : number + 1]):
+            return a
+        aim, gone_m = point, gone_m + length_m
+        if gone_m >= AHEAD_M:
+            break
+    return aim
+
+
+def _fastest(ahead: Sequence[Point], speed_m_s: float, limits: WheelLimits) -> float:
+    """The greatest speed from which the body can slow down for the bends ahead, and stop at the end of the way."""
+    slows, gone_m = 2.0 * BRAKES * limits.gain_m_s2, 0.0
+    turns: list[tuple[float, float]] = []
+    for number, (a, b) in enumerate(pairwise(ahead)):
+        gone_m += math.dist(a, b)
+        if gone_m * slows > speed_m_s**2 or number + 2 == len(ahead):
+            break
+        after = ahead[number + 2]
+        turn = math.atan2(after[1] - b[1], after[0] - b[0]) - math.atan2(b[1] - a[1], b[0] - a[0])
+        turns.append((gone_m, abs(_wrap(turn))))
+    squares = [speed_m_s**2, slows * gone_m]
+    for away_m, _ in turns:
+        bend = sum(turn for other_m, turn in turns if 0.0 <= other_m - away_m <= BEND_M)
+        squares.append((ROUND * limits.turning_rad_s * BEND_M / max(bend, 1e-3)) ** 2 + slows * away_m)
+    return math.sqrt(min(squares))

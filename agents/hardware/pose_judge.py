@@ -1,0 +1,255 @@
+"""Judges a driver's pose by how its scans fit the walls of the plan.
+
+A particle filter's spread is no bound on its error: AMCL reports more than a metre while it is right to a tenth, and it
+stays sure after the robot has been carried away. So for a pose that comes with odometry, the judge keeps a pose of its
+own. Each scan lays that onto the walls, and odometry carries it on. The positions that are possible form a capsule:
+walls hold it across themselves, and along a bare corridor it grows with the distance driven.
+
+Any other pose keeps its driver's bound. Scans can only show that it is wrong.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass, field, replace
+from typing import Final
+
+import numpy as np
+from scipy.spatial import KDTree
+
+from agents.driver import Pose
+from agents.hardware.frames import SAME_FRAME, Place, carried, composed, inverted
+from agents.hardware.scanned import Scanned
+from planning.arrays import Floats
+from planning.environment import Environment
+from planning.mapping.scan_fit import SEARCH_M, ScanFit, ScanOnMap
+from protocol.messages import Point
+
+HELD_M: Final = 0.07
+"""Greatest error of a position across the walls that hold it."""
+
+DRIFT: Final = 0.03
+"""Odometry is taken to be wrong by at most this share of the distance driven, and of the angle turned."""
+
+ASSUMED_M: Final = 0.15
+"""A localiser whose first pose fits the walls is taken to be this near along them, too, where no scan can check it."""
+
+TOLERATED_M: Final = 0.7
+"""A localiser that is off by up to this is corrected. One that is farther off has lost the robot."""
+
+NEW_POSE_M: Final = 0.35
+NEW_POSE_RAD: Final = 0.5
+"""A localiser that moves or turns the robot by more at once was given a new pose."""
+
+NUDGE_M: Final = 0.17
+"""A scan moves the pose farther only if it rules out the pose before. A row of cabinets looks like a nearer wall."""
+
+TROUBLE_M: Final = 4.0
+"""A localiser with a larger spread does not know the room. Scans cannot make up for that, since rooms look alike."""
+
+STRIKES: Final = 3
+"""So many scans in a row refute a pose, or restore it."""
+
+SEARCHES_S: Final = 0.35
+"""Least time between two searches for a better pose that find none."""
+
+FULL_HITS: Final = 90
+"""So many hits do not vanish from one scan to the next unless the robot is moved, or its scanner is covered."""
+
+SAME_SCENE_M: Final = 0.25
+SAME_SCENE_S: Final = 1.0
+"""Most hits of a scan lie so near to those of the scan before, if that is no older than this."""
+
+
+@dataclass(slots=True)
+class _Belief:
+    """Where the robot may be: within ``radius_m`` of a segment, whose middle its odometry gives."""
+
+    frame: Place
+    """The odometry's frame in the map."""
+    radius_m: float
+    half: Floats = field(default_factory=lambda: np.zeros(2))
+    """(2,): from the middle of the segment to one end, metres."""
+    turned_rad: float = 0.0
+    """By how much the robot has turned since walls last held its heading."""
+
+    @property
+    def error_m(self) -> float:
+        return self.radius_m + math.hypot(*self.half)
+
+
+class PoseJudge:
+    """Takes a driver's poses and scans, and returns them as the team should believe them.
+
+    Args:
+        plan: the map of the mission, without corrections: a robot's own scans must not vouch for it. None: no plan.
+        allowed_m: the greatest error of a pose that the mission allows.
+    """
+
+    def __init__(self, plan: Environment | None, allowed_m: float) -> None:
+        self.correction = SAME_FRAME
+        """The frame of the driver's poses in the map."""
+        self.doubt = ""
+        """Why the last pose is not good enough, with a remedy after a semicolon; empty if scans have no part in it."""
+        self.fit: ScanFit | None = None
+        """Of the last scan; None if that showed nothing."""
+        self._plan, self._allowed_m = plan, allowed_m
+        self._walls = np.empty((0, 2, 2)) if plan is None else np.array((plan.in_sight.unwalled or plan.in_sight).walls)
+        self._tolerated_m = max(TOLERATED_M, allowed_m + 0.2)
+        self._belief: _Belief | None = None
+        self._before: tuple[Place, Place] | None = None
+        """The odometry's frame by the localiser, and the robot's place in it, at the last pose."""
+        self._scene: tuple[float, Floats, float] | None = None
+        """Time, hits and share on walls of the last scan."""
+        self._searched_s, self._strikes = -math.inf, 0
+        self._refuted, self._share_before = "", 1.0
+        """Why scans have refuted the pose, and the share of their hits that lay on walls before."""
+
+    def judge(self, pose: Pose, scan: Scanned | None, now_s: float) -> tuple[Pose, Scanned | None]:
+        """The pose with the error that the evidence bounds, and the scan in the same frame.
+
+        Args:
+            pose: as the driver has said it, checked.
+            scan: in the frame of that pose; None if there is no new one.
+            now_s: the present time.
+        """
+        stated = pose.x_m, pose.y_m, pose.heading_rad or 0.0
+        odometry = pose.odometry or stated
+        frame = composed(stated, inverted(odometry)) if pose.odometry else SAME_FRAME
+        self._follow(frame, odometry, is_tracked=pose.odometry is not None)
+        self.correction, self.doubt = SAME_FRAME, ""
+        if self._is_off_the_plan(stated):
+            self._belief, self._refuted, self.fit = None, "", None
+            return pose, scan
+        if scan is not None:
+            self._take(pose, scan, frame, now_s)
+        if self._refuted:
+            self.doubt = self._refuted
+            return replace(pose, error_m=math.inf), scan
+        if (belief := self._belief) is None or pose.odometry is None:
+            return pose, scan
+        x, y, heading_rad = composed(belief.frame, odometry)
+        if (off_m := math.dist((x, y), stated[:2])) > self._tolerated_m:
+            self.doubt = _found_off(off_m)
+            return replace(pose, error_m=off_m + belief.error_m), scan
+        if pose.error_m > max(TROUBLE_M, self._allowed_m):
+            self.doubt = f"its localiser is unsure by {pose.error_m:.1f} m; give it the robot's pose"
+            return pose, scan
+        if belief.error_m > self._allowed_m:
+            self.doubt = self._too_few_walls(belief)
+        self.correction = composed(belief.frame, inverted(frame))
+        return Pose(x, y, heading_rad, belief.error_m), None if scan is None else scan.carried(self.correction)
+
+    def _follow(self, frame: Place, odometry: Place, *, is_tracked: bool) -> None:
+        """Let the belief grow by the drift of the odometry, or drop it if the localiser has begun anew."""
+        before, self._before = self._before, (frame, odometry)
+        if before is None:
+            return
+        was, now = composed(before[0], odometry if is_tracked else before[1]), composed(frame, odometry)
+        jump_m = math.dist(was[:2], now[:2])
+        if jump_m > TOLERATED_M or (is_tracked and (jump_m > NEW_POSE_M or _apart_rad(was, now) > NEW_POSE_RAD)):
+            self._belief, self._scene, self._refuted, self._strikes = None, None, "", 0
+        elif (belief := self._belief) is not None:
+            belief.turned_rad += math.remainder(odometry[2] - before[1][2], math.tau)
+            belief.radius_m += DRIFT * math.hypot(1.0, belief.turned_rad) * math.dist(before[1][:2], odometry[:2])
+
+    def _is_off_the_plan(self, place: Place) -> bool:
+        """Whether the robot is in unexplored space, where the plan has no walls to compare with."""
+        plan, here = self._plan, [place[:2]]
+        if plan is None or plan.unwalled is None:
+            return plan is None
+        return bool(plan.unwalled.contains(here)[0] and not plan.contains(here)[0])
+
+    def _take(self, pose: Pose, scan: Scanned, frame: Place, now_s: float) -> None:
+        """Fit a scan, which is in the frame that the localiser has now."""
+        on_map, self.fit = ScanOnMap(scan.origin, scan.hits, scan.blanks_rad, self._walls), None
+        if not on_map.shows_anything:
+            if self._scene is not None and now_s <= self._scene[0] + SAME_SCENE_S and len(self._scene[1]) >= FULL_HITS:
+                self._refuted, self._strikes = _FITS_NOWHERE, 0
+            return
+        belief = self._belief if pose.odometry and self._belief else _Belief(frame, max(pose.error_m, TOLERATED_M))
+        correction = composed(belief.frame, inverted(frame))
+        before = np.array(carried(correction, scan.origin))
+        fit = on_map.fit(before, correction[2])
+        is_found, is_first = False, pose.odometry is not None and belief is not self._belief
+        is_due = self._strikes or self._refuted or is_first or now_s >= self._searched_s + SEARCHES_S
+        if is_due and (fit.is_doubtful or (is_first and fit.is_open)):
+            self._searched_s, rival = now_s, on_map.search()
+            # A first pose has only the localiser's word for it, so less evidence overrules it.
+            if is_found := rival.beats(fit) or (is_first and rival.explains_more(fit)):
+                fit, belief = rival, _Belief(frame, SEARCH_M)
+        moved_m = math.dist(fit.position, before)
+        may_be_furniture = moved_m > NUDGE_M and not on_map.rules_out(before, fit)
+        if may_be_furniture and not is_first:
+            fit, is_found = fit._replace(position=before, held=0), False
+        self.fit, off_m = fit, math.dist(fit.position, scan.origin)
+        in_odometry = scan.carried(inverted(frame))
+        if self._is_new_scene(in_odometry.hits, fit, now_s) and not is_found:
+            self._refuted, self._strikes = _FITS_NOWHERE, 0
+        elif pose.odometry is None and off_m > self._tolerated_m:
+            self._strike(_found_off(off_m))
+        elif pose.odometry is not None and fit.share < 0.35 and fit.through_walls > 0.15 * fit.hits:
+            self._strike(_FITS_NOWHERE)
+        else:
+            is_good = fit.share >= min(0.75, self._share_before - 0.1) and fit.through_walls <= 0.05 * fit.hits
+            self._strike(self._refuted if not (is_good or fit.share >= self._share_before - 0.05) else "")
+        if not self._refuted and not self._strikes:
+            self._share_before = fit.share
+        if pose.odometry is not None and not self._refuted and fit.held and fit.through_walls < 0.3 * fit.on_walls:
+            self._belief = _narrowed(belief, on_map, fit, in_odometry.origin, frame[2], is_new=is_first or is_found)
+            if may_be_furniture and moved_m <= self._tolerated_m:  # so the robot is at either position, or between
+                (x, y, turn_rad), (dx, dy) = self._belief.frame, (0.5 * (before - fit.position)).tolist()
+                self._belief = _Belief((x + dx, y + dy, turn_rad), self._belief.error_m + 0.5 * moved_m)
+
+    def _strike(self, why: str) -> None:
+        """Count a scan that speaks against the pose for this reason, or for it if there is none."""
+        self._strikes = self._strikes + 1 if bool(why) != bool(self._refuted) else 0
+        if self._strikes >= STRIKES:
+            self._refuted, self._strikes = why, 0
+
+    def _is_new_scene(self, hits: Floats, fit: ScanFit, now_s: float) -> bool:
+        """Whether the surroundings have changed at once, and no longer fit: the robot was put somewhere else."""
+        scene, self._scene = self._scene, (now_s, hits, fit.share)
+        if scene is None or now_s > scene[0] + SAME_SCENE_S or fit.share > scene[2] - 0.2:
+            return False
+        return bool(np.mean(KDTree(scene[1]).query(hits)[0] <= SAME_SCENE_M) < 0.6)
+
+    def _too_few_walls(self, belief: _Belief) -> str:
+        sees = "only walls that run one way" if math.hypot(*belief.half) > belief.radius_m else "too few walls"
+        error = f"its pose may be {belief.error_m:.2f} m off, more than robots.pose_error_m = {self._allowed_m:g}"
+        return f"its scanner sees {sees}, so {error}; drive it by hand to a corner or an open door, or raise that key"
+
+
+_FITS_NOWHERE: Final = "its scans do not fit the map around its pose; give its localiser the robot's pose"
+
+
+def _found_off(off_m: float) -> str:
+    return f"its scans fit the map {off_m:.1f} m from its pose; give its localiser the robot's pose"
+
+
+def _apart_rad(one: Place, other: Place) -> float:
+    return abs(math.remainder(one[2] - other[2], math.tau))
+
+
+def _narrowed(
+    belief: _Belief, on_map: ScanOnMap, fit: ScanFit, scanner: Point, turn_rad: float, *, is_new: bool
+) -> _Belief:
+    """The belief after a scan whose walls hold the pose in at least one direction.
+
+    Args:
+        belief: before it.
+        on_map: the scan.
+        fit: its fit, from the middle of the belief.
+        scanner: where it was made, in the odometry's frame.
+        turn_rad: of that frame in the map, by the localiser.
+        is_new: whether the belief is only where to look for the robot.
+    """
+    position, half = fit.position, np.zeros(2)
+    if fit.held == 1:
+        low_m, high_m = on_map.slide(fit, abs(float(belief.half @ fit.along)) + belief.radius_m)
+        if is_new:
+            nearest_m = min(max(0.0, low_m), high_m)
+            low_m, high_m = max(low_m, nearest_m - ASSUMED_M), min(high_m, nearest_m + ASSUMED_M)
+        position = position + 0.5 * (low_m + high_m) * fit.along
+        half = max(0.5 * (high_m - low_m) - HELD_M, 0.0) * fit.along
+    return _Belief(composed((*position.tolist(), turn_rad + fit.turn_rad), inverted((*scanner, 0.0))), HELD_M, half)

@@ -1,0 +1,52 @@
+"""A scan in the map frame, as a peer's mind receives it."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+from functools import cached_property
+
+import numpy as np
+
+from agents.hardware.frames import Place, carried
+from planning.arrays import Floats
+from protocol.messages import Point
+
+
+@dataclass(frozen=True, eq=False)
+class Scanned:
+    """The body's scanner has made a scan of n rays."""
+
+    origin: Point
+    """Where the robot takes the scanner to have been in the middle of the sweep, metres."""
+    angles_rad: Floats
+    """(n,) float: the direction of each ray, counter-clockwise from the x axis. Neighbours follow each other."""
+    ranges_m: Floats
+    """(n,) float: the distance along each ray; infinite where it hit nothing, and NaN where it failed."""
+    origins: Floats | None = None
+    """(n, 2) float: where each ray began, metres; None if all began at ``origin``."""
+
+    @property
+    def starts(self) -> Floats:
+        """Where each ray began, (n, 2) metres."""
+        return np.full((len(self.ranges_m), 2), self.origin, np.float64) if self.origins is None else self.origins
+
+    @cached_property
+    def hits(self) -> Floats:
+        """Where the rays that hit something have ended, (m, 2) metres, in their order."""
+        hit = np.isfinite(self.ranges_m)
+        angles_rad = self.angles_rad[hit]
+        directions = np.column_stack([np.cos(angles_rad), np.sin(angles_rad)])
+        return np.asarray(self.starts[hit] + self.ranges_m[hit, None] * directions)
+
+    @property
+    def blanks_rad(self) -> Floats:
+        """The directions (k,) of the rays within runs that have no echo. Single rays fail by chance."""
+        blank = ~np.isfinite(self.ranges_m)
+        return np.asarray(self.angles_rad[blank & np.roll(blank, 1) & np.roll(blank, -1)])
+
+    def carried(self, frame: Place) -> Scanned:
+        """The same scan in the map, if its positions and directions are given in the frame of a place."""
+        cos, sin = math.cos(frame[2]), math.sin(frame[2])
+        origins = None if self.origins is None else self.origins @ np.array([[cos, sin], [-sin, cos]]) + frame[:2]
+        return Scanned(carried(frame, self.origin), self.angles_rad + frame[2], self.ranges_m, origins)

@@ -1,0 +1,252 @@
+"""A driver for bodies that are moved by another program, in any language: both speak JSON over zenoh.
+
+The program dials the driver and says ``pose``, ``range``, ``link``, ``scan`` and ``battery``; the driver says
+``waypoints`` or ``velocity``, and ``stop`` (:mod:`protocol.messages.bodies`). While the program is silent, nobody knows
+where the body is.
+"""
+
+from __future__ import annotations
+
+import math
+import re
+import time
+from collections import deque
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any, Final
+
+import msgspec
+
+from agents.driver import Battery, Driver, Pose, Ranged, Scan, WheelLimits
+from agents.hardware.checked_limits import OPTIONAL, RANGES
+from protocol.buses.zenoh_settings import open_session
+from protocol.credentials.holders import is_exposed
+from protocol.messages import (
+    BodyBattery,
+    BodyLink,
+    BodyMessage,
+    BodyPose,
+    BodyRange,
+    BodyScan,
+    BodyStop,
+    BodyVelocity,
+    BodyWaypoints,
+    Point,
+    body_key,
+)
+
+SILENT_S: Final = 0.5
+"""Older poses and link qualities say nothing about the present."""
+
+FIRST_PORT: Final = 17500
+"""The driver of robot 1 listens at the next port, and so on."""
+
+MOST_RANGES: Final = 64
+"""Most ranges that wait to be read."""
+
+
+class ZenohDriver(Driver):
+    """See the module.
+
+    Args:
+        name: of the robot.
+        listen: endpoint for the program to dial, such as ``tcp/0.0.0.0:17502``; if not given, 127.0.0.1 at port 17500
+            plus the robot's number.
+        keys: folder of the team's keys, by which a program on another machine proves that it may move this body
+            (docs/keys.md).
+        wheels: the fields of :class:`WheelLimits`, if the program takes ``velocity`` instead of ``waypoints``.
+
+    Raises:
+        BusUnavailable: the endpoint is malformed, or not available.
+        KeyFault: the robot has no valid key.
+    """
+
+    def __init__(self, name: str, listen: str = "", keys: str = "", wheels: Mapping[str, float] | None = None) -> None:
+        self._wheels = _read_wheels(wheels)
+        number = int((re.search(r"\d+\Z", name) or ["0"])[0])
+        self._name, self._number = name, time.time_ns() // 1_000_000  # greater than all of the process before
+        self._pose: tuple[BodyPose, float] | None = None
+        self._ranges: deque[BodyRange] = deque(maxlen=MOST_RANGES)
+        self._scans: deque[BodyScan] = deque(maxlen=1)
+        self._batteries: deque[BodyBattery] = deque(maxlen=1)
+        self._links: dict[str, tuple[float, float]] = {}
+        """Peer → the quality of the link to it, and when that was said."""
+        self._wrong: dict[str, str] = {}
+        """Kind of message → why the last one that could not be read was none."""
+        self._listen = listen = listen or f"tcp/127.0.0.1:{FIRST_PORT + number}"
+        self._identity = None
+        if keys and is_exposed(listen):
+            from protocol.credentials.identity import Identity  # the library takes a while to load
+
+            self._identity = Identity(Path(keys), name, ())
+        self._session = open_session(listen, [], self._identity)
+        self._listening = [
+            self._session.declare_subscriber(body_key(name, "pose"), self._hear_pose),
+            self._session.declare_subscriber(body_key(name, "range"), self._hear_range),
+            self._session.declare_subscriber(body_key(name, "link"), self._hear_link),
+            self._session.declare_subscriber(body_key(name, "scan"), self._hear_scan),
+            self._session.declare_subscriber(body_key(name, "battery"), self._hear_battery),
+        ]
+
+    @staticmethod
+    def check_options(name: str, listen: str = "", keys: str = "", wheels: Mapping[str, float] | None = None) -> None:
+        """Raises ValueError if ``wheels`` lacks a limit, or has one that cannot be."""
+        del name, listen, keys  # the signature tells `check` which options there are
+        _read_wheels(wheels)
+
+    def wheel_limits(self) -> WheelLimits | None:
+        """Those of the option ``wheels``."""
+        return self._wheels
+
+    def pose(self) -> Pose:
+        """The last pose.
+
+        Raises:
+            LookupError: the program has said none for half a second, or none that can be read.
+        """
+        if self._pose is None or time.monotonic() - self._pose[1] > SILENT_S:
+            silence = (
+                f"nothing arrives on {body_key(self._name, 'pose')}; connect the robot's program to {self._listen}"
+            )
+            raise LookupError(self._wrong.get("pose", silence))
+        said = self._pose[0]
+        return Pose(said.x_m, said.y_m, said.heading_rad, said.error_m)
+
+    def ranges(self) -> Sequence[Ranged]:
+        """Ranges that have been said since the last call, from where the body is.
+
+        Raises:
+            ValueError: the program has said a range that is none, or another one has said a pose.
+        """
+        if wrong := self._wrong.pop("range", "") or (self._pose is not None and self._wrong.pop("pose", "")):
+            raise ValueError(wrong)
+        if self._pose is None:
+            return ()
+        anchor = (self._pose[0].x_m, self._pose[0].y_m)
+        said = [self._ranges.popleft() for _ in range(len(self._ranges))]
+        return [Ranged(anchor, one.range_m, one.bound_m, one.to) for one in said]
+
+    def link_qualities(self) -> dict[str, float]:
+        """What the program has said of each link within the last half second.
+
+        Raises:
+            ValueError: the program has said a link that is none.
+        """
+        if wrong := self._wrong.pop("link", ""):
+            raise ValueError(wrong)
+        since_s = time.monotonic() - SILENT_S
+        return {peer: share for peer, (share, said_s) in self._links.items() if said_s >= since_s}
+
+    def laser_scan(self) -> Scan | None:
+        """The newest scan that has been said since the last call.
+
+        Raises:
+            ValueError: the program has said a scan that is none.
+        """
+        if wrong := self._wrong.pop("scan", ""):
+            raise ValueError(wrong)
+        if not self._scans:
+            return None
+        said = self._scans.pop()
+        ranges_m = [math.inf if range_m is None else range_m for range_m in said.ranges_m]
+        sweep = tuple(Pose(*place) for place in said.sweep)
+        return Scan(Pose(said.x_m, said.y_m, said.heading_rad), said.first_rad, said.step_rad, ranges_m, sweep)
+
+    def battery(self) -> Battery | None:
+        """The battery, if the program has said it since the last call.
+
+        Raises:
+            ValueError: the program has said a battery that is none.
+        """
+        if wrong := self._wrong.pop("battery", ""):
+            raise ValueError(wrong)
+        if not self._batteries:
+            return None
+        said = self._batteries.pop()
+        return Battery(said.charge, said.endurance_s, said.charging)
+
+    def drive(self, way: Sequence[Point], speed_m_s: float, valid_for_s: float) -> None:
+        """Say ``waypoints``."""
+        self._number += 1
+        waypoints = BodyWaypoints(number=self._number, way=tuple(way), speed_m_s=speed_m_s, valid_for_s=valid_for_s)
+        self._say("waypoints", waypoints)
+
+    def set_velocity(self, speed_m_s: float, turning_rad_s: float, valid_for_s: float) -> None:
+        """Say ``velocity``."""
+        self._number += 1
+        velocity = BodyVelocity(
+            number=self._number, speed_m_s=float(speed_m_s), turning_rad_s=float(turning_rad_s),
+            valid_for_s=float(valid_for_s),
+        )  # fmt: skip
+        self._say("velocity", velocity)
+
+    def stop(self) -> None:
+        """Say ``stop``."""
+        self._number += 1
+        self._say("stop", BodyStop(number=self._number))
+
+    def blocked(self) -> str:
+        """What the program says with the pose."""
+        return "" if self._pose is None else self._pose[0].blocked
+
+    def close(self) -> None:
+        """Leave the program alone."""
+        self._session.close()
+
+    def _say(self, kind: str, message: BodyMessage) -> None:
+        key, payload = body_key(self._name, kind), msgspec.json.encode(message)
+        seal = None if self._identity is None else self._identity.seal(key, payload)
+        self._session.put(key, payload, encoding="application/json", attachment=seal)
+
+    def _hear_pose(self, sample: Any) -> None:
+        pose = self._read(sample, "pose", BodyPose)
+        if pose is not None:
+            if self._pose is None:
+                self._wrong.pop("pose", None)  # it has found out
+            self._pose = pose, time.monotonic()
+
+    def _hear_range(self, sample: Any) -> None:
+        measured = self._read(sample, "range", BodyRange)
+        if measured is not None:
+            self._ranges.append(measured)
+
+    def _hear_scan(self, sample: Any) -> None:
+        if (scan := self._read(sample, "scan", BodyScan)) is not None:
+            self._scans.append(scan)
+
+    def _hear_battery(self, sample: Any) -> None:
+        if (battery := self._read(sample, "battery", BodyBattery)) is not None:
+            self._batteries.append(battery)
+
+    def _hear_link(self, sample: Any) -> None:
+        link, now_s = self._read(sample, "link", BodyLink), time.monotonic()
+        if link is not None:
+            fresh = {peer: said for peer, said in self._links.items() if said[1] >= now_s - SILENT_S}
+            self._links = fresh | {link.to: (link.delivery, now_s)}  # replaced whole, as another thread reads it
+
+    def _read(self, sample: Any, kind: str, form: type[Any]) -> Any:
+        """The message, in a thread of zenoh; None if it is none."""
+        payload = sample.payload.to_bytes()
+        if self._identity is not None:
+            seal = None if sample.attachment is None else sample.attachment.to_bytes()
+            if refusal := self._identity.judge(str(sample.key_expr), payload, seal):
+                self._wrong[kind] = f"{sample.key_expr} was refused: {refusal}"
+                return None
+        try:
+            return msgspec.json.decode(payload, type=form)
+        except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as problem:
+            self._wrong[kind] = f"{sample.key_expr} is not a valid message: {problem}"
+            return None
+
+
+def _read_wheels(wheels: Mapping[str, float] | None) -> WheelLimits | None:
+    if wheels is None:
+        return None
+    if not isinstance(wheels, Mapping) or not RANGES.keys() - OPTIONAL <= wheels.keys() <= RANGES.keys():
+        optional = "perhaps latency_s, or wheel_m_s with axle_m"
+        raise ValueError(f"wheels has to be a table of gain_m_s2, turning_rad_s, turn_gain_rad_s2 and {optional}")
+    for field, value in wheels.items():
+        least, most = RANGES[field]
+        if not isinstance(value, int | float) or not least <= value <= most:
+            raise ValueError(f"wheels.{field} is {value!r:.40}; give a number from {least:g} to {most:g}")
+    return WheelLimits(**wheels)

@@ -1,0 +1,250 @@
+"""The leader's work on batteries: once a second it calls the roll, applies the rota, and publishes the duties.
+
+Every voter hears the duties, so a new leader goes on with them.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Final, Literal
+
+from agents.leading.batteries import battery_words as words
+from agents.leading.batteries.battery_watch import BatteryWatch, HeardBattery
+from agents.leading.batteries.chargers import NEAR_M, HomeSurvey, survey
+from agents.leading.batteries.reserve import Reserve
+from agents.leading.batteries.rota import AWAY, Roll, Rota
+from agents.mission import Mission
+from agents.policies.loading import OWN_POLICY, policy_of
+from agents.policies.request import PlanRequest
+from agents.policies.roadmap import Roadmap
+from agents.records import LogLine
+from agents.rhythm import Rhythm
+from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record
+from agents.situation.alarm_book import Concern
+from agents.team.allegiance import Allegiance
+from agents.team.standing_orders import StandingOrders
+from planning.environment.named_rooms import Room
+from protocol.messages import Duty, Point, ReliefReport, RobotDuty, Term
+
+SURVEYING: Final = "surveying the way home"
+"""Name of the job beside the control loop."""
+
+ROLL_S: Final = 1.0
+"""Time between two rolls."""
+
+RECENT_ROLLS: Final = 30
+"""Posts that were needed within so many rolls will probably be needed again."""
+
+ASSUMED_S: Final = 600.0
+"""A battery of unknown endurance is planned as if it lasted only so long. The outlook then stays unknown."""
+
+THERE_M: Final = 0.8
+"""A robot that is this near to its charging position has arrived."""
+
+MOVED_M: Final = 0.2
+"""A robot that has moved so far between two rolls drives."""
+
+PLUGGED_S: Final = 60.0
+"""A robot whose charge has not risen for so long at home is worth an alarm."""
+
+
+class ReliefDesk:
+    """A part of every voter, idle unless the voter leads and a robot has said its charge.
+
+    Args:
+        mission: the robots, and the policy.
+        allegiance: says whether this peer leads.
+        orders: has the standing plan, and the operators' instructions.
+        batteries: what each robot has last said.
+        position_of: where a robot is; None if it is absent or lost.
+        roadmap: gives that of the map in force.
+        rooms: the named rooms of the map.
+    """
+
+    hears = frozenset({"relief"})
+    next_s = math.inf
+
+    def __init__(
+        self,
+        mission: Mission,
+        allegiance: Allegiance,
+        orders: StandingOrders,
+        batteries: BatteryWatch,
+        position_of: Callable[[str], Point | None],
+        roadmap: Callable[[], Roadmap],
+        rooms: Sequence[Room] = (),
+    ) -> None:
+        self.concerns: list[Concern] = []
+        """What is wrong with batteries; empty unless this peer leads."""
+        self._mission, self._allegiance, self._orders, self._heard = mission, allegiance, orders, batteries.heard
+        self._position_of, self._roadmap, self._rooms = position_of, roadmap, rooms
+        self._builds = {robot.name: mission.for_robot(robot.name) for robot in mission.robots}
+        self._has_own_policy = policy_of(mission).policy == OWN_POLICY
+        self._rhythm, self._is_surveying = Rhythm(ROLL_S, 0.0), False
+        self._term: Term | None = None
+        self._rota = Rota({})
+        self._epoch = 0
+        self._duties: dict[str, RobotDuty] = {}
+        """As last published, by whichever leader."""
+        self._posts: deque[int] = deque(maxlen=RECENT_ROLLS)
+        """The relays that were needed at the last rolls."""
+        self._were: dict[str, Point] = {}
+        """Where the robots were at the last roll."""
+        self._risen: dict[str, tuple[float, float]] = {}
+        """Robot at home → its charge when that last rose, and the mission time then."""
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Remember another leader's duties, or begin or end a roll."""
+        if not self._heard:
+            return ()
+        term = self._allegiance.term
+        if term != self._term:
+            self._term, self.concerns = term, []
+            self._rota = Rota({name: one.duty for name, one in self._duties.items()})
+        if isinstance(event, Heard) and isinstance(report := event.envelope.body, ReliefReport):
+            if term is None and report.epoch >= self._epoch:
+                self._epoch = report.epoch
+                self._duties = {one.robot: one for one in report.robots if one.robot in self._builds}
+        elif isinstance(event, JobDone) and event.job == SURVEYING:
+            self._is_surveying = False
+            if term is not None and not event.failure:
+                return [*self._call_roll(event.result, term, now_s)]
+        elif term is not None and not self._is_surveying and self._rhythm.due(now_s):
+            self._is_surveying = True
+            return (Compute(SURVEYING, survey, (self._roadmap(), self._positions())),)
+        return ()
+
+    def direct(self, request: PlanRequest) -> PlanRequest:
+        """The request with the robots that are to charge.
+
+        The default planner weighs their way home against the chain. Other policies and searches know nothing of
+        batteries, so these robots are sent as an operator would send them. So is a robot that is overdue. Only
+        that one insists: the others are ``homeward`` too, and wait until the new relays are at their posts.
+        """
+        if not any(one.place for one in self._duties.values()):
+            return request
+        why = None if request.previous is None else request.previous.why
+        weighs = self._has_own_policy and not (why is not None and why.searches)
+        homeward, sent = {}, dict(request.sent)
+        for name, one in self._duties.items():
+            if one.place is None:
+                continue
+            if name not in self._rota.overdue and name not in sent:
+                homeward[name] = one.place
+            if not weighs or name not in homeward:
+                sent[name] = one.place
+        return replace(request, homeward=homeward, sent=sent, must_arrive=bool(self._rota.overdue))
+
+    def _positions(self) -> dict[str, Point]:
+        return {name: position for name in self._builds if (position := self._position_of(name)) is not None}
+
+    def _call_roll(self, found: HomeSurvey, term: Term, now_s: float) -> Iterator[Effect]:
+        positions, order = self._positions(), self._orders.latest
+        instructions = [] if order is None else [one for one in order.instructions if one.agent is None]
+        held = {one.robot for one in instructions if one.what in ("hold", "leave", "free")}
+        heard = {name: self._heard[name] for name in positions if name in self._heard}
+        empty = {name for name, (report, _) in heard.items() if report.charge == 0.0 and not report.charging}
+        homes_s = {name: length_m / self._builds[name].robot_speed_m_s for name, length_m in found.lengths_m.items()}
+        reserves = {name: self._reserve(name, heard[name], homes_s.get(name, 0.0), now_s) for name in heard}
+        sent = {one.robot for one in instructions if one.robot and one.place}
+        posts = order.relays_needed if order is not None and order.decision else len(positions)
+        if order is not None and order.decision:
+            self._posts.append(posts)
+        roll = Roll(
+            reserves={name: one for name, one in reserves.items() if name not in held | empty},
+            others=len(positions.keys() - heard.keys() - held - sent),
+            relays=() if order is None else {relay.robot for relay in order.relays},
+            at_home={name for name in heard if self._is_home(name, positions[name])},
+            driving={name for name, at in positions.items() if math.dist(at, self._were.get(name, at)) > MOVED_M},
+            sent=sent,
+            posts=posts,
+            recent_posts=max(self._posts, default=0),
+            most_posts=found.most_relays,
+        )
+        self._rota.update(roll)
+        self._were = positions
+        before, self._duties, self._epoch = self._duties, {}, term.epoch
+        places = self._choose_places(found.positions, before, positions)
+        for name, (report, _) in heard.items():
+            duty: Duty = "empty" if name in empty else self._rota.duties.get(name, "in_use")
+            self._duties[name] = one = RobotDuty(
+                robot=name, charge=report.charge, endurance_s=report.endurance_s, duty=duty, place=places.get(name),
+                home_s=round(homes_s[name], 1) if name in homes_s else None,
+            )  # fmt: skip
+            was = before[name].duty if name in before else "in_use"
+            if duty != was and not {duty, was} <= {"in_use", "ready"}:
+                yield Record(LogLine(level="warning" if duty == "empty" else "info", text=words.describe_duty(one)))
+        halted = reserves.keys() if None in held else held - {one.robot for one in instructions if one.what != "hold"}
+        self.concerns = [
+            *(words.empty(name, positions[name], self._rooms) for name in sorted(empty)),
+            *(
+                words.no_relief(name, reserves[name].leaves_in_s)
+                for name in self._rota.unrelieved(roll)
+                if name not in halted
+            ),
+            *(
+                words.held_low(name)
+                for name, one in reserves.items()
+                if name in halted and one.due_in_s <= 0.0 and name not in {*empty, *roll.at_home}
+            ),
+            *(words.not_charging(name, positions[name], self._rooms) for name in self._find_unplugged(now_s)),
+        ]
+        yield Publish(self._report(roll, positions.keys() - heard.keys()))
+
+    def _reserve(self, name: str, heard: HeardBattery, home_s: float, now_s: float) -> Reserve:
+        """A robot that has not said its charge lately is taken to have driven since."""
+        (report, heard_s), build = heard, self._builds[name]
+        endurance_s, battery_s = report.charge * ASSUMED_S, ASSUMED_S
+        if report.endurance_s is not None:
+            endurance_s = report.endurance_s
+            battery_s = max(endurance_s / report.charge if report.charge else 0.0, 1.0)
+        endurance_s -= max(now_s - heard_s - ROLL_S, 0.0)
+        return Reserve(endurance_s=endurance_s, battery_s=battery_s, charge_s=build.charge_s, home_s=home_s)
+
+    def _is_home(self, name: str, position: Point) -> bool:
+        known = self._duties.get(name)
+        if self._heard[name].report.charging:
+            return True
+        if known is not None and known.duty == "charging":  # it may be making way for somebody
+            return math.dist(position, self._mission.base_station.start) <= NEAR_M + THERE_M
+        return known is not None and known.place is not None and math.dist(position, known.place) <= THERE_M
+
+    def _choose_places(
+        self, spots: tuple[Point, ...], before: Mapping[str, RobotDuty], positions: Mapping[str, Point]
+    ) -> dict[str, Point]:
+        """A charging position for each robot that is away. A robot keeps the one that it has."""
+        away = [name for name, duty in self._rota.duties.items() if duty in AWAY]
+        places = {name: place for name in away if name in before and (place := before[name].place) in spots}
+        apart_m = 2.0 * self._mission.clear_radius_m
+        for name in away:
+            if name not in places:
+                others = [position for other, position in positions.items() if other != name]
+                free = [spot for spot in spots if spot not in places.values()]
+                clear = [spot for spot in free if all(math.dist(spot, other) >= apart_m for other in others)]
+                places[name] = (clear or free or [self._mission.entry(name).start])[0]
+        return places
+
+    def _find_unplugged(self, now_s: float) -> list[str]:
+        """The robots whose charge has not risen for long, although they are home to charge."""
+        before, self._risen = self._risen, {}
+        for name, one in self._duties.items():
+            if one.duty == "charging" and not self._heard[name].report.charging:
+                known = before.get(name)
+                self._risen[name] = (one.charge, now_s) if known is None or one.charge > known[0] else known
+        return [name for name, (_, since_s) in self._risen.items() if now_s >= since_s + PLUGGED_S]
+
+    def _report(self, roll: Roll, untold: Iterable[str]) -> ReliefReport:
+        """The duties, with the outlook. A built-in robot that tells of no battery drives for ever."""
+        reports = [self._heard[name].report for name in roll.reserves]
+        outlook: Literal["for_good", "limited", "unknown"] = "unknown"
+        lasts_s = None
+        if all(one.full_in_s is not None for one in reports) and self._mission.drivers.keys().isdisjoint(untold):
+            found_s = self._rota.lasts_s(roll)
+            outlook, lasts_s = ("for_good", None) if found_s == math.inf else ("limited", round(found_s, 1))
+        return ReliefReport(
+            epoch=self._epoch, robots=tuple(self._duties.values()), outlook=outlook, lasts_s=lasts_s,
+            text=words.describe_outlook(outlook, lasts_s),
+        )  # fmt: skip

@@ -1,0 +1,85 @@
+"""Takes out of a plan request what cannot be true. Robots and earlier leaders may have said anything."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import replace
+from typing import TYPE_CHECKING, NamedTuple
+
+import numpy as np
+from msgspec import structs
+
+from agents.policies.request import PlanRequest
+from agents.policies.roadmap import Roadmap
+from planning.placements.placement_graph import PlacementGraph
+from protocol.messages import Plan, Point
+
+if TYPE_CHECKING:
+    from agents.thesis.stages.motion_planner import MotionPlanner
+
+
+class PlausibleRequest(NamedTuple):
+    """A request in which all robots are clear of each other and of walls."""
+
+    request: PlanRequest
+    left_out: dict[str, Point]
+    """The robots that claim to be where no robot can be."""
+    hemmed_in: dict[str, Point]
+    """The robots that touch something and have no room to come clear."""
+
+
+def nearest_free(graph: PlacementGraph, position: Point) -> Point | None:
+    """The nearest position where a robot can stand; None if that is farther away than a robot's radius."""
+    x, y = graph.geodesics.nearest(position).tolist()
+    return (x, y) if math.dist((x, y), position) <= graph.radius_m else None
+
+
+def make_plausible(request: PlanRequest, roadmap: Roadmap, motions: MotionPlanner | None) -> PlausibleRequest:
+    """The request without robots, goals and routers in walls.
+
+    ``motions`` is given for robots that drive in stages. It adds the moves that bring touching robots clear.
+    """
+    graph, fleet, base = roadmap.graph, roadmap.fleet, roadmap.mission.base_station.name
+
+    def graph_of(name: str) -> PlacementGraph:
+        return fleet[name].graph if name in fleet else graph
+
+    positions: dict[str, Point] = {}
+    left_out: dict[str, Point] = {}
+    for name, position in request.onset.places.items():
+        inside = position if name == base else nearest_free(graph_of(name), position)
+        if inside is None:
+            left_out[name] = position
+        else:
+            positions[name] = position if motions is not None and request.onset.kept is None else inside
+    lost = {}
+    for name, path in {**request.lost, **{name: np.array([at]) for name, at in left_out.items()}}.items():
+        # What a revision has at a robot's position may be that very robot, so it needs its room all the same.
+        if request.world.is_revised and request.world.possible.contains(path).all():
+            lost[name] = path
+        elif name not in left_out and (
+            free := [found for x, y in path.tolist() if (found := nearest_free(graph_of(name), (x, y))) is not None]
+        ):
+            lost[name] = np.array(free)
+    onset, hemmed_in = replace(request.onset, places=positions), dict[str, Point]()
+    if motions is not None:
+        onset, hemmed_in = motions.clear(onset, lost)
+    lost |= {name: np.array([position]) for name, position in hemmed_in.items()}
+    links = request.links
+    if routers := links.routers:
+        links = replace(links, routers=tuple(router for router in routers if links.sight.contains([router[1]])[0]))
+    previous = None if request.previous is None else _plausible_plan(request.previous, graph, request.world.is_revised)
+    return PlausibleRequest(
+        replace(request, onset=onset, lost=lost, previous=previous, links=links), left_out, hemmed_in
+    )
+
+
+def _plausible_plan(plan: Plan, graph: PlacementGraph, is_revised: bool) -> Plan | None:
+    """The plan without spares in walls; None if a relay is in one. Goals follow walls that a revision has moved."""
+    if is_revised:
+        moved = (
+            structs.replace(one, position=nearest_free(graph, one.position) or one.position) for one in plan.placements
+        )
+        plan = structs.replace(plan, placements=tuple(moved))
+    kept = tuple(one for one in plan.placements if nearest_free(graph, one.position) == one.position)
+    return structs.replace(plan, placements=kept) if all(relay in kept for relay in plan.relays) else None

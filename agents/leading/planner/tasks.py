@@ -1,0 +1,121 @@
+"""Makes the tasks of robots that steer themselves from the goals of any policy.
+
+Somebody is always with each person: the nearest robot escorts them, unless the policy needs it elsewhere or it cannot
+keep up. Further robots that the policy leaves near the person follow in a file. All others drive to their goals.
+A person who announces routes needs no escort while they stand, nor does one whom the policy attends to.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Mapping
+from typing import Final
+
+import numpy as np
+
+from agents.policies.fleet import Fleet
+from agents.policies.request import PlanRequest
+from agents.tracking.target import Target
+from protocol.messages import Plan, Point, RobotTask
+
+KEEPS_UP: Final = 0.75
+"""A robot escorts only a person of whose speed it has this share."""
+
+NEAR_M, FILE_M = 4.0, 2.0
+"""A spare follows if its goal is so near to the person, and so much farther for each escort before it."""
+
+SOON_S: Final = 0.4
+"""Tasks reach the robots so long after the estimate that they are made from."""
+
+LOYAL_M: Final = 0.6
+"""A robot keeps its place in the file until another is so much nearer."""
+
+THERE_M: Final = 0.3
+"""A relay that is so near to its goal has taken its post."""
+
+
+def make_tasks(
+    plan: Plan,
+    request: PlanRequest,
+    fleet: Fleet,
+    speeds_m_s: Mapping[str, float],
+    sent: Collection[str],
+    attended: Collection[str],
+) -> tuple[RobotTask, ...]:
+    """The task of each robot of a plan, by falling right of way.
+
+    Args:
+        plan: has a goal for each robot that takes part.
+        request: that it answers.
+        fleet: the kinds of the robots.
+        speeds_m_s: the greatest speed of each person.
+        sent: the robots that operators, or empty batteries, have sent somewhere.
+        attended: the persons beside whom the policy posts robots itself.
+    """
+    goals = {one.robot: one.position for one in plan.placements}
+    escorts: dict[str, RobotTask] = {}
+    # Some robots are needed at their posts: for a second chain, or as relays of a person with a higher priority.
+    needed = set(plan.second)
+    if plan.second and all(not one.spare or one.robot in plan.second for one in plan.placements):
+        needed |= set(goals)
+    for target in request.targets:
+        own, busy = plan.for_person(target.name), {*sent, *request.homeward, *escorts, *needed}
+        needed |= {one.robot for one in own.relays}
+        if target.is_meeting_place or (own.why is not None and own.why.searches) or target.position is None:
+            continue
+        if len(target.announced_path) == 1 or target.name in attended:
+            continue
+        able = [
+            one.robot
+            for one in own.placements
+            if one.robot not in busy and fleet[one.robot].speed_m_s >= KEEPS_UP * speeds_m_s[target.name]
+        ]
+        relays = {one.robot for one in plan.relays}
+        escorts |= {one.robot: one for one in _line_up(target, able, relays, goals, request, fleet)}
+    insisting, places = {*sent} - request.homeward.keys(), request.onset.places
+    if any(one.robot not in escorts and math.dist(places[one.robot], one.position) > THERE_M for one in plan.relays):
+        # The policy has planned without the robots that are to charge, so they keep their posts until it has a chain.
+        goals |= {name: places[name] for name in sent if name in request.homeward}
+    others = (
+        RobotTask(robot=name, goal=goal, insists=name in insisting)
+        for name, goal in goals.items()
+        if name not in escorts
+    )
+    # Relays come from the base station outward, and those farther out have less time.
+    relays_last = sorted(others, key=lambda one: (one.insists, one.robot in {relay.robot for relay in plan.relays}))
+    return (*sorted(escorts.values(), key=lambda one: one.behind), *reversed(relays_last))
+
+
+def _line_up(
+    target: Target,
+    robots: list[str],
+    relays: Collection[str],
+    goals: Mapping[str, Point],
+    request: PlanRequest,
+    fleet: Fleet,
+) -> list[RobotTask]:
+    """The tasks of those of some robots that escort a person."""
+    person = _locate(target)
+    before = {one.robot: one.behind for one in request.tasks if one.escorts == target.name}
+
+    def away_m(name: str, position: Point) -> float:
+        geodesics = fleet[name].graph.geodesics
+        return geodesics.length(geodesics.nearest(person), geodesics.nearest(position))
+
+    file: list[RobotTask] = []
+    for name in sorted(
+        robots, key=lambda one: away_m(one, request.onset.places[one]) + LOYAL_M * before.get(one, len(before))
+    ):
+        if not file or (name not in relays and away_m(name, goals[name]) < NEAR_M + FILE_M * len(file)):
+            file.append(RobotTask(robot=name, goal=goals[name], escorts=target.name, behind=len(file)))
+    return file
+
+
+def _locate(target: Target) -> Point:
+    """Where a person will most likely be when the robots get their tasks; metres, map frame."""
+    if target.track is None:
+        assert target.position is not None
+        return target.position
+    places = target.track.places + SOON_S * target.track.velocities
+    x, y = places[np.abs(places - np.median(places, axis=0)).sum(axis=1).argmin()].tolist()
+    return x, y

@@ -1,0 +1,188 @@
+"""Gives each peer its role and its body, the same live and in virtual time.
+
+This is the one place where belief and truth meet. Minds come from :mod:`agents.peer.voter_factory`, which knows the
+team's map. Simulated bodies, the person and their radios come from :mod:`agents.simulated`, which knows the true floor.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from copy import copy
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, TypeAlias
+
+from agents.driver import DiscDriver
+from agents.hardware.base_radio import BaseRadio
+from agents.hardware.differential import DifferentialDriver
+from agents.hardware.guarded import GuardedDriver
+from agents.hardware.loading import build
+from agents.mind import Mind, Part
+from agents.mission import Mission
+from agents.peer.floor_files import load_floors, load_scenery
+from agents.peer.voter_factory import VoterFactory
+from agents.policies.roadmap import Roadmap
+from agents.role import Role
+from agents.sensing.sighted_set import AgentSight
+from agents.simulated.ground_truth import GroundTruth
+from agents.simulated.physics import Physics
+from agents.simulated.scenery import NO_SCENERY, Scenery
+from agents.simulated.stage import Stage
+from agents.situation.advice.device import Device
+from agents.team.allegiance import Allegiance
+from agents.team.data_routes import DataRoutes
+from agents.team.link_meter import LinkMeter
+from agents.team.team_links import TeamLinks
+from planning.environment import Environment
+from planning.world.start_floor import has_plan
+from planning.world.world import World
+from protocol.messages import Instructed, Point, Term
+
+if TYPE_CHECKING:
+    from agents.leading.planner.team_planner import TeamPlanner
+    from agents.thesis.deployments.deployment_planner import DeploymentPlanner
+
+PeerBody: TypeAlias = DiscDriver | DifferentialDriver | GuardedDriver
+"""A built-in body, or one behind a driver of somebody else's."""
+
+
+class Casting:
+    """Composes the peers of one mission.
+
+    Args:
+        mission: the mission as all peers know it.
+        environment: the team's map.
+        planner: the deployment planner of the same team on the same map, if there is one already.
+        true_floor: the floor as it truly is; None: as the map has it.
+        scenery: the things and bystanders on that floor.
+    """
+
+    def __init__(
+        self,
+        mission: Mission,
+        environment: Environment,
+        planner: DeploymentPlanner | None = None,
+        *,
+        true_floor: Environment | None = None,
+        scenery: Scenery = NO_SCENERY,
+    ) -> None:
+        mission = mission.as_run()
+        self.environment, self.scenery, self._mission = environment, scenery, mission
+        self.true_floor = environment if true_floor is None and scenery else true_floor
+        """The true floor without things; None if the team's map is the whole truth."""
+        world = World(environment, mission.base_station.start)
+        self.roadmap = Roadmap(mission, world, planner)
+        self.voters = VoterFactory(self.roadmap)
+        self.truth = GroundTruth(world if true_floor is None else World(true_floor, world.anchor), scenery)
+
+    @classmethod
+    def load(cls, mission: Mission, folder: Path) -> Casting:
+        """The casting of a mission whose floors are in the folder of a run or a host. Raises ValueError if not."""
+        environment, true_floor = load_floors(folder, mission)
+        return cls(mission, environment, true_floor=true_floor, scenery=load_scenery(folder))
+
+    def recast(self, mission: Mission) -> Casting:
+        """A casting for another mission of this team on this map. It shares what this one has built by now.
+
+        Args:
+            mission: differs in seed, duration, epoch, endpoints, and in where a body of the team is by now.
+        """
+        other = copy(self)
+        other._mission = mission.as_run()
+        return other
+
+    def staged(
+        self, now_s: Callable[[], float], place_of: Callable[[str], Point | None], physics: Physics | None = None
+    ) -> Casting:
+        """A casting for one run. The arguments are those of a :class:`~agents.simulated.stage.Stage`."""
+        other = copy(self)
+        other.truth = self.truth.on(Stage(now_s, place_of, physics))
+        return other
+
+    def cast(
+        self,
+        name: str,
+        *,
+        incarnation: int = 0,
+        promise: Term | None = None,
+        instructed: Instructed | None = None,
+        now_s: float = 0.0,
+    ) -> tuple[Role, PeerBody]:
+        """Role and body of a peer.
+
+        Args:
+            name: name of the peer.
+            incarnation: incarnation of its process.
+            promise: the last promise on its disk.
+            instructed: what operators had ordered, from there too.
+            now_s: the present time by its clock.
+
+        Raises:
+            KeyError: the roster does not have this name.
+            ValueError: the map has no room for the peer's disc at its start, or the roster is invalid.
+        """
+        mission, entry = self._mission, self._mission.entry(name)
+        if entry.role == "tracked_agent":
+            own = mission.for_person(name)
+            device, meter = Device(own, now_s), LinkMeter(mission, name, lambda: False, speaks=False)
+            parts: list[Part] = [device]
+            if own.agent_simulated:
+                parts += self.truth.person(
+                    mission, now_s, lambda: device.advice.what, is_first=incarnation == 0, name=name
+                )
+            team_links = TeamLinks(name, meter)
+            parts += [*((meter, team_links) if mission.is_relayed else ()), DataRoutes(mission, name, team_links, None)]
+        else:
+            allegiance = Allegiance(
+                mission.voters,
+                team=mission.team,
+                name=name,
+                incarnation=incarnation,
+                promise=promise,
+                instructed=instructed,
+                seed=mission.seed,
+                heartbeat_s=1.0 / mission.heartbeat_hz,
+                now_s=now_s,
+            )
+            parts, rangers, meter, reports = self.voters.compose(mission, allegiance, incarnation, now_s)
+            simulated = [person for person in rangers if mission.person_traits[person].simulated]
+            if simulated and not mission.is_relayed:  # else peers know their links by what they hear
+                answers = self.truth.teammate_answers(mission, name, meter, reports.state)
+                parts.insert(parts.index(rangers[simulated[0]]), answers)
+            for person in simulated:
+                before = parts.index(rangers[person])
+                parts[before:before] = self.truth.radio(mission.for_person(person), name, rangers[person])
+        if (choice := mission.drivers.get(name)) is None:
+            return Mind(parts), self.truth.body(mission, name, incarnation)
+        driver = partial(build, choice, name, mission.keys)
+        if entry.role == "base_station":
+            return Mind(parts), BaseRadio(mission, name, driver)
+        return Mind(parts), GuardedDriver(
+            mission, name, driver, self.environment if has_plan(self.environment) else None
+        )
+
+    @property
+    def certain_sight(self) -> Environment:
+        """The map in which lines of sight hold wherever bodies are in their margins; the map itself if they are exact.
+
+        Raises:
+            NothingLeft: the margin leaves no room at the base station.
+        """
+        return self.roadmap.links.sight
+
+    @property
+    def sight(self) -> AgentSight:
+        """Where the agent's disc can be, and from where one sees it; for the shared estimate."""
+        return self.voters.sight
+
+    def planner(self) -> DeploymentPlanner:
+        """The planner of whole deployments, which the reference policies use; built at the first call.
+
+        Raises:
+            ValueError: the map cannot be planned on.
+        """
+        return self.roadmap.deployments
+
+    def team_planner(self) -> TeamPlanner:
+        """The planner that answers the leader's requests, built at the first call. Raises like :meth:`planner`."""
+        return self.voters.planners.first()

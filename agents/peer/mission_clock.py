@@ -1,0 +1,96 @@
+"""One clock of a machine for all processes of a run: mission time, which no step of the wall clock changes.
+
+The wall clock is read once, by the first process of the run on a machine. It notes in the run's folder what the clock
+that counts from the machine's start showed when mission time began. All others read that note. So peers that start
+after the wall clock was set, by NTP or by hand, have the same mission time as those before.
+
+A machine that takes part in another one's run follows that one's clock instead (:mod:`agents.peer.led_clock`). So all
+times that peers send are comparable as they are, and nobody converts any.
+
+The clock goes on while the machine is suspended, as leases require (docs/election.md).
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import time
+from pathlib import Path
+from typing import Final
+
+from agents.peer.led_clock import LED_CLOCK, LedClock
+
+CLOCKS: Final = "clocks"
+"""Folder in that of a run, with a note for each machine and each of its starts."""
+
+STEP_S: Final = 0.1
+"""Smaller changes of the wall clock between two looks are none: NTP makes it faster or slower all the time."""
+
+_HASTE_S: Final = 0.01
+"""A process that was interrupted for longer between reading two clocks cannot compare them."""
+
+
+class MissionClock:
+    """Mission time on this machine.
+
+    Args:
+        run: folder of the run.
+        epoch_unix_s: wall clock at mission time zero (:attr:`agents.mission.Mission.epoch_unix_s`).
+    """
+
+    def __init__(self, run: Path, epoch_unix_s: float) -> None:
+        self._epoch_unix_s = epoch_unix_s
+        self._led = LedClock(run / LED_CLOCK) if (run / LED_CLOCK).exists() else None
+        began_s = since_start_s() - (time.time() - epoch_unix_s)
+        if self._led is None:
+            with contextlib.suppress(OSError):  # whoever cannot write or read the note has a clock of its own
+                began_s = _share(run / CLOCKS / _machine(), began_s)
+        self._began_s = began_s
+        self._ahead_s = self._wall_ahead_s()
+
+    def now_s(self) -> float:
+        """Mission time, seconds."""
+        own_s = since_start_s()
+        return own_s - self._began_s if self._led is None else self._led.mission_s(own_s)
+
+    @property
+    def began_s(self) -> float:
+        """When mission time began, by the clock that counts from the start of a machine that leads its own run."""
+        return self._began_s
+
+    def unix_s(self) -> float:
+        """Seconds since 1970 by this clock: what the wall clock would show had nobody set it since the run began."""
+        return self._epoch_unix_s + self.now_s()
+
+    def find_step_s(self) -> float:
+        """How far the wall clock was set forward since the last call, seconds; negative for back, 0 if it was not."""
+        ahead_s = self._wall_ahead_s()
+        if ahead_s is None:
+            return 0.0
+        before_s, self._ahead_s = self._ahead_s, ahead_s
+        return ahead_s - before_s if before_s is not None and abs(ahead_s - before_s) > STEP_S else 0.0
+
+    def _wall_ahead_s(self) -> float | None:
+        """By how much the wall clock is ahead of this one; None if the process was interrupted meanwhile."""
+        before_s, wall_s, after_s = self.unix_s(), time.time(), self.unix_s()
+        return wall_s - before_s if after_s - before_s < _HASTE_S else None
+
+
+def since_start_s() -> float:
+    """Seconds since this machine was started, by the clock that nobody sets."""
+    return time.clock_gettime(time.CLOCK_BOOTTIME)
+
+
+def _machine() -> str:
+    """Names this machine and its present start."""
+    return Path("/proc/sys/kernel/random/boot_id").read_text(encoding="ascii").strip()
+
+
+def _share(note: Path, began_s: float) -> float:
+    """Write the note unless somebody has; return what it says. Raises OSError."""
+    if not note.exists():
+        note.parent.mkdir(exist_ok=True)
+        mine = note.with_name(f".{note.name}.{os.getpid()}")
+        mine.write_text(repr(began_s), encoding="ascii")
+        mine.replace(note)  # of two that write at the same time, both are right
+    return float(note.read_text(encoding="ascii"))

@@ -1,0 +1,112 @@
+"""The main loop of a live peer: it waits for the next message or wake-up, and does the urgent work first.
+
+Votes, leases and commands to the body never wait for the recording: records are written when nothing is due.
+Plans are made in another thread, and the estimate takes a few ranges at a time (:mod:`agents.sensing.range_batches`).
+"""
+
+from __future__ import annotations
+
+import sys
+from collections import deque
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Final
+
+from agents.peer.lateness import LatenessGauge
+from agents.records import AnyRecord, LogLine, Mishap
+from agents.role import Called, JobDone, Written
+
+if TYPE_CHECKING:
+    from agents.peer.recording.recorder import Recorder
+    from agents.peer.shell import PeerShell
+    from protocol.buses.inbox import Inbox
+    from protocol.relaying.relaying_bus import RelayingBus
+
+RECORDS_WAIT_S: Final = 0.5
+"""Longest time that records wait on a host that is always behind."""
+
+
+class LaterRecords:
+    """Keeps a peer's records until it has time to write them. Log lines go to its log file at once.
+
+    Args:
+        recorder: writes them.
+        name: of the peer.
+    """
+
+    def __init__(self, recorder: Recorder, name: str) -> None:
+        self._recorder, self._name = recorder, name
+        self._waiting: deque[tuple[float, AnyRecord]] = deque()
+
+    def record(self, time_s: float, what: AnyRecord) -> None:
+        """Keep a record of this mission time. Any thread."""
+        self._waiting.append((time_s, what))
+        if isinstance(what, LogLine | Mishap):
+            level = what.level if isinstance(what, LogLine) else "warning"
+            print(f"{time_s:8.3f} {level}: {what.text}", file=sys.stderr, flush=True)
+
+    def are_overdue(self, now_s: float) -> bool:
+        """Whether a record has waited for too long."""
+        return bool(self._waiting) and now_s > self._waiting[0][0] + RECORDS_WAIT_S
+
+    def write(self) -> None:
+        """Write all that wait."""
+        for _ in range(len(self._waiting)):
+            time_s, what = self._waiting.popleft()
+            self._recorder.record(time_s, self._name, what)
+
+
+class PeerLoop:
+    """Feeds the shell of one peer, all from one thread.
+
+    Args:
+        shell: has been started.
+        relaying: passes messages on; None if the radio reaches everybody.
+        inbox: gets the events of the bus, and those of other threads.
+        records: of the shell.
+        now: mission time, seconds.
+        wake: wakes the shell.
+    """
+
+    def __init__(
+        self,
+        shell: PeerShell,
+        relaying: RelayingBus | None,
+        inbox: Inbox[JobDone | Written | Called],
+        records: LaterRecords,
+        now: Callable[[], float],
+        wake: Callable[[], None],
+    ) -> None:
+        self._shell, self._relaying, self._inbox, self._records = shell, relaying, inbox, records
+        self._now, self._wake, self._gauge = now, wake, LatenessGauge(records.record)
+
+    def turn(self, poll: Callable[[], None], longest_s: float, ends: Callable[[], bool]) -> None:
+        """Sleep until something is due, but ``longest_s`` at most; then ``poll`` the bus, and do what is due."""
+        shell, relaying, now = self._shell, self._relaying, self._now
+        asked_s = shell.wake_at_s  # each message moves a time that has passed to the present
+        events = self._inbox.wait(min(self._due_s() - now(), longest_s))
+        poll()
+        for event in events + self._inbox.wait(0.0):
+            if ends():
+                return
+            if isinstance(event, JobDone):
+                shell.finish(event)
+            elif isinstance(event, Written):
+                shell.written(event)
+            elif isinstance(event, Called):
+                shell.called(event.person)
+            else:
+                (relaying or shell).take(event)
+        self._relay()  # before the mind thinks: others wait for what is passed on
+        if (woke_s := now()) >= shell.wake_at_s:
+            self._gauge.woke(min(asked_s, shell.wake_at_s), woke_s)
+            self._wake()
+            self._relay()
+        if (now_s := now()) < self._due_s() or self._records.are_overdue(now_s):
+            self._records.write()
+
+    def _due_s(self) -> float:
+        return self._shell.wake_at_s if self._relaying is None else min(self._shell.wake_at_s, self._relaying.next_s)
+
+    def _relay(self) -> None:
+        if self._relaying is not None and self._now() >= self._relaying.next_s:
+            self._relaying.wake()

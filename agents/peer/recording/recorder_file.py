@@ -1,0 +1,120 @@
+"""Writes a rerun file continuously: single values at once, columns in bulk."""
+
+from __future__ import annotations
+
+import time
+from pathlib import Path
+from typing import Any, Final, NamedTuple
+
+import numpy as np
+import rerun as rr
+import rerun.blueprint as rrb
+
+from agents.peer.recording.recorder_columns import Columns, journal_columns
+from agents.peer.recording.recorder_layout import TIMELINE
+
+APPLICATION: Final = "sightline"
+
+FLUSH_PERIOD_S: Final = 0.5
+"""Wall time. A killed process loses its tracks of about this time; decisions and log lines are written at once."""
+
+AT_ONCE: Final = 4
+"""Drawings that are written in one go. All together would keep a slow host from its votes for a third of a lease."""
+
+PAUSE_S: Final = 0.02
+"""Wall time between two such goes."""
+
+DRAW_PERIOD_S: Final = 2.0
+"""The same for the drawings in a file. A write costs the same for few rows as for many, and a peer has a dozen."""
+
+
+class Served(NamedTuple):
+    """Stands for a file: what would be written is told to all viewers that connect."""
+
+    port: int
+    """On 127.0.0.1."""
+
+
+SERVED_MOST: Final = "256MiB"
+"""Viewers that connect later get so much of what was told before."""
+
+
+class RecordingFile:
+    """See :class:`agents.peer.recording.recorder.RerunRecorder` for the arguments. Entities are named as there.
+
+    Raises:
+        OSError: the file cannot be created.
+    """
+
+    def __init__(self, file: Path | Served, *, team: str, recording_id: str, peer: str) -> None:
+        if isinstance(file, Path):
+            file.parent.mkdir(parents=True, exist_ok=True)
+            file.write_bytes(b"")  # fails with a clear error if the place is unusable, which rerun does not
+        self._stream = rr.RecordingStream(
+            APPLICATION,
+            recording_id=recording_id,
+            batcher_config=rr.ChunkBatcherConfig(flush_tick=FLUSH_PERIOD_S),
+        )
+        rr.set_log_time_enabled(False, recording=self._stream)
+        if isinstance(file, Path):
+            self._stream.set_sinks(rr.FileSink(str(file)))
+            self._stream.send_property("recorded_by", rr.AnyValues(**{peer: file.name}))
+        else:
+            self._stream.set_sinks(rr.GrpcServerSink("127.0.0.1", file.port, server_memory_limit=SERVED_MOST))
+        self._stream.send_recording_name(team)
+        self.open = True
+        """Whether the file is still open for writing."""
+        self._now_ns = 0
+        self._rows: dict[tuple[str, Columns], list[tuple[int, Any]]] = {}
+        self._flushed_at = self._drawn_at = time.monotonic()
+        self._due: list[tuple[str, Columns]] = []
+        """The drawings whose rows are next to be written."""
+        self._pauses_until = 0.0
+        self._draw_period_s = DRAW_PERIOD_S if isinstance(file, Path) else FLUSH_PERIOD_S
+
+    def set_time(self, now_ns: int) -> None:
+        """Set the mission time of the following entries."""
+        self._now_ns = now_ns
+
+    def log(self, entity: str, *values: Any, static: bool = False) -> None:
+        """Write values at once."""
+        if not static:
+            self._stream.set_time(TIMELINE, duration=np.timedelta64(self._now_ns, "ns"))
+        self._stream.log(entity, *values, static=static)
+
+    def open_with(self, blueprint: rrb.Blueprint) -> None:
+        """Set the layout with which the recording opens."""
+        self._stream.send_blueprint(blueprint, make_active=True, make_default=True)
+
+    def gather(self, now_ns: int, entity: str, columns: Columns, value: Any) -> None:
+        """Keep a row, to be written together with others of its kind."""
+        self._rows.setdefault((entity, columns), []).append((now_ns, value))
+
+    def flush(self, *, now: bool) -> None:
+        """Write the gathered rows, if it is time or ``now`` is set."""
+        now_s = time.monotonic()
+        if now or now_s - self._flushed_at >= FLUSH_PERIOD_S:
+            self._flushed_at = now_s
+            if now or (not self._due and now_s - self._drawn_at >= self._draw_period_s):
+                self._drawn_at, self._due = now_s, [kind for kind in self._rows if kind[1] is not journal_columns]
+            for entity, columns in list(self._rows):
+                if columns is journal_columns:
+                    self.write(entity, columns)
+        if self._due and (now or now_s >= self._pauses_until):
+            for _ in range(len(self._due) if now else min(AT_ONCE, len(self._due))):
+                self.write(*self._due.pop())
+            self._pauses_until = time.monotonic() + PAUSE_S
+
+    def write(self, entity: str, columns: Columns) -> None:
+        """Write the rows of one kind that have been gathered; there must be some."""
+        rows = self._rows.pop((entity, columns))
+        times = np.array([now_ns for now_ns, _ in rows], dtype="timedelta64[ns]")
+        values = [value for _, value in rows]
+        self._stream.send_columns(entity, [rr.TimeColumn(TIMELINE, duration=times)], columns(values))
+
+    def close(self) -> None:
+        """Finish the file. May be called twice."""
+        if self.open:
+            self.open = False
+            self.flush(now=True)
+            self._stream.disconnect()

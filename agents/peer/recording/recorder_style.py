@@ -1,0 +1,98 @@
+"""Colours and styles of a recording's lines and curves."""
+
+from __future__ import annotations
+
+from itertools import cycle
+
+import numpy as np
+import rerun as rr
+
+from agents.mission import Mission
+from agents.peer.recording.recorder_file import RecordingFile
+
+BASE_STATION, ROBOT, AGENT, UNKNOWN = 0xF5B83DFF, 0x4DB8FFFF, 0xFF5D7EFF, 0xC0C4CCFF
+ROLE_COLOURS = {"base_station": BASE_STATION, "robot": ROBOT, "tracked_agent": AGENT}
+PERSONS = (AGENT, 0xD98CFFFF, 0xFF9A52FF, 0xF2F2F2FF, 0xC6E85AFF, 0xFFB3D1FF, 0xC9A27EFF, 0x9D94FFFF)
+"""The persons of a crew, in their order."""
+ROBOT_CURVES = (ROBOT, 0x5BE0C8FF, 0xF5E03DFF, 0xB48CFFFF, 0xFF8C42FF, 0xC0C4CCFF, 0x7FD45BFF, 0xFF9CC0FF)
+"""Tell the curves of robots apart."""
+WALL, CELL, SIGHT = 0xB9C2D0FF, 0x8A94A638, 0xC8D2E070
+TRUE_WALL = 0xFFA040FF
+FRONTIER, GAINED = 0x4F7F8CFF, 0x2F8496FF
+"""The border of unexplored space, and floor where the plan has a wall."""
+AREA_COLOURS = {
+    "obstacle": 0xD2A263FF,
+    "thin": 0xD2A263FF,
+    "blocked": 0xD2A263FF,
+    "closed": 0xB09CF7FF,
+    "opened": 0xB09CF7FF,
+    "doubted": 0xF5E03DFF,
+}
+IN_SIGHT, OUT_OF_SIGHT = 0x5BE08AFF, 0xFF4D4DFF
+MODES = {
+    "waiting": 0x7A8290FF,
+    "moving": 0x4DB8FFFF,
+    "yielding": 0xB48CFFFF,
+    "arrived": 0x5BE08AFF,
+    "holding": 0xF5B83DFF,
+    "retreating": 0xFF8C42FF,
+}
+SERIES = {"connected": ["person visible", "in contact", "team connected"], "cost": ["cost", "lower bound"]}
+
+
+def style(file: RecordingFile, mission: Mission) -> None:
+    """Set the style of all entities that have one of their own, and draw the routers, once."""
+    series = {**SERIES, "in_hand": [entry.name for entry in mission.robots]}
+    if mission.crew:
+        series["connected"] = ["all persons visible", "all in contact", "team connected"]
+    for entry in mission.roster:
+        file.log(
+            f"mode/{entry.name}",
+            rr.StateConfiguration(values=list(MODES), colors=np.array(list(MODES.values()), dtype=np.uint32)),
+            static=True,
+        )
+    for entity, colours, widths in (
+        ("connected", [AGENT, IN_SIGHT, ROBOT], [6.0, 3.5, 1.5]),  # later ones are drawn over earlier ones
+        ("lambda2", [ROBOT], [1.5]),
+        ("planning_ms", [BASE_STATION], [1.5]),
+        ("cost", [BASE_STATION, IN_SIGHT], [3.0, 1.5]),
+        ("certified", [IN_SIGHT], [1.5]),
+        ("in_hand", [ROBOT] * len(mission.robots), [1.0] * len(mission.robots)),
+        ("in_sight_s", [AGENT], [1.5]),
+    ):
+        file.log(
+            entity,
+            rr.SeriesLines(
+                colors=np.array(colours, dtype=np.uint32),
+                widths=widths,
+                names=series.get(entity, entity),
+                interpolation_mode=rr.components.InterpolationMode.StepAfter,
+            ),
+            static=True,
+        )
+    for entity, colour, width, order in (
+        ("world/sight", SIGHT, 0.5, 5.0),
+        ("world/chain/in_sight", IN_SIGHT, 2.0, 10.0),
+        ("world/chain/broken", OUT_OF_SIGHT, 2.0, 10.0),
+        ("world/motion/ways", faded(ROBOT, 0x60), 1.0, 6.0),
+        ("world/motion/released", ROBOT, 2.0, 7.0),
+    ):
+        file.log(entity, rr.LineStrips2D.from_fields(colors=colour, radii=-width, draw_order=order), static=True)
+    file.log(
+        "world/motion/stages",
+        rr.Points2D.from_fields(colors=faded(ROBOT, 0x60), radii=-2.0, draw_order=6.0),
+        static=True,
+    )
+    if mission.routers:
+        places, names = list(mission.routers.values()), list(mission.routers)
+        file.log("world/map/routers", rr.Points2D(places, colors=BASE_STATION, radii=-3.0, labels=names), static=True)
+
+
+def colours_of(mission: Mission) -> dict[str, int]:
+    """The colour of each peer: that of its role, but each person of a crew has another."""
+    return {entry.name: ROLE_COLOURS[entry.role] for entry in mission.roster} | dict(zip(mission.crew, cycle(PERSONS)))
+
+
+def faded(colour: int, alpha: int) -> int:
+    """The colour 0xRRGGBBAA with another alpha."""
+    return (colour & ~0xFF) | alpha

@@ -1,0 +1,439 @@
+"""Connects a role with its surroundings: decodes arriving messages, carries out effects, and survives faults in both.
+
+The surroundings (:mod:`agents.runtime`, ``launcher.simulation``) own time, threads and the bus. They call
+:meth:`PeerShell.start` once, and then, all from one thread:
+
+- :meth:`~PeerShell.take` for every event of the bus,
+- :meth:`~PeerShell.finish` for every computation that has ended,
+- :meth:`~PeerShell.written` for every promise that is on disk or could not be written,
+- :meth:`~PeerShell.wake` at :attr:`~PeerShell.wake_at_s`.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import Counter
+from collections.abc import Callable, Collection, Iterable, Mapping
+from functools import lru_cache
+from typing import Final, Literal, TypeAlias, TypeVar
+
+from msgspec import structs
+
+from agents.driver import FallibleDriver, MeasuringDriver, RobotDriver, SensingDriver, VelocityDriver, WayDriver
+from agents.hardware.localising_turn import TurningBody
+from agents.hardware.simulated_battery import SimulatedBattery
+from agents.records import AnyRecord, JobFailure, LogLine, Told, Track
+from agents.rhythm import EARLY_S
+from agents.role import (
+    RETRY_S,
+    Called,
+    Compute,
+    Drive,
+    DropNode,
+    Effect,
+    Event,
+    Heard,
+    JobDone,
+    Persist,
+    Publish,
+    Ranged,
+    Record,
+    Role,
+    Scanned,
+    SendData,
+    WakeAt,
+    Woken,
+    Written,
+)
+from protocol.buses.bus import Bus, BusEvent, PeerAppeared, PeerVanished, Received, Refused
+from protocol.keys import Address, parse, route
+from protocol.messages import (
+    OPERATORS_KINDS,
+    AlarmReport,
+    AnyBody,
+    ChainReport,
+    Envelope,
+    EstimateReport,
+    GoalReply,
+    MalformedMessage,
+    MapCorrections,
+    OrderReply,
+    Point,
+    RangeRequest,
+    ReliefReport,
+    State,
+    addressee_of,
+    decode,
+    decode_order,
+    encode,
+    kind_of,
+    subject_of,
+)
+
+MAXIMUM_OPERATORS: Final = 64
+"""Most operators remembered at a time. Their names are not on the roster, so memory must be bounded."""
+
+MAXIMUM_KEYS: Final = 1024
+"""Most keys remembered at a time: the number of operators' keys is unlimited."""
+
+TELLS_S: Final = 1.0
+"""How often a peer says whom it hears straight."""
+
+OPERATORS_HEAR: Final = (ChainReport, EstimateReport, AlarmReport, OrderReply, GoalReply, MapCorrections, ReliefReport)
+"""Messages that go into the recording as they are."""
+
+Placed = TypeVar("Placed", Track, RangeRequest)
+
+Refusal: TypeAlias = str
+"""Why a publication was refused: it is foreign, malformed, impersonated, misplaced or stale, or of a stranger."""
+
+_NOTHING: Final = (-1, -1)
+"""Precedes all incarnations and sequences."""
+
+
+def read(publication: Received) -> Heard | Refusal:
+    """The message of a publication, or why every peer refuses it."""
+    address = parse(publication.key)
+    if address is None:
+        return "foreign"
+    try:
+        envelope = (decode_order if address.kind == "order" else decode)(publication.payload)
+    except MalformedMessage:
+        return "malformed"
+    if envelope.sender != address.speaker:
+        return "impersonated"
+    if (envelope.kind, addressee_of(envelope.body), subject_of(envelope.body)) != (
+        address.kind,
+        address.to,
+        address.about,
+    ):
+        return "misplaced"
+    if (envelope.kind in OPERATORS_KINDS) is not address.operator:
+        return "misplaced"
+    return Heard(address, envelope)
+
+
+class PeerShell:
+    """One peer: a role, its body and its bus.
+
+    Args:
+        role: the mind.
+        driver: the body.
+        bus: open connection to the team.
+        name, team: of this peer; parts of its keys.
+        incarnation: of this process; greater than in all earlier processes of this name.
+        peers: names on the roster. Messages of others are refused, except those of operators.
+        now: mission time, seconds.
+        wall_clock: seconds since 1970 (virtual ones in simulation), for the envelopes.
+        record: puts a record of this peer into the recording: ``record(time_s, record)``.
+        execute: starts a computation, whose end the caller reports to :meth:`finish`, but not before ``execute``
+            returns.
+        persist: starts to write a promise to disk, whose end the caller reports to :meth:`written`, again not before
+            ``persist`` returns.
+        truth: where a simulated body truly is, or where a real one says that it is. That is recorded as its track, and
+            its simulated radio is there. None: what the role says is recorded.
+        drop: leaves a node of this name where the body truly is.
+        hears: whom this peer has heard straight within the last second; None: radio reaches everybody.
+        read: :func:`read`; in simulation a cached version that all peers share.
+        repeat: publishes for programs that watch, and not for the other peers; None: the bus publishes for all.
+        delivery: the share of messages that arrive from each neighbour; None: radio reaches everybody.
+        send_data: sends a payload over the chain, in a channel.
+        battery: of a built-in body, which stands while that is empty; None: it has none.
+    """
+
+    def __init__(
+        self,
+        role: Role,
+        driver: RobotDriver,
+        bus: Bus,
+        *,
+        name: str,
+        team: str,
+        incarnation: int,
+        peers: Collection[str],
+        now: Callable[[], float],
+        wall_clock: Callable[[], float],
+        record: Callable[[float, AnyRecord], None],
+        execute: Callable[[Compute], None],
+        persist: Callable[[Persist], None],
+        truth: Callable[[], Point] | None = None,
+        drop: Callable[[str], None] = lambda _: None,
+        hears: Callable[[], tuple[str, ...] | None] = lambda: None,
+        read: Callable[[Received], Heard | Refusal] = read,
+        repeat: Callable[[str, bytes], None] | None = None,
+        delivery: Callable[[], Mapping[str, float] | None] = lambda: None,
+        send_data: Callable[[str, bytes], None] = lambda _channel, _payload: None,
+        battery: SimulatedBattery | None = None,
+    ) -> None:
+        self.wake_at_s = math.inf
+        """Mission time at which :meth:`wake` is due."""
+        self.refused: Counter[Refusal] = Counter()
+        """Number of refused publications, by reason."""
+        self.faults = 0
+        """Number of events on which the role failed."""
+        self._role = role
+        self._driver = driver
+        self._follows = driver if isinstance(driver, WayDriver) else None
+        self._wheeled = driver if isinstance(driver, VelocityDriver) else None
+        self._fallible = driver if isinstance(driver, FallibleDriver) else None
+        self._measuring = driver if isinstance(driver, MeasuringDriver) else None
+        self._sensing = driver if isinstance(driver, SensingDriver) else None
+        self._turning = driver if isinstance(driver, TurningBody) else None
+        self._delivery, self._send_data, self._battery = delivery, send_data, battery
+        self._bus = bus
+        self._name = name
+        self._team = team
+        self._incarnation = incarnation
+        self._peers = frozenset(peers)
+        self._now = now
+        self._wall_clock = wall_clock
+        self._record = record
+        self._execute = execute
+        self._persist = persist
+        self._truth = truth
+        self._drop, self._hears, self._read = drop, hears, read
+        self._repeat = repeat or bus.publish
+        self._sequence = 0
+        self._tells_s = now() + TELLS_S
+        """When to say next whom it hears straight."""
+        self._listened: dict[str, Address] = {}
+        """Addresses of the keys under which it has received messages."""
+        self._heard: dict[tuple[str, str], tuple[int, int]] = {}
+        self._incarnations: dict[str, int] = {}
+        """Latest incarnation of each peer. Messages of earlier ones are stale, whatever their kind."""
+        self._operators: dict[tuple[str, str], tuple[int, int]] = {}
+        self._complained: set[tuple[str, str]] = set()
+        """Complaints that have been logged once and are only counted from then on."""
+
+    def start(self) -> None:
+        """Start the role."""
+        now_s = self._now()
+        woken = self._look(now_s)
+        begin = self._role.handle(woken, now_s) if woken.lost else self._role.start(now_s, woken.position)
+        self._carry_out(begin, now_s)
+
+    def take(self, event: BusEvent) -> None:
+        """Pass an event of the bus on to the role, unless it is to be refused."""
+        if isinstance(event, Received):
+            address = self._listened.get(event.key) or self._listen(event.key)
+            if address is None:
+                return
+            message = self._read(event)
+            if isinstance(message, str):
+                self._refuse(event.key, message, event.payload)
+            elif self._is_news(address, message.envelope):
+                self._tell(message, self._now())
+            else:
+                self._refuse(event.key, "stale")
+        elif isinstance(event, Refused):
+            self._refuse(event.key, event.why)
+        elif event.peer in self._peers and event.peer != self._name:
+            self._tell(event, self._now())
+
+    def finish(self, done: JobDone) -> None:
+        """Pass the end of a computation on to the role, and record a failure."""
+        now_s = self._now()
+        if done.failure:
+            self._record(now_s, JobFailure(job=done.job, why=done.failure))
+        self._tell(done, now_s)
+
+    def written(self, written: Written) -> None:
+        """Tell the role that a promise is on disk, or why not."""
+        self._tell(written, self._now())
+
+    def called(self, person: str) -> None:
+        """Tell the role that a person's call for help has reached this peer."""
+        self._tell(Called(person), self._now())
+
+    def wake(self) -> None:
+        """Bring the body up to date and wake the role."""
+        now_s = self._now()
+        self.wake_at_s = math.inf
+        woken = self._look(now_s)
+        for ranged in self._driver.ranges():
+            self._tell(ranged, now_s)
+        if self._sensing is not None and (scan := self._sensing.scan()) is not None:
+            self._tell(scan, now_s)
+        self._tell(woken, now_s)
+        if self.wake_at_s == math.inf:
+            self.wake_at_s = now_s + RETRY_S
+
+    def _look(self, now_s: float) -> Woken:
+        """Bring the body up to date, and see where it is."""
+        self._driver.advance(now_s)
+        blocked = self._sensing is not None and self._sensing.is_blocked
+        wheeled = self._wheeled
+        wheels = None if wheeled is None else wheeled.wheel_limits
+        if self._fallible is None:
+            heading_rad = None if wheeled is None else wheeled.heading_rad
+            pose = self._driver.pose()
+            place = pose if self._truth is None else self._truth()
+            battery = None if self._battery is None else self._battery.follow(place, now_s)
+            return Woken(pose, False, self._hears(), self._delivery(), None, blocked, battery, heading_rad, wheels)
+        for mishap in self._fallible.mishaps():
+            self._record(now_s, mishap)
+        measuring, pose = self._measuring, self._driver.pose()
+        qualities, battery = (None, None) if measuring is None else (measuring.link_qualities, measuring.battery)
+        lost, heading_rad = self._fallible.lost, self._fallible.heading_rad
+        return Woken(pose, lost, self._hears(), self._delivery(), qualities, blocked, battery, heading_rad, wheels)
+
+    def _listen(self, key: str) -> Address | None:
+        """The address of a new key, if its messages are for this peer."""
+        address = parse(key)
+        kind, to = (address.kind, address.to) if address is not None else route(key)
+        if kind not in self._role.hears or to not in ("", self._name):
+            return None  # most of the traffic ends here, so check nothing else before
+        if address is None or address.team != self._team:
+            self._refuse(key, "foreign")
+        elif address.operator or address.speaker in self._peers - {self._name}:
+            if len(self._listened) >= MAXIMUM_KEYS:
+                self._listened.clear()
+            self._listened[key] = address
+            return address
+        elif address.speaker != self._name:  # otherwise it is this peer's own echo
+            self._refuse(key, "stranger")
+        return None
+
+    def _is_news(self, address: Address, envelope: Envelope) -> bool:
+        """Whether this is the sender's latest message of its kind about its person; remembers it if so."""
+        speaker, incarnation = address.speaker, envelope.incarnation
+        source, order = (speaker, address.kind + address.about), (incarnation, envelope.sequence)
+        if address.operator:
+            memory = self._operators
+        else:
+            memory = self._heard
+            if incarnation < self._incarnations.get(speaker, -1):
+                return False
+            self._incarnations[speaker] = incarnation
+        if order <= memory.get(source, _NOTHING):
+            return False
+        memory[source] = order
+        if address.operator and len(memory) > MAXIMUM_OPERATORS:
+            del memory[next(iter(memory))]
+        return True
+
+    def _refuse(self, key: str, reason: Refusal, payload: bytes = b"") -> None:
+        """Count a refusal.
+
+        Log the first for each reason and speaker, except foreign and stale ones, which are frequent. Of what is
+        malformed say where, since somebody is writing the program that sent it.
+        """
+        self.refused[reason] += 1
+        address = parse(key)
+        speaker = address.speaker if address is not None and address.speaker in self._peers else "others"
+        if reason not in ("foreign", "stale"):
+            text = f"refused a message on {key[:100]}: {reason}"
+            if reason == "malformed" and (speaker, reason) not in self._complained:
+                text += f" ({_fault(payload)})"
+            self._complain("warning", (speaker, reason), text)
+
+    def _tell(self, event: Event, now_s: float) -> None:
+        """Pass an event to the role. If the role fails, only this event is lost."""
+        try:
+            self._carry_out(self._role.handle(event, now_s), now_s)
+        except Exception as problem:
+            self.faults += 1
+            failure = type(problem).__name__
+            kind = event.envelope.kind if isinstance(event, Heard) else type(event).__name__
+            self._complain("error", (kind, failure), f"failed to handle {_describe(event)}: {failure}: {problem}"[:400])
+
+    def _carry_out(self, effects: Iterable[Effect], now_s: float) -> None:
+        for effect in effects:  # the most frequent first
+            if type(effect) is WakeAt:
+                self.wake_at_s = effect.time_s
+            elif type(effect) is Publish:
+                body = effect.body
+                if type(body) is RangeRequest:
+                    body = self._set_true(body)
+                elif type(body) is State:
+                    body = self._add_measured(body, now_s, repeats=effect.repeats)
+                self._publish(body, self._repeat if effect.repeats else self._bus.publish)
+                if isinstance(body, OPERATORS_HEAR):
+                    self._record(now_s, Told(body=body))
+            elif type(effect) is Record:
+                record = effect.record
+                self._record(now_s, self._set_true(record) if type(record) is Track else record)
+            elif type(effect) is Drive:
+                self._drive(effect)
+            elif type(effect) is Compute:
+                self._execute(effect)
+            elif type(effect) is DropNode:
+                self._drop(effect.name)
+            elif type(effect) is SendData:
+                self._send_data(effect.channel, effect.payload)
+            elif type(effect) is Persist:
+                self._persist(effect)
+
+    def _drive(self, command: Drive) -> None:
+        if self._battery is not None and self._battery.charge <= 0.0:
+            command = Drive((0.0, 0.0))
+        if command.may_turn and self._turning is not None:
+            self._turning.may_turn(command.for_s)
+        elif command.wheels is not None and self._wheeled is not None:
+            self._wheeled.turn_wheels(*command.wheels, command.for_s)
+        elif self._follows is None:
+            self._driver.drive(command.velocity, command.for_s)
+        else:
+            self._follows.follow(command.way, math.hypot(*command.velocity), command.for_s)
+
+    def _add_measured(self, state: State, now_s: float, *, repeats: bool) -> State:
+        """A report with what the mind does not know: where the body points, and whom the radio hears."""
+        if self._fallible is not None and self._fallible.heading_rad is not None:
+            state = structs.replace(state, heading_rad=self._fallible.heading_rad)
+        if repeats or now_s < self._tells_s - EARLY_S or (hears := self._hears()) is None:
+            return state
+        self._tells_s = now_s + TELLS_S
+        return structs.replace(state, hears=hears)
+
+    def _set_true(self, what: Placed) -> Placed:
+        """A track or a radio's question, with the true position of a simulated body, and the heading if it is known."""
+        if self._fallible is not None and type(what) is Track:
+            what = structs.replace(what, heading_rad=self._fallible.heading_rad)
+        return what if self._truth is None else structs.replace(what, position=self._truth())
+
+    def _publish(self, body: AnyBody, send: Callable[[str, bytes], None]) -> None:
+        envelope = Envelope(
+            sender=self._name, incarnation=self._incarnation, sequence=self._sequence,
+            sent_at_s=self._wall_clock(), body=body,
+        )  # fmt: skip
+        self._sequence += 1
+        send(_key(self._team, self._name, kind_of(body), addressee_of(body), subject_of(body)), encode(envelope))
+
+    def _complain(self, level: Literal["warning", "error"], what: tuple[str, str], text: str) -> None:
+        if what not in self._complained:
+            self._complained.add(what)
+            self._record(self._now(), LogLine(level=level, text=f"{text}; repeats are only counted"))
+
+
+@lru_cache(maxsize=1024)
+def _key(team: str, speaker: str, kind: str, to: str, about: str) -> str:
+    return Address(team, speaker, kind, to=to, about=about).key
+
+
+def _fault(payload: bytes) -> str:
+    """What is wrong with a malformed message."""
+    try:
+        decode(payload)
+    except MalformedMessage as problem:
+        return str(problem)[:200]
+    return ""
+
+
+def _describe(event: Event) -> str:
+    match event:
+        case Heard(_, envelope):
+            return f"{envelope.kind} from {envelope.sender}"
+        case JobDone(job):
+            return f"the result of {job}"
+        case Written():
+            return "a finished write to disk"
+        case PeerAppeared(peer) | PeerVanished(peer):
+            return f"the arrival or departure of {peer}"
+        case Ranged():
+            return "a range"
+        case Scanned():
+            return "a scan"
+        case Called():
+            return "a mayday"
+        case Woken():
+            return "a timer"

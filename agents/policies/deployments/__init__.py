@@ -1,5 +1,0 @@
-"""How does the thesis plan whole deployments?
-
-These are reference policies. A scenario selects them by ``placements``, ``search`` or ``topology``. Start with
-:mod:`agents.policies.deployments.policy`.
-"""

@@ -1,0 +1,33 @@
+"""The list of all that the planner weighs. A new cost is a new ``CostTerm`` in it."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from agents.policies.foresight.cost_term import CostTerm
+from agents.policies.foresight.driving_terms import Driving, GoalChange, NearObstacle, TakenGoal
+from agents.policies.foresight.homeward_term import WayHome
+from agents.policies.foresight.link_terms import BrokenLinks, LinkQuality, Rejoining
+from agents.policies.foresight.look_ahead import LookAhead
+from agents.policies.foresight.ranging_term import RangingPost
+from agents.policies.foresight.readiness_terms import ChainLateness, CornerLag, OffItinerary, SecondChain, SpareLateness
+from agents.policies.foresight.trunk import TrunkPost
+
+COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
+    Driving,
+    GoalChange,
+    NearObstacle,
+    ChainLateness,
+    SpareLateness,
+    CornerLag,
+    OffItinerary,
+    SecondChain,
+    LookAhead,
+    RangingPost,
+    TrunkPost,
+    WayHome,
+    TakenGoal,
+    LinkQuality,
+    Rejoining,
+    BrokenLinks,
+)

@@ -1,0 +1,234 @@
+"""An itinerary for an announced way: about where each robot is at each moment, until the agent has arrived.
+
+The outlook (:mod:`agents.policies.foresight.outlook`) judges one moment at a time. It does not know who can relieve
+whom, nor that robots have to stay in sight of each other on their ways. The itinerary does. A move costs as much as the
+chain would be broken longer if its robot took the best way from there on, while the others keep to theirs.
+
+That way then enters the itinerary. So each plan improves it, robot by robot, and the next one goes on from there.
+While it has a break, several robots also try other ways at once.
+Robots with time to spare remain free to get ready for whatever comes after the announced way.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import NamedTuple
+
+import numpy as np
+from scipy.optimize import linear_sum_assignment
+from scipy.sparse.csgraph import shortest_path
+
+from agents.policies.fleet import RobotKind
+from agents.policies.foresight.constants import FORESIGHT_COSTS, ITINERARY
+from agents.policies.foresight.moves import MoveModel, RobotMoves
+from planning.arrays import Float32s, Floats, Ints
+from planning.links.link_model import LinkModel
+from planning.paths.polyline import length, walk
+from planning.readiness import worth
+from planning.readiness.best_way import LegLists, find_values, list_legs, value_moves
+from planning.readiness.moves import drive
+from planning.readiness.worth import AGENT, BASE, FIRST_ROBOT
+from protocol.messages import Point
+
+
+@dataclass(frozen=True, eq=False)
+class Itinerary:
+    """What one plan hands on to the next."""
+
+    end: Point
+    """Of the announced way, metres, map frame."""
+    left_s: float
+    """How long after the first moment the agent gets there. If it is held up, all that follows is as much later."""
+    ways: Floats
+    """(k, T, 2) float, metres, map frame: of the robots, in any order."""
+
+
+class ItineraryMaker:
+    """Makes itineraries on one map.
+
+    Args:
+        model: of the moves; an itinerary has the same time between two moments.
+        links: between members of the team.
+        agent_links: between a member and the agent.
+        agent_speed_m_s: greatest speed of the agent.
+
+    Complexity: O(N e) for N placements with e links.
+    """
+
+    def __init__(self, model: MoveModel, links: LinkModel, agent_links: LinkModel, agent_speed_m_s: float) -> None:
+        self.graph, self.maps, self.apart_m = model.graph, (links.tables, agent_links.tables), model.apart_m
+        self.step_s = model.step_s
+        self._base, self._agent_speed_m_s = model.base, agent_speed_m_s
+        graph, ends = model.graph, (model.graph.positions, model.graph.positions)
+        hops = shortest_path(links.add_routers(links.restrict(graph.visible, *ends), *ends), unweighted=True)
+        self.between = np.clip(hops - 1.0, 0.0, worth.FAR - 1.0).astype(np.uint8, order="C")
+        """(N, N): how many relays it takes between two placements."""
+        self._legs: dict[RobotKind, LegLists] = {}
+
+    def legs(self, kind: RobotKind) -> LegLists:
+        """The drives of a kind of robots between placements."""
+        if kind not in self._legs:
+            self._legs[kind] = list_legs(kind.graph.distances / (self.step_s * kind.speed_m_s))
+        return self._legs[kind]
+
+    def draft(self, way: Floats, lead_s: float, moves: list[RobotMoves], before: Itinerary | None) -> Draft | None:
+        """The itinerary that a plan begins with; None if the agent has arrived by its first moment.
+
+        Args:
+            way: (m, 2) float, metres: the announced one, from where the agent is.
+            lead_s: how long after that the first moment is.
+            moves: of all robots that take part.
+            before: of the last plan.
+        """
+        left_s, end = length(way) / self._agent_speed_m_s - lead_s, (float(way[-1, 0]), float(way[-1, 1]))
+        if left_s <= 0.0:
+            return None
+        count = int(min(left_s + ITINERARY.after_s, ITINERARY.longest_s) / self.step_s)
+        moments = np.arange(1 + max(count, FORESIGHT_COSTS.moments + ITINERARY.onward))
+        places = np.array([own.goals[0] for own in moves])
+        ways = np.empty((FIRST_ROBOT + len(moves), len(moments), 2))
+        ways[BASE], ways[FIRST_ROBOT:] = self._base, places[:, None]
+        ways[AGENT] = walk(way, (lead_s + self.step_s * moments) * self._agent_speed_m_s)
+        passed_s = -np.inf if before is None or before.end != end else before.left_s - left_s
+        if before is None or passed_s < -self.step_s or len(before.ways) != len(moves):
+            draft = Draft(self, ways, end, left_s, trusted=True)
+            draft.improve(moves, np.argsort(np.hypot(*(places - ways[AGENT, 0]).T), kind="stable").tolist())
+            return draft.rethink(moves, ITINERARY.tries)
+        moments += round(passed_s / self.step_s)
+        kept = before.ways[:, np.clip(moments, 0, before.ways.shape[1] - 1)]
+        # By place, not by name: robots exchange their goals.
+        ways[FIRST_ROBOT:] = kept[linear_sum_assignment(np.square(places[:, None] - kept[:, 0]).sum(axis=2))[1]]
+        trusted = passed_s <= ITINERARY.trusted_s
+        return Draft(self, ways, end, left_s, trusted=trusted).rethink(moves, 1 if trusted else 0)
+
+
+class Valued(NamedTuple):
+    """The c moves of one robot, each with its best way from there on."""
+
+    member: int
+    kind: RobotKind
+    values: Floats
+    """(c,) float, moments."""
+    tracks: Floats
+    """(c, t, 2) float, metres: from the first moment on."""
+    onward: Ints
+    """(c, 3), of :func:`planning.readiness.best_way.value_moves`."""
+    takes: Ints
+    """(T, N), of :func:`planning.readiness.best_way.find_values`."""
+
+
+class Draft:
+    """An itinerary while the robots choose.
+
+    Args:
+        maker: has the map.
+        ways: (2 + k, T, 2) float, metres: of base station, agent and robots. The draft changes them.
+        end: as in :class:`Itinerary`, and so is …
+        left_s: … this.
+        trusted: whether plans come often enough for robots to keep to it.
+    """
+
+    def __init__(self, maker: ItineraryMaker, ways: Floats, end: Point, left_s: float, *, trusted: bool) -> None:
+        self._price = ITINERARY.broken * maker.step_s * trusted
+        self._maker, self._ways, self._places = maker, ways, maker.graph.positions
+        self.itinerary = Itinerary(end, left_s, ways[FIRST_ROBOT:])
+        members, moments = ways.shape[:2]
+        self._lacking = np.empty((members, moments, len(self._places)), dtype=np.uint8)
+        self._links = np.empty((moments, members, members), dtype=np.bool_)
+        for member in range(members):
+            self._look_from(member)
+        near = np.square(ways[AGENT, :, None] - self._places).sum(axis=2) < maker.apart_m**2
+        self._in_way: Float32s = np.float32(ITINERARY.in_way) * near
+        self._worths = np.array([1.0, *(ITINERARY.partly * 0.5 ** np.arange(8))], dtype=np.float32)
+
+    def loss_s(self) -> float:
+        """For how long the chain is broken, with the price of robots that are not joined."""
+        groups = worth.find_groups(self._links, AGENT)[1:]
+        broken = ~((groups == BASE) & self._links[1:, AGENT]).any(axis=1)
+        return self._maker.step_s * float(broken.sum() + ITINERARY.parted * (groups > BASE).sum())
+
+    def improve(self, moves: list[RobotMoves], order: list[int]) -> None:
+        """Give the robots their best ways from where they are, in this order, a few times over."""
+        before_s = np.inf
+        for _ in range(ITINERARY.rounds):
+            if not 0.0 < (loss_s := self.loss_s()) < before_s:
+                return
+            before_s = loss_s
+            for row in order:
+                self.enter(self._value(row, moves[row], slice(1), 0.0), 0)
+
+    def rethink(self, moves: list[RobotMoves], tries: int) -> Draft:
+        """A clearly better draft in which two to four robots have found their ways anew; else this one.
+
+        One robot alone leaves no place where it is needed, and no other comes to relieve it. So these forget their
+        ways together: each stays, or is taken not to be there, until it has its turn. Equal arguments give equal draws.
+        """
+        best, least_s = self, self.loss_s() - ITINERARY.better_s
+        chance = np.random.default_rng(round(100.0 * self.itinerary.left_s))
+        for _ in range(tries):
+            if least_s < 0.0:
+                break
+            ways, rows = best._ways.copy(), chance.permutation(len(moves))[: chance.integers(2, 5)].tolist()
+            for row in rows:
+                ways[FIRST_ROBOT + row] = moves[row].goals[0] if chance.random() < 0.5 else ways[BASE]
+            other = Draft(self._maker, ways, self.itinerary.end, self.itinerary.left_s, trusted=True)
+            for row in rows:
+                other.enter(other._value(row, moves[row], slice(1), 0.0), 0)
+            other.improve(moves, chance.permutation(len(moves)).tolist())
+            if (loss_s := other.loss_s()) < least_s:
+                best, least_s = other, loss_s
+        return best
+
+    def value(self, row: int, own: RobotMoves) -> Valued:
+        """The moves of a robot. O(T e) for e legs."""
+        return self._value(row, own, slice(None), ITINERARY.bound)
+
+    def price(self, valued: Valued) -> Floats:
+        """What they cost, (c,); 0 for the best."""
+        return np.asarray(self._price * (valued.values.max() - valued.values))
+
+    def enter(self, valued: Valued, chosen: int) -> None:
+        """Let that robot make one of them, and take its best way from there."""
+        way, track, legs = self._ways[valued.member], valued.tracks[chosen], self._maker.legs(valued.kind)
+        now, place, then = valued.onward[chosen].tolist()
+        way[: now + 1] = track[np.minimum(np.arange(now + 1), len(track) - 1)]
+        geodesics, step_m = valued.kind.graph.geodesics, self._maker.step_s * valued.kind.speed_m_s
+        while True:
+            driven_m = step_m * np.arange(1.0, then - now)[None]
+            goal = valued.kind.graph.positions[[place]]
+            way[now + 1 : then] = drive(way[now], goal, driven_m, geodesics.environment.triangles, geodesics.paths)[0]
+            way[then:] = goal
+            leaves = np.flatnonzero(valued.takes[then:, place] >= 0)
+            if len(leaves) == 0:
+                break
+            now = then + int(leaves[0])
+            leg = valued.takes[now, place]
+            place, then = legs.ends[leg], now + legs.moments[leg]
+        self._look_from(valued.member)
+
+    def _value(self, row: int, own: RobotMoves, among: slice, bound: float) -> Valued:
+        """Some of a robot's moves, if it cannot change its mind for so many moments."""
+        maker, member, parted = self._maker, FIRST_ROBOT + row, ITINERARY.parted
+        groups = worth.find_groups(self._links, member)
+        worths, partly = worth.weigh_places(self._lacking, self._links, groups, self._worths, parted)
+        away = own.onward_m[among] / np.float32(maker.step_s * own.kind.speed_m_s)
+        earliest = np.minimum(0.9 * away[0], len(worths)).astype(np.int64) - 3  # it may have set off, and legs round
+        values, sums, takes = find_values(worths, self._in_way, earliest, *maker.legs(own.kind), ITINERARY.driving)
+
+        goals = own.goals[among, None]
+        here = np.broadcast_to(goals[0], goals.shape)
+        tracks = np.concatenate([here, own.tracks[among], goals.repeat(ITINERARY.onward, axis=1)], axis=1)
+        partly = np.ascontiguousarray(partly[: tracks.shape[1], away.argmin(axis=1)].T)
+        on_track = worth.weigh_tracks(tracks, partly, self._ways, self._links, groups, parted, *maker.maps)
+        free = np.maximum(own.arrives_s[among] / maker.step_s, bound)
+        (on_time, onward), (late, _) = (
+            value_moves(on_track, free + delay, FORESIGHT_COSTS.moments, away, values, sums, ITINERARY.driving)
+            for delay in (0.0, ITINERARY.delay)
+        )
+        return Valued(member, own.kind, on_time + ITINERARY.delayed * (late - on_time), tracks, onward, takes)
+
+    def _look_from(self, member: int) -> None:
+        links, agent_links = self._maker.maps
+        model = agent_links if member == AGENT else links
+        self._lacking[member] = worth.count_lacking(self._ways[member], self._places, self._maker.between, model)
+        worth.link_member(self._ways, member, self._links, links, agent_links)

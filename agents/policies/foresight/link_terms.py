@@ -1,0 +1,90 @@
+"""Cost terms of the links during a move and at its end: whether they hold, and how good they are."""
+
+from __future__ import annotations
+
+import numpy as np
+
+from agents.policies.foresight.constants import FORESIGHT_COSTS
+from agents.policies.foresight.cost_term import CostTerm
+from agents.policies.foresight.moves import RobotMoves
+from agents.policies.foresight.outlook import NEVER_S
+from agents.policies.foresight.scene import MoveScene
+from planning.arrays import Floats
+from planning.links.link_model import LinkModel
+from planning.radio.radio_model import RadioModel
+from planning.radio.radio_weights import transmissions
+from planning.readiness.moves import price_breaks
+
+
+class BrokenLinks(CostTerm):
+    """The time for which the chain is broken on each forecast path of each person, and robots are cut off."""
+
+    name = "broken_links"
+    comes_last = True
+    follows_others = True
+
+    def __init__(self, scene: MoveScene) -> None:
+        super().__init__(scene)
+        self._paths = np.concatenate([one.soon.places for one in scene.crew])
+        self._broken = np.concatenate(
+            [one.weight * scene.model.step_s * one.urgency.broken * one.soon.chances for one in scene.crew]
+        )
+        # A router ends no chain to a ranged person. With one such person in the crew, it ends none.
+        self._target_links = min((one.network.target_links for one in scene.crew), key=lambda links: len(links.routers))
+
+    def cost(self, robot: RobotMoves) -> Floats:
+        """Exact for the move that is cheapest in all; the others are only added up until they are dearer."""
+        scene, step_s, network = self.scene, self.scene.model.step_s, self.scene.network
+        so_far = np.sum([cost for name, cost in robot.costs.items() if name != self.name], axis=0)
+        cut_off = step_s * (scene.urgency.broken if scene.insists else FORESIGHT_COSTS.parted_at_first)
+        others, models = scene.tracks(scene.others(robot)), (network.links.tables, self._target_links.tables)
+        total = price_breaks(so_far, robot.tracks, others, self._paths, self._broken, cut_off, *models)
+        return np.asarray(total - so_far)
+
+
+class Rejoining(CostTerm):
+    """For a robot that would be left behind: how long it needs, after the move, to be linked with the others again."""
+
+    name = "rejoining"
+    follows_others = True
+
+    def cost(self, robot: RobotMoves) -> Floats | None:
+        """As for a chain that is broken so long."""
+        linked = self.scene.left_behind.get(robot.row)
+        if linked is None:
+            return None
+        needs_s = np.sqrt(robot.efforts_s2[:, linked].min(axis=1, initial=NEVER_S**2))
+        return np.asarray(self.scene.urgency.broken * needs_s)
+
+
+class LinkQuality(CostTerm):
+    """The packets that the best chain loses after the move, because its links are long for the radio."""
+
+    name = "link_quality"
+    scope = "branch"
+    follows_others = True
+
+    def cost(self, robot: RobotMoves) -> Floats | None:
+        """By the transmissions that a packet needs beyond one for each link. Broken chains are another term's."""
+        scene, radio, network = self.scene, self.scene.radio, self.scene.network
+        if radio is None:
+            return None
+        routers = np.reshape([*network.links.working_routers.values()], (-1, 2))
+        goals = [other.goals[other.chosen] for other in scene.others(robot)]
+        others, aim = np.vstack([scene.model.base, *goals, routers]), scene.soon.middle[None]
+        among = _repeats(radio, network.links, others, others)
+        for over in range(len(among)):
+            among = np.minimum(among, among[:, over, None] + among[over])
+        ends = len(others) if network.target_links.routers else len(others) - len(routers)
+        inward, outward = among[0], (among[:, :ends] + _repeats(radio, network.target_links, aim, others[:ends])).min(1)
+        own = _repeats(radio, network.links, robot.goals, others)
+        to_aim = np.minimum((own + outward).min(axis=1), _repeats(radio, network.target_links, aim, robot.goals)[0])
+        repeats = np.minimum((own + inward).min(axis=1) + to_aim, outward[0])
+        worst = repeats[np.isfinite(repeats)].max(initial=0.0)
+        return np.asarray(FORESIGHT_COSTS.repeat * np.minimum(repeats, worst))
+
+
+def _repeats(radio: RadioModel, links: LinkModel, starts: Floats, ends: Floats) -> Floats:
+    """How often a packet is sent again between positions (m, 2) and (n, 2): (m, n); inf without a direct link."""
+    lengths_m = np.linalg.norm(starts[:, None] - ends, axis=2)
+    return np.where(links.between(starts, ends), transmissions(radio, lengths_m) - 1.0, np.inf)

@@ -1,0 +1,223 @@
+"""The moves that a robot can make: goals some metres away, and where it is on the path to each at each moment."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from functools import lru_cache
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from agents.policies.fleet import Fleet, RobotKind
+from agents.policies.foresight.constants import FORESIGHT_COSTS
+from agents.tracking.forecast import PathForecast
+from planning.arrays import Bools, Float32s, Floats, Ints
+from planning.placements.placement_graph import PlacementGraph
+from planning.placements.wider_placements import WiderPlacements
+from planning.readiness.lateness import square_times
+from planning.readiness.lattice import KEPT_POSITIONS, Lattice, Neighbourhood
+from planning.readiness.moves import drive, measure_hold_ups
+from protocol.messages import Point
+
+ROWS: Final = 3.75
+"""Rows of the lattice within a move. So a robot has some fifty moves, at any speed."""
+
+BEYOND: Final = 0.7
+"""Goals lie up to so many rows farther than a robot gets. Otherwise it would zigzag to whichever is just in reach."""
+
+SAME_M: Final = 1e-6
+
+TURNS: Final = 0.5 + 0.25 * np.pi
+"""So many times its braking time does a robot on wheels lose as it turns to set off."""
+
+
+@dataclass(frozen=True, eq=False)
+class Lineup:
+    """The k robots when their moves begin. Metres, map frame."""
+
+    names: Sequence[str]
+    positions: Floats
+    """(k, 2) float, in free space."""
+    goals: Floats
+    """(k, 2) float: where they were sent last."""
+    late_s: Floats
+    """(k,) float: how long after the moves begin each robot leaves its position; below 0 if it leaves before."""
+    relays: Sequence[int]
+    """Rows of the robots of the standing chain, from the base station outward."""
+    obstacles: Floats
+    """(m, 2) float: positions where no robot can stand."""
+
+
+@dataclass(eq=False)
+class RobotMoves:
+    """The c moves of one robot. With the first one it stays."""
+
+    row: int
+    """Of the robot in the lineup."""
+    kind: RobotKind
+    apart_m: float
+    """Least distance between the positions of two robots of its kind. Between two kinds it is the mean."""
+    goals: Floats
+    """(c, 2) float, metres."""
+    lengths_m: Floats
+    """(c,) float: of the paths there."""
+    arrives_s: Floats
+    """(c,) float: when it can expect to be at the goal."""
+    tracks: Floats
+    """(c, t, 2) float, metres: where it is at each moment."""
+    onward_m: Float32s
+    """(c, N): how far it is from the goal to each placement; inf if the robot does not fit through the way there."""
+    efforts_s2: Float32s
+    """(c, n): the square of the time that the robot needs, after the move, to take each stop of a chain."""
+    chosen: int
+    """The present choice; at first the move that leads on to where the robot was sent last."""
+    costs: dict[str, Floats] = field(default_factory=dict)
+    """Name of a cost term → its cost of each move, (c,)."""
+
+
+class Stops(NamedTuple):
+    """The n positions where members of a chain can stand: base station, robots, goals of moves, then placements."""
+
+    positions: Floats
+    """(n, 2) float, metres."""
+    visible: Bools
+    """(n, n): which of them see each other."""
+
+
+class MoveModel:
+    """Lists the moves of a team's robots on one map. All moves take the same time, so a slow robot's are short.
+
+    Args:
+        graph: N placements on points, of the smallest robots.
+        base: position of the base station, metres, map frame.
+        speed_m_s: of the fastest robots.
+        apart_m: least distance between the positions of two of the largest robots.
+        braking_s: longest time that a robot needs to stand.
+        waits_m: how near to the person one of the largest robots has to wait for them.
+        fleet: the kind of each robot; None: all are as these arguments say.
+    """
+
+    def __init__(
+        self,
+        graph: PlacementGraph,
+        base: Point,
+        *,
+        speed_m_s: float,
+        apart_m: float,
+        braking_s: float,
+        waits_m: float,
+        fleet: Fleet | None = None,
+    ) -> None:
+        self.graph, self.base, self.waits_m = graph, base, waits_m
+        self.speed_m_s, self.apart_m, self.braking_s = speed_m_s, apart_m, braking_s
+        self.move_s = float(np.clip(FORESIGHT_COSTS.move_m / speed_m_s, *FORESIGHT_COSTS.move_s))
+        self.step_s = self.move_s / FORESIGHT_COSTS.moments
+        """Time between two moments of a move."""
+        self._times_s = self.step_s * np.arange(1, FORESIGHT_COSTS.moments + 1)
+        self.lead_s = min(FORESIGHT_COSTS.lead_s[0] + braking_s, FORESIGHT_COSTS.lead_s[1])
+        """How long after the plan the moves begin."""
+        later_s = self.move_s + np.array(FORESIGHT_COSTS.later_s)
+        self.forecast_times_s = self.lead_s + np.concatenate([[0.0], self._times_s, later_s])
+        """Seconds after the plan for which a forecast is needed: the start of the moves, their moments, later ones."""
+        self._fleet = fleet or {}
+        self._widest_m = max((kind.clear_radius_m for kind in self._fleet.values()), default=0.5 * apart_m)
+        self._usual = RobotKind(speed_m_s, self._widest_m, braking_s, graph)
+        self._lattices = {
+            kind: Lattice(kind.graph, self.move_s * kind.speed_m_s / ROWS, self._reach_m(kind))
+            for kind in dict.fromkeys(self._fleet.values() or [self._usual])
+        }
+        self._drives = lru_cache(KEPT_POSITIONS)(self._find_drives)
+
+    def list_moves(self, team: Lineup, person: PathForecast) -> tuple[list[RobotMoves], Stops]:
+        """The moves of each robot, and the stops that their efforts refer to.
+
+        Args:
+            team: the robots.
+            person: the forecast for the start of the moves, and for their moments.
+        """
+        starts = [(x, y) for x, y in team.positions.tolist()]
+        numbers: dict[Point, int] = {}
+        for name, start in zip(team.names, starts, strict=True):
+            around = self._lattices[self._fleet.get(name, self._usual)].around(start)
+            for x, y in around.positions[self._are_own_stops(around)][1:].tolist():
+                numbers.setdefault((x, y), 1 + len(starts) + len(numbers))
+        points = [self.base, *starts, *numbers]
+        stops = Stops(np.vstack([points, self.graph.positions]), next(iter(self._lattices.values())).sight(points))
+        standing = np.tile(person.chances @ person.places[:, 0], (1, person.places.shape[1], 1))
+        paths = np.concatenate([person.places, standing])
+        chances = np.append((1.0 - person.stands) * person.chances, person.stands)
+        return [self._list(team, row, numbers, stops, paths, chances) for row in range(len(starts))], stops
+
+    def are_taken(self, goals: Floats, others: Floats, apart_m: float | None = None) -> Bools:
+        """Which goals (c, 2) are too near to any of some positions (m, 2), metres: (c,) bool.
+
+        The goals are of a robot with this ``apart_m``, or of the largest. Whatever is at the positions may be as large.
+        """
+        least_m = 0.5 * (self.apart_m + (apart_m or self.apart_m)) - SAME_M
+        return np.asarray((np.square(goals[:, None] - others).sum(axis=2) < least_m**2).any(axis=1))
+
+    def _reach_m(self, kind: RobotKind) -> float:
+        return (ROWS + BEYOND) * (self.move_s * kind.speed_m_s / ROWS)
+
+    def _are_own_stops(self, around: Neighbourhood) -> Bools:
+        """Which positions (c,) are not at the team's placements. A wide robot stands beside those near walls."""
+        return np.asarray(
+            (around.placements < 0) | (around.positions != self.graph.positions[around.placements]).any(1)
+        )
+
+    def _find_drives(self, kind: RobotKind, start: Point, late_s: float) -> tuple[Floats, Floats]:
+        """When a robot arrives at each of the c goals around it, (c,), and its tracks (c, t, 2) there."""
+        around, geodesics = self._lattices[kind].around(start), kind.graph.geodesics
+        goals, lengths_m = around.positions, around.between_m[0]
+        leaves_s = late_s + kind.braking_s * (TURNS * (lengths_m > SAME_M))
+        driven_m = (self._times_s - leaves_s[:, None]) * kind.speed_m_s
+        tracks = drive(goals[0], goals, driven_m, geodesics.environment.triangles, geodesics.paths)
+        return leaves_s + lengths_m / kind.speed_m_s, tracks
+
+    def _expect_waits(self, start: Floats, tracks: Floats, paths: Floats, chances: Floats, waits_m: float) -> Floats:
+        """How long the person holds up a robot on each track, (c,), seconds. So robots go round a person who stands."""
+        if np.square(paths - start).sum(axis=2).min() > (self._reach_m(self._usual) + waits_m) ** 2:
+            return np.zeros(len(tracks))
+        sight = self.graph.environment.triangles
+        return np.asarray(self.step_s * measure_hold_ups(start, tracks, paths, chances, waits_m, sight))
+
+    def _list(
+        self, team: Lineup, row: int, numbers: dict[Point, int], stops: Stops, paths: Floats, chances: Floats
+    ) -> RobotMoves:
+        """The moves of one robot. ``numbers`` has the stop of each lattice point."""
+        kind = self._fleet.get(team.names[row], self._usual)
+        smaller_m = self._widest_m - kind.clear_radius_m
+        apart_m, waits_m = self.apart_m - 2.0 * smaller_m, self.waits_m - smaller_m
+        taken = self.are_taken(stops.positions, team.obstacles, apart_m)
+        (x, y), placements = team.positions[row].tolist(), len(self.graph)
+        around, first_placement = self._lattices[kind].around((x, y)), len(taken) - placements
+        on_lattice = np.array([numbers.get((x, y), 0) for x, y in around.positions.tolist()])
+        own: Ints = np.where(self._are_own_stops(around), on_lattice, first_placement + around.placements)
+        free = np.append(True, ~taken[own[1:]])
+        own[0] = 1 + row
+        arrives_s, tracks = (one[free] for one in self._drives(kind, (x, y), team.late_s[row]))
+        goals, onward_m = around.positions[free], around.onward_m[free]
+        waits_s = self._expect_waits(goals[0], tracks, paths, chances, waits_m)
+        left_m = (np.maximum(arrives_s - self.move_s, 0.0) + waits_s) * kind.speed_m_s
+        # Far from a robot the placements are fine enough, so it takes no lattice point of another robot.
+        columns = np.full(len(taken), -1)
+        columns[own[free]] = placements + np.flatnonzero(free)
+        columns[first_placement:] = np.where(taken[first_placement:], -1, np.arange(placements))
+        if isinstance(kind.graph, WiderPlacements):
+            columns[first_placement:][~kind.graph.alike] = -1
+        lengths_m = np.hstack([onward_m, around.between_m[free]])
+        # To set off takes every robot the same time.
+        pace = FORESIGHT_COSTS.set_off_m * (kind.speed_m_s / self.speed_m_s), float(kind.speed_m_s)
+        return RobotMoves(
+            row=row,
+            kind=kind,
+            apart_m=apart_m,
+            goals=goals,
+            lengths_m=around.between_m[0, free].astype(np.float64),
+            arrives_s=arrives_s + waits_s,
+            tracks=tracks,
+            onward_m=onward_m,
+            efforts_s2=square_times(lengths_m, np.arange(len(goals)), columns, left_m, *pace),
+            chosen=int(np.hypot(*(goals - team.goals[row]).T).argmin()),
+        )

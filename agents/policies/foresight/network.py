@@ -1,0 +1,56 @@
+"""The links among all stops where members of a chain can stand, and how many relays a target needs."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import cached_property
+
+import numpy as np
+
+from agents.policies.foresight.moves import Stops
+from planning.arrays import Bools, Floats, Ints
+from planning.links.link_model import LinkModel
+from planning.trees.relays import count_links
+
+
+class StopNetwork:
+    """The n stops of one plan under one link model.
+
+    Args:
+        stops: the base station is the first.
+        links: between members of the team.
+        target_links: between a member and the target.
+    """
+
+    def __init__(self, stops: Stops, links: LinkModel, target_links: LinkModel) -> None:
+        self.stops, self.links, self.target_links = stops, links, target_links
+        self.direct: Bools = links.restrict(stops.visible, stops.positions, stops.positions)
+        """(n, n): which stops are linked without a router."""
+        self.linked: Bools = links.add_routers(self.direct, stops.positions, stops.positions)
+        """(n, n): which stops are linked, directly or over routers."""
+
+    @cached_property
+    def relays(self) -> Ints:
+        """(n,): the fewest relays of a chain that ends at each stop, with the one there; -1 if no chain reaches it."""
+        return count_links(self.linked, np.arange(len(self.linked)) == 0)
+
+    @cached_property
+    def as_drawn(self) -> LinkModel:
+        """The links between members without room to spare. A link that stands may graze a corner."""
+        return replace(self.links, sight=self.target_links.sight)
+
+    def reaching(self, targets: Floats) -> Bools:
+        """Which stops are linked with which positions (M, 2) of the target, metres: (n, M) bool."""
+        return np.ascontiguousarray(self.target_links.linked(targets, self.stops.positions).T)
+
+    def relays_needed(self, target: Floats) -> int | None:
+        """The fewest relays between the base station and a position (2,), metres; None if no chain reaches it."""
+        relays = self.relays[self.reaching(target[None])[:, 0] & (self.relays >= 0)]
+        return int(relays.min()) if len(relays) else None
+
+    def farthest_towards(self, target: Floats, relays: int) -> Floats:
+        """The stop (2,) of a shortest chain to a target that comes after so many relays. The chain must need more."""
+        onward = count_links(self.linked, self.reaching(target[None])[:, 0])
+        rows = np.flatnonzero((self.relays == relays + 1) & (onward >= 0))
+        positions = self.stops.positions[rows]
+        return np.asarray(positions[np.lexsort((np.hypot(*(positions - target).T), onward[rows]))[0]])

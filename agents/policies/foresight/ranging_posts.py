@@ -1,0 +1,200 @@
+"""The posts from which robots range a person who stands, so that the feasible set is no ring and has no mirror image.
+
+While the set would stay wide (:mod:`agents.tracking.ambiguity`), the robot that narrows it most gets a post beside the
+person. That may be a spare from afar, a relay that can take a step, or the only robot that sees the person. No post
+cuts anybody off from the base station. Robots that keep the set small keep their posts until the person walks on.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from itertools import combinations
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+
+from agents.tracking.ambiguity import Ambiguity
+from planning.arrays import Bools, Floats
+from planning.environment.certain_sight import pulled_inside
+from planning.trees.relays import count_links
+
+if TYPE_CHECKING:
+    from agents.policies.foresight.choice import ChosenMove
+    from agents.policies.foresight.moves import RobotMoves
+    from agents.policies.foresight.scene import MoveScene
+
+GUESSES: Final = 6
+"""So many positions stand for where the person may stand."""
+
+NEAR_M: Final = 4.0
+"""New posts lie within this distance of one of them."""
+
+GOOD_M: Final = 1.2
+"""A set that reaches no farther is small enough."""
+
+WORTH: Final = 0.7
+"""A robot takes another post only if that shortens the reach to this share."""
+
+STAYS_S: Final = 20.0
+"""The person is expected to stand for about so long. So a fair post nearby is better than a perfect one far away."""
+
+FOLLOWS_M: Final = 2.5
+"""Robots that are so near to each other may exchange their posts: one takes over the other's links in a moment."""
+
+
+RETRY_S: Final = 8.0
+"""If the set is still wide after so long, the posts are chosen anew: a robot may not get to its post."""
+
+
+@dataclass(frozen=True, eq=False)
+class RangingPosts:
+    """The posts for one person who stands. One plan hands them on to the next."""
+
+    of_row: Mapping[int, Floats]
+    """The row of each robot that has a post → that post (2,), metres."""
+    names: Sequence[str]
+    """Of the robots, by row."""
+    since_s: float
+    """When they were chosen, or the set was last small; mission time."""
+
+
+def choose_posts(scene: MoveScene, before: RangingPosts | None) -> RangingPosts | None:
+    """The posts of this plan; None unless the person stands and is in contact.
+
+    Complexity: O(k² p) for k robots and p stops near the person.
+    """
+    target = scene.target
+    if target.standing is None or target.region is None:
+        return None
+    guesses = target.standing[np.linspace(0, len(target.standing) - 1, GUESSES).astype(np.int64)]
+    person, possible = pulled_inside(scene.network.target_links.sight, guesses), np.array(target.region.samples)
+    names, now_s = scene.team.names, target.region.time_s
+    if before is not None and before.names == names:
+        since_s = now_s if np.ptp(possible, axis=0).max() < 2.0 * GOOD_M else before.since_s
+        if now_s < since_s + RETRY_S and (posts := _Team(scene, person, possible, before.of_row).choose()):
+            return RangingPosts(posts, names, since_s)
+    posts = _Team(scene, person, possible, {}).choose()
+    return RangingPosts(posts, names, now_s) if posts else None
+
+
+class _Team:
+    """The team among the stops near a person. Member 0 is the base station, and member 1 + r the robot of row r.
+
+    A robot that has a post counts as being there.
+    """
+
+    def __init__(self, scene: MoveScene, person: Floats, possible: Floats, posts: Mapping[int, Floats]) -> None:
+        network, team, self._scene = scene.network, scene.team, scene
+        deaf = {1 + row for row, name in enumerate(team.names) if name in scene.target.without_radio}
+        busy = {*scene.homeward, *(row for other in scene.crew if other is not scene for row in other.rows)}
+        self._free = [1 + row for row in scene.rows if row not in busy and 1 + row not in deaf]
+        self._radios = [member for member in range(1 + len(team.names)) if member not in deaf]
+        self._posted = {member for member in self._free if member - 1 in posts}
+        members = np.vstack([scene.model.base, team.positions])
+        for member in self._posted:
+            members[member] = posts[member - 1]
+        stops = network.stops.positions[len(members) :]
+        away_m = np.linalg.norm(stops[:, None] - person, axis=2).min(axis=1)
+        self._stops = np.vstack([members, stops[(scene.model.waits_m < away_m) & (away_m < NEAR_M)]])
+        self._at = [*range(len(members))]
+        """The stop of each member."""
+        self._ambiguity = Ambiguity(self._stops, person, possible, network.target_links)
+
+    def choose(self) -> dict[int, Floats]:
+        """The posts after at most one change; none if the person or a post is not joined to the base station."""
+        ambiguity, joined = self._ambiguity, count_links(self._link(self._at), np.array(self._at) == 0) >= 0
+        seeing = [member for member in self._radios if joined[member] and ambiguity.sees[member].any()]
+        seeing.sort(key=lambda member: float(ambiguity.ranges_m[member].mean()))
+        nearest = {*[member for member in seeing if member][:1]}
+        if not seeing or not nearest <= set(self._free) or not joined[[*self._posted]].all():
+            return {}
+        posted = nearest | self._posted
+        if (move := self._find_best_move(joined)) is not None:
+            posted.add(move[0])
+            self._at[move[0]] = move[1]
+        needed, enough_m = self._radios, max(self._reach_m(self._radios), WORTH * GOOD_M)
+        for member in reversed(seeing):
+            rest = [one for one in needed if one != member]
+            if member in self._free and member not in posted and self._reach_m(rest) <= enough_m:
+                needed = rest
+        posted |= set(needed) & set(seeing) & set(self._free)
+        posted |= self._find_carriers(posted)
+        return _move_up(self._scene, {member - 1: self._stops[self._at[member]] for member in sorted(posted)})
+
+    def _find_carriers(self, posted: set[int]) -> set[int]:
+        """The robots that join the posts to the base station. They stay, or they would count on a robot that passes."""
+        linked, usable = self._link(self._at), np.ones(len(self._at), dtype=np.bool_)
+        others = [member for member in self._free if member not in posted]
+        for member in sorted(others, key=lambda one: one - 1 in self._scene.team.relays):
+            usable[member] = False
+            hops = count_links(linked & usable & usable[:, None], np.arange(len(usable)) == 0)
+            usable[member] = (hops[[*posted]] < 0).any()
+        return {member for member in others if usable[member]}
+
+    def _reach_m(self, members: list[int]) -> float:
+        return self._ambiguity.of([self._at[member] for member in members])
+
+    def _find_best_move(self, joined: Bools) -> tuple[int, int] | None:
+        """The member and the stop that narrow the set most; None if it is small enough, or no move is worth it."""
+        now_m, best, most_m = self._reach_m(self._radios), None, 0.0
+        for member in self._free if now_m > GOOD_M else ():
+            stops = np.flatnonzero(self._find_open(member, joined))
+            if not len(stops):
+                continue
+            reach_m = self._ambiguity.with_each(stops, [one for one in self._radios if one != member])
+            robot = self._scene.moves[member - 1]
+            driven_m = robot.kind.graph.geodesics.lengths(robot.goals[0], self._stops[stops])
+            gains_m = (now_m - np.maximum(reach_m, WORTH * GOOD_M)) * (reach_m < WORTH * now_m)
+            gains_m *= np.exp(-driven_m / (robot.kind.speed_m_s * STAYS_S))
+            if gains_m.max() > most_m:
+                best, most_m = (member, int(stops[gains_m.argmax()])), gains_m.max()
+        return best
+
+    def _find_open(self, member: int, joined: Bools) -> Bools:
+        """The stops that are free for a member, and from which it keeps the others joined to the base station."""
+        scene, others = self._scene, [one for one in self._at if one != member]
+        taken = np.vstack([self._stops[others[1:]], scene.team.obstacles])
+        is_open = scene.moves[member - 1].kind.graph.free.contains(self._stops)
+        is_open &= self._ambiguity.sees.any(axis=1) & ~scene.model.are_taken(self._stops, taken)
+        is_open[: len(self._at)] = False
+        among, wanted = self._link(others), joined[others]
+        linked = scene.network.links.linked(self._stops[others], self._stops)
+        while wanted.any():  # one group of linked members after the other
+            group = count_links(among, np.arange(len(others)) == wanted.argmax()) >= 0
+            is_open &= linked[group].any(axis=0)
+            wanted &= ~group
+        return np.asarray(is_open)
+
+    def _link(self, members: list[int]) -> Bools:
+        return self._scene.network.as_drawn.linked(self._stops[members], self._stops[members])
+
+
+def _move_up(scene: MoveScene, posts: dict[int, Floats]) -> dict[int, Floats]:
+    """The same posts, exchanged so that no robot has to get past another. That one may stand in the only door."""
+    for one, other in combinations([*posts], 2):
+        first, second = scene.moves[one], scene.moves[other]
+        if first.kind == second.kind and _way_m(first, second.goals[0]) < FOLLOWS_M:
+            kept_m = math.hypot(_way_m(first, posts[one]), _way_m(second, posts[other]))
+            if math.hypot(_way_m(first, posts[other]), _way_m(second, posts[one])) < kept_m:
+                posts[one], posts[other] = posts[other], posts[one]
+    return posts
+
+
+def _way_m(robot: RobotMoves, position: Floats) -> float:
+    geodesics = robot.kind.graph.geodesics
+    return geodesics.length(robot.goals[0], geodesics.nearest(position))
+
+
+def aim_at_posts(scene: MoveScene, chosen: Sequence[ChosenMove]) -> list[ChosenMove]:
+    """The moves by row, where each robot that is near its post drives straight there. Few moves end at a post."""
+    posts = {} if scene.ranging_posts is None else scene.ranging_posts.of_row
+    near = {
+        robot.row: post
+        for robot, move in zip(scene.moves, chosen, strict=True)
+        if move.chosen_by is not None
+        and (post := posts.get(move.chosen_by)) is not None
+        and _way_m(robot, post) < NEAR_M
+    }
+    return [move._replace(goal=near.get(row, move.goal)) for row, move in enumerate(chosen)]

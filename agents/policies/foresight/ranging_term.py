@@ -1,0 +1,44 @@
+"""The cost term that draws robots to the posts from which they range a person who stands."""
+
+from __future__ import annotations
+
+from typing import Final
+
+import numpy as np
+from scipy.sparse.csgraph import dijkstra
+from scipy.spatial.distance import cdist
+
+from agents.policies.foresight.cost_term import CostTerm
+from agents.policies.foresight.moves import RobotMoves
+from planning.arrays import Floats
+
+METRE: Final = 10.0
+"""Cost of each metre that is left. It outweighs being ready for a walk that the person has not begun."""
+
+
+class RangingPost(CostTerm):
+    """How far a robot is from its post after the move (:mod:`agents.policies.foresight.ranging_posts`)."""
+
+    name = "ranging_post"
+    scope = "branch"
+
+    def cost(self, robot: RobotMoves) -> Floats | None:
+        """None for a robot without such a post."""
+        posts = self.scene.ranging_posts
+        if posts is None or (post := posts.of_row.get(robot.row)) is None:
+            return None
+        geodesics = robot.kind.graph.geodesics
+        left_m = geodesics.lengths(geodesics.nearest(post), robot.goals)
+        along_m = self._along_links_m(robot, post)
+        if np.isfinite(along_m).any():
+            left_m = np.maximum(left_m, np.minimum(along_m, along_m[np.isfinite(along_m)].max()))
+        return np.asarray(METRE * (left_m - left_m.min()))
+
+    def _along_links_m(self, robot: RobotMoves, post: Floats) -> Floats:
+        """The way (c,) from each goal to a post along the team's links. The shortest path may lead out of contact."""
+        scene, links = self.scene, self.scene.network.links
+        nodes = np.vstack([post, scene.model.base, np.delete(scene.team.positions, robot.row, axis=0)])
+        onward_m = dijkstra(cdist(nodes, nodes) * scene.network.as_drawn.linked(nodes, nodes), indices=[0])[0]
+        return np.asarray(
+            np.where(links.linked(robot.goals, nodes), cdist(robot.goals, nodes) + onward_m, np.inf).min(1)
+        )

@@ -1,0 +1,181 @@
+"""Sets up the scenes of one plan, for one person or a crew, and lets the robots choose in them."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from functools import cache, lru_cache, partial
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from agents.mission import Mission
+from agents.policies.foresight.choice import ChosenMove, choose_moves
+from agents.policies.foresight.constants import FORESIGHT_COSTS
+from agents.policies.foresight.itinerary import Itinerary, ItineraryMaker
+from agents.policies.foresight.moves import Lineup, MoveModel, RobotMoves, Stops
+from agents.policies.foresight.network import StopNetwork
+from agents.policies.foresight.ranging_posts import RangingPosts, aim_at_posts, choose_posts
+from agents.policies.foresight.scene import MoveScene
+from agents.policies.policy import Situation
+from agents.policies.request import PlanRequest
+from agents.policies.site import Site
+from agents.tracking.forecast import Forecaster, PathForecast
+from agents.tracking.target import Target
+from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
+from planning.links.link_model import LinkModel
+from protocol.messages import Point
+
+KEPT_MODELS: Final = 4
+"""Link models whose tables are kept."""
+
+DURING: Final = 1 + FORESIGHT_COSTS.moments
+"""So many moments of a forecast are the start of the moves, and their course."""
+
+
+class Expected(NamedTuple):
+    """What the planner expects of one person."""
+
+    target: Target
+    forecast: PathForecast
+    """For a person who is sought: at the hideout."""
+    network: StopNetwork
+    relays_needed: int | None
+    """For this person alone; None if no chain reaches the person."""
+    is_sought: bool = False
+
+
+class SceneMaker:
+    """See the module. It keeps the tables of one site."""
+
+    def __init__(self, site: Site) -> None:
+        mission = self._mission = site.roadmap.mission
+        self._forecaster = lru_cache(partial(Forecaster, site.roadmap.destinations))
+        self.model = MoveModel(
+            site.roadmap.graph,
+            site.base,
+            speed_m_s=mission.robot_speed_m_s,
+            apart_m=site.apart_m,
+            braking_s=mission.braking_s,
+            waits_m=_keeps_off_m(mission),
+            fleet=site.roadmap.fleet,
+        )
+        self._itinerary_maker = lru_cache(KEPT_MODELS)(self._build_itinerary_maker)
+
+    def stage(
+        self,
+        situation: Situation,
+        team: Lineup,
+        moves: Sequence[RobotMoves],
+        person: Expected,
+        robots: Collection[str],
+        weight: float,
+    ) -> MoveScene:
+        """The scene of one person, whom these robots serve."""
+        request, mission, aim = situation.plan_request, self._mission, person.forecast
+        if robots and person.relays_needed is not None and person.relays_needed > len(robots):
+            here = pulled_inside(request.links.sight, aim.during(slice(1)).middle)[0]
+            aim = PathForecast.standing_at(person.network.farthest_towards(here, len(robots)), aim.places.shape[1])
+        routers = () if situation.previous is None else situation.previous.routers
+        return MoveScene(
+            model=self.model,
+            team=team,
+            moves=moves,
+            network=person.network,
+            target=person.target,
+            target_speed_m_s=self._speed_m_s(person.target),
+            person=person.forecast.during(slice(1, DURING)),
+            aim=aim,
+            radio=mission.radio if mission.weights == "radio" or mission.radio.model == "path-loss" else None,
+            frontier=request.world.frontier if mission.scanner else request.world.frontier[:0],
+            standing_routers=frozenset(router.name for router in routers),
+            rows=[row for row, name in enumerate(situation.robots) if name in robots],
+            weight=weight,
+            homeward={
+                row: request.homeward[name] for row, name in enumerate(situation.robots) if name in request.homeward
+            },
+            is_aim_person=aim is person.forecast,
+        )
+
+    def choose(
+        self, scenes: Sequence[MoveScene], situation: Situation, kept: Mapping[str, object]
+    ) -> dict[str, ChosenMove]:
+        """The move of each robot. ``kept`` has what the last plan left for each person (:func:`keep`)."""
+        for scene in scenes:
+            scene.crew = scenes
+        for scene in (one for one in scenes if one.rows):
+            scene.follow(scenes[0].turns)
+            target, network, before = scene.target, scene.network, kept.get(scene.target.name)
+            scene.ranging_posts = choose_posts(scene, before if isinstance(before, RangingPosts) else None)
+            if len(target.announced_path) > 1 and scene.leisure < 1.0 and scene.is_aim_person:
+                maker = self._itinerary_maker(network.links, network.target_links, scene.target_speed_m_s)
+                path, before = np.array(target.announced_path), before if isinstance(before, Itinerary) else None
+                scene.itinerary = maker.draft(path, self.model.lead_s, scene.members, before)
+        chosen = choose_moves(scenes[0])
+        for scene in scenes:
+            chosen = aim_at_posts(scene, chosen)
+        return dict(zip(situation.robots, chosen, strict=True))
+
+    def forecast(self, target: Target, hideout: Point | None = None) -> PathForecast:
+        """Where a target may be at the model's forecast times; at the hideout, if it is sought."""
+        forecaster, times_s = self._forecaster(self._speed_m_s(target)), self.model.forecast_times_s
+        if hideout is not None:
+            return PathForecast.standing_at(np.array(hideout), len(times_s))
+        if target.track is not None:
+            return forecaster.of_track(target.track, times_s, seen=bool(target.ranged_by))
+        if target.announced_path:
+            return forecaster.of_path(np.array(target.announced_path), times_s)
+        return PathForecast.standing_at(np.array(target.position), len(times_s))
+
+    def expect(
+        self, request: PlanRequest, stops: Stops, forecasts: Sequence[PathForecast], robots: int
+    ) -> list[Expected]:
+        """For each target, the links to plan with and the fewest relays that it needs.
+
+        Dead links and silent routers are avoided, unless the robots can reach a person only over them.
+        """
+        for links in dict.fromkeys((request.links, request.links.unmeasured)):
+            network_to = cache(partial(StopNetwork, stops, links))
+            crew = []
+            for target, forecast in zip(request.targets, forecasts, strict=True):
+                network = network_to(_links_to(target, links, request.world.likely))
+                needed = network.relays_needed(pulled_inside(links.sight, forecast.during(slice(1)).middle)[0])
+                crew.append(Expected(target, forecast, network, needed))
+            if all(one.relays_needed is not None and one.relays_needed <= robots for one in crew):
+                break
+        return crew
+
+    def _speed_m_s(self, target: Target) -> float:
+        mission = self._mission
+        return mission.crew[target.name].speed_m_s if mission.crew else mission.agent_speed_m_s
+
+    def _build_itinerary_maker(self, links: LinkModel, target_links: LinkModel, speed_m_s: float) -> ItineraryMaker:
+        return ItineraryMaker(self.model, links, target_links, speed_m_s)
+
+
+def goals_of(chosen: Mapping[str, ChosenMove]) -> dict[str, Point]:
+    """Robot → the goal of its move, metres, map frame."""
+    return {name: (float(move.goal[0]), float(move.goal[1])) for name, move in chosen.items()}
+
+
+def keep(scene: MoveScene, chosen: Mapping[str, ChosenMove]) -> Itinerary | RangingPosts | None:
+    """What the next plan needs for the person of a scene. A robot that has taken another's goal takes its post too."""
+    if scene.itinerary is not None:
+        return scene.itinerary.itinerary
+    if (posts := scene.ranging_posts) is None:
+        return None
+    owners = [move.chosen_by for move in chosen.values()]
+    return replace(posts, of_row={owners.index(row): post for row, post in posts.of_row.items()})
+
+
+def _links_to(target: Target, links: LinkModel, floor: Environment) -> LinkModel:
+    """The same links on the map as drawn. A router ranges nobody, so it cannot end the chain to a ranged person."""
+    return replace(links if target.announced_path else links.without_routers, sight=floor)
+
+
+def _keeps_off_m(mission: Mission) -> float:
+    """About how near to the person a robot has to wait (:mod:`agents.steering.hazards`), between centres."""
+    unnoticed_s = 2.0 / mission.control_hz + (0.0 if mission.announces else 1.0 / mission.ranging.rate_hz)
+    touching_m = mission.clear_radius_m + mission.agent_radius_m
+    return touching_m + mission.agent_speed_m_s * unnoticed_s + FORESIGHT_COSTS.unsure_m

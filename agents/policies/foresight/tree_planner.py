@@ -1,0 +1,148 @@
+"""Plans the moves for a crew: gives the robots to the persons, lets them choose, and reads the tree off the goals."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+import numpy as np
+
+from agents.policies.foresight.branches import Allotment
+from agents.policies.foresight.chain import ChainReader, join_chains
+from agents.policies.foresight.constants import FORESIGHT_COSTS
+from agents.policies.foresight.crew_layer import ALLOTS_S, CrewMemory, allot_robots, choose_hideout, find_parties
+from agents.policies.foresight.lineup import line_up
+from agents.policies.foresight.moves import Lineup, RobotMoves
+from agents.policies.foresight.scene import MoveScene
+from agents.policies.foresight.scene_maker import DURING, Expected, SceneMaker, goals_of, keep
+from agents.policies.policy import PlannedPosts, Situation
+from agents.policies.request import PlanRequest
+from agents.policies.site import Site
+from agents.tracking.forecast import PathForecast
+from protocol.messages import Branch, Plan, Point
+
+WEIGHTS: Final = {"at_risk": FORESIGHT_COSTS.at_risk, "given_up": FORESIGHT_COSTS.given_up}
+"""The state of a person for whom the robots are too few → how much that person's costs count."""
+
+FIRST_RANGE_S: Final = 1.0
+"""A person who has just come in is not reported as sought before the first range has had so long to arrive."""
+
+
+class TreePlanner:
+    """See the module. Every answer is a function of its arguments alone.
+
+    Args:
+        site: map and team.
+        scenes: of that site.
+        pursues_s: for how long the robots follow the track of a person whom nobody ranges, before they search.
+    """
+
+    def __init__(self, site: Site, scenes: SceneMaker, pursues_s: float) -> None:
+        self._roadmap, self._mission, self._scenes, self._pursues_s = (
+            site.roadmap,
+            site.roadmap.mission,
+            scenes,
+            pursues_s,
+        )
+
+    def plan(self, situation: Situation) -> PlannedPosts:
+        """The next goal of each of at least one robot, the tree that they make there, and the costs of their moves."""
+        request, maker, names = situation.plan_request, self._scenes, list(situation.robots)
+        memory = request.memory.of_policy if isinstance(request.memory.of_policy, CrewMemory) else CrewMemory()
+        views = [request.for_target(target) for target in request.targets]
+        hideouts = self._choose_hideouts(situation, views, memory)
+        forecasts = {one.name: maker.forecast(one, hideouts.get(one.name)) for one in request.targets}
+        lineups = _line_up(situation, views, maker.model.lead_s)
+        located = [one for name, one in forecasts.items() if name not in hideouts] or [*forecasts.values()]
+        moves, stops = maker.model.list_moves(
+            lineups[0], PathForecast.of_all([one.during(slice(DURING)) for one in located])
+        )
+        expected = maker.expect(request, stops, [*forecasts.values()], len(moves))
+        crew = [one._replace(is_sought=one.target.name in hideouts) for one in expected]
+        memory = self._allot(request, crew, dict(zip(names, moves, strict=True)), replace(memory, hideouts=hideouts))
+        allotment, scenes = memory.allotment, []
+        assert allotment is not None
+        for name, person, team in zip(forecasts, crew, lineups, strict=True):
+            weight = WEIGHTS.get(allotment.states[name], 1.0) / len(memory.parties[name])
+            scenes.append(maker.stage(situation, team, moves, person, allotment.robots[name], weight))
+        chosen = maker.choose(scenes, situation, memory.kept)
+        successors = {names[move.chosen_by]: name for name, move in chosen.items() if move.chosen_by is not None}
+        allotment = allotment.renamed(successors)
+        kept = {one.target.name: keep(one, chosen) for one in scenes}
+        return PlannedPosts.of(
+            self._read_tree(request, crew, scenes, allotment, goals_of(chosen)),
+            short_moves=True,
+            costs={name: move.costs for name, move in chosen.items()},
+            memory=replace(memory, allotment=allotment, kept=kept),
+            attended=[one.target.name for one in scenes if one.ranging_posts],
+        )
+
+    def _read_tree(
+        self,
+        request: PlanRequest,
+        crew: Sequence[Expected],
+        scenes: Sequence[MoveScene],
+        allotment: Allotment,
+        goals: Mapping[str, Point],
+    ) -> Plan:
+        """The plan with these goals. The chain of each person may branch off from those of higher priority."""
+        chains: list[Plan] = []
+        branches = []
+        for person, scene in zip(crew, scenes, strict=True):
+            name, needed = person.target.name, person.relays_needed
+            robots = allotment.robots[name]
+            scene.rows = [row for row, robot in enumerate(goals) if robot in robots]  # after the exchanges of goals
+            reader = ChainReader(scene, request, self._mission.base_station.name, goals)
+            chains.append(
+                reader.plan(needed, [edge for one in chains for edge in one.edges], is_sought=person.is_sought)
+            )
+            state = allotment.states[name]
+            if state == "sought" and request.for_target(person.target).lost_for_s < FIRST_RANGE_S:
+                state = "kept"
+            branches.append(Branch(agent=name, state=state, robots=robots, relays_needed=needed or 0))
+        return join_chains(chains, branches, allotment.relays_needed)
+
+    def _choose_hideouts(
+        self, situation: Situation, views: Sequence[PlanRequest], memory: CrewMemory
+    ) -> dict[str, Point]:
+        """Where to look for each person who has not been ranged for long."""
+        hideouts, allotted = {}, {} if memory.allotment is None else memory.allotment.robots
+        for view in views:
+            name, search_map = view.target.name, view.memory.search_map
+            if search_map is not None and (view.target.position is None or view.lost_for_s >= self._pursues_s):
+                start = self._mission.entry(name).start
+                is_unseen = not view.links.linked([*view.onset.places.values()], [start]).any()
+                if view.target.position is None and view.lost_for_s < self._pursues_s and is_unseen:
+                    hideouts[name] = start  # a person who was never ranged is most likely still there
+                    continue
+                own = [at for robot, at in situation.robots.items() if robot in allotted.get(name, ())]
+                robots = np.array(own or [*situation.robots.values()])
+                hideouts[name] = choose_hideout(
+                    self._roadmap, search_map, view.time_s, robots, memory.hideouts.get(name)
+                )
+        return hideouts
+
+    def _allot(
+        self, request: PlanRequest, crew: Sequence[Expected], moves: Mapping[str, RobotMoves], memory: CrewMemory
+    ) -> CrewMemory:
+        """The memory with the present parties, and with new branches if these are due."""
+        parties = find_parties(crew, self._roadmap.destinations.geodesics, memory.parties)
+        serving = {name: robot for name, robot in moves.items() if name not in request.homeward}
+        facts = [*parties.items()], [*serving], [*memory.hideouts]
+        if facts == memory.allotted_for and request.time_s < memory.allotted_s + ALLOTS_S:
+            return memory
+        model = self._scenes.model
+        allotment = allot_robots(crew, serving, len(model.graph), model.forecast_times_s, parties, memory.allotment)
+        return replace(memory, allotment=allotment, allotted_s=request.time_s, allotted_for=facts, parties=parties)
+
+
+def _line_up(situation: Situation, views: Sequence[PlanRequest], lead_s: float) -> list[Lineup]:
+    """The lineup as each person of a crew has it, given the request for each: with that person's own relays."""
+    names, lineups = list(situation.robots), [line_up(situation, view, lead_s) for view in views]
+    obstacles = np.unique(np.concatenate([one.obstacles for one in lineups]), axis=0)
+    chains = (() if view.previous is None else view.previous.relays for view in views)
+    return [
+        replace(own, relays=[names.index(one.robot) for one in chain if one.robot in names], obstacles=obstacles)
+        for own, chain in zip(lineups, chains, strict=True)
+    ]

@@ -1,0 +1,138 @@
+"""The cost term that gives slow robots the posts near the base station.
+
+A robot that is much slower than the person and than its teammates is too late wherever the other terms would call it.
+So it takes a post where it saves the fast robots most relays, wherever the person goes, and stays there like a router.
+It keeps joined to the base station without the fast robots. Otherwise these would have to wait whenever it falls
+behind.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+import numpy as np
+from scipy.spatial import KDTree
+
+from agents.policies.foresight.cost_term import CostTerm
+from agents.policies.foresight.moves import RobotMoves
+from agents.policies.foresight.outlook import NEVER_S
+from agents.policies.foresight.scene import MoveScene
+from planning.arrays import Bools, Floats
+from planning.environment.connectivity import component_labels
+from planning.paths.carving import carve
+
+SLOW: Final = 0.6
+"""A slow robot has less than this share of the speed of the fastest."""
+
+SECOND: Final = 1.0
+"""Cost of each second to the post. A move has to outweigh a turn and a change of goal."""
+
+FADES_S: Final = 60.0
+"""A post that takes so long to reach counts 1/e. So a robot leaves its post only for a clearly better one."""
+
+LEAST_SAVED: Final = 0.05
+"""A post has to save so many relays on average."""
+
+IN_WAY: Final = 0.5
+"""A post beside a corner counts so much: the shortest paths of the person and of the fast robots lead through it."""
+
+SAMPLES: Final = 48
+"""About so many placements stand for wherever the person may go some day. They count as much as the forecast."""
+
+
+def is_slow(scene: MoveScene, robot: RobotMoves) -> bool:
+    """Whether a robot keeps up neither with the person nor with the fastest robots."""
+    return robot.kind.speed_m_s < min(SLOW * scene.model.speed_m_s, scene.target_speed_m_s)
+
+
+class TrunkPost(CostTerm):
+    """For a slow robot: the time to its post, and moves after which it needs a fast robot for its own link."""
+
+    name = "trunk_post"
+
+    def __init__(self, scene: MoveScene) -> None:
+        super().__init__(scene)
+        self._slow = [robot for robot in scene.moves if is_slow(scene, robot) and robot.row not in scene.homeward]
+        self._posts = self._choose_posts() if self._slow else {}
+
+    def cost(self, robot: RobotMoves) -> Floats | None:
+        """None for the other robots."""
+        if robot not in self._slow:
+            return None
+        scene, links = self.scene, self.scene.network.links
+        others = np.array([scene.model.base, *(one.goals[one.chosen] for one in self._slow if one is not robot)])
+        labels = component_labels(links.linked(others, others))
+        is_joined = links.linked(others[labels == labels[0]], robot.goals).any(axis=0)
+        costs = np.where(is_joined, 0.0, 2.0 * SECOND * scene.model.move_s)
+        if robot.row in self._posts:
+            needs_s = self._time_to_post_s(robot)
+            costs += SECOND * (needs_s - needs_s.min())
+        return costs
+
+    def _time_to_post_s(self, robot: RobotMoves) -> Floats:
+        """After each move, (c,). The path leads round robots that stand nearby: no short move gets past them."""
+        post, here = self._posts[robot.row], robot.goals[0]
+        needs_s = np.sqrt(np.minimum(robot.efforts_s2[:, post], NEVER_S**2), dtype=np.float64)
+        discs = [
+            (other.goals[0], 0.5 * other.apart_m)
+            for other in self.scene.others(robot)
+            if other.chosen == 0 and np.hypot(*(other.goals[0] - here)) < robot.lengths_m.max() + other.apart_m
+        ]
+        if not discs or needs_s[0] == 0.0:
+            return needs_s
+        direct = robot.kind.graph.geodesics
+        around = carve(direct, discs, 0.5 * robot.apart_m, here[None])
+        goal, is_clear = (
+            direct.nearest(self.scene.network.stops.positions[post]),
+            around.environment.contains(robot.goals),
+        )
+        if around.environment.contains([goal])[0]:
+            detours_m = around.lengths(goal, robot.goals[is_clear]) - direct.lengths(goal, robot.goals[is_clear])
+            needs_s[is_clear] += detours_m / robot.kind.speed_m_s
+            needs_s[~is_clear] = needs_s.max()
+        return needs_s
+
+    def _choose_posts(self) -> dict[int, int]:
+        """Row of a slow robot → its stop. The best pair comes first, and each post is linked with an earlier one.
+
+        Complexity: O(r n² M) for chains of up to r relays, n stops and M positions of the person.
+        """
+        scene, network = self.scene, self.scene.network
+        targets, chances = self._destinations()
+        beyond = _count_beyond(network.linked, network.reaching(targets))
+        corners, stops = scene.model.graph.free.reflex_vertices, network.stops.positions
+        is_in_way = KDTree(corners).query(stops)[0] < scene.model.apart_m if len(corners) else False
+        soon = {robot.row: np.exp(-np.sqrt(robot.efforts_s2[0]) / FADES_S) for robot in self._slow}
+        # A fast robot leaves its post only when it is needed elsewhere. So a slow one relieves it from a stop nearby.
+        held = [robot.goals[0] for robot in scene.moves if robot.chosen == 0 and robot not in self._slow]
+        is_free = ~scene.model.are_taken(stops, np.reshape(held, (-1, 2)))
+        needed, joined, posts = beyond[0], network.linked[0], dict[int, int]()
+        while soon:
+            saved = np.maximum(needed - beyond, 0.0) @ chances
+            worth = np.where(joined & is_free & (saved >= LEAST_SAVED), saved, 0.0) * np.where(is_in_way, IN_WAY, 1.0)
+            row = max(soon, key=lambda one: float((worth * soon[one]).max()))
+            own = worth * soon.pop(row)
+            if own.max() <= 0.0:
+                break
+            post = posts[row] = int(own.argmax())
+            needed, joined = np.minimum(needed, beyond[post]), joined | network.linked[post]
+        return posts
+
+    def _destinations(self) -> tuple[Floats, Floats]:
+        """Where the persons may be in the long run, (M, 2) metres, and the chances of that, (M,), which add up to 1."""
+        scene, placements = self.scene, self.scene.model.graph.positions
+        anywhere = placements[:: max(1, len(placements) // SAMPLES)]
+        aims = [one.aim for one in scene.crew]
+        chances = [np.full(len(anywhere), 1.0 / len(anywhere)), *(aim.chances / len(aims) for aim in aims)]
+        return np.concatenate([anywhere, *(aim.places[:, -1] for aim in aims)]), 0.5 * np.concatenate(chances)
+
+
+def _count_beyond(linked: Bools, reaches: Bools) -> Floats:
+    """The fewest relays between each of n stops and each of M targets, (n, M); 0 where no chain joins the two."""
+    relays, reached, links = np.zeros(reaches.shape), reaches, linked.astype(np.float32)
+    for count in range(1, len(linked)):
+        new = (links @ reached.astype(np.float32) > 0.0) & ~reached
+        if not new.any():
+            break
+        relays[new], reached = count, reached | new
+    return relays

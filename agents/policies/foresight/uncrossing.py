@@ -1,0 +1,43 @@
+"""Robots whose paths meet exchange their goals, so that nobody has to overtake."""
+
+from __future__ import annotations
+
+import math
+
+import numpy as np
+
+from agents.policies.foresight.constants import FORESIGHT_COSTS
+from agents.policies.foresight.moves import SAME_M, RobotMoves
+from agents.policies.foresight.scene import MoveScene
+from planning.arrays import Floats, Ints
+
+
+def uncross(scene: MoveScene) -> Ints:
+    """Whose goal each robot takes, (k,). Robots whose paths meet exchange goals if the sum of squared times falls.
+
+    Otherwise the first robot in a door would have to wait there for one behind it that goes farther. A robot that stays
+    is only sent on by one that would drive through it. No robot takes a goal where it does not fit.
+    """
+    moves = scene.moves
+    own_m = np.array([robot.apart_m for robot in moves])
+    apart_m = 0.5 * (own_m[:, None] + own_m)
+    goals, tracks = np.array([robot.goals[robot.chosen] for robot in moves]), scene.tracks(moves)[1:]
+    through = np.linalg.norm(tracks[:, None] - tracks, axis=3).min(axis=2) < FORESIGHT_COSTS.through * apart_m
+    paths, going = np.concatenate([tracks, goals[:, None]], axis=1), np.array([robot.chosen > 0 for robot in moves])
+    meet = np.linalg.norm(paths[:, None, :, None] - paths[:, None], axis=4).min(axis=(2, 3)) < apart_m
+    pairs, owners = np.argwhere(np.triu(through | (meet & going & going[:, None]), 1)), np.arange(len(moves))
+    for pair in (*pairs, *pairs):  # one exchange can make another worthwhile
+        if going[pair].all() and scene.homeward.keys() & pair.tolist():
+            continue  # a robot on its way to charge would be turned back
+        times_s = [[_time_s(moves[row], goal) for goal in goals[owners[pair]]] for row in pair]
+        if math.hypot(times_s[0][1], times_s[1][0]) < math.hypot(times_s[0][0], times_s[1][1]) - SAME_M:
+            owners[pair] = owners[pair[::-1]]
+    return owners
+
+
+def _time_s(robot: RobotMoves, goal: Floats) -> float:
+    """How long a robot drives to a goal (2,), metres; inf if it cannot get there."""
+    graph = robot.kind.graph
+    if not graph.free.contains([goal])[0]:
+        return math.inf
+    return graph.geodesics.length(robot.goals[0], goal) / robot.kind.speed_m_s

@@ -1,0 +1,94 @@
+"""Where the robots are when a new plan begins, and what they still have to drive if they drive in stages."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field
+
+from msgspec import structs
+
+from agents.team.motion_message import end_stage
+from agents.wording import describe_place
+from protocol.messages import MemberWay, OrderedMotion, Point
+
+SAME_PLACE_M = 1e-9
+"""Greatest gap between the end of the kept stages and the start of the next motion."""
+
+
+class Discontinuity(ValueError):
+    """A motion does not begin where the previous one ends; the text names the member."""
+
+
+@dataclass(frozen=True)
+class Onset:
+    """Where a new motion begins."""
+
+    plan: int
+    revision: int
+    """Of the new motion."""
+    first_stage: int
+    """Number of the first stage of ``kept``, or of the new motion."""
+    places: Mapping[str, Point]
+    """Of every scheduled member."""
+    kept: OrderedMotion | None = None
+    """Stages before the onset that are released and not yet finished by all."""
+    backlog_s: Mapping[str, float] = field(default_factory=dict)
+    """How long each robot drives in those of them that it has not finished, at full speed."""
+    stays: Mapping[str, Point] = field(default_factory=dict)
+    """Always empty, since no robot hands back released stages."""
+
+    def taken_back(self, robots: Collection[str]) -> Onset:  # noqa: ARG002 - programs pass it
+        """The same onset, since no robot hands back released stages."""
+        return self
+
+    def continued(self, motion: OrderedMotion) -> OrderedMotion:
+        """The kept stages, followed by a motion that begins at ``places``, with the numbers of the onset.
+
+        A stage without motion separates them, so that no two successive stages were planned apart. Unscheduled members
+        and the certified lines of sight are those of ``motion``. Who joins the plan stands during the kept stages.
+
+        Raises:
+            Discontinuity: the motion begins elsewhere, or has other members.
+        """
+        ways = {way.member: way for way in motion.ways}
+        for way in motion.ways:
+            if way.scheduled and (
+                way.member not in self.places or math.dist(way.waypoints[0], self.places[way.member]) > SAME_PLACE_M
+            ):
+                raise Discontinuity(
+                    f"the motion starts {way.member} at {describe_place(way.waypoints[0])}, but the robot is elsewhere"
+                )
+        if self.kept is not None:
+            before = {way.member: way for way in self.kept.ways if way.scheduled}
+            stages = end_stage(self.kept) - self.kept.first_stage
+            ways = {
+                name: _join(before.get(name) or _standing(way, stages), way)
+                if way.scheduled
+                else _stretch(way, stages + 1)
+                for name, way in ways.items()
+            }
+        return structs.replace(
+            motion, plan=self.plan, revision=self.revision, first_stage=self.first_stage,
+            released=self.first_stage - 1, ways=tuple(ways.values()),
+        )  # fmt: skip
+
+
+def _join(before: MemberWay, after: MemberWay) -> MemberWay:
+    """One way after the other, with a stop between them."""
+    last = before.stages[-1]
+    return structs.replace(
+        after,
+        waypoints=(*before.waypoints, *after.waypoints[1:]),
+        stages=(*before.stages, *(last + mark for mark in after.stages)),
+    )
+
+
+def _standing(way: MemberWay, stages: int) -> MemberWay:
+    """A member that stands for so many stages where its way begins."""
+    return structs.replace(way, waypoints=way.waypoints[:1], stages=(0,) * (stages + 1))
+
+
+def _stretch(way: MemberWay, stages: int) -> MemberWay:
+    """An unscheduled member's way with ``stages`` more stages."""
+    return structs.replace(way, stages=(*way.stages, *[way.stages[-1]] * stages))

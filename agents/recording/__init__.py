@@ -1,4 +1,0 @@
-"""What does the recording contain, and how does it look in rerun?
-
-Start with :mod:`agents.recording.recorder`.
-"""

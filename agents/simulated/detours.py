@@ -1,0 +1,124 @@
+"""Keeps the simulated person's floor up to date, so that the person walks round things and shut doors."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Sequence
+from typing import Final
+
+import shapely
+
+from agents.driver import CLEARANCE_M
+from agents.mission import Mission
+from agents.role import Effect, Event, Heard, Woken
+from agents.simulated.changing_floor import ChangingFloor
+from agents.simulated.person.behaviour import Script
+from agents.simulated.person.passing import Passing
+from agents.simulated.person.routine import Routine
+from agents.simulated.person.tracked_agent import TrackedAgent
+from planning.environment import Environment
+from planning.world.world import World
+from protocol.messages import Point, State
+
+DRAWS: Final = 8
+"""A behaviour that chooses its goals is asked so often for one that can be reached."""
+
+
+class ReachableGoals(Routine):
+    """A behaviour without the goals that things cover or cut off. A script waits while things may still go.
+
+    Args:
+        routine: the behaviour, on the floor without things.
+        free: where the person's centre can be at present.
+    """
+
+    def __init__(self, routine: Routine, free: Environment) -> None:
+        self.free, self.may_change = free, True
+        self._routine = routine
+        self._goal: Point | None = None
+
+    def choose(self, position: Point) -> Point | None:
+        """The behaviour's next goal that is not barred."""
+        for _ in range(1 if isinstance(self._routine, Script) else DRAWS):
+            self._goal = self._routine.choose(position)
+            if not self._is_barred(self._goal):
+                return self._goal
+        return self._goal if isinstance(self._routine, Script) and not self.may_change else None
+
+    def reconsider(self, position: Point) -> Point | None:
+        """The behaviour's other goal, unless that is barred."""
+        goal = self._routine.reconsider(position)
+        return None if self._is_barred(goal) else goal
+
+    def reached(self) -> None:
+        """Pass that on, unless the walk has ended because its goal is barred for a while."""
+        if not (self.may_change and self._is_barred(self._goal)):
+            self._routine.reached()
+
+    def _is_barred(self, goal: Point | None) -> bool:
+        return goal is not None and not self.free.contains([goal])[0]
+
+
+class Detours:
+    """Gives the person another floor whenever a thing comes or goes. It has to come just before the walker.
+
+    The person knows of every change at once. A thing that appears on top of the person counts when they have left it.
+
+    Args:
+        mission: the person's radius.
+        floor: has the things.
+        walker: the person.
+        goals: the walker's behaviour.
+        now_s: returns the true mission time.
+        crew: returns where the other persons in the building are.
+    """
+
+    hears = frozenset({"state"})
+    next_s = math.inf
+
+    def __init__(
+        self,
+        mission: Mission,
+        floor: ChangingFloor,
+        walker: TrackedAgent,
+        goals: ReachableGoals,
+        now_s: Callable[[], float],
+        crew: Callable[[], Sequence[Point]] = tuple,
+    ) -> None:
+        self._crew = crew
+        self._mission, self._floor, self._walker, self._goals, self._now_s = mission, floor, walker, goals, now_s
+        self._minded = frozenset[int]()
+        self._robots: dict[str, tuple[State, float]] = {}
+
+    def team(self) -> list[Point]:
+        """Where base station and robots were when they were heard last."""
+        return [state.position for state, _ in self._robots.values()]
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Remember the robots; look at the things when woken."""
+        if isinstance(event, Heard) and isinstance(event.envelope.body, State):
+            self._robots[event.envelope.sender] = event.envelope.body, now_s
+        elif isinstance(event, Woken):
+            true_s = self._now_s()
+            self._goals.may_change = self._floor.period(true_s) < len(self._floor.changes_s)
+            present = self._floor.present(true_s)
+            if present != self._minded and (minded := present - self._on_top(present, event.position)) != self._minded:
+                self._mind(minded, event.position, now_s)
+        return ()
+
+    def _on_top(self, present: frozenset[int], position: Point) -> set[int]:
+        """The new things that leave the person no room at a position."""
+        # Grown walls have corners that reach a little beyond the radius.
+        here, room_m = shapely.Point(position), 1.01 * self._mission.agent_radius_m + CLEARANCE_M
+        return {index for index in present - self._minded if self._floor.shapes[index].distance(here) < room_m}
+
+    def _mind(self, things: frozenset[int], position: Point, now_s: float) -> None:
+        self._minded = things
+        world = World(self._floor.among(things), position, (0, 1))  # as a revision, it stays out of the disk cache
+        space = world.space(self._mission.agent_radius_m, position)
+        passing = Passing(self._mission, self._floor.sight(self._now_s()), space.free, self._crew)
+        for robot, (state, heard_s) in self._robots.items():
+            passing.hear(robot, state, heard_s)
+        self._goals.free = space.free
+        x, y = space.geodesics.nearest(position).tolist()
+        self._walker.use_floor(space.free, space.geodesics, passing, (x, y), now_s)

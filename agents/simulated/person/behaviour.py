@@ -1,0 +1,74 @@
+"""What the agent does by itself: starts the behaviour that a mission names."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+
+from agents.mission import Accompanying, Evading, Mission, Scripted, Touring, Wandering
+from agents.simulated.person.company import Company
+from agents.simulated.person.evasion import Evasion
+from agents.simulated.person.routine import Routine
+from agents.simulated.person.tour import Tour
+from agents.simulated.person.wander import Wanderer
+from planning.environment import Environment
+from planning.paths.geodesic import GeodesicMap
+from protocol.messages import Point
+
+
+class Script(Routine):
+    """Goals in order; resumes an interrupted one."""
+
+    def __init__(self, goals: tuple[Point, ...]) -> None:
+        self._ahead = list(reversed(goals))
+
+    def choose(self, position: Point) -> Point | None:  # noqa: ARG002 - a script goes on wherever the agent is
+        """The first goal that has not been reached yet."""
+        return self._ahead[-1] if self._ahead else None
+
+    def reached(self) -> None:
+        """Drop the goal."""
+        self._ahead.pop()
+
+
+class Exploration(Routine):
+    """Goals of a :class:`~agents.simulated.person.wander.Wanderer`; abandons an interrupted one."""
+
+    def __init__(self, wanderer: Wanderer) -> None:
+        self._wanderer = wanderer
+
+    def choose(self, position: Point) -> Point | None:
+        """A new goal, in sight or around a corner."""
+        return self._wanderer.choose(position)
+
+
+def begin(
+    mission: Mission,
+    free: Environment,
+    geodesics: GeodesicMap | None = None,
+    environment: Environment | None = None,
+    team: Callable[[], Sequence[Point]] = tuple,
+    place_of: Callable[[str], Point | None] = lambda _: None,
+) -> Routine:
+    """Start the mission's behaviour.
+
+    Args:
+        mission: names it.
+        free: where the agent's centre can be.
+        geodesics: shortest paths there, if they have been found.
+        environment: the map as drawn, if it is not ``free``.
+        team: returns where base station and robots are.
+        place_of: returns where another person of the crew is; None: not in the building.
+    """
+    match mission.behaviour:
+        case Scripted(goals=goals):
+            return Script(goals)
+        case Wandering(around_corner_share=share):
+            return Exploration(Wanderer(free, mission.seed, share))
+        case Touring():
+            return Tour(geodesics or GeodesicMap(free), mission.seed)
+        case Accompanying(person=other):
+            return Company(geodesics or GeodesicMap(free), lambda: place_of(other))
+        case Evading():
+            return Evasion(environment or free, geodesics or GeodesicMap(free), team)
+        case _:
+            return Script(())

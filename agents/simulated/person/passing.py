@@ -1,0 +1,187 @@
+"""How the agent gets past robots: it walks round those that stand in its way, as people do.
+
+It knows of a robot only what a person would: the place of one that is near and in sight. That comes from the robot's
+``state`` messages. It takes no step that ends in a robot. Where there is no way round, it stands and waits, and after a
+while it steps aside and tries again. Its manners may have it keep a distance from robots, and wait without stepping
+aside.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Sequence
+from itertools import pairwise
+from typing import Final
+
+import numpy as np
+import shapely
+
+from agents.hardware.path_follower import STANDING, Leg, PathFollower, distance_off
+from agents.mission import Mission
+from planning.environment import Environment
+from planning.environment.polygon_validation import InvalidEnvironment
+from planning.paths.carving import carve
+from planning.paths.geodesic import GeodesicMap, NotInFreeSpace
+from planning.paths.polyline import length, tail, walk
+from protocol.messages import Point, State
+
+NEAR_M: Final = 3.0
+"""It minds robots that are nearer than this."""
+
+GAP_M: Final = 0.05
+"""Room that it leaves between itself and a robot that it walks round."""
+
+AGAIN_S: Final = 0.5
+"""Least time between two looks for a way round."""
+
+STEP_S: Final = 0.2
+"""It looks so far ahead to see whether it would walk into somebody."""
+
+PATIENCE_S: Final = 2.0
+"""It waits so long for a robot before it steps aside."""
+
+ASIDE_M: Final = (1.5, 0.75)
+"""How far it steps aside, if there is room."""
+
+_PITCH_M: Final = 0.25
+_ANGLES: Final = np.arange(16) * 2.0 * np.pi / 16
+_DIRECTIONS: Final = np.column_stack([np.cos(_ANGLES), np.sin(_ANGLES)])
+
+
+class Passing:
+    """Steers the agent past robots.
+
+    Args:
+        mission: radii and manners.
+        environment: the map as drawn; walls hide robots.
+        free: where the centre of the agent can be.
+        crew: returns where the other persons in the building are. It walks round them as it does round robots.
+    """
+
+    def __init__(
+        self, mission: Mission, environment: Environment, free: Environment, crew: Callable[[], Sequence[Point]] = tuple
+    ) -> None:
+        self._crew, self._persons = crew, list[Point]()
+        self._beside_m = 2.0 * mission.agent_radius_m
+        self._environment, self._free = environment, free
+        self._touch_m = mission.robot_radius_m + mission.agent_radius_m
+        self._manners, self._base = mission.manners, mission.base_station.start
+        self._robots: dict[str, tuple[State, float]] = {}
+        """The last report of each robot, and when it came."""
+        self._look_s = -math.inf
+        """When it may look for a way round again."""
+        self._waits_since_s = math.inf
+        self.waits_for_robot = False
+        """Whether a robot barred the last step that it wanted to take. The base station does not count."""
+
+    def team(self) -> list[Point]:
+        """Where base station and robots were when they were heard last, seen or not."""
+        return [state.position for state, _ in self._robots.values()]
+
+    def hear(self, robot: str, state: State, now_s: float) -> None:
+        """Note where a robot is."""
+        self._robots[robot] = state, now_s
+
+    def steer(self, follower: PathFollower, position: Point, now_s: float) -> Leg:
+        """The next leg on the way that it follows, which may change to lead round robots; standing if it must wait."""
+        leg = follower.steer(position)
+        others = self._seen(position, now_s) if leg != STANDING else []
+        if others and now_s >= self._look_s and self._is_barred(follower.remaining(position), others):
+            self._look_s = now_s + AGAIN_S
+            follower.take(self._way_round(follower.remaining(position), others))
+            leg = follower.steer(position)
+        barring = [other for other in others if _nears(position, leg, other, self._apart_m(other))]
+        self.waits_for_robot = any(other != self._base and other not in self._persons for other in barring)
+        if not barring:
+            self._waits_since_s = math.inf
+            return leg
+        self._waits_since_s = min(self._waits_since_s, now_s)
+        return STANDING
+
+    def step_aside(self, position: Point, now_s: float) -> Point | None:
+        """Where to go if it has waited too long: away from the robots; None if it goes on as it does."""
+        if now_s < self._waits_since_s + PATIENCE_S or (self.waits_for_robot and not self._manners.steps_aside):
+            return None
+        self._waits_since_s = math.inf
+        seen = self._seen(position, now_s)
+        others = np.array(seen).reshape(-1, 1, 2)
+        for distance_m in ASIDE_M:
+            places = position + distance_m * _DIRECTIONS
+            legs = (Leg((x - position[0], y - position[1]), 1.0) for x, y in places.tolist())
+            barred = [any(_nears(position, leg, other, self._apart_m(other), 1.0) for other in seen) for leg in legs]
+            places = places[self._free.line_of_sight(np.array(position), places) & ~np.array(barred)]
+            if len(places):
+                room_m = np.hypot(*(places - others).transpose(2, 0, 1)).min(axis=0, initial=math.inf)
+                x, y = places[np.argmax(room_m)].tolist()
+                return x, y
+        return None
+
+    def _apart_m(self, other: Point) -> float:
+        """How far it keeps from the centre of somebody. The base station never makes way, and is passed closely."""
+        if other in self._persons:
+            return self._beside_m
+        return self._touch_m + (0.0 if other == self._base else self._manners.personal_distance_m)
+
+    def _seen(self, position: Point, now_s: float) -> list[Point]:
+        """Where the robots and the other persons are that it sees."""
+        near = (other for other in self._crew() if math.dist(other, position) < NEAR_M)
+        self._persons = [other for other in near if self._environment.line_of_sight(position, other)]
+        places = [*self._persons]
+        for state, heard_s in self._robots.values():
+            (x, y), (u, v), age_s = state.position, state.velocity, min(now_s - heard_s, STEP_S)
+            place = x + u * age_s, y + v * age_s
+            if math.dist(place, position) < NEAR_M and self._environment.line_of_sight(position, place):
+                places.append(place)
+        return places
+
+    def _is_barred(self, way: Sequence[Point], others: Sequence[Point]) -> bool:
+        return any(distance_off(a, b, other) < self._apart_m(other) for a, b in pairwise(way) for other in others)
+
+    def _way_round(self, way: Sequence[Point], others: Sequence[Point]) -> Sequence[Point]:
+        """The way, with the shortest one round the others in place of its part near the agent; as it was if none is."""
+        here = shapely.Point(way[0])
+        near = shapely.get_parts(self._free.free_part(shapely.buffer(here, NEAR_M)))
+        ground = near[np.argmin(shapely.distance(near, here))]
+        line = np.array(way)
+        ahead_m = np.arange(_PITCH_M, min(length(line), NEAR_M), _PITCH_M)
+        try:
+            room = Environment(ground.exterior.coords, [hole.coords for hole in ground.interiors])
+            discs = [(other, self._apart_m(other) + GAP_M) for other in others]
+            back = self._step_back(way[0], others)
+            start = np.array(back or way[:1])
+            routes = carve(GeodesicMap(room), discs, 0.0, start)
+            for there_m in (length(line), *reversed(ahead_m.tolist())):
+                place = walk(line, np.array([there_m]))[0]
+                if routes.environment.contains([place])[0]:
+                    if back and self._is_barred([(x, y) for x, y in tail(line, there_m).tolist()], others):
+                        break  # the step back would lead to no way round
+                    path = np.concatenate([line[: len(back)], routes.path(start[0], place), tail(line, there_m)[1:]])
+                    return [(float(x), float(y)) for x, y in path]
+        except (InvalidEnvironment, NotInFreeSpace):
+            pass
+        return way
+
+    def _step_back(self, position: Point, others: Sequence[Point]) -> list[Point]:
+        """The nearest position at its personal distance, if a robot has come nearer than that and there is one."""
+        lacks_m = max(self._apart_m(other) - math.dist(position, other) for other in others)
+        if lacks_m <= 0.0 or not self._manners.personal_distance_m:
+            return []
+        for step_m in (lacks_m + GAP_M, 2.0 * (lacks_m + GAP_M)):
+            places = position + step_m * _DIRECTIONS
+            for x, y in places[self._free.line_of_sight(np.array(position), places)].tolist():
+                leg = Leg((x - position[0], y - position[1]), 1.0)
+                if all(
+                    math.dist((x, y), other) > self._apart_m(other)
+                    and not _nears(position, leg, other, self._apart_m(other), 1.0)
+                    for other in others
+                ):
+                    return [(x, y)]
+        return []
+
+
+def _nears(position: Point, leg: Leg, other: Point, apart_m: float, for_s: float = STEP_S) -> bool:
+    """Whether a step leads into a robot; not if it leads away from one that is too near already."""
+    (x, y), (u, v) = position, leg.velocity
+    step_s = min(leg.lasts_s, for_s)
+    towards = (other[0] - x) * u + (other[1] - y) * v > 0.0
+    return towards and distance_off(position, (x + u * step_s, y + v * step_s), other) < apart_m

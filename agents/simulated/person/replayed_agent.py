@@ -1,0 +1,122 @@
+"""An agent that walks a recorded track: at each moment it is where the recording was, or on its way there.
+
+It never leaves the track. If its process was late, it follows at its greatest speed. If it heeds advice, the
+rest of its track is put off by the time that this costs.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from itertools import pairwise
+from typing import Final
+
+from agents.driver import patience_s
+from agents.hardware.path_follower import ARRIVED_M, distance_off
+from agents.mission import Mission, Replay
+from agents.role import Drive, Effect, Event, Heard, Publish, Woken
+from agents.simulated.person.heeding import Heeding
+from agents.team.self_report import SelfReport
+from protocol.messages import Goal, GoalReply, Intent, Point
+
+AHEAD: Final = 64
+"""Most places of the track that an announcing agent says in advance."""
+
+
+class ReplayedAgent:
+    """The agent's body while it replays a track. Operators cannot send it anywhere.
+
+    Args:
+        mission: rates, speed, and whether the agent announces.
+        replay: the track.
+        now_s: the present time by its clock.
+        heeding: follows the advice; None: it ignores that.
+    """
+
+    hears = frozenset({"goal"})
+
+    def __init__(self, mission: Mission, replay: Replay, now_s: float = 0.0, heeding: Heeding | None = None) -> None:
+        self._track, self._next = replay.track, -1
+        self._speed_m_s, self._announces = mission.agent_speed_m_s, mission.announces
+        self._patience_s = patience_s(mission.control_hz)
+        self._report = SelfReport(mission, "tracked_agent", mission.agent_radius_m, now_s)
+        self._arrives_s = -math.inf
+        self._heeding, self._pace, self._walked_s, self._late_s = heeding, 1.0, now_s, 0.0
+        """The pace since the last step, the time of that step, and the time by which advice has put the track off."""
+
+    @property
+    def next_s(self) -> float:
+        """When a report is due, or the next place of the track is reached."""
+        return min(self._report.next_s, self._arrives_s, math.inf if self._heeding is None else self._heeding.next_s)
+
+    def handle(self, event: Event, now_s: float) -> Sequence[Effect]:
+        """Refuse goals; walk when woken."""
+        if self._heeding is not None:
+            self._heeding.listen(now_s)
+        match event:
+            case Woken(position):
+                return self._walk(position, now_s)
+            case Heard(_, envelope) if isinstance(envelope.body, Goal):
+                reason = 'the person replays a recorded track; to send goals, choose a behaviour other than "replay"'
+                return (Publish(GoalReply(correlation=envelope.body.correlation, accepted=False, reason=reason)),)
+            case _:
+                return ()
+
+    def _walk(self, position: Point, now_s: float) -> Sequence[Effect]:
+        track = self._track
+        if self._next < 0:
+            self._next = self._resume(position, now_s)
+        self._late_s += (1.0 - self._pace) * (now_s - self._walked_s)
+        self._walked_s, effects, velocity = now_s, list[Effect](), (0.0, 0.0)
+        if self._heeding is not None:
+            self._pace = self._heeding.pace
+            effects += self._heeding.record(has_goal=self._next < len(track))
+        if self._heeding is not None and self._heeding.counsel == "back":
+            place, lasts_s = self._step_back(position, now_s)
+        else:
+            place, lasts_s = self._step_on(position, now_s - self._late_s)
+        self._arrives_s = now_s + lasts_s
+        if place != position:
+            velocity = ((place[0] - position[0]) / lasts_s, (place[1] - position[1]) / lasts_s)
+        ahead = tuple((x, y) for _, x, y in track[self._next : self._next + AHEAD])
+        intent = Intent(
+            position=position,
+            velocity=velocity,
+            mode="moving" if velocity != (0.0, 0.0) else "arrived",
+            goal=ahead[-1] if ahead else track[-1][1:],
+            path=(position, *ahead) if ahead else (),
+        )
+        drive = Drive(velocity, min(self._arrives_s - now_s, self._patience_s))
+        return [drive, *effects, *self._report.due(now_s, intent, silent=not self._announces)]
+
+    def _step_on(self, position: Point, track_s: float) -> tuple[Point, float]:
+        """The next place at this time of the track, and how long it takes to get there."""
+        track = self._track
+        while self._next < len(track) and track[self._next][0] <= track_s + ARRIVED_M / self._speed_m_s:
+            if math.dist(position, track[self._next][1:]) > ARRIVED_M:
+                break  # late: it has yet to come there
+            self._next += 1
+        if self._next == len(track) or not self._pace:
+            return position, math.inf
+        time_s, x, y = track[self._next]
+        return (x, y), max(time_s - track_s, math.dist(position, (x, y)) / self._speed_m_s) / self._pace
+
+    def _step_back(self, position: Point, now_s: float) -> tuple[Point, float]:
+        """The place that it has passed last, and how long it takes to get there."""
+        track = self._track
+        while self._next > 0 and math.dist(position, track[self._next - 1][1:]) <= ARRIVED_M:
+            self._next -= 1
+            self._late_s = now_s - track[self._next][0]
+        if self._next == 0:
+            return position, math.inf
+        _, x, y = track[self._next - 1]
+        return (x, y), math.dist(position, (x, y)) / self._speed_m_s
+
+    def _resume(self, position: Point, now_s: float) -> int:
+        """The next place for a process that begins here: behind the piece of the track so far that is nearest."""
+        until = max(1, sum(time_s <= now_s for time_s, _, _ in self._track))
+        places = [(x, y) for _, x, y in self._track[:until]]
+        pieces = list(pairwise(places))
+        if not pieces:
+            return 0
+        return 1 + min(range(len(pieces)), key=lambda index: distance_off(*pieces[index], position))

@@ -1,0 +1,58 @@
+"""Paths of a person who strays: they swerve about the shortest path, and take corners wide."""
+
+from __future__ import annotations
+
+import math
+from itertools import pairwise
+from typing import Final
+
+import numpy as np
+
+from agents.hardware.path_follower import Routes
+from planning.arrays import Floats
+from planning.environment import Environment
+from protocol.messages import Point
+
+SWERVE_M: Final = 3.0
+"""The person changes direction at least so often."""
+
+_STREAM: Final = 2
+"""Keeps these draws apart from those of the goals, which have the same seed."""
+
+_DRAWS: Final = 8
+
+
+class Straying:
+    """Routes that stay near the shortest ones. Equal seeds and equal ends give equal paths.
+
+    Args:
+        shortest: shortest paths in ``free``.
+        free: where the person's centre can be.
+        strays_m: greatest distance from the shortest path.
+        seed: of all draws.
+    """
+
+    def __init__(self, shortest: Routes, free: Environment, strays_m: float, seed: int) -> None:
+        self._shortest, self._free, self._strays_m = shortest, free, strays_m
+        self._chance = np.random.default_rng([seed, _STREAM])
+
+    def path(self, p: Point, q: Point) -> Floats:
+        """Corners from ``p`` to ``q``, (m, 2), metres, map frame.
+
+        Raises:
+            ValueError: ``p`` or ``q`` is not in free space.
+        """
+        corners = self._shortest.path(p, q)
+        pieces = (np.linspace(a, b, math.ceil(math.dist(a, b) / SWERVE_M) + 1)[1:] for a, b in pairwise(corners))
+        path = np.concatenate([corners[:1], *pieces])
+        for index in range(1, len(path) - 1):
+            before, here, after = path[index - 1 : index + 2]
+            # Corners of the inflated map come in dense rows. Moving each of them far would make the person zigzag.
+            reach_m = min(self._strays_m, 0.5 * max(math.dist(before, here), math.dist(here, after)))
+            angles = self._chance.uniform(0.0, math.tau, _DRAWS)
+            away_m = reach_m * np.sqrt(self._chance.random((_DRAWS, 1)))
+            places = here + away_m * np.column_stack([np.cos(angles), np.sin(angles)])
+            fit = self._free.line_of_sight(before, places) & self._free.line_of_sight(after, places)
+            if fit.any():
+                path[index] = places[fit.argmax()]
+        return path

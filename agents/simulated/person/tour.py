@@ -1,0 +1,51 @@
+"""Goals of an agent that walks with a purpose: rooms far away, one after the other."""
+
+from __future__ import annotations
+
+import numpy as np
+
+from agents.simulated.person.routine import Routine
+from planning.arrays import Floats
+from planning.paths.geodesic import GeodesicMap
+from protocol.messages import Point
+
+FAR = 0.5
+"""Goals lie at least so far away, as a share of the way to the farthest place drawn."""
+
+_DRAWS = 64
+_TRIES = 64
+
+
+class Tour(Routine):
+    """Draws far places, by area; equal seeds and equal positions give equal goals.
+
+    Args:
+        geodesics: shortest paths of the agent's centre.
+        seed: of all draws.
+    """
+
+    def __init__(self, geodesics: GeodesicMap, seed: int) -> None:
+        self._geodesics = geodesics
+        self._chance = np.random.default_rng(seed)
+
+    def choose(self, position: Point) -> Point | None:
+        """A place far away and out of sight, if any is; None if no draw hits free space."""
+        places = self._draw()
+        if len(places) == 0:
+            return None
+        here = self._geodesics.nearest(position)
+        away_m = self._geodesics.lengths(here, places)
+        far = away_m >= FAR * away_m.max()
+        hidden = far & ~self._geodesics.environment.line_of_sight(here, places)
+        x, y = places[np.flatnonzero(hidden if hidden.any() else far)[0]].tolist()
+        return x, y
+
+    def _draw(self) -> Floats:
+        """Some places in free space, (n, 2) metres."""
+        west, south, east, north = self._geodesics.environment.bounds
+        for _ in range(_TRIES):
+            places = self._chance.uniform((west, south), (east, north), (_DRAWS, 2))
+            free = places[self._geodesics.environment.contains(places)]
+            if len(free):
+                return free
+        return np.empty((0, 2))

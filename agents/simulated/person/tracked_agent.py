@@ -1,0 +1,279 @@
+"""The agent's body: walks by itself, or where an operator sends it.
+
+The team does not direct it, but it may heed advice (:mod:`agents.simulated.person.heeding`).
+It walks round robots that it sees (:mod:`agents.simulated.person.passing`), and its manners may have it stop, turn
+round (:mod:`agents.simulated.person.whims`) and stray (:mod:`agents.simulated.person.straying`). An agent that
+*announces* publishes position, goal and path. An *independent* one publishes only heartbeats and answers ranging
+(:mod:`agents.sensing.ranging`); its position goes into the recording alone.
+
+=======  ====================================================
+waiting  has had no goal yet
+moving   on its way to its goal, even if it stops there
+arrived  rests at its goal
+=======  ====================================================
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from typing import Final, Literal
+
+from agents.driver import patience_s
+from agents.hardware.path_follower import STANDING, Leg, PathFollower, Routes, Unreachable
+from agents.mission import Accompanying, Mission, OnDemand, Replay
+from agents.records import Hindered, LogLine
+from agents.rhythm import EARLY_S
+from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
+from agents.simulated.person.heeding import Heeding
+from agents.simulated.person.passing import Passing
+from agents.simulated.person.routine import Routine
+from agents.simulated.person.straying import Straying
+from agents.simulated.person.way_come import WayCome
+from agents.simulated.person.whims import Whims
+from agents.team.self_report import SelfReport
+from agents.wording import describe_place
+from planning.environment import Environment
+from protocol.messages import Goal, GoalReply, Intent, Mode, Point, State
+
+REMEMBERED_GOALS: Final = 256
+"""Answers kept, so that a repeated goal is answered again but not walked again."""
+
+NOTHING_TO_DO_S: Final = 1.0
+"""Time until a behaviour without a goal is asked again."""
+
+WATCHES_S: Final = 0.2
+"""The same for a person who stays with another."""
+
+GIVES_UP_S: Final = 30.0
+"""It gives up a goal of its own from which advice has kept it for so long."""
+
+SECOND_THOUGHT_S: Final = 0.5
+"""On its way to a goal of its own, the agent asks its behaviour so often whether it has another."""
+
+
+class TrackedAgent:
+    """Walks from goal to goal. An operator's goal interrupts the behaviour, which resumes afterwards.
+
+    Args:
+        mission: rates, speed, radius, rests and manners, and whether it announces.
+        free: where its centre can be: the map inflated by its radius.
+        routes: geodesics of ``free``.
+        routine: source of its own goals.
+        passing: gets it past robots.
+        now_s: the present time by its clock.
+        heeding: follows the advice; None: it ignores that.
+    """
+
+    hears = frozenset({"goal", "state"})
+
+    def __init__(
+        self,
+        mission: Mission,
+        free: Environment,
+        routes: Routes,
+        routine: Routine,
+        passing: Passing,
+        now_s: float = 0.0,
+        heeding: Heeding | None = None,
+    ) -> None:
+        self._mission = mission
+        self._announces = mission.announces
+        self._report = SelfReport(mission, "tracked_agent", mission.agent_radius_m, now_s)
+        self._free = free
+        self._routine, self._passing = routine, passing
+        self._follower = self._follow(routes)
+        behaviour = mission.behaviour
+        self._pause_s, self._idle_until_s = (
+            (0.0, 0.0) if isinstance(behaviour, OnDemand | Replay) else (behaviour.pause_s, behaviour.start_after_s)
+        )
+        self._asks_again_s = WATCHES_S if isinstance(behaviour, Accompanying) else NOTHING_TO_DO_S
+        self._ordered: Point | None = None
+        """An operator's goal that it has yet to begin."""
+        self._errand: Literal["own", "ordered", "aside"] = "own"
+        """Whether the present goal is its own, an operator's, or only out of a robot's way."""
+        self._postponed: Point | None = None
+        """The operator's goal that it goes on to after it has stepped aside."""
+        self._answers: dict[tuple[str, str], GoalReply] = {}
+        self._patience_s = patience_s(mission.control_hz)
+        self._mode: Mode = "waiting"
+        self._thinks_s = -math.inf
+        """When it may ask its behaviour for another goal."""
+        self._leg: Leg = STANDING
+        self._leg_ends_s = math.inf
+        self._logs: list[Effect] = []
+        self._heeding = heeding
+        self._trail = WayCome(routes, mission.agent_speed_m_s)
+        self._held_s = math.inf
+        """Since when advice has kept it from its goal."""
+        self._whims = Whims(mission.manners, mission.seed)
+        self._turned_from: Point | None = None
+        """The goal that it goes on to after it has walked back on a whim."""
+        self._waits = False
+        """Whether it waited for a robot at its last step."""
+
+    @property
+    def next_s(self) -> float:
+        """When a report is due, or a leg or rest ends; at once after an operator's goal."""
+        if self._ordered is not None:
+            return -math.inf
+        wake_s = self._report.next_s if self._heeding is None else min(self._report.next_s, self._heeding.next_s)
+        return min(wake_s, self._leg_ends_s, math.inf if self._mode == "moving" else self._idle_until_s)
+
+    def handle(self, event: Event, now_s: float) -> Sequence[Effect]:
+        """Answer goals when they arrive; walk when woken."""
+        if self._heeding is not None:
+            self._heeding.listen(now_s)
+        match event:
+            case Woken(position):
+                return self._live(now_s, position)
+            case Heard(address, envelope) if isinstance(envelope.body, Goal):
+                return self._answer(address.speaker, envelope.body)
+            case Heard(_, envelope) if isinstance(envelope.body, State):
+                self._passing.hear(envelope.sender, envelope.body, now_s)
+                return ()
+            case _:
+                return ()
+
+    def send(self, goal: Point) -> None:
+        """Let the person walk to a goal, as an operator's goal would, unless they are on their way there already."""
+        if self._errand == "own" or self._mode != "moving":
+            self._ordered = goal
+
+    def use_floor(self, free: Environment, routes: Routes, passing: Passing, position: Point, now_s: float) -> None:
+        """Go on from a position on a floor that has changed. The other arguments are as for the class."""
+        goal = self._follower.target
+        self._free, self._passing = free, passing
+        self._follower = self._follow(routes)
+        self._trail = WayCome(routes, self._mission.agent_speed_m_s)
+        if self._mode == "moving" and goal is not None:
+            self._go(position, goal, now_s)
+
+    def _follow(self, routes: Routes) -> PathFollower:
+        mission = self._mission
+        if mission.manners.strays_m:
+            routes = Straying(routes, self._free, mission.manners.strays_m, mission.seed)
+        return PathFollower(routes, mission.agent_speed_m_s)
+
+    def _answer(self, operator: str, goal: Goal) -> Sequence[Effect]:
+        asked = (operator, goal.correlation)
+        known = self._answers.get(asked)
+        if known is not None:
+            return (Publish(known),)
+        where = describe_place(goal.goal)
+        if self._free.contains([goal.goal])[0]:
+            reply = GoalReply(correlation=goal.correlation, accepted=True)
+            log = Record(LogLine(level="info", text=f"{operator} sends the person to {where}"))
+            self._ordered = goal.goal
+        else:
+            reason = (
+                f"the goal {where} is outside the map or closer than {self._mission.agent_radius_m:.2f} m "
+                "to a wall: choose a point in free space"
+            )
+            reply = GoalReply(correlation=goal.correlation, accepted=False, reason=reason)
+            log = Record(LogLine(level="warning", text=f"refused a goal from {operator}: {reason}"))
+        self._answers[asked] = reply
+        if len(self._answers) > REMEMBERED_GOALS:
+            del self._answers[next(iter(self._answers))]
+        return (Publish(reply), log)
+
+    def _live(self, now_s: float, position: Point) -> Sequence[Effect]:
+        self._whims.note(position, now_s)
+        self._decide(now_s, position)
+        waited, self._waits = self._waits, False
+        self._leg = self._step(position, now_s)
+        if self._waits != waited:
+            self._logs.append(Record(Hindered(waits=self._waits, position=position)))
+        if self._mode == "moving" and self._follower.arrived:
+            if self._turned_from is None:
+                self._rest(now_s)
+            else:
+                goal, self._turned_from = self._turned_from, None
+                self._go(position, goal, now_s)
+        effects, self._logs = self._logs, []
+        effects.append(Drive(self._leg.velocity, min(self._leg.lasts_s, self._patience_s)))
+        intent = Intent(
+            position=position,
+            velocity=self._leg.velocity,
+            mode=self._mode,
+            goal=self._follower.target,
+            path=self._follower.remaining(position),
+        )
+        self._leg_ends_s = now_s + self._leg.lasts_s if self._leg != STANDING else math.inf
+        effects += self._report.due(now_s, intent, silent=not self._announces)
+        return effects
+
+    def _step(self, position: Point, now_s: float) -> Leg:
+        """The next leg towards its goal, at the pace that is advised; or back the way that it came."""
+        heeding = self._heeding
+        if heeding is None:
+            return STANDING if self._whims.stands(now_s) else self._steer(self._follower, position, now_s)
+        self._logs += heeding.record(has_goal=self._mode == "moving")
+        self._held_s = math.inf if heeding.pace or self._mode != "moving" else min(self._held_s, now_s)
+        if now_s > self._held_s + GIVES_UP_S and self._errand == "own":
+            self._follower.stop()
+            self._rest(now_s)
+        if heeding.counsel == "back":
+            return self._steer(self._trail.back(position), position, now_s)
+        if self._trail.forward(position) and self._mode == "moving" and self._follower.target is not None:
+            self._go(position, self._follower.target, now_s)
+        if not heeding.pace or self._whims.stands(now_s):
+            return STANDING
+        leg = self._steer(self._follower, position, now_s)
+        return Leg((heeding.pace * leg.velocity[0], heeding.pace * leg.velocity[1]), leg.lasts_s / heeding.pace)
+
+    def _steer(self, follower: PathFollower, position: Point, now_s: float) -> Leg:
+        leg = self._passing.steer(follower, position, now_s)
+        self._waits = self._passing.waits_for_robot
+        return leg
+
+    def _decide(self, now_s: float, position: Point) -> None:
+        """Begin an operator's goal at once, and the next one when the agent is idle and has rested.
+
+        If a robot bars its way for long, it steps aside, and then goes on to an operator's goal or one of its script.
+        """
+        if self._ordered is not None:
+            goal, self._ordered, self._postponed, self._errand = self._ordered, None, None, "ordered"
+            self._turned_from = None
+            self._go(position, goal, now_s)
+        elif self._mode == "moving":
+            aside = self._passing.step_aside(position, now_s)
+            if aside is not None:
+                if self._errand == "ordered":
+                    self._postponed = self._turned_from or self._follower.target
+                self._errand, self._turned_from = "aside", None
+                self._go(position, aside, now_s)
+            elif self._turned_from is not None:
+                return
+            elif self._errand != "aside" and (back := self._whims.turn()) and self._free.contains([back])[0]:
+                self._turned_from = self._follower.target
+                self._go(position, back, now_s)
+            elif self._errand == "own" and now_s >= self._thinks_s:
+                self._thinks_s = now_s + SECOND_THOUGHT_S
+                if (other := self._routine.reconsider(position)) is not None:
+                    self._go(position, other, now_s)
+        elif now_s >= self._idle_until_s - EARLY_S:
+            self._errand = "own" if self._postponed is None else "ordered"
+            chosen, self._postponed = self._postponed or self._routine.choose(position), None
+            if chosen is None:
+                self._idle_until_s = now_s + self._asks_again_s
+            else:
+                self._go(position, chosen, now_s)
+
+    def _go(self, position: Point, goal: Point, now_s: float) -> None:
+        try:
+            self._follower.go(position, goal)
+            self._mode = "moving"
+        except Unreachable as problem:
+            self._log("warning", f"abandoned the goal {describe_place(goal)}: {problem}")
+            self._rest(now_s)
+            self._idle_until_s = now_s + NOTHING_TO_DO_S
+
+    def _rest(self, now_s: float) -> None:
+        self._mode, self._turned_from = "arrived", None
+        self._idle_until_s = max(self._idle_until_s, now_s + self._pause_s)
+        if self._errand == "own":
+            self._routine.reached()
+
+    def _log(self, level: Literal["info", "warning"], text: str) -> None:
+        self._logs.append(Record(LogLine(level=level, text=text)))

@@ -1,0 +1,43 @@
+"""The way that a simulated person has come, so that they can go back along it."""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from contextlib import suppress
+from typing import Final
+
+from agents.hardware.path_follower import PathFollower, Routes, Unreachable
+from protocol.messages import Point
+
+STEP_M: Final = 1.0
+STEPS: Final = 200
+"""Spacing and number of the positions that the person remembers."""
+
+
+class WayCome:
+    """See the module.
+
+    Args:
+        routes: the person's shortest paths.
+        speed_m_s: their speed.
+    """
+
+    def __init__(self, routes: Routes, speed_m_s: float) -> None:
+        self._places: deque[Point] = deque(maxlen=STEPS)
+        self._follower = PathFollower(routes, speed_m_s)
+
+    def forward(self, position: Point) -> bool:
+        """Note a position of the person who does not go back. Return whether they did until now."""
+        if not self._places or math.dist(position, self._places[-1]) >= STEP_M:
+            self._places.append(position)
+        went_back = self._follower.target is not None
+        self._follower.stop()
+        return went_back
+
+    def back(self, position: Point) -> PathFollower:
+        """What leads the person back from a position; it stands at the oldest one that they remember."""
+        while self._places and (self._follower.target is None or self._follower.arrived):
+            with suppress(Unreachable):
+                self._follower.go(position, self._places.pop())
+        return self._follower

@@ -1,0 +1,62 @@
+"""When the simulated person stops on the way, or turns round. Both come without warning, at random distances."""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from typing import Final
+
+import numpy as np
+
+from agents.simulated.person.manners import Manners
+from protocol.messages import Point
+
+STEP_M: Final = 0.25
+"""Spacing of the positions that the person remembers."""
+
+_STREAM: Final = 1
+"""Keeps these draws apart from those of the goals, which have the same seed."""
+
+
+class Whims:
+    """Draws stops and turns. Equal seeds and equal walks give equal whims.
+
+    Args:
+        manners: how often they come, and how long they last.
+        seed: of all draws.
+    """
+
+    def __init__(self, manners: Manners, seed: int) -> None:
+        self._manners, self._chance = manners, np.random.default_rng([seed, _STREAM])
+        self._come: deque[tuple[float, Point]] = deque(maxlen=math.ceil(manners.turn_back_m / STEP_M) + 1)
+        """The last positions, oldest first, each with the distance walked until there."""
+        self._walked_m, self._stands_until_s = 0.0, -math.inf
+        self._stops_at_m = self._draw_m(manners.stops_every_m)
+        self._turns_at_m = manners.turn_back_m + self._draw_m(manners.turns_every_m)
+
+    def note(self, position: Point, now_s: float) -> None:
+        """Note where the person is (metres, map frame). A stop begins if it is due."""
+        step_m = math.dist(position, self._come[-1][1]) if self._come else 0.0
+        if self._come and step_m < STEP_M:
+            return
+        self._walked_m += step_m
+        self._come.append((self._walked_m, position))
+        if self._walked_m > self._stops_at_m:
+            self._stops_at_m = self._walked_m + self._draw_m(self._manners.stops_every_m)
+            self._stands_until_s = now_s + self._manners.stop_s * self._chance.uniform(0.5, 1.5)
+
+    def stands(self, now_s: float) -> bool:
+        """Whether the person has stopped."""
+        return now_s < self._stands_until_s
+
+    def turn(self) -> Point | None:
+        """The position (metres, map frame) to which the person walks back now; None if no turn is due."""
+        if self._walked_m <= self._turns_at_m:
+            return None
+        back_m = self._manners.turn_back_m
+        # The way back and forth does not count, or frequent turns would keep the person from every goal.
+        self._turns_at_m = self._walked_m + 2.0 * back_m + self._draw_m(self._manners.turns_every_m)
+        return min(self._come, key=lambda one: abs(self._walked_m - one[0] - back_m))[1]
+
+    def _draw_m(self, mean_m: float | None) -> float:
+        return math.inf if mean_m is None else float(self._chance.exponential(mean_m))

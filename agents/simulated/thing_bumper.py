@@ -1,0 +1,47 @@
+"""Stops a simulated body at the things of a changing floor."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+import shapely
+
+from agents.simulated.changing_floor import ChangingFloor
+from protocol.messages import Point
+
+NEAR_M: Final = 0.5
+"""The things near a body are looked up again when it has moved so far."""
+
+INSIDE_M: Final = 1e-6
+"""A body that reaches deeper into a thing has not run into it: the thing has appeared on top of the body."""
+
+
+class ThingBumper:
+    """Says which steps of a disc are free of things. A thing that has appeared on top of the disc lets it go.
+
+    Args:
+        floor: has the things.
+        radius_m: of the disc.
+    """
+
+    def __init__(self, floor: ChangingFloor, radius_m: float) -> None:
+        self._floor, self._radius_m = floor, radius_m
+        self._centre: Point = (math.inf, math.inf)
+        self._period, self._near = -1, floor.shapes[:0]
+
+    def __call__(self, start: Point, end: Point, time_s: float) -> bool:
+        """Whether the disc's centre gets from ``start`` to ``end`` (metres, map frame) at a mission time."""
+        floor, period = self._floor, self._floor.period(time_s)
+        if period != self._period or max(math.dist(start, self._centre), math.dist(end, self._centre)) > NEAR_M:
+            shapes = floor.shapes[sorted(floor.present(time_s))]
+            within_m = self._radius_m + max(NEAR_M, math.dist(start, end))
+            self._near = shapes[shapely.dwithin(shapes, shapely.Point(start), within_m)]
+            self._centre, self._period = start, period
+        if not len(self._near):
+            return True
+        touched = self._near[shapely.distance(self._near, shapely.linestrings([start, end])) < self._radius_m]
+        return not len(touched) or bool(
+            np.all(shapely.distance(touched, shapely.Point(start)) < self._radius_m - INSIDE_M)
+        )

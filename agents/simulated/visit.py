@@ -1,0 +1,109 @@
+"""Lets a simulated person of a crew come into the building and leave it, both at their start."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import Final
+
+from agents.mind import Part
+from agents.mission import Mission
+from agents.records import Attended
+from agents.rhythm import Rhythm
+from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
+from agents.simulated.person.tracked_agent import TrackedAgent
+from protocol.messages import Goal, GoalReply, Heartbeat, Point
+
+DOOR_M: Final = 0.6
+"""A person who leaves is out of the building this near to their start."""
+
+ROOM_M: Final = 0.3
+"""A person comes in only when nobody is nearer to them than this."""
+
+LOOK_S: Final = 0.25
+
+
+def is_there(mission: Mission, person: str, position: Point, now_s: float) -> bool:
+    """Whether a simulated person at a position (metres, map frame) has arrived at the building, and not left it."""
+    traits = mission.person_traits[person]
+    has_left = (
+        traits.leaves_s is not None
+        and now_s >= traits.leaves_s
+        and math.dist(position, mission.entry(person).start) <= DOOR_M
+    )
+    return not has_left and (not traits.enters_s or now_s >= traits.enters_s)
+
+
+class Visit:
+    """Holds the parts of one person's body, and gives them events only while that person is inside.
+
+    Args:
+        mission: the whole crew.
+        name: of the person.
+        walking: the parts that move the body.
+        radio: the parts that answer ranges. They do so at the door, too, so that robots make room there.
+        others: returns where the robots and the other persons are.
+    """
+
+    def __init__(
+        self,
+        mission: Mission,
+        name: str,
+        walking: Sequence[Part],
+        radio: Sequence[Part],
+        others: Callable[[], Sequence[Point]],
+    ) -> None:
+        self._mission, self._name, self._walking, self._radio, self._others = mission, name, walking, radio, others
+        self._traits, self._door = mission.crew[name], mission.entry(name).start
+        self._beats = Rhythm(1.0 / mission.heartbeat_hz, 0.0)
+        self.hears = frozenset({"goal"}).union(*(part.hears for part in (*walking, *radio)))
+        self._is_inside, self._is_there, self._looks_s = not self._traits.enters_s, False, -math.inf
+
+    @property
+    def next_s(self) -> float:
+        """When a part is due, or the person looks whether it is time to come in."""
+        return (
+            min((part.next_s for part in self._parts), default=math.inf)
+            if self._is_inside
+            else min([self._looks_s, *(part.next_s for part in self._parts)])
+        )
+
+    @property
+    def _parts(self) -> list[Part]:
+        return [*(self._walking if self._is_inside else ()), *(self._radio if self._is_there else ())]
+
+    def handle(self, event: Event, now_s: float) -> Iterator[Effect]:
+        """Come in or leave when that is due, and pass the event on."""
+        if isinstance(event, Woken):
+            yield from self._pass_door(event.position, now_s)
+            if not self._is_inside and self._beats.due(now_s):  # else the others would warn of a silent peer
+                yield Publish(Heartbeat(role="tracked_agent", mode="waiting"))
+        elif isinstance(event, Heard) and isinstance(goal := event.envelope.body, Goal):
+            if (goal.agent or self._mission.tracked_agent.name) != self._name:
+                return
+            if not self._is_inside:
+                yield Publish(
+                    GoalReply(
+                        correlation=goal.correlation, accepted=False, reason=f"{self._name} is not in the building"
+                    )
+                )
+        for part in self._parts:
+            if not isinstance(event, Heard) or event.address.kind in part.hears:
+                yield from part.handle(event, now_s)
+
+    def _pass_door(self, position: Point, now_s: float) -> Iterable[Effect]:
+        self._is_there, self._looks_s = is_there(self._mission, self._name, position, now_s), now_s + LOOK_S
+        if self._is_inside and not self._is_there:
+            self._is_inside = False
+            return Drive((0.0, 0.0)), Record(Attended(inside=False))
+        if self._is_there and not self._is_inside and (position != self._door or self._has_room(position)):
+            self._is_inside = True
+            return (Record(Attended(inside=True)),)
+        if self._traits.leaves_s is not None and now_s >= self._traits.leaves_s:
+            for walker in (part for part in self._walking if isinstance(part, TrackedAgent) and self._is_inside):
+                walker.send(self._door)
+        return ()
+
+    def _has_room(self, position: Point) -> bool:
+        apart_m = self._traits.radius_m + max(self._mission.robot_radius_m, self._mission.agent_radius_m) + ROOM_M
+        return all(math.dist(position, other) >= apart_m for other in self._others())

@@ -1,0 +1,273 @@
+"""Tells the person in time to slow down or wait: a part of every voter, idle while another one leads.
+
+A stricter advice is given at once, and a milder one only when the last has stood for a moment. Nobody is kept waiting
+for robots that do not come, unless the team can follow no farther.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import replace
+from typing import Final, Protocol
+
+import numpy as np
+
+from agents.mission import Mission
+from agents.rhythm import Rhythm
+from agents.role import Compute, Effect, Event, JobDone, Publish, Woken
+from agents.situation.advice.advice_words import (
+    AT_THE_END,
+    BY_STRICTNESS,
+    GIVEN_UP,
+    NEEDED_ELSEWHERE,
+    PACES,
+    REACTS_S,
+    RISKY,
+    WORDS,
+    Counsel,
+    describe_wait,
+)
+from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
+from agents.situation.advice.given_advice import GivenAdvice
+from agents.situation.advice.lost_place import LostPlace
+from agents.situation.advice.pace_choice import ChosenPace, choose_pace, choose_return
+from agents.team.allegiance import Allegiance
+from agents.team.latest_reports import LatestReports
+from agents.team.routers import known_routers
+from agents.team.standing_orders import StandingOrders
+from agents.team.surroundings import OwnBody
+from agents.tracking.target import Target
+from planning.links.link_model import LinkModel
+from planning.paths.polyline import length
+from planning.steering.rollouts import MOMENT_S
+from protocol.messages import Advice, DeploymentOrder, DrivingReport, Point, State
+
+ADVISING: Final = "advising"
+"""Name of the job beside the control loop."""
+
+LOOK_S: Final = 0.25
+CALM_S: Final = 1.0
+"""Time between two looks while anybody moves, and while all stand."""
+
+LAG_S: Final = 0.2
+"""What estimate, job and message add to the time in which a person reacts."""
+
+HOLDS_S: Final = 0.7
+"""No milder advice follows within this time."""
+
+IDLE_S: Final = 1.5
+"""The robots count as standing when none has moved for so long."""
+
+CRAWLS: Final = 0.15
+"""Who is slower than this share of their speed counts as standing."""
+
+WALKS: Final = 0.6
+"""Share of their speed from which on a person's course counts."""
+
+STRIDES: Final = 0.8
+"""Share of their speed from which on a person has not been slowed down."""
+
+SETTLED_S: Final = 2.0
+"""After so long the estimate shows whether the person has followed an advice."""
+
+
+_SCARCE: Final[dict[str, tuple[Counsel, str]]] = {"at_risk": ("wait", NEEDED_ELSEWHERE), "given_up": ("back", GIVEN_UP)}
+"""The state of a person's branch → the mildest advice for it."""
+
+
+class LatestTarget(Protocol):
+    """The part of a tracker that is used here (:mod:`agents.tracking.tracker`)."""
+
+    def latest(self, now_s: float) -> Target | None:
+        """The person as last worked out; None if neither a track nor a path is known."""
+
+
+class Advisor:
+    """See the module. It needs no wake-ups of its own: every body wakes its mind often.
+
+    Args:
+        mission: roster and speeds; of a crew, the view for one person.
+        links: the link model on the map as drawn.
+        allegiance: says whether this peer leads.
+        orders: the order in force.
+        reports: latest reports of the others.
+        tracker: follows the person.
+        breaks: foresees breaks.
+        body: this peer's own body, if it is a robot.
+        holds: says whether the chain holds; None: unknown.
+        is_inside: says whether the person is in the building at a time.
+    """
+
+    hears = frozenset[str]()
+    next_s = math.inf
+
+    def __init__(
+        self,
+        mission: Mission,
+        links: LinkModel,
+        allegiance: Allegiance,
+        orders: StandingOrders,
+        reports: LatestReports,
+        tracker: LatestTarget,
+        breaks: BreaksAhead,
+        body: OwnBody | None,
+        holds: Callable[[], bool | None],
+        is_inside: Callable[[float], bool] = lambda _: True,
+    ) -> None:
+        self._agent, self._is_inside = mission.tracked_agent.name, is_inside
+        self._job = f"{ADVISING} {self._agent}" if mission.crew else ADVISING
+        self._mission, self._links, self._allegiance, self._orders = mission, links, allegiance, orders
+        self._reports, self._tracker, self._breaks, self._body, self._holds = reports, tracker, breaks, body, holds
+        self._looking, self._given = Rhythm(LOOK_S, 0.0), GivenAdvice()
+        self._asked: AdviceRequest | None = None
+        """What the job under way was given."""
+        self._seen: deque[tuple[float, Mapping[str, State]]] = deque(maxlen=3)
+        """The robots' reports at the last looks."""
+        self._calm_until_s = self._moved_s = -math.inf
+        self._is_calm = False
+        self._course: Point | None = None
+        """The person's direction when they last walked. They still want to go there when an advice has stopped them."""
+        self._lost = LostPlace()
+
+    def use_map(self, links: LinkModel, breaks: BreaksAhead) -> None:
+        """Go by another revision of the map."""
+        self._links, self._breaks = links, breaks
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Have the advice chosen when that is due, and give it when that is done."""
+        if isinstance(event, JobDone) and event.job == self._job:
+            request, self._asked = self._asked, None
+            if request is not None and not event.failure:
+                return self._advise(event.result, request, now_s)
+        elif self._allegiance.term is not None and isinstance(event, Woken) and self._looking.due(now_s):
+            return self._look(now_s) if self._asked is None and self._is_inside(now_s) else ()
+        return ()
+
+    def _look(self, now_s: float) -> Iterable[Effect]:
+        base, person = self._mission.base_station, self._tracker.latest(now_s)
+        if person is None or (self._allegiance.name != base.name and self._reports.state(base.name) is None):
+            return ()  # the person's device then says to wait, and why
+        members, pace = [MemberCourse((base.start,)), *self._courses(now_s)], self._measure_pace(person)
+        if any(member.speed_m_s for member in members):
+            self._moved_s = now_s
+        self._is_calm = pace < CRAWLS and now_s > self._moved_s + IDLE_S and self._given.counsel == "go"
+        if self._is_calm and now_s < self._calm_until_s:
+            return ()
+        self._asked = request = self._request(person, pace, members, now_s)
+        lost, in_contact = self._lost, self._holds() is not False
+        lost.note(
+            request.position, now_s, in_contact=in_contact, is_seen=bool(person.ranged_by) or person.track is None
+        )
+        if in_contact:
+            return (Compute(self._job, choose_pace, (self._breaks, request, self._given.counsel, lost.place)),)
+        # To go back is of no use to a person whom a robot sees, or before the robots have had their turn.
+        is_astray = not person.ranged_by and now_s > lost.linked_s + IDLE_S
+        return (Compute(self._job, choose_return, (self._breaks, request, lost.linked_at if is_astray else None)),)
+
+    def _courses(self, now_s: float) -> list[MemberCourse]:
+        """How the robots move: as they intend to. In stages they stop and go, so their mean speed of late counts."""
+        states = {robot.name: state for robot in self._mission.robots if (state := self._state_of(robot.name))}
+        self._seen.append((now_s, states))
+        (before_s, before), courses = self._seen[0], []
+        for name, state in states.items():
+            path, speed_m_s = MemberCourse(state.path, math.hypot(*state.velocity))
+            if state.driving is not None:
+                path, speed_m_s = _follow_intention(state, state.driving)
+            elif name in before and 0.0 < now_s - before_s < CALM_S:
+                speed_m_s = math.dist(state.position, before[name].position) / (now_s - before_s)
+            drives = len(path) > 1 and speed_m_s > CRAWLS * self._mission.robot_speed_m_s
+            courses.append(MemberCourse(path, speed_m_s) if drives else MemberCourse((state.position,)))
+        return courses
+
+    def _state_of(self, robot: str) -> State | None:
+        own = self._body if robot == self._allegiance.name else None
+        return self._reports.state(robot) if own is None else own.state
+
+    def _measure_pace(self, person: Target) -> float:
+        """The share of their speed at which the person is seen to walk. Notes their course."""
+        speed_m_s = self._mission.agent_speed_m_s
+        if person.track is None:
+            intent = self._reports.intent(self._agent)
+            return 0.0 if intent is None else math.hypot(*intent.velocity) / speed_m_s
+        x, y = person.track.velocities.mean(axis=0).tolist()
+        if (measured_m_s := math.hypot(x, y)) >= WALKS * speed_m_s and self._holds():
+            self._course = x / measured_m_s, y / measured_m_s
+        return measured_m_s / speed_m_s
+
+    def _request(self, person: Target, pace: float, members: list[MemberCourse], now_s: float) -> AdviceRequest:
+        given, speed_m_s, track, walked_m = self._given, self._mission.agent_speed_m_s, person.track, 0.0
+        lately = given.mean_pace(now_s - SETTLED_S, now_s)
+        if track is not None and now_s > track.time_s + 0.01:
+            advised = given.mean_pace(track.time_s - REACTS_S, now_s - REACTS_S)
+            walked_m = min(now_s - track.time_s, CALM_S) * min(pace, advised) * speed_m_s
+        if track is not None and self._course is not None and lately < 1.0 and pace < STRIDES:
+            velocities = np.tile(speed_m_s * np.array(self._course), (len(track.places), 1))
+            person = replace(person, track=replace(track, velocities=velocities))
+        ignores = pace >= STRIDES and lately <= PACES["slow"] and now_s > given.since_s + SETTLED_S
+        links, routers = self._links, tuple(known_routers(self._mission, self._orders.latest).items())
+        self._links = links if routers == links.routers else replace(links, routers=routers)
+        return AdviceRequest(
+            person=person, walked_m=walked_m, pace=1.0 if ignores else given.mean_pace(now_s - REACTS_S, now_s),
+            reacts_s=REACTS_S + LAG_S, robot_speed_m_s=self._mission.robot_speed_m_s, members=members,
+            links=self._links,
+        )  # fmt: skip
+
+    def _advise(self, chosen: ChosenPace, request: AdviceRequest, now_s: float) -> Iterable[Effect]:
+        term, counsel, given = self._allegiance.term, chosen.counsel, self._given
+        if term is None or not self._allegiance.leads(now_s):
+            return ()
+        can_follow = self._can_follow()
+        is_risky = chosen.is_risky
+        if counsel == "wait" and self._holds() is not False and now_s > self._moved_s + IDLE_S:
+            order = self._order()  # nobody comes; if the person moved on, a spare might, or the floor might grow
+            has_spare = order is None or any(one.spare for one in order.placements)
+            can_follow = can_follow and (has_spare or self._breaks.is_at_frontier(request.position))
+            counsel, is_risky = "slow" if can_follow else "wait", True
+        branch = None if self._orders.latest is None else self._orders.latest.branch(self._agent)
+        scarce = None if branch is None else _SCARCE.get(branch.state)
+        if scarce is not None:
+            counsel = max(counsel, scarce[0], key=BY_STRICTNESS.index)
+        if BY_STRICTNESS.index(counsel) < BY_STRICTNESS.index(given.counsel) and now_s < given.since_s + HOLDS_S:
+            counsel = given.counsel
+        given.give(counsel, now_s)
+        for_s, text = None, RISKY if counsel == "slow" and is_risky else WORDS[counsel]
+        driving_s = [length(np.array(one.path)) / one.speed_m_s for one in request.members if one.speed_m_s]
+        if scarce is not None and counsel == scarce[0]:
+            text = scarce[1]
+        elif counsel == "wait" and not can_follow:
+            text = AT_THE_END
+        elif counsel == "wait" and driving_s:
+            for_s = round(float(np.median(driving_s)), 1)
+            text = describe_wait(for_s)
+        self._calm_until_s = now_s + CALM_S - 0.5 * LOOK_S if self._is_calm else -math.inf
+        way = chosen.way[:64] if counsel == "back" else ()
+        valid_for_s = 2.4 * CALM_S if self._is_calm else 4.4 * LOOK_S  # some may be lost
+        advice = Advice(
+            epoch=term.epoch, what=counsel, for_s=for_s, way=way, valid_for_s=valid_for_s, text=text, agent=self._agent
+        )
+        return (Publish(advice),)
+
+    def _order(self) -> DeploymentOrder | None:
+        """The person's part of the last order."""
+        order = self._orders.latest
+        return None if order is None else order.for_person(self._agent)
+
+    def _can_follow(self) -> bool:
+        """Whether the team has robots enough, and no operator holds them."""
+        order = self._order()
+        if order is None:
+            return True
+        is_held = any(one.robot is None and one.what in ("hold", "meet") for one in order.instructions)
+        return not is_held and order.relays_needed <= len(order.placements)
+
+
+def _follow_intention(state: State, driving: DrivingReport) -> MemberCourse:
+    """A robot's intention at its mean speed, and then the rest of its path. A robot that is blocked stands."""
+    if not driving.intention or driving.activity in ("blocked", "stuck"):
+        return MemberCourse((state.position,))
+    intended = (state.position, *driving.intention)
+    intended_m = length(np.array(intended))
+    rest = (point for end, point in enumerate(state.path, 1) if length(np.array(state.path[:end])) > intended_m)
+    return MemberCourse((*intended, *rest), intended_m / (MOMENT_S * len(driving.intention)))

@@ -1,0 +1,133 @@
+"""Foresees how long contact would be broken if the person walked on for a moment, and then stood.
+
+An advice can be taken back a moment later. So it is enough that the person stays in contact until they can have
+stopped, and where they then stand. The person's paths are those of the forecast, and the robots drive on as they have
+just done. This is the thesis' governed agent, for a person who reacts late and announces nothing.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from agents.policies.roadmap import Roadmap
+from agents.tracking.forecast import Forecaster
+from agents.tracking.target import Target
+from planning.arrays import Floats
+from planning.environment.certain_sight import pulled_inside
+from planning.environment.connectivity import component_labels
+from planning.links.link_model import LinkModel
+from planning.paths.polyline import walk
+from planning.world.corrected_floor import frontier_distances_m
+from protocol.messages import Point
+
+MOMENTS_S: Final = np.array([0.4, 0.8, 1.2, 1.6, 2.2, 3.0, 4.0])
+"""The times ahead at which links are judged."""
+
+STEP_M: Final = 0.1
+"""Spacing of the positions on a forecast path."""
+
+FRONTIER_M: Final = 1.5
+"""Unexplored space that is so near to a person is where their next steps may lead."""
+
+
+class Stride(NamedTuple):
+    """One way to go on: the person keeps their present pace until they react, takes another, and then stands."""
+
+    pace: float
+    """Share of their speed."""
+    for_s: float
+
+
+class MemberCourse(NamedTuple):
+    """How the base station or a robot moves."""
+
+    path: Sequence[Point]
+    """From where it is; only that position if it stands."""
+    speed_m_s: float = 0.0
+
+
+@dataclass(frozen=True, eq=False, kw_only=True)
+class AdviceRequest:
+    """What the leader knows when it advises. Metres, map frame."""
+
+    person: Target
+    """With a track or an announced path."""
+    walked_m: float
+    """How far the person has come since that was true."""
+    pace: float
+    """Share of their speed at which they go on until they react."""
+    reacts_s: float
+    robot_speed_m_s: float
+    members: Sequence[MemberCourse]
+    """The base station first, then the robots that are heard."""
+    links: LinkModel
+
+    @property
+    def position(self) -> Point:
+        """Where the person most likely is."""
+        if self.person.track is None:
+            return self.person.announced_path[0]
+        x, y = np.median(self.person.track.places, axis=0).tolist()
+        return x, y
+
+
+class BreaksAhead:
+    """See the module. Its answers depend on their arguments alone, so that jobs can ask for them.
+
+    Args:
+        roadmap: the person's paths, and the speeds.
+        person: of a crew; empty: the one agent.
+    """
+
+    def __init__(self, roadmap: Roadmap, person: str = "") -> None:
+        self._roadmap, self._mission = roadmap, roadmap.mission.for_person(person) if person else roadmap.mission
+
+    def expect_s(self, request: AdviceRequest, strides: Sequence[Stride], head_start_s: float = 0.0) -> list[float]:
+        """The expected seconds without contact for each stride, if the robots drive for some time before.
+
+        Complexity: O(t k (k + s p)) lines of sight, for t moments, k members, s strides and p paths.
+        """
+        speed_m_s, links, reacts_s = self._mission.agent_speed_m_s, request.links, request.reacts_s
+        before_s = request.pace * np.minimum(MOMENTS_S, reacts_s)
+        after_s = np.array([one.pace * np.clip(MOMENTS_S - reacts_s, 0.0, one.for_s) for one in strides])
+        steps = np.rint((request.walked_m + speed_m_s * (before_s + after_s)) / STEP_M).astype(np.int64)
+        paths, chances = self._paths(request.person, STEP_M * np.arange(steps.max() + 1))
+        tracks = np.array(
+            [walk(np.array(one.path), one.speed_m_s * (head_start_s + MOMENTS_S)) for one in request.members]
+        )
+        tracks = pulled_inside(links.sight, tracks.reshape(-1, 2)).reshape(tracks.shape)
+        hidden = np.empty(steps.shape)
+        for moment in range(len(MOMENTS_S)):
+            members = tracks[:, moment]
+            labels = np.asarray(component_labels(links.add_routers(links.matrix(members), members, members)))
+            seen = links.linked(members[labels == labels[0]], paths[:, steps[:, moment]].reshape(-1, 2)).any(axis=0)
+            hidden[:, moment] = chances @ ~seen.reshape(len(paths), -1)
+        return [float(seconds) for seconds in hidden @ np.diff(MOMENTS_S, prepend=0.0)]
+
+    def is_at_frontier(self, position: Point) -> bool:
+        """Whether unexplored space is near. It may be the person's own shadow, which lasts while they stand."""
+        frontier = self._roadmap.world.frontier
+        return bool(len(frontier)) and float(frontier_distances_m(frontier, np.array([position]))[0]) < FRONTIER_M
+
+    def way_back(self, start: Point, end: Point) -> tuple[Point, ...]:
+        """The person's shortest path between the free positions that are nearest to these."""
+        mission = self._mission
+        geodesics = self._roadmap.world.space(mission.agent_radius_m, mission.tracked_agent.start).geodesics
+        path = geodesics.path(geodesics.nearest(start), geodesics.nearest(end))
+        return tuple((x, y) for x, y in path.round(2).tolist())
+
+    @cached_property
+    def _forecaster(self) -> Forecaster:
+        return Forecaster(self._roadmap.destinations, self._mission.agent_speed_m_s)
+
+    def _paths(self, person: Target, along_m: Floats) -> tuple[Floats, Floats]:
+        """The positions (p, m, 2) at m distances along each likely path, and the chances (p,) of the paths."""
+        if person.track is None:
+            return walk(np.array(person.announced_path), along_m)[None], np.ones(1)
+        forecast = self._forecaster.of_track(person.track, along_m / self._mission.agent_speed_m_s)
+        return forecast.places, forecast.chances

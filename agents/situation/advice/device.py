@@ -1,0 +1,97 @@
+"""The part of the person's peer that says what to do: the leader's advice, or its own if that does not come.
+
+It publishes the advice under its own name, for the page on the person's phone and for other programs.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+from typing import Final
+
+from msgspec import structs
+
+from agents.mission import Mission
+from agents.records import Advised
+from agents.role import Effect, Event, Heard, Publish, Record
+from agents.situation.advice.advice_words import GIVEN_UP, INTERRUPTED, NEEDED_ELSEWHERE, NO_BASE, OUT_OF_CONTACT, UNLED
+from protocol.messages import Advice, Heartbeat
+
+SILENT_S: Final = 0.7
+"""A device that has heard nobody for so long is out of contact. Peers speak at least twice a second."""
+
+FOUND_S: Final = 1.3
+"""It tells the person to wait for so long before it sends them back. A robot that follows closely finds them in that
+time, and they would meet it at the corner."""
+
+TELLS_S: Final = 0.5
+"""Time between two repetitions for programs."""
+
+_ALONE: Final = Advice(epoch=0, what="back", valid_for_s=3.0 * TELLS_S, text=OUT_OF_CONTACT)
+_SILENT: Final = Advice(epoch=0, what="wait", valid_for_s=3.0 * TELLS_S, text=INTERRUPTED)
+_NO_BASE: Final = Advice(epoch=0, what="wait", valid_for_s=3.0 * TELLS_S, text=NO_BASE)
+_UNLED: Final = Advice(epoch=0, what="wait", valid_for_s=3.0 * TELLS_S, text=UNLED)
+
+
+class Device:
+    """See the module.
+
+    Args:
+        mission: the rates, and whether the person is simulated; of a crew, the view for this person.
+        now_s: the present time.
+    """
+
+    hears = frozenset({"advice", "state", "heartbeat"})
+
+    def __init__(self, mission: Mission, now_s: float) -> None:
+        self.advice = _UNLED
+        """What the person should do now."""
+        self._silent_s = max(SILENT_S, 1.4 / max(mission.control_hz, mission.heartbeat_hz))
+        self._beats = not mission.agent_simulated
+        """Whether it shows that this peer is alive. A simulated person does so itself."""
+        self._name, self._voters = mission.tracked_agent.name, frozenset(mission.voters.voters)
+        self._base, self._base_s = mission.base_station.name, now_s
+        """The base station, and when it was last heard."""
+        self._given: Advice | None = None
+        self._void_s, self._heard_s, self._tells_s = -math.inf, now_s, now_s
+        self.next_s = now_s
+        """When the advice is repeated, or runs out."""
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Note who is heard; say the advice when it changes, and repeat it."""
+        if isinstance(event, Heard) and event.envelope.sender in self._voters:
+            self._heard_s, body = now_s, event.envelope.body
+            if event.envelope.sender == self._base:
+                self._base_s = now_s
+            if (
+                isinstance(body, Advice)
+                and body.agent == self._name
+                and (self._given is None or body.epoch >= self._given.epoch or now_s >= self._void_s)
+            ):
+                self._given, self._void_s = body, now_s + body.valid_for_s
+        before, silent_s = self.advice, self._heard_s + self._silent_s
+        if now_s >= silent_s + FOUND_S:
+            self.advice, ends_s = _ALONE, math.inf
+        elif now_s >= silent_s:
+            self.advice, ends_s = _SILENT, silent_s + FOUND_S
+        elif self._given is None or now_s >= self._void_s:
+            self.advice, ends_s = _NO_BASE if now_s > self._base_s + 2.0 * self._silent_s else _UNLED, silent_s
+        else:
+            self.advice, ends_s = self._given, min(silent_s, self._void_s)
+        effects: list[Effect] = []
+        is_scarce = self.advice.text != before.text and self.advice.text in (NEEDED_ELSEWHERE, GIVEN_UP)
+        if (
+            is_scarce
+            or self.advice.what != before.what
+            or (self.advice is not before and 0 in (self.advice.epoch, before.epoch))
+        ):
+            effects.append(Record(Advised(what=self.advice.what, text=self.advice.text, is_own=not self.advice.epoch)))
+        if effects or now_s >= self._tells_s:
+            self._tells_s = now_s + TELLS_S
+            effects.append(
+                Publish(structs.replace(self.advice, valid_for_s=3.0 * TELLS_S, agent=self._name), repeats=True)
+            )
+            if self._beats:
+                effects.append(Publish(Heartbeat(role="tracked_agent", mode="waiting")))
+        self.next_s = min(ends_s, self._tells_s)
+        return effects

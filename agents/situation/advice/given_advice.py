@@ -1,0 +1,32 @@
+"""The advice of the last seconds, from which the leader knows how fast a person who heeds is walking."""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+
+from agents.situation.advice.advice_words import PACES, Counsel
+
+
+class GivenAdvice:
+    """See the module. Times are mission time, seconds."""
+
+    def __init__(self) -> None:
+        self.counsel: Counsel = "go"
+        self.since_s = -math.inf
+        """The advice that stands, and since when."""
+        self._changes = deque([(self.since_s, 1.0)], maxlen=16)
+
+    def give(self, counsel: Counsel, now_s: float) -> None:
+        """Note an advice."""
+        if counsel != self.counsel:
+            self.counsel, self.since_s = counsel, now_s
+            self._changes.append((now_s, PACES[counsel]))
+
+    def mean_pace(self, from_s: float, until_s: float) -> float:
+        """The mean share of their speed that was advised during an interval, which is not empty."""
+        walked_s, end_s = 0.0, until_s
+        for given_s, pace in reversed(self._changes):
+            begin_s = min(max(given_s, from_s), end_s)
+            walked_s, end_s = walked_s + pace * (end_s - begin_s), begin_s
+        return walked_s / (until_s - from_s)

@@ -1,0 +1,82 @@
+"""Chooses the advice from the breaks that are foreseen. These are pure functions, which the leader runs as a job.
+
+The person may walk at the fastest pace that leads to next to no break. If even a slow one leads to a break, they wait,
+as long as that is of use. It is not when a robot is right behind them and no other is on its way: robots keep their
+distance from a person who stands, and follow through a door only when the person has passed it.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import replace
+from typing import Final, NamedTuple
+
+from agents.situation.advice.advice_words import PACES, Counsel
+from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, Stride
+from agents.tracking.target import Target
+from protocol.messages import Point
+
+GOES_ON_S: Final = 0.4
+SETS_OFF_S: Final = 0.8
+"""How long the person walks until an advice can be taken back: one that is kept, and a milder one."""
+
+BEARABLE_S: Final = 0.1
+SLOW_S: Final = 0.2
+"""Greatest expected break at which the person may go on, and at which they may walk slowly."""
+
+HEAD_START_S: Final = 2.5
+"""Waiting is of use if a wait of so long halves the break …"""
+
+NEAR_M: Final = 2.2
+"""… or if no robot that sees the person is so near yet."""
+
+MARGIN_S: Final = 0.8
+FAR_S: Final = 8.0
+"""The estimate may be wrong by about so much walking. That is allowed for where a mistake is dear: in full if the
+nearest robot needs so much longer to come than it may."""
+
+MENDED_S: Final = 2.0
+"""The time within which robots should end a break. A person is sent back from a longer one."""
+
+
+class ChosenPace(NamedTuple):
+    """What the person should do."""
+
+    counsel: Counsel
+    way: tuple[Point, ...] = ()
+    """The path back."""
+    is_risky: bool = False
+    """Whether a break is foreseen at this pace, and waiting would not prevent it."""
+
+
+def choose_pace(breaks: BreaksAhead, request: AdviceRequest, before: Counsel, lost_at: Point | None) -> ChosenPace:
+    """The advice for a person who is in contact, given the one that stands, and where the person has just been lost."""
+    position, robots = request.position, [one.path[0] for one in request.members[1:]]
+    is_followed = any(
+        math.dist(robot, position) <= NEAR_M and request.links.direct(robot, position) for robot in robots
+    )
+    if lost_at is not None and not is_followed:
+        there = replace(request, person=Target(name=request.person.name, announced_path=(lost_at,)))
+        if breaks.expect_s(there, (Stride(0.0, 0.0),))[0] > MENDED_S:
+            return ChosenPace("wait")
+    comes_s = min((math.dist(robot, position) for robot in robots), default=math.inf) / request.robot_speed_m_s
+    margin_s = min(max(comes_s - MENDED_S, 0.0) / FAR_S, 1.0) * MARGIN_S
+    going, slow = (
+        Stride(pace, margin_s / pace + (GOES_ON_S if pace <= PACES[before] else SETS_OFF_S))
+        for pace in (1.0, PACES["slow"])
+    )
+    going_s, slow_s = breaks.expect_s(request, (going, slow))
+    if going_s <= BEARABLE_S:
+        return ChosenPace("go")
+    if slow_s <= SLOW_S:
+        return ChosenPace("slow")
+    if is_followed and breaks.expect_s(request, (slow,), HEAD_START_S)[0] > 0.5 * slow_s:
+        return ChosenPace("slow", is_risky=True)
+    return ChosenPace("wait")
+
+
+def choose_return(breaks: BreaksAhead, request: AdviceRequest, linked_at: Point | None) -> ChosenPace:
+    """The advice for a person who is out of contact and still hears the leader, given where they last had contact."""
+    if linked_at is None or breaks.expect_s(request, (Stride(0.0, 0.0),))[0] <= MENDED_S:
+        return ChosenPace("wait")
+    return ChosenPace("back", breaks.way_back(request.position, linked_at))

@@ -1,0 +1,226 @@
+"""The auction: all voters search together for the next tree, one edge away from the present one.
+
+The leader publishes an auction lot (:mod:`agents.thesis.deployments.auction_lot`). Every voter searches for the best
+chain that replaces one of its own links (:meth:`agents.thesis.deployments.bidding.Bidder.offers`), all at the same
+time and beside their control loops. The best offer is the chain that the leader would have found alone with the search
+``"one-edge"`` (thesis §3.6, algorithm 7). The leader's plan uses it instead of that search.
+
+An auction closes when all have bid, and after :data:`OPEN_S` at the latest. Late bids are dropped; the next auction
+follows soon. Lots and bids are repeated, so that lost messages cost only time. The team drives on meanwhile, and the
+plan after the auction begins where the robots are by then.
+
+The team goes on while an auction is open: to hold it until the auction closes would break the chain for several per
+cent of the time when messages are lost.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from typing import Final, Protocol
+
+from agents.policies.request import PlanRequest
+from agents.records import LogLine
+from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record
+from agents.team.allegiance import AT_ONCE_S, Allegiance
+from agents.thesis.deployments.auction_lot import AuctionLot, Bids, from_auction, to_auction
+from protocol.messages import Auction, Authority, Bid, Offer
+
+DESCRIBING: Final = "describing what is auctioned"
+BIDDING: Final = "looking for an offer"
+"""Names of the jobs beside the control loop."""
+
+OPEN_S: Final = 0.25
+"""Longest time that an auction is open."""
+
+AGAIN_S: Final = 0.08
+"""Time after which the leader repeats an open auction."""
+
+
+class LotPlanner(Protocol):
+    """The part of ``Planners`` that is used here. Pure, so that jobs can run it."""
+
+    def auction_lot(self, request: PlanRequest) -> AuctionLot:
+        """What to auction before the leader plans."""
+
+    def bid(self, auction_lot: AuctionLot, bidder: str) -> tuple[Offer, ...]:
+        """The offers of one bidder."""
+
+
+@dataclass(slots=True)
+class _Held:
+    """An open auction of this peer."""
+
+    number: int = -1
+    auction_lot: AuctionLot | None = None
+    """None until the job has described it."""
+    bidders: frozenset[str] = frozenset()
+    bids: dict[str, tuple[Offer, ...]] = field(default_factory=dict)
+    closes_s: float = math.inf
+    again_s: float = math.inf
+
+
+class Auctioneer:
+    """Bids in the leader's auctions, and holds auctions while this peer leads.
+
+    Args:
+        allegiance: tells whose auctions count, and whether this peer leads.
+        planner: this peer's planner.
+        base: name of the base station.
+    """
+
+    hears = frozenset({"auction", "bid"})
+
+    def __init__(self, allegiance: Allegiance, planner: LotPlanner, base: str) -> None:
+        self.latest: Auction | None = None
+        """The last auction of another leader that this peer took part in."""
+        self._allegiance, self._planner, self._base = allegiance, planner, base
+        self._name = allegiance.name
+        self._numbers = self._said = 0
+        self._held: _Held | None = None
+        self._bids: Bids | None = None
+        """Outcome of an auction that has closed, until the leader takes it."""
+        self._closed = False
+        """Whether one has closed during the present event."""
+        self._wanted: tuple[int, int, AuctionLot] | None = None
+        """Epoch, number and lot of the latest auction, until a job searches for offers."""
+        self._bidding: tuple[int, int] | None = None
+        """Epoch and number of the auction for which a job searches now."""
+        self._bid: Bid | None = None
+        """This peer's last bid."""
+        self._missed: frozenset[str] = frozenset()
+        self._effects: list[Effect] = []
+
+    @property
+    def next_s(self) -> float:
+        """When the open auction is repeated or closes; at once if one has just closed, so that the leader plans."""
+        if self._closed:
+            return AT_ONCE_S
+        return math.inf if self._held is None else min(self._held.again_s, self._held.closes_s)
+
+    @property
+    def busy(self) -> bool:
+        """Whether an auction is open, or its outcome waits to be taken."""
+        return self._held is not None or self._bids is not None
+
+    def hold(self, request: PlanRequest) -> list[Effect]:
+        """Begin an auction before the leader plans; only when not :attr:`busy`."""
+        self._held = _Held()
+        return [Compute(DESCRIBING, self._planner.auction_lot, (request,))]
+
+    def take(self) -> Bids | None:
+        """The outcome of a closed auction, once; without offers if the auction could not be held."""
+        bids, self._bids = self._bids, None
+        return bids
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Bid in auctions, take bids, and repeat or close an open auction."""
+        self._closed = False
+        if self._bids is not None and not self._allegiance.leads(now_s):
+            self._bids = None
+        match event:
+            case Heard(_, envelope) if isinstance(envelope.body, Auction):
+                self._hear(envelope.body, envelope.sender, envelope.incarnation, now_s)
+            case Heard(_, envelope) if isinstance(envelope.body, Bid):
+                self._count(envelope.sender, envelope.body)
+            case JobDone(job=name) if name == DESCRIBING:
+                self._open(event, now_s)
+            case JobDone(job=name) if name == BIDDING:
+                self._offer(event)
+        held = self._held
+        if held is not None and held.auction_lot is not None:
+            if now_s >= held.closes_s or held.bids.keys() >= held.bidders or not self._allegiance.leads(now_s):
+                self._close(held)
+            elif now_s >= held.again_s:
+                self._say(held, now_s)
+        self._look_for_an_offer()
+        effects, self._effects = self._effects, []
+        return effects
+
+    def _open(self, done: JobDone, now_s: float) -> None:
+        """Publish the auction, now that its lot is described."""
+        held, term = self._held, self._allegiance.term
+        if held is None:
+            return
+        if done.failure or term is None:
+            self._close(held)
+            return
+        auction_lot: AuctionLot = done.result
+        self._numbers += 1
+        held.number, held.auction_lot, held.bidders = (
+            self._numbers,
+            auction_lot,
+            frozenset((self._base, *auction_lot.robots)),
+        )
+        held.closes_s = now_s + OPEN_S
+        self._wanted = (term.epoch, held.number, auction_lot)
+        self._say(held, now_s)
+
+    def _say(self, held: _Held, now_s: float) -> None:
+        term, warrant = self._allegiance.term, self._allegiance.warrant(now_s)
+        held.again_s = now_s + AGAIN_S
+        if term is not None and warrant is not None and held.auction_lot is not None:
+            self._said += 1
+            authority = Authority(epoch=term.epoch, leader=self._name, sequence=self._said)
+            self._effects.append(Publish(to_auction(held.auction_lot, held.number, authority, warrant)))
+
+    def _hear(self, auction: Auction, sender: str, incarnation: int, now_s: float) -> None:
+        """Search for offers in a new auction; repeat the bid in a known one."""
+        if self._allegiance.take("auction", auction.authority, sender, incarnation, auction.warrant, now_s):
+            return
+        self.latest = auction
+        order = (auction.authority.epoch, auction.auction)
+        if self._bid is not None and order == (self._bid.epoch, self._bid.auction):
+            self._effects.append(Publish(self._bid))
+        elif order != self._bidding and (self._wanted is None or order != self._wanted[:2]):
+            try:
+                self._wanted = (*order, from_auction(auction))
+            except ValueError as problem:
+                self._log(f"cannot bid in auction {auction.auction} of {sender}: {problem}")
+
+    def _look_for_an_offer(self) -> None:
+        if self._wanted is not None and self._bidding is None:
+            *order, auction_lot = self._wanted
+            self._bidding, self._wanted = (order[0], order[1]), None
+            self._effects.append(Compute(BIDDING, self._planner.bid, (auction_lot, self._name)))
+
+    def _offer(self, done: JobDone) -> None:
+        """Bid what the job has found."""
+        order, self._bidding = self._bidding, None
+        if done.failure or order is None:
+            self._log(f"could not compute a bid: {done.failure}")
+            return
+        self._bid = Bid(epoch=order[0], auction=order[1], offers=done.result)
+        term = self._allegiance.term
+        if term is not None and term.epoch == self._bid.epoch:
+            self._count(self._name, self._bid)
+        else:
+            self._effects.append(Publish(self._bid))
+
+    def _count(self, bidder: str, bid: Bid) -> None:
+        held, term = self._held, self._allegiance.term
+        if held is None or term is None or (bid.epoch, bid.auction) != (term.epoch, held.number):
+            return
+        if bidder in held.bidders and all(self._is_sound(offer, held) for offer in bid.offers):
+            held.bids[bidder] = bid.offers
+
+    def _is_sound(self, offer: Offer, held: _Held) -> bool:
+        """Whether an offer names an aim of the auction, and robots of the lot, each once."""
+        assert held.auction_lot is not None
+        relays = [relay.robot for relay in offer.relays]
+        known = len(set(relays)) == len(relays) and all(robot in held.auction_lot.robots for robot in relays)
+        return offer.aim < len(held.auction_lot.aims) and known and bool(relays)
+
+    def _close(self, held: _Held) -> None:
+        """Close the auction, and keep its outcome until the leader takes it."""
+        self._held = None
+        missed = held.bidders - held.bids.keys()
+        if missed and missed != self._missed:
+            self._log(f"auction {held.number} closed without the bids of {', '.join(sorted(missed))}")
+        self._missed = missed
+        self._closed = True
+        self._bids = Bids(() if held.auction_lot is None else held.auction_lot.aims, dict(sorted(held.bids.items())))
+
+    def _log(self, text: str) -> None:
+        self._effects.append(Record(LogLine(level="warning", text=text)))

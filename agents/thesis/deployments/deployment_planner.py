@@ -1,0 +1,406 @@
+"""The deployment planner: which robots are relays, where they stand, and where the others wait.
+
+Relays stand at placements that see each other (thesis §3.3; :mod:`planning.placements.placement_graph`). The thesis
+plans a chain for where the agent is. But by the time the robots stand there the agent is elsewhere, and the chain is
+broken while they drive. So this planner compares several proposals:
+
+- the relays stay where they were sent before,
+- the cheapest chain (:mod:`agents.thesis.deployments.proposals`) for where the agent may be now, and for where it may
+be some
+  metres on.
+
+A rollout (:mod:`agents.thesis.deployments.rollout`) follows each proposal along the ways that the agent may take. The
+planner chooses the one under which the chain holds longest.
+
+The other robots are spares. One of them accompanies the agent, so that at the next corner the chain grows by a robot
+that is there already; the others stay where they are (:mod:`agents.thesis.deployments.spares`).
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping, Sequence
+from copy import copy
+from dataclasses import replace
+from functools import partial
+from typing import Final, Literal, TypeAlias
+
+import numpy as np
+from msgspec import structs
+from shapely.geometry.base import BaseGeometry
+
+from agents.policies import constants
+from agents.policies.whereabouts import Whereabouts
+from agents.thesis.deployments.auction_lot import AuctionLot, Bids
+from agents.thesis.deployments.bidding import Bidder
+from agents.thesis.deployments.proposals import Proposal
+from agents.thesis.deployments.ranging_places import RangingPlaces
+from agents.thesis.deployments.rollout import Rollout
+from agents.thesis.deployments.routed_chain import RoutedChain, Stop
+from agents.thesis.deployments.spares import Waiting
+from agents.wording import describe_place
+from planning.arrays import Floats
+from planning.cells.decomposition import CellKind
+from planning.cells.mutual_visibility import TooManyCells
+from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
+from planning.links.link_model import LinkModel
+from planning.placements.compiled_map import CompiledMap
+from planning.placements.edge_weights import NORMALISED_PENALTY
+from planning.placements.limited_links import limit_links
+from planning.radio.radio_model import RadioModel
+from planning.radio.radio_weights import transmissions, weighed_by_radio
+from planning.trees.deployment import NO_CHAIN, NoChain
+from planning.trees.redeployment import Search
+from protocol.messages import ChainReason, Offer, Placement, Plan, Point, Router
+
+PlacementKind: TypeAlias = Literal["cells", "points"]
+
+LinkEnds: TypeAlias = tuple[tuple[Point, Point], ...]
+
+REPLACED_M: Final = 0.3
+"""A router that is so near to a relay does what that does."""
+
+KEPT_PLANNERS: Final = 4
+"""Planners for other routers that are kept."""
+
+MOST_TO_PLAN_ON: Final = constants.DEPLOYMENTS.chain.most_cells
+"""Cells of a map that can be planned on, at most."""
+
+
+class DeploymentPlanner:
+    """Plans deployments between a fixed base station and one agent.
+
+    A mission builds one, from a compiled map. Every answer is a function of its arguments alone.
+
+    Args:
+        environment: the map as drawn, which decides on lines of sight.
+        base: position of the base station, metres, map frame.
+        robot_radius_m: radius of the robots' discs, metres.
+        decomposition: kind of cells; ignored if placements are points.
+        placements: ``"cells"``: relays stand in cells that see each other wholly. ``"points"``: they stand at corners
+            and on a grid, with exact lines of sight, and fewer relays do.
+        search: how to find chains (:mod:`agents.thesis.deployments.proposals`).
+        spacing_m: pitch of the grid of points, metres; None: one that suits the map.
+        base_name: name of the base station.
+        agent_name: name of the agent.
+        robot_speed_m_s: speed of the robots in rollouts.
+        agent_speed_m_s: greatest speed of the agent.
+        range_bound_m: range bound: the greatest error of a range to the agent.
+        margin_m: how far a robot may be from its place; ``environment`` is the map in which sight holds all the same
+            (:mod:`planning.environment.certain_sight`).
+        radio: by which links are weighed; needs points. None: they cost the usual.
+        routers: relays that are no robots: name → where it stands, metres.
+        may_end_at_router: whether a chain may end at one, which ranges nobody.
+        redundancy: 2: spares make a second way to the agent, which shares no relay with the chain.
+        spares_joined: whether spares wait in sight of the chain, as radio ends at walls.
+        max_link_m: greatest length of a link.
+        lanes: where robots can be in narrow doors (:mod:`planning.world.door_lanes`).
+
+    Raises:
+        NoChain: the base station is outside the map.
+        TooManyCells: the map has more cells than :data:`MOST_TO_PLAN_ON`.
+        UnfitSpacing: ``spacing_m`` is no positive distance, or gives too many points.
+        ValueError: the map has no room for such robots around the base station.
+    """
+
+    def __init__(
+        self,
+        environment: Environment,
+        base: Point,
+        robot_radius_m: float,
+        decomposition: CellKind,
+        *,
+        placements: PlacementKind = "points",
+        search: Search = "chain",
+        spacing_m: float | None = None,
+        base_name: str = "base",
+        agent_name: str = "agent",
+        robot_speed_m_s: float = 1.0,
+        agent_speed_m_s: float = 1.0,
+        range_bound_m: float = 0.2,
+        margin_m: float = 0.0,
+        radio: RadioModel | None = None,
+        routers: Mapping[str, Point] | None = None,
+        may_end_at_router: bool = True,
+        redundancy: int = 1,
+        spares_joined: bool = False,
+        max_link_m: float = math.inf,
+        lanes: BaseGeometry | None = None,
+    ) -> None:
+        if not environment.contains([base])[0]:
+            raise NoChain(f"{describe_place(base)} is outside the map")
+        self._environment, self._base, self._margin_m = environment, base, margin_m
+        self._base_name, self._agent_name = base_name, agent_name
+        self._robot_speed_m_s, self._agent_speed_m_s = robot_speed_m_s, agent_speed_m_s
+        compiled = CompiledMap(environment, decomposition, robot_radius_m, containing=base, lanes=lanes)
+        if placements == "cells":
+            _check_number(compiled)
+        self.graph = compiled.point_placements(spacing_m) if placements == "points" else compiled.cell_placements
+        self._radio, self._redundancy = radio, redundancy
+        if radio is not None:
+            self.graph = weighed_by_radio(self.graph, radio)
+        self.links = LinkModel(environment, max_link_m)
+        """Says which positions are linked without a router."""
+        self.graph = limit_links(self.graph, self.links)
+        self._geodesics = self.graph.geodesics
+        apart_m = 2 * (robot_radius_m + margin_m) + constants.DEPLOYMENTS.spares.apart_m
+        self._range = partial(
+            RangingPlaces, self.links, self._geodesics, apart_m=apart_m, agent_speed_m_s=agent_speed_m_s,
+            bound_m=range_bound_m, joined=spares_joined,
+        )  # fmt: skip
+        self._route = partial(
+            RoutedChain, base=(base_name, base), agent=agent_name, may_end=may_end_at_router,
+            robot=NORMALISED_PENALTY if radio is None else 0.0,
+        )  # fmt: skip
+        self._propose = partial(
+            Bidder, base=base, search=search, robot_speed_m_s=robot_speed_m_s, agent_speed_m_s=agent_speed_m_s,
+            apart_m=apart_m,
+        )  # fmt: skip
+        self._wait = partial(
+            Waiting, self._geodesics, robot_radius_m=robot_radius_m + margin_m, refuges=self.graph.positions,
+            speed_ratio=robot_speed_m_s / agent_speed_m_s,
+        )  # fmt: skip
+        self._others: dict[tuple[frozenset[tuple[str, Point]], LinkEnds], DeploymentPlanner] = {}
+        self._count_with(routers or {}, ())
+
+    def _count_with(self, routers: Mapping[str, Point], dead_links: LinkEnds) -> None:
+        """Build all that depends on where routers are, and which links are dead."""
+        self._routers, self._dead_links = dict(routers), dead_links
+        self.links = replace(self.links, dead=dead_links)
+        self.routing = self._route(limit_links(self.graph, self.links) if dead_links else self.graph, routers=routers)
+        self.proposer = self._propose(self.routing.graph)
+        ranging_places = self._range(routers=tuple(routers.values()))
+        self._waiting = self._wait(ranging_places=ranging_places, most_relays=self.most_relays_needed())
+
+    def among(self, routers: Mapping[str, Point] | None, dead_links: LinkEnds | None = None) -> DeploymentPlanner:
+        """The planner of the same team with other routers or dead links (None: the same). It shares all else."""
+        routers = self._routers if routers is None else routers
+        dead_links = self._dead_links if dead_links is None else dead_links
+        if (routers, dead_links) == (self._routers, self._dead_links):
+            return self
+        key = frozenset(routers.items()), dead_links
+        if key not in self._others:
+            if len(self._others) >= KEPT_PLANNERS:
+                del self._others[next(iter(self._others))]
+            self._others[key] = other = copy(self)
+            other._count_with(routers, dead_links)
+        return self._others[key]
+
+    def relays_needed(self, point: Point) -> int:
+        """Least number of relays that joins the base station to an agent at this point.
+
+        Raises:
+            NoChain: the point is outside the map, or no chain reaches it.
+        """
+        needed = int(self.proposer.relays_needed(self._in_sight([point]))[0])
+        if needed == NO_CHAIN or not self._environment.contains(self._in_sight([point]))[0]:
+            raise NoChain(self._unreachable(point))
+        return needed
+
+    def _in_sight(self, points: Sequence[Point]) -> Floats:
+        """The points (n, 2) of an agent, which may be nearer to a wall than sight is planned."""
+        return pulled_inside(self._environment, points) if self._margin_m else np.array(points)
+
+    def most_relays_needed(self) -> int:
+        """Least number of relays that suffices wherever the agent goes, as far as chains reach."""
+        return int(self.proposer.relays_needed(self.graph.probes).max())
+
+    def plan(
+        self,
+        agent: Whereabouts,
+        robots: Mapping[str, Point],
+        previous: Plan | None,
+        obstacles: Sequence[Point] = (),
+        bids: Bids | None = None,
+    ) -> Plan:
+        """Decide where every robot goes.
+
+        Args:
+            agent: whereabouts of the agent.
+            robots: positions of the robots that take part.
+            previous: the plan that stands; None before the first.
+            obstacles: places where lost robots may stand.
+            bids: offers of an auction of :meth:`auction_lot`. With None, or if nobody offers a chain, the planner
+                searches for chains itself.
+
+        Returns:
+            A plan that gives each of ``robots`` exactly one place.
+
+        Complexity: O(k N²) for each aim, k robots and N placements; then O(p t k² s) for t moments on p ways and
+        the s triangles that a line of sight passes.
+        """
+        now = agent.aims[0]
+        needed = self.proposer.relays_for(now)
+        if needed == NO_CHAIN:
+            waiting = tuple(Placement(robot=name, position=place, spare=True) for name, place in robots.items())
+            why = ChainReason(agent=agent.center, off_map=not self._environment.contains([agent.center])[0])
+            return Plan(placements=waiting, edges=(), cost=0.0, relays_needed=0, why=why)
+        robots = {name: self._inside(place) for name, place in robots.items()}
+        relays = () if previous is None else previous.relays
+        standing = self._standing(agent, robots, relays, previous)
+        names = [relay.robot for relay in relays if relay.robot in robots]
+        new = [] if bids is None else self.proposer.award(bids, robots)
+        new = new or self.proposer.chains(agent, robots, names, obstacles)
+        chosen = self._best(standing, new or [self.proposer.outward(now, robots, obstacles)], agent, robots)
+        return self._complete(chosen, agent, robots, needed, previous, obstacles)
+
+    def _second_way(
+        self,
+        chosen: Proposal,
+        used: Sequence[Router],
+        agent: Whereabouts,
+        spares: Mapping[str, Point],
+        previous: Plan | None,
+        obstacles: Sequence[Point],
+    ) -> tuple[Placement, ...]:
+        """Places of spares that make another chain, without relays of the chosen one; none if they do not suffice."""
+        if self._redundancy < 2 or not chosen.complete or not (chosen.relays or used):
+            return ()
+        taken = [*obstacles, *(relay.position for relay in chosen.relays)]
+        names = {router.name for router in used}
+        other = self.among({name: place for name, place in self._routers.items() if name not in names})
+        before = () if previous is None else tuple(structs.replace(one, spare=False) for one in previous.second_way)
+        clear = all(math.dist(relay.position, place) > self._waiting.apart_m for relay in before for place in taken)
+        standing = other._standing(agent, spares, before, previous) if before and clear else None
+        kept = [relay.robot for relay in before if relay.robot in spares]
+        new = other.proposer.chains(agent, spares, kept, taken)
+        if not new:
+            return () if standing is None else standing.relays
+        return other._best(standing, new, agent, spares).relays
+
+    def auction_lot(
+        self, agent: Whereabouts, robots: Mapping[str, Point], previous: Plan | None, obstacles: Sequence[Point] = ()
+    ) -> AuctionLot:
+        """What to auction before :meth:`plan` is asked the same question."""
+        relays = () if previous is None else previous.relays
+        inside = {name: self._inside(place) for name, place in robots.items()}
+        standing = tuple(relay.robot for relay in relays if relay.robot in robots)
+        return AuctionLot(agent.center, agent.aims, inside, standing, tuple(obstacles))
+
+    def bid(self, auction_lot: AuctionLot, bidder: str) -> tuple[Offer, ...]:
+        """The offers of one bidder in an auction (:meth:`agents.thesis.deployments.bidding.Bidder.offers`)."""
+        robots = {name: self._inside(place) for name, place in auction_lot.robots.items()}
+        return self.proposer.offers(replace(auction_lot, robots=robots), self._base_name, self._agent_name, bidder)
+
+    def _unreachable(self, point: Point) -> str:
+        """A sentence that says why no chain reaches a point."""
+        if not self._environment.contains([point])[0]:
+            return f"{describe_place(point)} is outside the map"
+        return f"no chain of relays with a radius of {self.graph.radius_m:g} m reaches {describe_place(point)}"
+
+    def _standing(
+        self, agent: Whereabouts, robots: Mapping[str, Point], relays: tuple[Placement, ...], previous: Plan | None
+    ) -> Proposal | None:
+        """The standing chain, if its relays all take part and its end still sees where the agent may be or go."""
+        if previous is None or not previous.serves or any(relay.robot not in robots for relay in relays):
+            return None
+        places = np.array([self._base, *(relay.position for relay in relays)])
+        last = places[-1]
+        sees = any(np.any(self.links.direct(last, aim.places)) for aim in agent.aims)
+        is_cut = not LinkModel(self._environment, dead=self._dead_links).carries(places[:-1], places[1:]).all()
+        if not (sees or self.routing.reaches(last, agent)) or is_cut:
+            return None
+        return Proposal(relays, True, previous.why, previous.cost, previous.total_cost_m, previous.lower_bound_m)
+
+    def _best(
+        self, standing: Proposal | None, new: list[Proposal], agent: Whereabouts, robots: Mapping[str, Point]
+    ) -> Proposal:
+        """The proposal with the best rollout; the standing chain unless another is clearly better."""
+        rollout = Rollout(
+            self.links.unmeasured, self._geodesics, self._base, agent, robots,
+            agent_speed_m_s=self._agent_speed_m_s, robot_speed_m_s=self._robot_speed_m_s,
+            routers=self.routing.routers, routers_see=self.routing.may_end, alone=self._redundancy > 1,
+        )  # fmt: skip
+        different = {proposal.relays: proposal for proposal in reversed(new)}
+
+        def worth_of(relays: tuple[Placement, ...]) -> float:
+            return rollout.worth(relays) - self._lost_on_air(relays, agent)
+
+        worth = {relays: worth_of(relays) for relays in different}
+        best = max(worth, key=lambda relays: worth[relays])
+        if standing is None:
+            return different[best]
+        stands = worth_of(standing.relays)
+        if worth[best] > stands + constants.DEPLOYMENTS.chain.keeping_s:
+            return different[best]
+        freed = [relays for relays in worth if worth[relays] > stands and self._left_behind(standing, relays, agent)]
+        return different[max(freed, key=lambda relays: worth[relays])] if freed else standing
+
+    def _lost_on_air(self, relays: tuple[Placement, ...], agent: Whereabouts) -> float:
+        """What the transmissions of a chain cost it, in seconds for which it holds; 0 unless radio weighs the links."""
+        if self._radio is None:
+            return 0.0
+        stops = self.routing.stops(_stops(relays), agent)
+        lengths_m = np.hypot(*np.diff([place for _, place in stops], axis=0).T)
+        return constants.DEPLOYMENTS.chain.transmission_s * float(transmissions(self._radio, lengths_m).sum())
+
+    def _left_behind(self, standing: Proposal, kept: tuple[Placement, ...], agent: Whereabouts) -> bool:
+        """Whether these are relays of the standing chain, and all its others are replaced, or far from the agent."""
+        others = set(standing.relays) - set(kept)
+        if not others or not set(kept) < set(standing.relays):
+            return False
+        far_m = constants.DEPLOYMENTS.reach.reach_s * self._agent_speed_m_s
+        here = self._inside(agent.center)
+        nodes = self._routers.values()
+        needed = [one.position for one in others if all(math.dist(one.position, node) > REPLACED_M for node in nodes)]
+        return all(self._geodesics.length(place, here) > far_m for place in needed)
+
+    def _complete(
+        self,
+        chosen: Proposal,
+        agent: Whereabouts,
+        robots: Mapping[str, Point],
+        needed: int,
+        previous: Plan | None,
+        obstacles: Sequence[Point],
+    ) -> Plan:
+        """The plan of the chosen chain, with a place for each spare."""
+        relays = chosen.relays
+        edges, routers = self.routing.links(_stops(relays), agent if chosen.complete else None)
+        manned = {relay.robot for relay in relays}
+        spares = {name: place for name, place in robots.items() if name not in manned}
+        second = self._second_way(chosen, routers, agent, spares, previous, obstacles)
+        spares = {name: place for name, place in spares.items() if name not in {relay.robot for relay in second}}
+        before = (
+            {} if previous is None else {place.robot: place.position for place in previous.placements if place.spare}
+        )
+        chain = [self._base, *(relay.position for relay in relays)]
+        taken = [*obstacles, *(relay.position for relay in second)]
+        waiting = {relay.robot: relay.position for relay in second}
+        waiting |= self._waiting.places(agent, chain, spares, before, taken)
+        placements = tuple(Placement(robot=name, position=place, spare=True) for name, place in waiting.items())
+        why = chosen.why
+        if previous is not None and relays == previous.relays and edges != previous.edges:
+            why = agent.aims[0].why  # the robots stay, and the chain runs over other routers
+        return Plan(
+            placements=(*relays, *placements), edges=edges, routers=routers,
+            second=tuple(relay.robot for relay in second), cost=chosen.cost,
+            total_cost_m=chosen.total_cost_m, lower_bound_m=chosen.lower_bound_m, relays_needed=needed,
+            why=why,
+        )  # fmt: skip
+
+    def _inside(self, place: Point | Floats) -> Point:
+        """The nearest place where a robot can be. The agent may be thinner, and positions arrive late."""
+        x, y = self._geodesics.nearest(place)
+        return float(x), float(y)
+
+
+def _stops(relays: Sequence[Placement]) -> list[Stop]:
+    return [(relay.robot, relay.position) for relay in relays]
+
+
+def _check_number(compiled: CompiledMap) -> None:
+    """Raise TooManyCells before their mutual visibility is computed, which takes long."""
+    name, kind, number = compiled.environment.name, compiled.kind, len(compiled.cells)
+    most = constants.DEPLOYMENTS.chain.most_cells
+    if number > most:
+        raise TooManyCells(
+            f"map {name!r} has {number} {kind} cells, and at most {most} can be planned on: "
+            f"{remedy_for(kind)}, or use placements on points"
+        )
+
+
+def remedy_for(kind: CellKind) -> str:
+    """What the user can do to get fewer cells of this kind."""
+    return "use inflection cells" if kind == "aspect" else "simplify it, a grid by a larger tolerance"

@@ -1,0 +1,125 @@
+"""Ranging places: where a spare learns most about the agent.
+
+The control law is that of :mod:`estimation.control.look_ahead`. A robot goes to the place from which a range is
+expected to leave least of the feasible set. The prediction takes the set as it will be in a moment, grown by what the
+agent can walk, and cuts it with ranges from the last relays and from that place. So the robots do not all measure along
+one line, from which nobody can tell the agent from its mirror image.
+
+This costs the chain nothing. Relays stand where the chain needs them; only a spare goes to a ranging place, and that is
+so near to the agent that the spare is at hand when the chain has to grow. Of an agent that announces its way nothing is
+to be learned; a place that sees it is then as good as any, and the nearest is chosen.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from agents.policies import constants
+from agents.policies.whereabouts import Whereabouts
+from estimation.exact_sets.predicted_shares import predict_shares
+from planning.arrays import Bools, Floats
+from planning.links.link_model import LinkModel
+from planning.paths.polyline import walk
+from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
+    from planning.paths.geodesic import GeodesicMap
+
+
+class RangingPlaces:
+    """Chooses ranging places.
+
+    Args:
+        environment: the map as drawn, or the link model on it.
+        geodesics: shortest paths of the robots.
+        apart_m: least distance between the places of two robots.
+        agent_speed_m_s: greatest speed of the agent.
+        bound_m: range bound: the greatest error of a range.
+        joined: whether radio may end at walls, so that spares have to stay in sight of the chain.
+        routers: places of relays that are no robots, metres.
+    """
+
+    def __init__(
+        self,
+        environment: Environment | LinkModel,
+        geodesics: GeodesicMap,
+        *,
+        apart_m: float,
+        agent_speed_m_s: float,
+        bound_m: float,
+        joined: bool = False,
+        routers: Sequence[Point] = (),
+    ) -> None:
+        self._constants = chosen = constants.DEPLOYMENTS.ranging
+        self._links, self._geodesics, self._apart_m = LinkModel.of(environment), geodesics, apart_m
+        self._joined, self._routers = joined, routers
+        self._ahead_m, self._bound_m = chosen.ahead_s * agent_speed_m_s, bound_m
+        turns = np.arange(chosen.directions) * (2.0 * math.pi / chosen.directions)
+        self._ring = np.concatenate([near * np.column_stack([np.cos(turns), np.sin(turns)]) for near in chosen.near_m])
+
+    def choose(
+        self,
+        agent: Whereabouts,
+        relays: Sequence[Point],
+        robot: Point,
+        stays: Point | None,
+        taken: Sequence[Point],
+    ) -> Point | None:
+        """The best place for a robot; None if there is no room near the agent.
+
+        Args:
+            agent: whereabouts of the agent.
+            relays: positions of the base station and the relays, from the base station outward.
+            robot: position of the robot, in free space.
+            stays: place that the robot keeps unless another one is clearly better; None if it has none.
+            taken: places of others.
+
+        Complexity: O(c m²) for c places and m points of the set, and a geodesic for each place.
+        """
+        chosen = self._constants
+        points = np.concatenate([agent.aims[0].places, *(walk(way, np.array([self._ahead_m])) for way in agent.ways)])
+        last = relays[-chosen.anchors :]
+        anchors = [relay for relay, seen in zip(last, self._sight(last, points), strict=True) if seen > 0.5]
+        ring = np.array(agent.center) + self._ring
+        near = self._apart_m < math.dist(robot, agent.center) < max(chosen.near_m)
+        own = np.reshape([place for place, fits in ((stays, stays), (robot, near)) if fits], (-1, 2))
+        places = np.concatenate([ring[self._geodesics.environment.contains(ring)], own])
+        gaps = np.hypot(*(places[:, None] - np.reshape(taken, (-1, 2))).transpose(2, 0, 1))
+        places = places[(gaps.min(axis=1, initial=np.inf) > self._apart_m) & self.are_joined(places, relays)]
+        if len(places) == 0:
+            return None
+        stops = np.empty((len(places), len(anchors) + 1, 2))
+        stops[:, :-1], stops[:, -1] = np.reshape(anchors, (-1, 2)), places
+        left = predict_shares(points, stops, self._bound_m, False)
+        seen = self._sight(places, points)
+        costs_m = chosen.halving_m * seen * np.log2(left) + chosen.unseen_m * (1.0 - seen)
+        costs_m += self._geodesics.lengths(robot, places) + self._way_on(agent, places)
+        if stays is not None:
+            costs_m -= chosen.settled_m * (np.hypot(*(places - np.array(stays)).T) == 0.0)
+        x, y = places[int(np.argmin(costs_m))].tolist()
+        return x, y
+
+    def _way_on(self, agent: Whereabouts, places: Floats) -> Floats:
+        """How far it is from each place (c, 2) to where the agent goes on, (c,), metres: the expected length.
+
+        A robot that goes back for a better range loses that way twice, and for good if the agent is as fast.
+        """
+        ends = [self._geodesics.nearest(walk(way, np.array([self._constants.onward_m]))[0]) for way in agent.ways]
+        return np.asarray(agent.chances @ np.array([self._geodesics.lengths(end, places) for end in ends]))
+
+    def are_joined(self, places: Sequence[Point] | Floats, relays: Sequence[Point]) -> Bools:
+        """Which places, (c, 2) metres, are in sight of base station, relay or router: who is there hears the team."""
+        if not self._joined:
+            return np.ones(len(places), dtype=np.bool_)
+        return self._sight(places, np.reshape([*relays, *self._routers], (-1, 2))) > 0.0
+
+    def _sight(self, places: Sequence[Point] | Floats, points: Floats) -> Floats:
+        """Share of the set that is in sight of each place, (c,)."""
+        pairs = np.repeat(np.reshape(places, (-1, 2)), len(points), axis=0), np.tile(points, (len(places), 1))
+        seen = np.asarray(self._links.direct(*pairs))
+        return np.mean(seen.reshape(-1, len(points)), axis=1)  # type: ignore[no-any-return]

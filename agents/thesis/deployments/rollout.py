@@ -1,0 +1,170 @@
+"""The rollout of a proposed deployment: everybody moves on for some seconds, and the chain holds for so long."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+import numpy as np
+
+from agents.policies import constants
+from agents.policies.whereabouts import Whereabouts
+from planning.arrays import Bools, Floats
+from planning.environment import Environment
+from planning.links.chain_holds import chain_holds
+from planning.links.link_model import LinkModel
+from planning.paths.geodesic import GeodesicMap
+from planning.paths.polyline import length, walk
+from protocol.messages import Placement, Point
+
+
+class Prospect:
+    """Tells how long a moving team keeps base station and agent joined, for each way that the agent may take.
+
+    Args:
+        environment: the map as drawn, or the link model on it.
+        agent: its whereabouts, with p ways.
+        agent_speed_m_s: its speed on them.
+        routers: (R, 2) float, metres: relays that are no robots.
+        routers_see: whether a chain may end at a router.
+    """
+
+    def __init__(
+        self,
+        environment: Environment | LinkModel,
+        agent: Whereabouts,
+        agent_speed_m_s: float,
+        routers: Floats,
+        *,
+        routers_see: bool,
+    ) -> None:
+        self._constants = constants.DEPLOYMENTS.rollout
+        self._environment = environment
+        self._routers, self._blind = routers, 0 if routers_see else len(routers)
+        step_s = self._constants.step_s
+        self.times_s = np.arange(step_s, self._constants.foresight_s + step_s / 2, step_s)
+        """(t,) float: the moments that are checked, seconds from now."""
+        self._counts_s = np.exp(-self.times_s / self._constants.fading_s)
+        """What each moment counts, (t,)."""
+        self._chances = agent.chances
+        self._agent = np.stack([walk(way, self.times_s * agent_speed_m_s) for way in agent.ways])
+
+    def holds(self, team: Floats) -> Bools:
+        """Whether the chain holds, (p, t), on each way at each moment.
+
+        Args:
+            team: positions in metres, base station first, (t, k, 2) float; the same whatever the agent does.
+        """
+        return self._holds(team, self._agent)
+
+    def holds_at_last(self, team: Sequence[Point]) -> Bools:
+        """Whether the chain holds at the last moment, (p,), if the team stands at these places by then."""
+        return self._holds(np.array([team]), self._agent[:, -1:])[:, 0]
+
+    def _holds(self, team: Floats, agent: Floats) -> Bools:
+        routers = np.broadcast_to(self._routers, (len(team), *self._routers.shape))
+        everybody = np.concatenate((team, routers), axis=1) if len(self._routers) else team
+        return chain_holds(self._environment, everybody, agent, self._blind)
+
+    def value(self, holds: Bools) -> Floats:
+        """Seconds for which the chain holds on each way, (p,), later ones counting less; ``holds`` is (p, t)."""
+        return np.array([self._constants.step_s * float(self._counts_s[row].sum()) for row in holds])
+
+    def expect(self, worth_s: Floats) -> float:
+        """Mean over the ways, by their chances, of what has these values (p,) on them."""
+        return float(self._chances @ worth_s)
+
+    def worth(self, team: Floats) -> float:
+        """Expected seconds of a chain, for a team as in :meth:`holds`; one broken at the end stays broken for long."""
+        holds = self.holds(team)
+        broken_s = self._constants.rest * self._constants.hopeless_s
+        return self.expect(self.value(holds) - broken_s * ~holds[:, -1])
+
+
+class Rollout:
+    """Compares the relays that could be sent from one moment on.
+
+    Args:
+        environment: the map as drawn, or the link model on it.
+        geodesics: shortest paths of the robots.
+        base: position of the base station.
+        agent: its whereabouts.
+        robots: their positions, in free space.
+        agent_speed_m_s: speed of the agent on its ways.
+        robot_speed_m_s: speed of the robots on shortest paths.
+        routers: as for a :class:`Prospect`.
+        routers_see: likewise.
+        alone: whether only relays join, and no robot that happens to stand well.
+    """
+
+    def __init__(
+        self,
+        environment: Environment | LinkModel,
+        geodesics: GeodesicMap,
+        base: Point,
+        agent: Whereabouts,
+        robots: Mapping[str, Point],
+        *,
+        agent_speed_m_s: float,
+        robot_speed_m_s: float,
+        routers: Floats,
+        routers_see: bool,
+        alone: bool = False,
+    ) -> None:
+        self._alone = alone
+        self._constants = constants.DEPLOYMENTS.rollout
+        self._prospect = Prospect(environment, agent, agent_speed_m_s, routers, routers_see=routers_see)
+        self._geodesics, self._base, self._robots = geodesics, base, robots
+        self._driven_m = self._prospect.times_s * robot_speed_m_s
+        self._robot_speed_m_s = robot_speed_m_s
+        self._ways: dict[tuple[str, Point], Floats] = {}
+
+    def worth(self, relays: Sequence[Placement]) -> float:
+        """How good it is to send these relays, in expected seconds of a chain.
+
+        The relays drive to their places. All other robots stay where they are.
+
+        Complexity: one shortest path for each new pair of robot and place; O(p t k² s) for t moments on p ways, k
+        robots, and the s triangles that a line of sight passes.
+        """
+        places = {relay.robot: relay.position for relay in relays}
+        tracks = [np.broadcast_to(self._base, (len(self._driven_m), 2))]
+        for name, place in self._robots.items():
+            if name in places:
+                tracks.append(walk(self._to(name, places[name]), self._driven_m))
+            elif not self._alone:
+                tracks.append(np.broadcast_to(place, (len(self._driven_m), 2)))
+        holds = self._prospect.holds(np.stack(tracks, axis=1))
+        worth_s = self._prospect.value(holds) - self._constants.relay_s * len(relays)
+        broken = ~holds[:, -1]
+        if broken.any():
+            worth_s -= self._constants.rest * np.where(broken, self._broken_after_s(places), 0.0)
+        return self._prospect.expect(worth_s)
+
+    def _broken_after_s(self, places: Mapping[str, Point]) -> Floats:
+        """How long after the last moment the chain stays broken, (p,), if it is broken then."""
+        farthest_m = max((length(self._to(name, place)) for name, place in places.items()), default=0.0)
+        hopeless_s = self._constants.hopeless_s
+        arrives_s = min(max(farthest_m / self._robot_speed_m_s - self._constants.foresight_s, 0.0), hopeless_s)
+        return np.where(self._prospect.holds_at_last([self._base, *places.values()]), arrives_s, hopeless_s)
+
+    def _to(self, name: str, place: Point) -> Floats:
+        if (name, place) not in self._ways:
+            self._ways[name, place] = self._geodesics.path(self._robots[name], place)
+        return self._ways[name, place]
+
+
+class Haste:
+    """Takes the place of a rollout for goals that are near: the sooner all get on, the better.
+
+    Args:
+        goals: of the k members, metres.
+        speed_m_s: of the robots.
+    """
+
+    def __init__(self, goals: Sequence[Point], speed_m_s: float) -> None:
+        self._goals, self._speed_m_s = np.array(goals), speed_m_s
+        self.times_s = np.array([0.6, 1.2, 1.8])  # what comes later is hardly ever released
+
+    def worth(self, team: Floats) -> float:
+        """Less the seconds that members at these places, (t, k, 2) metres, still have to drive: the mean over time."""
+        return -float(np.hypot(*(team - self._goals).T).sum()) / len(team) / self._speed_m_s

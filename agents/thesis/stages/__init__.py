@@ -1,0 +1,4 @@
+"""How do robots drive in the thesis' certified stages?
+
+Start with :mod:`agents.thesis.stages.stage_follower`.
+"""

@@ -1,0 +1,75 @@
+"""Robots that stand too near to each other or to a wall come clear before the motion begins that is planned for them.
+
+Somebody has pushed or carried them there, or their localisation has corrected itself. The moves that clear them become
+the first stages of the motion (:mod:`planning.motion.coming_clear`). A robot without room for that takes no part, and
+all others drive around it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+
+import numpy as np
+
+from agents.mission import Mission
+from agents.team.motion_message import to_motion
+from agents.thesis.stages.certificate_judge import Judge
+from agents.thesis.stages.movement_authority import Onset
+from planning.arrays import Floats
+from planning.motion.coming_clear import come_clear
+from planning.paths.geodesic import GeodesicMap
+from planning.scheduling.continuation import assemble
+from protocol.messages import OrderedMotion, Point
+
+
+def clear_onset(
+    mission: Mission, geodesics: GeodesicMap, judge: Judge, onset: Onset, lost: Mapping[str, Floats]
+) -> tuple[Onset, dict[str, Point]]:
+    """The onset after the moves that clear the robots, and those without room, with their places.
+
+    Args:
+        mission: names the base station, and says how large and fast the robots are.
+        geodesics: has the space of their centres.
+        judge: certifies the moves; if it refuses them, who should move has no room.
+        onset: where everybody stands.
+        lost: lost robot → places where it may be, (m, 2) float, metres.
+    """
+    robots = [name for name in onset.places if name != mission.base_station.name]
+    if not robots or onset.kept is not None:
+        return onset, {}
+    starts = np.array([onset.places[name] for name in robots])
+    clearing = come_clear(geodesics, starts, mission.clear_radius_m, list(lost.values()))
+    hemmed_in = {robots[row]: onset.places[robots[row]] for row in clearing.hemmed_in}
+    ends = {name: (float(x), float(y)) for name, (x, y) in zip(robots, clearing.places, strict=True)}
+    places = {name: ends.get(name, place) for name, place in onset.places.items() if name not in hemmed_in}
+    kept = None
+    if clearing.moves:
+        kept = _order(mission, onset, places, dict(zip(robots, clearing.pieces(starts), strict=True)))
+        if judge(kept):
+            refused = {robots[row]: onset.places[robots[row]] for row in clearing.moves}
+            others = {name: place for name, place in onset.places.items() if name not in refused}
+            obstacles = {name: np.array([place]) for name, place in refused.items()}
+            onset, hemmed_in = clear_onset(
+                mission, geodesics, judge, replace(onset, places=others), {**lost, **obstacles}
+            )
+            return onset, refused | hemmed_in
+    return replace(onset, places=places, kept=kept), hemmed_in
+
+
+def _order(
+    mission: Mission, onset: Onset, members: Collection[str], pieces: Mapping[str, list[Floats]]
+) -> OrderedMotion:
+    """The moves of the robots as a motion, in which the base station stands."""
+    base = mission.base_station.name
+    stands = [np.array([onset.places[base]])] * len(next(iter(pieces.values())))
+    schedule = assemble(
+        list(members),
+        [pieces.get(name, stands) for name in members],
+        [0.0 if name == base else mission.clear_radius_m for name in members],
+        mission.least_speed_m_s,
+    )
+    first = onset.first_stage
+    return to_motion(
+        schedule, plan=onset.plan, revision=onset.revision, first_stage=first, released=first - 1, connection="none"
+    )

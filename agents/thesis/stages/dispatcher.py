@@ -1,0 +1,369 @@
+"""The dispatcher: begins motions at a standstill, releases their stages, and starts afresh when it must.
+
+All motions that follow each other without a standstill are one *plan*, and each changed motion is a *revision* of it. A
+plan goes on while all robots that take part accept its revisions. It ends when a robot is lost, refuses a revision, or
+has forgotten the plan. Then the leader orders everybody to hold. When all robots say that they stand, the next plan
+begins from there. A lost robot that is heard again stops nobody: it stands, and the next revision takes it in.
+
+Others keep clear of wherever a lost robot may be (:mod:`agents.thesis.stages.lost_robots`), and of where a robot stands
+that takes no part in a plan, since it does not get on (:mod:`agents.thesis.stages.stragglers`) or the planner has left
+it out.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+
+from agents.hardware.path_follower import ASTRAY_M
+from agents.leading.orders import has_heard
+from agents.records import Advance
+from agents.thesis.stages.lost_robots import LostRobots
+from agents.thesis.stages.movement_authority import HORIZON_S, MovementAuthority, Onset
+from agents.thesis.stages.stragglers import STILL_M_S, Stragglers
+from planning.arrays import Floats
+from protocol.messages import Authority, OrderedMotion, Point, State
+
+if TYPE_CHECKING:
+    from agents.thesis.stages.motion_planner import PlannedMotion
+
+
+FIRST: Final = Authority(epoch=0, leader="", sequence=0)
+"""Before all orders."""
+
+LATE_S: Final = 0.2
+"""Time after which more may be due although nobody has got on: a robot that is late holds up the others less and less.
+"""
+
+LEAST_HORIZON_S: Final = 0.41
+"""A little more than a stage. With less, robots stand after each until the leader has heard of it and answered, and an
+agent that is as fast gets away."""
+
+PATIENCE_S: Final = 2.0
+"""After this time without accepting a revision, a robot that speaks has forgotten the plan. After this time without
+answering an order to hold, it does not hear the leader."""
+
+
+class Dispatcher:
+    """See the module.
+
+    Args:
+        base: name of the base station.
+        position: its position, metres, map frame.
+        lost: all robots of the roster, until they are heard.
+        epoch: epoch of the leader's term.
+        braking_s: longest time that a robot needs to stand.
+    """
+
+    def __init__(self, base: str, position: Point, lost: LostRobots, epoch: int, braking_s: float = 0.0) -> None:
+        self._horizon_s = max(HORIZON_S + braking_s, LEAST_HORIZON_S)
+        self._base, self._position, self._epoch = base, position, epoch
+        self._lost = lost
+        self._authority: MovementAuthority | None = None
+        self._ended: MovementAuthority | None = None
+        """That of the plan before, until the next one begins."""
+        self._heading: Mapping[str, Point] = {}
+        self._plan = 0
+        """Number of the present plan, or of the next."""
+        self._asked = False
+        """Whether the leader has asked for a motion of that plan."""
+        self._held: Authority | None = None
+        """The first order to hold since the last plan ended."""
+        self._held_s = 0.0
+        self._heard_s: dict[str, float] = {}
+        """Since when each robot has been heard without a break."""
+        self._ordered: Authority | None = None
+        """The first order of the present revision."""
+        self._ordered_s = 0.0
+        self._states: dict[str, State] = {}
+        self._reported_s: dict[str, float] = {}
+        """When each robot reported last."""
+        self._willing_s: dict[str, float] = {}
+        """When each robot last drove or refused nothing. One that cannot get back to its way does neither."""
+        self._stragglers = Stragglers(braking_s)
+        self.aside: dict[str, Point] = {}
+        """Robots that are heard, but take no part in the plan, and where they stand. Read only."""
+        self._returning: dict[str, Authority] = {}
+        """Lost robots that are heard again while a plan is under way, and the last order given before. The plan goes
+        on, and keeps clear of where they may be until they stand."""
+        self._joining = set[str]()
+        """Those that stand: the next revision takes them in."""
+        self._offered: dict[str, Point] = {}
+        """Those of them that are in the question under way."""
+        self._last: Authority | None = None
+        """The last order given."""
+        self._excused, self._halted = frozenset[str](), False
+        """Robots that take part in no plan, as an operator wants it, and whether nobody does."""
+        self.cut_off: set[str] = set()
+        """Robots that are aside, and get no further try. A program may name some."""
+        self.reports: list[str] = []
+        """Sentences that say why plans ended. The reader empties the list."""
+        self.forgotten = False
+        """Whether a plan ended because a robot forgot it or does not get on. Then the leader plans at once; after a
+        refusal it waits until planning is due, since the robot may refuse again. The reader resets it."""
+        self.awaited = False
+        """Whether a robot waits for a revision that takes it into the plan. The reader resets it."""
+        self.news = False
+        """Whether there is something new to order."""
+        self._due = False
+        """Whether robots have progressed since the last release, so that more may be due."""
+        self._looked_s = self._began_s = -math.inf
+        """When more was released last, if it was due, and when the slowest robot began its stage."""
+        self._permitted = True
+
+    @property
+    def motion(self) -> OrderedMotion | None:
+        """The motion to order; None: everybody holds."""
+        return None if self._authority is None else self._authority.motion
+
+    @property
+    def pressing(self) -> bool:
+        """Whether a robot has yet to answer the last order."""
+        if self._authority is None:
+            return bool(self._states) and not self._all_stand()
+        return bool(self._authority.undecided)
+
+    @property
+    def advance(self) -> Advance | None:
+        """Progress of the motion under way; None if everybody holds."""
+        return None if self._authority is None else self._authority.advance()
+
+    @property
+    def ordered_s(self) -> float:
+        """When the present revision was first ordered."""
+        return self._ordered_s
+
+    @property
+    def heading(self) -> Mapping[str, Point]:
+        """Goals of the motion under way; empty if there is none, or if it ends before them."""
+        return self._heading
+
+    @property
+    def places(self) -> dict[str, Point]:
+        """Where the base station is, and the robots that are heard."""
+        return {self._base: self._position, **{robot: state.position for robot, state in self._states.items()}}
+
+    @property
+    def lost(self) -> dict[str, Floats]:
+        """Robot that takes no part → places where it may be, (m, 2) float, metres."""
+        return self._lost.places | {robot: np.array([place]) for robot, place in self.aside.items()}
+
+    def note_order(self, authority: Authority, now_s: float) -> bool:
+        """Note the authority under which the leader gave the last order; whether it was the first of a revision."""
+        self.news, self._last = False, authority
+        if self._authority is None:
+            if self._held is None:
+                self._held, self._held_s = authority, now_s
+        elif self._ordered is None:
+            self._ordered, self._ordered_s = authority, now_s
+            return True
+        return False
+
+    def hear(self, robot: str, state: State, now_s: float) -> None:
+        """Take a robot's report of its position and progress."""
+        before, passed_s = self._states.get(robot), now_s - self._reported_s.get(robot, now_s)
+        self._states[robot], self._reported_s[robot] = state, now_s
+        if before is None:
+            self._heard_s[robot] = now_s
+            self._returning[robot] = self._last or FIRST
+            if self._authority is None or not self._lost.may_be_at(robot, state.position):
+                self._begin_afresh("")
+        elif self._authority is None:
+            return
+        elif robot in self._returning:
+            if not self._lost.may_be_at(robot, state.position):
+                self._begin_afresh("")  # it may have gone on, or back, until it heard this leader
+            elif state.progress is None and has_heard(state, self._returning[robot]) and state.velocity == (0.0, 0.0):
+                del self._returning[robot]
+                self._lost.find(robot)
+                if robot in self._excused:
+                    self.aside[robot] = state.position
+                else:
+                    self._joining.add(robot)
+                    self.awaited = True
+        elif robot in self.aside:
+            self._look_after(robot, before, state, now_s)
+        elif why := self._stragglers.watch(robot, before, state, passed_s):
+            self._stragglers.set_aside(robot, now_s)
+            self.give_up(why)
+        else:
+            self._judge(self._authority, robot, before, state, now_s)
+
+    def lose(self, robot: str, now_s: float) -> None:
+        """Go on without a robot."""
+        state, plan = self._states.pop(robot), self._authority or self._ended
+        if self._returning.pop(robot, None) is not None:
+            return
+        followed = plan is not None and robot in plan.robots and _plan(state) == (self._epoch, plan.motion.plan)
+        self._lost.lose(robot, state, plan if followed else None, now_s)
+        self.aside.pop(robot, None)
+        self._stragglers.forget(robot)
+        self._begin_afresh("")
+
+    def deaf(self, now_s: float) -> tuple[str, ...]:
+        """Robots that are heard but have not answered the order to hold within :data:`PATIENCE_S`.
+
+        A robot that is first heard while that order stands has the same time to answer, from then on.
+        """
+        held = self._held
+        if self._authority is not None or held is None:
+            return ()
+        return tuple(
+            robot
+            for robot, state in self._states.items()
+            if now_s - max(self._held_s, self._heard_s[robot]) > PATIENCE_S and not has_heard(state, held)
+        )
+
+    def excuse(self, robots: Iterable[str], *, everybody: bool) -> None:
+        """Plan without these robots from now on, or without everybody. If that is new, all hold first."""
+        before, self._excused = self._excused, frozenset(robots)
+        halted, self._halted = self._halted, everybody
+        if (before, halted) != (self._excused, everybody):
+            self._begin_afresh("")
+
+    def give_up(self, why: str) -> None:
+        """End the plan under way: all hold, and the leader plans anew at once."""
+        self._begin_afresh(why)
+        self.forgotten = True
+
+    @property
+    def newcomers(self) -> frozenset[str]:
+        """Robots that are heard, and have yet to join the plan under way."""
+        return frozenset(self._joining | self._returning.keys())
+
+    def permit(self, permitted: bool) -> None:
+        """Allow or stop the release of further stages: a motion to another tree waits until that is in force."""
+        self._due = self._due or permitted
+        self._permitted = permitted
+
+    def release(self, now_s: float, more_s: float = 0.0) -> None:
+        """Release all stages that are due, or will be within ``more_s``."""
+        authority = self._authority
+        if not self._permitted or authority is None or not (self._due or now_s >= self._looked_s + LATE_S):
+            return
+        if authority.finished > authority.released:
+            self._began_s = now_s
+        if authority.release(self._horizon_s + more_s, now_s - self._began_s):
+            self.news = True
+        self._due, self._looked_s = False, now_s
+
+    @property
+    def lead_s(self) -> float:
+        """How long the robots take to reach the onset."""
+        return 0.0 if self._authority is None else self._authority.lead_s()
+
+    def onset(self, now_s: float) -> Onset | None:
+        """Where the next motion can begin if no further stage is released; None until everybody stands."""
+        if self._authority is not None:
+            self._authority.prune()
+            onset = self._authority.onset()
+            self._offered = {robot: self._states[robot].position for robot in self._joining}
+            return replace(onset, places={**onset.places, **self._offered})
+        standing = [state.position for state in self._states.values()]
+        if not self._all_stand() or not self._lost.settle(standing, now_s):
+            return None
+        everybody = {name: state.position for name, state in self._states.items()}
+        wanted = {name: place for name, place in everybody.items() if name not in self._excused}
+        ready = {name: place for name, place in wanted.items() if not self._stragglers.rests(name, now_s)}
+        ready = ready or wanted  # if all rest, nobody is held up by trying them now
+        self.aside = {name: place for name, place in everybody.items() if name not in ready}
+        self._asked = True
+        return Onset(self._plan, 0, 0, {self._base: self._position, **ready})
+
+    def take(self, planned: PlannedMotion, now_s: float) -> bool:
+        """Take a motion over unless its plan has ended or nobody would move or join; whether it was taken."""
+        motion, known = planned.motion, self._authority
+        if motion.plan != self._plan or (known is not None and known.over and not (_moves(motion) or self._offered)):
+            return False
+        if known is None:
+            self._authority = MovementAuthority(self._epoch, motion, list(planned.option.goals))
+            self._held = self._ended = None
+            self._lost.begin()
+        else:
+            known.revise(motion, [*planned.option.goals])
+        for robot in self._states if known is None else self._offered:
+            if robot not in planned.option.goals and robot not in self.aside:
+                self.aside[robot] = self._states[robot].position
+                self._stragglers.set_aside(robot, now_s)
+        self._joining -= self._offered.keys()
+        self._heading = planned.option.goals if planned.arrives else {}
+        self._ordered, self.news, self._due = None, True, True
+        return True
+
+    def _judge(self, authority: MovementAuthority, robot: str, before: State, state: State, now_s: float) -> None:
+        """Note a robot's progress; end the plan if the robot has left it, refuses it, or does not answer."""
+        finished = authority.finished
+        if state.progress is not None and authority.hear(robot, state.progress):
+            self._due = True
+            if authority.finished > finished:
+                self._began_s = now_s
+        if not state.refusing or state.velocity != (0.0, 0.0):
+            self._willing_s[robot] = now_s
+        ours = (self._epoch, self._plan)
+        if _plan(before) == ours and (_plan(state) != ours or _turned(state)):
+            self.give_up(f"{robot} has stopped following plan {self._plan}")
+        elif self._ordered is None or robot not in authority.undecided:
+            if now_s - self._willing_s.setdefault(robot, now_s) > PATIENCE_S:  # no revision may come for long
+                self._begin_afresh(state.refusing)
+        elif state.refusing and has_heard(state, self._ordered):
+            revision = authority.motion.revision
+            self._begin_afresh(f"{robot} refused revision {revision} of plan {self._plan}: {state.refusing}")
+        elif now_s - self._ordered_s > PATIENCE_S:
+            self._begin_afresh(f"{robot} has not accepted a revision for {PATIENCE_S:g} s")
+
+    def _look_after(self, robot: str, before: State, state: State, now_s: float) -> None:
+        """Take a robot in again that was set aside, when it stands elsewhere or has rested."""
+        if state.position == before.position and math.dist(state.position, self.aside[robot]) > ASTRAY_M:
+            self._stragglers.forget(robot)
+            self._begin_afresh(f"{robot} has moved")
+        elif robot not in self._excused | self.cut_off and not self._stragglers.rests(robot, now_s):
+            self._begin_afresh(f"{robot} gets another try")
+        else:
+            return
+        self.forgotten = True
+
+    def _begin_afresh(self, why: str) -> None:
+        if why:
+            self.reports.append(f"{why}: all robots hold, then a new plan begins")
+        self.news = True
+        if self._authority is not None:
+            self._ended, self._authority, self._held = self._authority, None, None
+        for robot in self._returning:
+            self._lost.find(robot)
+        self._returning.clear()
+        self._joining.clear()
+        self._willing_s.clear()
+        self._offered = {}
+        self._ordered, self._heading = None, {}
+        self._plan += self._asked  # what is being planned is out of date
+        self._asked = False
+
+    def _all_stand(self) -> bool:
+        return self._held is not None and all(self._stands(robot) for robot in self._states)
+
+    def _stands(self, robot: str) -> bool:
+        """Whether a robot has heard the order to hold, and says that it stands and follows no motion.
+
+        One that is stuck may try for long to settle where it says that it is.
+        """
+        state, held = self._states[robot], self._held
+        still = math.hypot(*state.velocity) < STILL_M_S or robot in self._stragglers
+        return held is not None and state.progress is None and has_heard(state, held) and still
+
+
+def _moves(motion: OrderedMotion) -> bool:
+    """Whether any scheduled member moves."""
+    return any(way.scheduled and len(way.waypoints) > 1 for way in motion.ways)
+
+
+def _plan(state: State) -> tuple[int, int] | None:
+    return None if state.progress is None else (state.progress.epoch, state.progress.plan)
+
+
+def _turned(state: State) -> bool:
+    """Whether a robot has turned back for want of a leader."""
+    return state.progress is not None and state.progress.retreat is not None

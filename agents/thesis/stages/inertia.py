@@ -1,0 +1,70 @@
+"""What a robot heeds if its body cannot stand at once.
+
+The body is told its way as far as the robot may go, so that it can stand at the end. If it is to stand before, it
+brakes along its way. Meanwhile the robot keeps its motion and says how far it has come; it forgets a motion only when
+its body surely stands.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+from agents.hardware.path_follower import STANDING, Leg
+from agents.role import Drive
+from agents.thesis.stages.tolerance import BodyTolerance
+from protocol.messages import Point
+
+SOON_S: Final = 0.03
+"""Least time between two looks at how far a body with inertia has come."""
+
+
+class Inertia:
+    """Turns legs into commands, and knows when the body stands.
+
+    Args:
+        braking_s: longest time that the body needs to stand; 0 for one without inertia.
+        tolerance: how exact the body is.
+    """
+
+    def __init__(self, braking_s: float, tolerance: BodyTolerance) -> None:
+        self._braking_s, self._look_m = braking_s, tolerance.look_m
+        self._stands_s = -math.inf
+        """When the body will stand at the latest, by the last commands."""
+        self._end: Point | None = None
+        """Where the body has to stand, unless it may go farther soon."""
+
+    def command(
+        self, leg: Leg, position: Point, drives_s: float, now_s: float, upcoming: Point | None = None
+    ) -> tuple[Drive, float]:
+        """The command for a leg, and after what time to decide anew.
+
+        Args:
+            leg: from ``position`` on.
+            position: the body's pose.
+            drives_s: the longest time that the body may drive without a further command.
+            now_s: the present time.
+            upcoming: where it will go next; a body that stands turns there meanwhile.
+        """
+        if not self._braking_s:
+            drives_s = min(leg.lasts_s, drives_s)
+            return Drive(leg.velocity, drives_s), drives_s
+        if leg == STANDING:
+            self._end = None
+            self._stands_s = min(self._stands_s, now_s + self._braking_s)
+            turns = () if upcoming is None or not self.stands(now_s) else (upcoming,)
+            return Drive(leg.velocity, drives_s, turns), max(0.0, self._stands_s - now_s)
+        drives_s = min(drives_s, leg.at_most_s)
+        (x, y), (u, v) = position, leg.velocity
+        way = leg.way or ((x + u * leg.lasts_s, y + v * leg.lasts_s),)
+        self._end = way[-1]
+        self._stands_s = now_s + drives_s + self._braking_s
+        return Drive(leg.velocity, drives_s, way), max(SOON_S, min(drives_s, leg.lasts_s))
+
+    def stands(self, now_s: float) -> bool:
+        """Whether the body surely stands if it has been told to."""
+        return now_s >= self._stands_s
+
+    def slows_down(self, position: Point) -> bool:
+        """Whether the body has to slow down unless it may go farther soon."""
+        return self._end is not None and math.dist(position, self._end) < self._look_m

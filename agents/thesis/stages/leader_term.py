@@ -1,0 +1,252 @@
+"""One leader's term in a team that drives in stages: order all to hold, plan from the standstill, release stages.
+
+Each repetition of the order has the latest places of the spares, and all stages of the motion that are due
+(:mod:`agents.thesis.stages.dispatcher`). While the peers negotiate another tree, the robots judge the motion to it. The
+leader releases nothing of that motion before the tree is in force, and plans nothing else until then.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Literal
+
+from msgspec import structs
+
+from agents.leading.operator_desk import HOLD
+from agents.leading.orders import is_decision
+from agents.leading.planner.result import PlanResult
+from agents.leading.term_of_office import PACE_S, TermOfOffice
+from agents.policies.request import PlanRequest
+from agents.records import Advance, Ordered
+from agents.rhythm import EARLY_S
+from agents.role import JobDone, Publish, Record
+from agents.thesis.stages.dispatcher import Dispatcher
+from agents.thesis.stages.earlier_plans import EarlierPlans
+from agents.thesis.stages.lost_robots import LostRobots
+from agents.thesis.stages.roll_call import RollCall
+from agents.thesis.stages.setbacks import Setbacks
+from agents.wording import describe_hemmed_in
+from protocol.messages import OrderedMotion, Plan, Point
+
+
+class LeaderTerm(TermOfOffice):
+    """The term of a leader that releases the stages of certified motions. It takes the arguments of its base."""
+
+    def _begin(self, now_s: float) -> None:
+        mission, base = self._mission, self._mission.base_station
+        robots = [robot.name for robot in mission.robots]
+        self._voters, self._majority = frozenset(mission.voters.voters), mission.voters.majority
+        earlier = EarlierPlans(mission, self._reports, self._standing, now_s)
+        lost = LostRobots(robots, earlier, mission.clear_radius_m, mission.braking_s, now_s)
+        self._dispatcher = Dispatcher(base.name, base.start, lost, self.term.epoch, mission.braking_s)
+        self._roll = RollCall(robots, self._allegiance.name, self._reports, self._body, self._dispatcher)
+        self._order = structs.replace(self._order, motion=None)
+        self._proposed: tuple[int, int] | None = None
+        """Plan and revision of the motion that leads to the pending plan."""
+        self._goal: object = None
+        """Goal of the agent at the last check."""
+        self._advance: Advance | None = None
+        """Progress as last recorded."""
+        self._planning, self._setbacks = False, Setbacks()
+
+    @property
+    def next_s(self) -> float:
+        """When the term needs attention next."""
+        return min(self._timer.next_s, self._order_at_s, self._setbacks.next_s)
+
+    @property
+    def aside(self) -> Mapping[str, Point]:
+        """Robots that take no part in the plan as they do not get on, and where they stand."""
+        return self._dispatcher.aside
+
+    def lead(self, now_s: float) -> None:
+        """Take in what is new, and give the order that is due."""
+        self._obey_operators()
+        self._follow(now_s)
+        self._settle(now_s)
+        self._heed(now_s)
+        if now_s >= self._order_at_s - EARLY_S:
+            self._give_order(now_s)
+
+    def _obey_operators(self) -> None:
+        """If operators want something else now, everybody holds, and is planned for from there."""
+        if self._desk.standing != self._instructions:
+            self._instructions = self._desk.standing
+            self._dispatcher.excuse(self._desk.excused, everybody=HOLD in self._instructions)
+            self._urgent = True
+
+    def _follow(self, now_s: float) -> None:
+        """Check who takes part, and where the agent goes."""
+        changed, given_up = self._roll.hold(self._order.authority, now_s)
+        for robot in given_up:
+            self._log("warning", f"{robot} does not answer: the team continues without it")
+        if self._nodes.look(self._plan, self._roll.states, now_s):
+            self._urgent, self._order_at_s = True, now_s
+        goal = self._requests.tracker.goal()
+        if changed:
+            self._setbacks.forget()
+        self._urgent, self._goal = self._urgent or changed or goal != self._goal, goal
+
+    def _heed(self, now_s: float) -> None:
+        """React to what the dispatcher has concluded from the latest reports."""
+        for text in self._dispatcher.reports:
+            self._log("warning", text)
+        self._dispatcher.reports.clear()
+        awaited = self._dispatcher.awaited and now_s >= self._timer.rests_until_s
+        self._urgent = self._urgent or self._dispatcher.forgotten or awaited
+        self._dispatcher.forgotten = self._dispatcher.awaited = False
+        # The motion that is being planned begins at the end of what is released now.
+        if not self._planning and self._is_known():
+            self._dispatcher.release(now_s, self._timer.slow_s)
+        if self._dispatcher.news:
+            self._order_at_s = min(self._order_at_s, max(now_s, self._ordered_s + PACE_S))
+
+    def _is_known(self) -> bool:
+        """Whether no majority could elect another leader without knowing the motion.
+
+        One of its robots is in every majority, and all of them have accepted what is released. Or a majority has voted
+        since it was ordered. So a leader that is cut off, and does not know it yet, begins nothing new.
+        """
+        others = self._voters - ({self.term.leader, *self._roll.states} - self._dispatcher.newcomers)
+        return len(others) < self._majority or self._allegiance.confirmed_s >= self._dispatcher.ordered_s
+
+    def ask(self, now_s: float, *, busy: bool) -> PlanRequest | None:
+        """The request to plan now; None if nothing is due, or agent and team are not known well enough.
+
+        Args:
+            now_s: the present time.
+            busy: whether a planning job is under way, of this term or an earlier one.
+        """
+        request = self.draft(now_s, busy=busy)
+        self._planning = self._planning or request is not None
+        return request
+
+    def draft(self, now_s: float, *, busy: bool) -> PlanRequest | None:
+        """The request to prepare an auction with, as :meth:`ask` would give it. The team drives on meanwhile."""
+        self._urgent = self._setbacks.due(now_s) or self._urgent
+        due = (self._timer.begins_period(now_s) and self._has_changed(now_s)) or self._urgent
+        return self._request(now_s) if due and not busy else None
+
+    def _has_changed(self, now_s: float) -> bool:
+        driving = any(state.mode != "arrived" for state in self._roll.states.values())
+        return self._stands or self._timer.has_changed(self._requests.tracker.glance(now_s), now_s, driving=driving)
+
+    def ask_now(self, now_s: float) -> PlanRequest | None:
+        """The request to plan after the auction, with the positions of now."""
+        request = self._request(now_s)
+        self._planning = self._planning or request is not None
+        return request
+
+    def _request(self, now_s: float) -> PlanRequest | None:
+        if self._tree.collecting:  # no tree could be proposed yet
+            self._urgent = True
+            return None
+        expected = self._find_targets(self._roll.missing, now_s) if self._pending is None else ()
+        if not expected:
+            return None
+        onset = self._dispatcher.onset(now_s)
+        self._urgent = onset is None
+        if onset is None:
+            return None
+        self._timer.note_request(self._requests.tracker.glance(now_s), now_s)
+        return replace(
+            self._requests.make(expected, onset, self._nodes.routers, now_s),
+            lead_s=self._dispatcher.lead_s,
+            previous=self._plan,
+            heading=self._dispatcher.heading,
+            lost=self._dispatcher.lost,
+            sent=self._desk.sent,
+            tree_rests=not self._tree.may_propose(now_s, urgent=False),
+            memory=self._memory,
+        )
+
+    def take(self, done: JobDone, now_s: float) -> None:
+        """Act on the result of a planning job: decide, or propose another tree, and order the motion."""
+        self._planning = False
+        if (result := self._read(done, now_s)) is not None:
+            self._complain("error", "motion planning failed: ", result.failure)
+            self._complain("warning", "planning around a boxed-in robot: ", describe_hemmed_in(result.hemmed_in))
+            if self._tree.is_in_force(result.plan.edges):
+                self._order_soon(result.plan, done.duration_s)
+                self._go(result, now_s)
+                if not result.failure:  # otherwise the motion under way may lead to a tree that was given up
+                    self._dispatcher.permit(True)
+            elif not result.failure and self._may_propose(result, now_s) and self._go(result, now_s):
+                self._dispatcher.permit(False)
+                self._proposed = _revision(self._dispatcher.motion)
+                self._propose(result.plan, self._dispatcher.motion, done.duration_s, now_s)
+        self._heed(now_s)
+
+    def _go(self, result: PlanResult, now_s: float) -> bool:
+        """Order the motion of a result; whether the motion under way now belongs to the same plan."""
+        planned = result.motion
+        if planned is None:
+            return True
+        if self._dispatcher.take(planned, now_s):
+            # Such motions are revised within a second, so nobody has to see to them.
+            level: Literal["info", "warning"] = "info" if result.short_moves else "warning"
+            self._complain(level, "the planned motion is a compromise: ", planned.reason)
+        motion = self._dispatcher.motion
+        return motion is not None and motion.plan == planned.motion.plan
+
+    @property
+    def _stands(self) -> bool:
+        """Whether everybody holds and waits for a plan."""
+        return self._dispatcher.motion is None
+
+    def _serves(self, now_s: float) -> bool:
+        """Whether the tree in force still reaches the agent, with the robots that take part."""
+        placements = () if self._plan is None else self._plan.placements
+        goals = {placement.robot: placement.position for placement in placements}
+        places = {robot: goals.get(robot, state.position) for robot, state in self._roll.states.items()}
+        base = self._mission.base_station
+        return self._tree.serves({base.name: base.start, **self._nodes.routers, **places}, now_s)
+
+    def _may_propose(self, result: PlanResult, now_s: float) -> bool:
+        urgent = result.short_moves or self._stands or not self._serves(now_s)
+        return self._setbacks.may_try(result.plan.edges, now_s) and self._tree.may_propose(now_s, urgent=urgent)
+
+    def _settle(self, now_s: float) -> None:
+        """Decide on the pending plan if its tree is in force; withdraw the tree if it has no future."""
+        pending = self._pending
+        if pending is None:
+            return
+        if self._tree.is_in_force(pending.plan.edges):
+            self._order_soon(pending.plan, pending.planning_s)
+            self._dispatcher.permit(True)
+            self._setbacks.forget(pending.plan.edges)
+        elif pending.base_answers and not self._tree.base_answers:
+            self._effects += self._tree.withdraw((self._mission.base_station.name,), now_s)
+            self._urgent = True
+        elif self._proposed != _revision(self._dispatcher.motion) or not self._tree.busy:
+            self._effects += self._tree.withdraw((), now_s)
+            self._setbacks.note(pending.plan.edges, now_s)
+        else:
+            return
+        self._pending = None
+
+    def _order_soon(self, plan: Plan, planning_s: float) -> None:
+        """Decide on a plan, and order it soon unless it says the same as the one before."""
+        before = self._plan
+        self._decide(plan, planning_s)
+        if before is None or is_decision(plan, before) or plan.placements != before.placements:
+            self._order_at_s = self._ordered_s + PACE_S
+
+    def _give_order(self, now_s: float) -> None:
+        dispatcher, motion = self._dispatcher, self._dispatcher.motion
+        if not self._take_next_order(motion, (), now_s):
+            return
+        self._effects += self._tree.look(now_s)
+        if dispatcher.note_order(self._order.authority, now_s) and motion is not None:
+            self._effects.append(Record(Ordered(epoch=self.term.epoch, motion=motion)))
+        if (advance := dispatcher.advance) != self._advance and advance is not None:
+            self._effects.append(Record(advance))
+        self._advance = advance
+        if dispatcher.pressing:
+            self._order_at_s = now_s + AGAIN_S
+        self._effects.append(Publish(self._order))
+
+
+def _revision(motion: OrderedMotion | None) -> tuple[int, int] | None:
+    return None if motion is None else (motion.plan, motion.revision)

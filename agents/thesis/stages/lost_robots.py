@@ -1,0 +1,206 @@
+"""Where robots may be that the leader does not hear. Nobody is sent there.
+
+A robot that is lost may still drive as far as was released, until its lease has ended. Before that, its way is not
+shortened. After that it stands, and where others stand it is not: these places are cut out, and pieces of the way
+remain. If none does, it touches somebody, and is where it has most room.
+
+When nobody has led it for long, it goes back the way that it came (:mod:`agents.thesis.stages.retreat`), but never to
+where it may meet a robot that it does not hear. So its way back is kept clear, too, up to where somebody stands on it.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+from dataclasses import dataclass
+from itertools import pairwise
+from typing import Final, Protocol
+
+import numpy as np
+import shapely
+
+from agents.hardware.path_follower import ASTRAY_M
+from agents.thesis.stages.movement_authority import MovementAuthority
+from agents.thesis.stages.unheard_members import APART
+from planning.arrays import Floats
+from planning.paths.polyline import TINY, distance
+from protocol.election import LEASE_S
+from protocol.messages import Point, State
+
+PASSABLE: Final = 0.99
+"""Nearer than this share of a disc diameter to somebody who stands, a certified way does not pass."""
+
+TOUCHING: Final = 0.5
+"""Nearer than this share of :data:`APART`, two bodies cannot be, not even if one has been pushed to the other."""
+
+NOBODY: Final[Floats] = np.empty((0, 2))
+"""No places."""
+
+_QUARTER: Final = 64
+"""Number of sides of a quarter of such a polygon: it lies within the circle by less than 0.01 % of its radius."""
+
+
+@dataclass(frozen=True, slots=True)
+class LostWay:
+    """Where a lost robot may be, by what was heard of it."""
+
+    ahead: Floats
+    """From where it was last, as far as it may have driven on, (m, 2) float, metres."""
+    behind: Floats
+    """Where it came by before that, the latest place first, (n, 2)."""
+
+    def among(self, others: Floats, diameter_m: float) -> Floats:
+        """All of it, from behind on, except what lies behind somebody who stands in its way back.
+
+        Args:
+            others: where the others stand, (k, 2).
+            diameter_m: of the robots' discs.
+
+        Complexity: O(n k).
+        """
+        back = _before(np.vstack([self.ahead[:1], self.behind]), others, PASSABLE * diameter_m)
+        return np.vstack([back[:0:-1], self.ahead])
+
+
+class Earlier(Protocol):
+    """What was heard of robots, as :class:`agents.thesis.stages.earlier_plans.EarlierPlans` has it."""
+
+    def way(self, robot: str) -> LostWay:
+        """Where a robot may be that has followed no plan of this leader."""
+
+    def behind(self, robot: str) -> Floats:
+        """Where it came by, the latest place first, (n, 2) float, metres."""
+
+
+class LostRobots:
+    """See the module.
+
+    Args:
+        robots: the roster's; all are lost until they are heard.
+        earlier: says where a robot may be that has followed no plan of this leader, and where any robot came by.
+        robot_radius_m: radius of the robots' discs.
+        braking_s: longest time that a robot needs to stand after its lease.
+        now_s: when the leader's term begins, and the leases of the leader before have ended.
+    """
+
+    def __init__(
+        self,
+        robots: Iterable[str],
+        earlier: Earlier,
+        robot_radius_m: float,
+        braking_s: float = 0.0,
+        now_s: float = -math.inf,
+    ) -> None:
+        self._braking_s = braking_s
+        self._earlier, self._diameter_m = earlier, 2.0 * robot_radius_m
+        self._ways = {robot: earlier.way(robot) for robot in robots}
+        """Robots that were lost since the last plan began, or before the first."""
+        self._pieces = {robot: [way.among(NOBODY, 0.0)] for robot, way in self._ways.items()}
+        """Lost robot → the pieces of its way on which it may be."""
+        self._names = frozenset(self._pieces)
+        self._open = set(self._pieces)
+        """Robots that have followed no plan of this leader. Until a plan begins, more may become known of them."""
+        self._stands_s = dict.fromkeys(self._pieces, now_s + braking_s)
+        """When robots will surely stand, unless they go back."""
+
+    @property
+    def places(self) -> dict[str, Floats]:
+        """Lost robot → places where it may be, (m, 2) float, metres. Each further piece has a name of its own."""
+        places: dict[str, Floats] = {}
+        for robot, pieces in self._pieces.items():
+            for number, piece in enumerate(pieces):
+                name = robot
+                while number and (name in self._names or name in places):
+                    name, number = f"{robot[:27]}_{number + 1}", number + 1
+                places[name] = piece
+        return places
+
+    def find(self, robot: str) -> None:
+        """A robot is heard."""
+        del self._pieces[robot]
+        self._open.discard(robot)
+        self._ways.pop(robot, None)
+        self._stands_s.pop(robot, None)
+
+    def may_be_at(self, robot: str, place: Point) -> bool:
+        """Whether a lost robot may be at a place, so that others keep clear of it there."""
+        return any(distance(piece, place) <= ASTRAY_M for piece in self._pieces[robot])
+
+    def lose(self, robot: str, state: State, plan: MovementAuthority | None, now_s: float) -> None:
+        """A robot is not heard any more.
+
+        Args:
+            robot: its name.
+            state: its last report.
+            plan: the plan of this leader that it followed; None: none.
+            now_s: the present time. The leader has heard nothing of it since, or orders it nothing more.
+        """
+        if plan is None:
+            self._open.add(robot)
+            way = self._earlier.way(robot)
+        elif state.progress is not None and state.progress.retreat is not None:
+            way = LostWay(np.array([state.position, *state.path]), NOBODY)
+        else:
+            place = state.position
+            ahead = [place, *(other for other in plan.way(robot) if other != place)]
+            way = LostWay(np.array(ahead), self._earlier.behind(robot))
+            self._stands_s[robot] = now_s + LEASE_S + self._braking_s
+        self._ways[robot], self._pieces[robot] = way, [way.among(NOBODY, 0.0)]
+
+    def settle(self, standing: Iterable[Point], now_s: float) -> bool:
+        """Narrow down where they may be, now that all others stand.
+
+        Args:
+            standing: where the others stand.
+            now_s: the present time.
+
+        Returns:
+            Whether that is done. Otherwise somebody stands where a lost robot may still drive: ask again soon.
+        """
+        self._ways |= {robot: self._earlier.way(robot) for robot in self._open}
+        others, apart_m = np.array([*standing]).reshape(-1, 2), APART * self._diameter_m
+        for robot, way in self._ways.items():
+            if now_s < self._stands_s.get(robot, -math.inf) and distance(way.ahead, others) < apart_m:
+                return False
+        self._pieces |= {robot: [way.among(others, self._diameter_m)] for robot, way in self._ways.items()}
+        for robot, pieces in self._pieces.items():
+            if any(distance(piece, others) < apart_m for piece in pieces):
+                left = [rest for piece in pieces for rest in _cut(piece, others, apart_m)]
+                self._pieces[robot] = left or _touching(np.vstack(pieces), others, TOUCHING * apart_m)
+        return True
+
+    def begin(self) -> None:
+        """A plan begins: from now on it keeps clear of these places."""
+        self._open.clear()
+        self._ways.clear()
+
+
+def _before(way: Floats, others: Floats, apart_m: float) -> Floats:
+    """The beginning of a way (m, 2), up to where it comes nearer than ``apart_m`` to one of others (k, 2)."""
+    for number, (place, after) in enumerate(pairwise(way)):
+        step, off = after - place, place - others
+        # Solve |off + share step| = apart_m for the least share.
+        square, half = max(float(step @ step), TINY), off @ step
+        root = half**2 - square * ((off**2).sum(axis=1) - apart_m**2)
+        enters = np.where(root > 0.0, (-half - np.sqrt(np.maximum(root, 0.0))) / square, np.inf)
+        leaves = np.where(root > 0.0, (-half + np.sqrt(np.maximum(root, 0.0))) / square, -np.inf)
+        near = enters[(enters < 1.0) & (leaves > 0.0)]
+        if len(near):
+            return np.vstack([way[: number + 1], place + max(float(near.min()), 0.0) * step])
+    return way
+
+
+def _touching(places: Floats, others: Floats, least_m: float) -> list[Floats]:
+    """The place among some (m, 2) that is farthest from all others (n, 2), unless that is too near, too."""
+    gaps_m = np.hypot(*(places[:, None] - others).transpose(2, 0, 1)).min(axis=1)
+    return [places[np.argmax(gaps_m)][None]] if gaps_m.max() >= least_m else []
+
+
+def _cut(way: Floats, others: Floats, apart_m: float) -> list[Floats]:
+    """The pieces of a way (m, 2) that are at least ``apart_m`` from all others (n, 2)."""
+    points = np.unique(way, axis=0)
+    line = shapely.Point(points[0]) if len(points) == 1 else shapely.LineString(way)
+    left = line.difference(shapely.union_all(shapely.buffer(shapely.points(others), apart_m, quad_segs=_QUARTER)))
+    if isinstance(left, shapely.MultiLineString):
+        left = shapely.line_merge(left)
+    return [np.asarray(shapely.get_coordinates(part)) for part in shapely.get_parts(left) if not part.is_empty]

@@ -1,0 +1,355 @@
+"""The motion planner: how the team gets from where it is to its deployment.
+
+The agent waits for nobody. Of an announced way the planner uses only the next moments (``foresight_s``), and lets the
+agent be anywhere on that piece at any time. To an independent agent no line of sight is promised. The agent has no disc
+here: robots keep clear of it by themselves (:mod:`agents.thesis.stages.right_of_way`). Lost robots stand somewhere on
+the way that was last released to them, and all others keep clear of it.
+
+A motion can keep lines of sight, also over routers. The demands, from strict to lax:
+
+1. the whole team and the next moments of an announced way are one network,
+2. base station and robots are one network,
+3. base station and the last relays, of this deployment and of the one before, are connected, over any other robots,
+4. none: the discs only keep apart.
+
+Where radio ends at walls, the latter two are a last resort for a team that is one network: who hears nobody stands, and
+comes back late.
+
+A stricter demand may take longer, and the agent does not wait. So each motion gets a rollout, like the proposals of
+:mod:`agents.thesis.deployments.deployment_planner`. The planner takes the first motion on which the chain to the
+agent holds about as long as if everybody could drive at once; if there is none, the one on which it holds longest.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Final, NamedTuple
+
+import numpy as np
+from msgspec import structs
+
+from agents.leading.planner.constants import MOTION
+from agents.leading.planner.motion_level import joined_members
+from agents.mission import Mission
+from agents.mission_links import planned_links
+from agents.policies.fleet import Fleet, alike
+from agents.policies.whereabouts import Whereabouts
+from agents.team.motion_message import put_off, to_motion
+from agents.thesis.deployments.rollout import Haste, Prospect
+from agents.thesis.stages.clear_onset import clear_onset
+from agents.thesis.stages.movement_authority import Onset
+from planning.arrays import Floats
+from planning.environment.connectivity import component_labels
+from planning.links.link_model import LinkModel
+from planning.motion import Motion as TeamMotion
+from planning.motion import plan_motion
+from planning.motion_plan import Schedule
+from planning.paths.polyline import distances, head, walk
+from planning.scheduling.short_stages import shorten
+from protocol.messages import MapRevision, MemberWay, OrderedMotion, Point
+
+if TYPE_CHECKING:
+    from agents.thesis.stages.certificate_judge import Judge
+    from planning.environment import Environment
+    from planning.placements.placement_graph import PlacementGraph
+
+
+ARRIVED_M: Final = 1e-6
+"""Distance to a goal within which a robot stands there: its steps add up with rounding."""
+
+
+@dataclass(frozen=True, eq=False)
+class Option:
+    """Goals to which the robots could go."""
+
+    goals: Mapping[str, Point]
+    """The goal of each robot that takes part."""
+    ends: Sequence[str]
+    """Last relays of the deployments before and after; fewer where there are none."""
+
+
+@dataclass(frozen=True, eq=False)
+class PlannedMotion:
+    """A motion that can be ordered."""
+
+    motion: OrderedMotion
+    """From its onset on, behind the released stages of the motion under way."""
+    option: Option
+    """The goals to which it leads."""
+    arrives: bool
+    """Whether all robots reach them."""
+    reason: str = ""
+    """A sentence that says why some do not arrive, or lose sight of each other."""
+    barred: tuple[str, str] | None = None
+    """Two members that cannot get past each other, if that is why some do not arrive."""
+
+
+class Candidate(NamedTuple):
+    """A motion among those to choose from."""
+
+    worth_s: float
+    """Expected seconds of a chain, less the price of dropped demands and of goals not reached."""
+    laxity: int
+    """Number of stricter demands."""
+    option: Option
+    found: TeamMotion
+
+
+class MotionPlanner:
+    """Plans motions. Every answer is a function of its arguments alone.
+
+    Args:
+        mission: roster, radius and speeds.
+        environment: the map that lines of sight are planned in.
+        placements: places where robots can stop to let others pass, with shortest paths.
+        judge: the certificate by which the robots will judge the motion.
+        map_revision: of the map, which each motion names.
+        fleet: the kinds of the robots, for those who ask. Each robot is planned as the largest and the slowest.
+    """
+
+    def __init__(
+        self,
+        mission: Mission,
+        environment: Environment,
+        placements: PlacementGraph,
+        judge: Judge,
+        map_revision: MapRevision = (0, 0),
+        fleet: Fleet | None = None,
+    ) -> None:
+        self.fleet = fleet or alike(mission, placements)
+        self._speed_m_s = mission.least_speed_m_s
+        self._mission, self._links = mission, planned_links(mission, environment)
+        self._lag_s = MOTION.lag * mission.braking_s
+        self._stage_s = max(MOTION.stage_s, mission.braking_s)
+        self._placements, self._judge, self._map_revision = placements, judge, map_revision
+        self.geodesics = placements.geodesics
+        self.base, self.agent = mission.base_station.name, mission.tracked_agent.name
+
+    def clear(self, onset: Onset, lost: Mapping[str, Floats]) -> tuple[Onset, dict[str, Point]]:
+        """The onset with all robots clear of each other and of walls, and those that have no room for that."""
+        return clear_onset(self._mission, self.geodesics, self._judge, onset, lost)
+
+    def find_late(self, onset: Onset) -> dict[str, int]:
+        """Robots that have more released stages to drive than others, and how many."""
+        usual = MOTION.backlog
+        late = {name: math.ceil(own_s / self._stage_s - usual) for name, own_s in onset.backlog_s.items()}
+        return {name: stages for name, stages in late.items() if stages > 0}
+
+    def plan(
+        self,
+        onset: Onset,
+        options: Sequence[Option],
+        agent: Whereabouts | None,
+        lost: Mapping[str, Floats],
+        routers: Mapping[str, Point] | None = None,
+        *,
+        links: LinkModel | None = None,
+        searches: bool = False,
+        hasty: bool = False,
+        must_arrive: bool = False,  # noqa: ARG002 - programs pass it
+    ) -> PlannedMotion:
+        """A motion to the goals of one of the options.
+
+        Args:
+            onset: where and when it begins.
+            options: goals to choose from; the first is preferred.
+            agent: whereabouts of the agent at the onset; None will do in haste, unless it announces its way.
+            lost: lost robot → places where it may be, (m, 2) float, metres.
+            routers: relays that are no robots; None: those of the link model.
+            links: the link model; None: that of the mission.
+            searches: whether the robots look for the agent. Then they need not see each other, where radio passes
+                walls.
+            hasty: whether the goals are near, and all that counts is to be there soon. Takes one option.
+            must_arrive: has no effect, since robots with batteries steer themselves.
+
+        Returns:
+            The best motion found; at worst everybody stays at the onset.
+
+        Raises:
+            ValueError: not even staying is certified, since somebody is where it cannot be.
+
+        Complexity: one schedule for each demand tried.
+        """
+        links = links or self._links
+        if routers is not None:
+            links = replace(links, routers=tuple(routers.items()))
+        parted_s = MOTION.parted_s if self._may_lose_each_other(onset, links) else 0.0
+        apart = searches and parted_s == 0.0
+        prospect: Haste | Prospect
+        if hasty or agent is None:
+            prospect = Haste([onset.places[self.base], *options[0].goals.values()], self._mission.robot_speed_m_s)
+        else:
+            prospect = Prospect(
+                links, agent, self._mission.agent_speed_m_s,
+                np.reshape([*links.working_routers.values()], (-1, 2)), routers_see=self._mission.announces,
+            )  # fmt: skip
+        ways = [self._geodesics_of(onset, option) for option in options]
+        driven_s = np.maximum(prospect.times_s - self._lag_s, 0.0)
+        hoped_s = max(
+            prospect.worth(np.stack([walk(own, driven_s * self._speed_m_s) for own in among.values()], 1))
+            for among in ways
+        )
+        # Detours around robots that are in the way take long to find, and to drive.
+        conflicts = [self._count_conflicts(among) for among in ways]
+        options = [options[index] for index in np.argsort(conflicts, kind="stable")]
+        members = len(onset.places)  # lost robots and the agent come last in a schedule
+        candidates: list[Candidate] = []
+        strictest = 3 if apart else 0 if agent is not None and agent.announced else 1
+        # The laxest demand comes second: it says how much dropping demands can win at all.
+        for laxity in (3,) if apart else dict.fromkeys((strictest, 3, 1, 2)):
+            for option in options:
+                joined = self._demand(onset, option, laxity)
+                effort = MOTION.hasty_effort if hasty else MOTION.effort if joined else MOTION.last_effort
+                found = self._find(onset, option, joined, agent, lost, links, effort)
+                holds_s = prospect.worth(_places(found.schedule, prospect.times_s, self._lag_s)[:, :members])
+                worth_s = holds_s - MOTION.laxity_s * (laxity - strictest) - MOTION.stranded_s * (not found.arrives)
+                worth_s -= parted_s * (laxity > 1)
+                candidates.append(Candidate(worth_s, laxity, option, found))
+                if laxity == strictest and found.way == "direct" and holds_s >= hoped_s - MOTION.slower_s:
+                    break
+            best = max(candidates, key=lambda candidate: candidate.worth_s)
+            if best.found.arrives and (best.laxity < laxity or best.worth_s >= hoped_s - MOTION.slower_s):
+                break
+        less = best.laxity > max(1, strictest) or not best.found.arrives
+        reason = candidates[0].found.reason if less else ""
+        planned = self._certify(onset, best, lost, reason)
+        barred = (one.found.between for one in candidates if one.laxity == 3 and not one.found.arrives)
+        return planned if planned.arrives else replace(planned, barred=next(barred, None))
+
+    def _find(
+        self,
+        onset: Onset,
+        option: Option,
+        joined: frozenset[str],
+        agent: Whereabouts | None,
+        lost: Mapping[str, Floats],
+        links: LinkModel,
+        effort: int,
+    ) -> TeamMotion:
+        """The motion to an option's goals in which these members stay in one network."""
+        mission, radius_m = self._mission, self._mission.clear_radius_m
+        standing = _standing_alone(lost, 2.0 * radius_m)
+        starts = {self.base: onset.places[self.base], **{name: onset.places[name] for name in option.goals}, **standing}
+        goals = {name: _goal(option, name, place) for name, place in starts.items()}
+        unscheduled = {name: np.array([place]) for name, place in links.working_routers.items()}
+        if agent is not None and self.agent in joined:
+            unscheduled[self.agent] = head(agent.ways[0], MOTION.foresight_s * mission.agent_speed_m_s)
+        return plan_motion(
+            links,
+            list(starts.values()),
+            list(goals.values()),
+            [0.0 if name == self.base else radius_m for name in starts],
+            members=list(starts),
+            speed_m_s=self._speed_m_s,
+            joined=joined,
+            unscheduled=unscheduled,
+            obstacles=[(where, radius_m + MOTION.clearance_m) for name, where in lost.items() if name not in standing],
+            geodesics=self.geodesics,
+            placements=self._placements,
+            may_part=False,
+            effort=effort,
+            lag_s=self._lag_s,
+        )
+
+    def _may_lose_each_other(self, onset: Onset, links: LinkModel) -> bool:
+        """Whether radio ends at walls, and the team is one network now."""
+        if self._mission.radio.model == "ideal":
+            return False
+        sees = links.matrix([*onset.places.values(), *links.working_routers.values()])
+        return len(set(component_labels(sees)[: len(onset.places)])) == 1
+
+    def _demand(self, onset: Onset, option: Option, laxity: int) -> frozenset[str]:
+        """The members that a demand wants in one network (see the module)."""
+        team = frozenset(onset.places)
+        return (team | {self.agent}, team, frozenset((self.base, *option.ends)), frozenset[str]())[laxity]
+
+    def _geodesics_of(self, onset: Onset, option: Option) -> dict[str, Floats]:
+        """Shortest path of each member to its goal, (m, 2), metres; a single point if it stands."""
+        paths = {}
+        for name in (self.base, *option.goals):
+            place = onset.places[name]
+            goal = _goal(option, name, place)
+            paths[name] = np.array([place]) if goal == place else self.geodesics.path(place, goal)
+        return paths
+
+    def _count_conflicts(self, ways: Mapping[str, Floats]) -> int:
+        """Number of ordered pairs of robots that conflict on these ways: one stands in the way, or they must pass."""
+        own = [way for name, way in ways.items() if name != self.base]
+        apart_m = 2.0 * self._mission.clear_radius_m
+        starts, goals = (
+            np.array([distances(way, [one[end] for one in own]) for way in own]) < apart_m for end in (0, -1)
+        )
+        conflicts = (starts & goals) | (starts & starts.T) | (goals & goals.T)
+        return int(np.count_nonzero(conflicts)) - len(own)
+
+    def _certify(self, onset: Onset, best: Candidate, lost: Mapping[str, Floats], reason: str) -> PlannedMotion:
+        """The motion as an order, certified for the strictest demand that the kept stages before it meet, too."""
+        option, found = best.option, best.found
+        schedule = shorten(found.schedule, self._stage_s, MOTION.growth)
+        new = to_motion(schedule, plan=0, revision=0, first_stage=0, released=-1, connection="none")
+        stages = len(new.ways[0].stages)
+        standing = (_standing_somewhere(name, way, self._mission.clear_radius_m, stages) for name, way in lost.items())
+        planned = (way for way in new.ways if way.member not in lost)
+        new = structs.replace(new, ways=(*planned, *standing), map_revision=self._map_revision)
+        continued = onset.continued(new)
+        joined = frozenset(found.connection)
+        kept = frozenset[str]() if onset.kept is None else joined_members(onset.kept)
+        demands = dict.fromkeys((joined, joined - {self.agent}, joined & kept, frozenset[str]()))
+        motions = [_ask(continued, demand) for demand in demands]
+        # A robot that is late skips stages, and so catches up. Else all would be as slow as the slowest, for good.
+        if late := {name: skips for name, skips in self.find_late(onset).items() if name in option.goals}:
+            motions.insert(0, _ask(onset.continued(put_off(new, late)), joined))
+        for motion in motions:
+            fault = self._judge(motion)
+            if not fault:
+                return PlannedMotion(motion, option, found.arrives, reason)
+        raise ValueError(f"the planned motion failed certification: {fault}")
+
+
+def _standing_alone(lost: Mapping[str, Floats], apart_m: float) -> dict[str, Point]:
+    """The lost robots with one possible place, clear of each other: discs like any others, which need no clearance."""
+    places = {name: _point(where[0]) for name, where in lost.items() if len(where) == 1}
+    return {
+        name: place
+        for name, place in places.items()
+        if all(other == name or math.dist(place, where) >= apart_m for other, where in places.items())
+    }
+
+
+def _standing_somewhere(name: str, way: Floats, radius_m: float, stages: int) -> MemberWay:
+    """A lost robot that stands somewhere on a way, for a motion with this number of stage marks."""
+    waypoints = tuple((float(x), float(y)) for x, y in way)
+    return MemberWay(
+        member=name, radius_m=radius_m, speed_m_s=1.0, waypoints=waypoints,
+        stages=(0, *[len(waypoints) - 1] * (stages - 1)), scheduled=False,
+    )  # fmt: skip
+
+
+def _ask(motion: OrderedMotion, joined: frozenset[str]) -> OrderedMotion:
+    """The motion, ordered to keep these members in one network."""
+    if joined.issuperset(way.member for way in motion.ways):
+        return structs.replace(motion, connection="team", joined=())
+    if len(joined) > 1:
+        return structs.replace(motion, connection="joined", joined=tuple(sorted(joined)))
+    return structs.replace(motion, connection="none", joined=())
+
+
+def _goal(option: Option, name: str, place: Point) -> Point:
+    """Goal of a member at a place; the place itself for one that has no goal or has arrived."""
+    x, y = option.goals.get(name, place)
+    return place if math.hypot(x - place[0], y - place[1]) < ARRIVED_M else (x, y)
+
+
+def _point(place: Floats) -> Point:
+    return float(place[0]), float(place[1])
+
+
+def _places(schedule: Schedule, times_s: Floats, lag_s: float) -> Floats:
+    """Where the members are at some times (n,) if each stage lasts longer by ``lag_s``: (n, k, 2) float, metres."""
+    rows = [row for row, name in enumerate(schedule.members) if name not in schedule.unscheduled]
+    if schedule.stages is None or lag_s == 0.0:
+        return schedule.positions(times_s)
+    ends_s = np.max([schedule.paths[row].times_s[schedule.stages[row]] for row in rows], axis=0)
+    return schedule.positions(np.interp(times_s, ends_s + lag_s * np.arange(1, len(ends_s) + 1), ends_s))

@@ -1,0 +1,177 @@
+"""Retreat: robots that nobody leads drive back the way that they have come, towards where they were last heard.
+
+The certificate of a motion holds wherever its members are within two successive stages (:mod:`planning.motion_plan`),
+whichever way they drive. So a motion can be undone, by the mirrored rule of progress:
+
+    nobody goes back into stage n before all have gone back through stage n + 2.
+
+The robot that has come farthest goes first, and no relay leaves before those beyond it have passed.
+
+Two things must be certain, and both need word from the others:
+
+- Nobody still goes forward, relying on progress that another robot is about to undo. So each robot *turns* first: it
+  announces its retreat, and from then on goes forward no more in this plan. Nobody moves back before all that it hears
+  have announced it.
+- Everybody is where the rule supposes. A robot that is silent, or follows another plan, may be elsewhere. Past such a
+  one the others go back only where they keep clear of every place where it may be
+  (:mod:`agents.thesis.stages.unheard_members`). So whoever is cut off from the team comes back, alone or with others.
+
+A lost message only makes robots stand. A late message is safe too: its sender has gone back farther since.
+
+Robots need not notice at the same time that nobody leads, and no clocks are compared: only stages count. The way back
+is not certified again for the link to the agent, nor against robots that were lost before the plan began and have moved
+since.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import dataclass
+from itertools import islice
+
+from agents.hardware.path_follower import STANDING, Leg, distance_off, passed, straight_to
+from agents.thesis.stages.tolerance import EXACT, BodyTolerance
+from agents.thesis.stages.travelled_way import waypoints
+from agents.thesis.stages.unheard_members import UnheardMembers
+from protocol.messages import Point, Progress
+
+
+@dataclass(frozen=True)
+class Terms:
+    """What a robot has to know to go back."""
+
+    still: Collection[str]
+    """Members of its motions that never move."""
+    silence_s: float
+    """A robot that is silent for longer is not heard."""
+    behind: Callable[[str], Sequence[Point]] = lambda _member: ()
+    """Returns the way that another member has come, as it said last, the latest place first."""
+
+
+class Retreat:
+    """One robot's way back in one plan.
+
+    Args:
+        plan: epoch and number of the plan.
+        others: all members of the motion except this robot and those that never move.
+        unheard: tells where those may be that are not heard.
+        stage: the robot is at the beginning of this stage, or in the stage before.
+        joined: the first stage in which it took part. Before, it stood where that begins.
+        pieces: its ways through the stages before that one, the latest first. Each leads from where the robot is, or
+            from the stage's end, to the stage's beginning.
+        position: where the robot is now.
+        speed_m_s: speed of the retreat.
+        silence_s: a robot that is silent for longer is not heard.
+        now_s: the present time.
+        tolerance: how exact the body is.
+    """
+
+    def __init__(
+        self,
+        plan: tuple[int, int],
+        others: Collection[str],
+        unheard: UnheardMembers,
+        *,
+        stage: int,
+        joined: int = 0,
+        pieces: Sequence[Sequence[Point]],
+        position: Point,
+        speed_m_s: float,
+        silence_s: float,
+        now_s: float,
+        tolerance: BodyTolerance = EXACT,
+    ) -> None:
+        self._joined, self._stage = joined, stage if stage > joined else 0
+        """The robot is not beyond the beginning of this stage; below 0 it goes back through earlier plans."""
+        self._plan, self._unheard = plan, unheard
+        self._pieces = deque(deque(piece) for piece in pieces)
+        self._from = position
+        """Start of the present straight piece."""
+        self._speed_m_s = speed_m_s
+        self._silence_s = silence_s
+        self._tolerance = tolerance
+        self._heard_s = dict.fromkeys(sorted(others), now_s)
+        """Member → when it was heard last; -inf if it has left the plan for good."""
+        self._turned: dict[str, int] = {}
+        """Member that has turned → the stage that it has announced."""
+
+    @property
+    def stage(self) -> int:
+        """What the robot announces: it is not beyond the beginning of this stage, and never will be again."""
+        return max(self._stage, 0)
+
+    @property
+    def ahead(self) -> tuple[Point, ...]:
+        """Waypoints of the way back, as far as remembered."""
+        return waypoints(self._pieces)
+
+    @property
+    def present(self) -> tuple[Point, Point]:
+        """Ends of the straight piece that the robot is on."""
+        piece = self._pieces[0] if self._pieces else ()
+        return self._from, piece[0] if piece else self._from
+
+    def hear(self, member: str, progress: Progress | None, now_s: float) -> None:
+        """Take note of another member's progress."""
+        if self._heard_s.get(member, -math.inf) == -math.inf:
+            return
+        if progress is not None and (progress.epoch, progress.plan) > self._plan:
+            self._heard_s[member] = -math.inf
+        elif progress is not None and (progress.epoch, progress.plan) == self._plan:
+            self._heard_s[member] = now_s
+            if progress.retreat is not None:
+                self._turned[member] = min(self._turned.get(member, progress.retreat), progress.retreat)
+
+    def missing(self, now_s: float) -> tuple[str, ...]:
+        """Members that it does not hear, or that have left the plan."""
+        return tuple(name for name in self._heard_s if not self._hears(name, now_s))
+
+    def describe(self, now_s: float) -> str:
+        """What it does, in a few words."""
+        missing = self.missing(now_s)
+        company = [name for name in self._heard_s if name not in missing]
+        if awaited := [name for name in company if name not in self._turned]:
+            return f"waiting to retreat together with {', '.join(awaited)}"
+        if not self._pieces:
+            return "retreated as far as possible"
+        if in_way := [name for name in missing if not self._lets_pass(name, now_s)]:
+            return f"holding, because {', '.join(in_way)} cannot be heard and may block the path back"
+        if not self._may_go_on(now_s) and self._stage <= 0:
+            return "holding, because other robots may block the path back"
+        return f"retreating together with {', '.join(company)}" if company else "retreating alone"
+
+    def steer(self, position: Point, now_s: float) -> Leg:
+        """The leg to drive from here; it ends within the stage that the robot may be in."""
+        while self._pieces and self._may_go_on(now_s):
+            piece = self._pieces[0]
+            if piece and self._tolerance.look_m:
+                for _ in range(passed(self._from, tuple(piece), position, self._tolerance.arrival_m)):
+                    self._from = piece.popleft()
+            if not piece:
+                self._pieces.popleft()
+                self._stage = self._stage - 1 if self._stage - 1 != self._joined else 0
+                continue
+            if math.dist(position, piece[0]) >= self._tolerance.arrival_m:
+                if distance_off(self._from, piece[0], position) > self._tolerance.astray_m:
+                    return STANDING
+                return straight_to(piece[0], position, self._speed_m_s, *islice(piece, 1, None))
+            self._from = piece.popleft()
+        return STANDING
+
+    def _may_go_on(self, now_s: float) -> bool:
+        """Whether it may go back through the next stage."""
+        if self._stage <= 0 and not self._unheard.others_leave_room(self._stage, (self._from, *self._pieces[0])):
+            return False
+        return all(self._lets_pass(name, now_s) for name in self._heard_s)
+
+    def _hears(self, member: str, now_s: float) -> bool:
+        return now_s - self._heard_s[member] <= self._silence_s
+
+    def _lets_pass(self, member: str, now_s: float) -> bool:
+        """Whether the robot may be in the stage before, as far as one member is concerned."""
+        turned = self._turned.get(member)
+        if self._stage > 0 and self._hears(member, now_s):
+            return turned is not None and turned <= self._stage + 1
+        return self._unheard.leave_room(member, self._stage - 1, (self._from, *self._pieces[0]), turned)

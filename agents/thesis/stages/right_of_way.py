@@ -1,0 +1,70 @@
+"""The person has the right of way before a robot that drives in stages.
+
+The rule is that of robots that steer themselves: a robot always stands before the person can touch its front
+(:mod:`agents.steering.hazards`). But this robot has to keep to its certified path. So it only slows down or waits, and
+never makes way.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import replace
+
+import numpy as np
+
+from agents.driver import patience_s
+from agents.hardware.path_follower import STANDING, Leg, slowed
+from agents.mission import Mission
+from agents.steering.body import SteeredBody
+from agents.steering.hazards import HazardFinder
+from agents.steering.snapshot import SteeredFloor
+from planning.steering.stopping import STANDS_M_S, give_way, list_speeds, stop_along
+from protocol.messages import Point
+
+
+class RightOfWay:
+    """Slows one robot down for one person.
+
+    Args:
+        mission: says how the robot brakes, and how often it decides.
+        floor: has the corners round which the person may come.
+        hazards: finds from where the person may come.
+    """
+
+    def __init__(self, mission: Mission, floor: SteeredFloor, hazards: HazardFinder) -> None:
+        self._floor, self._hazards, self._body = floor, hazards, SteeredBody.of(mission)
+        self._unhindered = replace(self._body, lasts_s=patience_s(mission.control_hz))
+        """The body while the person is far away: it then obeys each command for longer."""
+        self._told: list[tuple[float, float]] = []
+        """The speeds that the body may still have some of, each with the time until which it was told."""
+        self._speed_m_s = 0.0
+        self.waits = False
+        """Whether the person has just kept the robot from moving."""
+
+    def grant(self, leg: Leg, position: Point, now_s: float) -> Leg:
+        """The leg, or a short and slower part of it, or standing. To be asked at every step.
+
+        Args:
+            leg: what the robot would do.
+            position: its pose; metres, map frame.
+            now_s: the present time.
+        """
+        body, before_m_s = self._body, self._fastest_m_s(now_s)
+        granted, hazards = leg, self._hazards.find(position, self._unhindered, self._floor, now_s)
+        if leg != STANDING and hazards is not None:
+            wished_m_s, step = math.hypot(*leg.velocity), slowed(leg, position, 1.0, body.lasts_s)
+            path, speeds = np.array([[position, *step.way]]), list_speeds(0.0, np.array([wished_m_s]), math.inf)
+            stops = stop_along(path, (before_m_s, before_m_s), body.dynamics[2], speeds, body.late_s, body.lasts_s)
+            permitted = speeds[give_way(stops, hazards) & (speeds > STANDS_M_S)].tolist()  # slower ones pass any hazard
+            granted = slowed(leg, position, permitted[0] / wished_m_s, body.lasts_s) if permitted else STANDING
+        self._speed_m_s, self.waits = math.hypot(*granted.velocity), granted == STANDING != leg
+        return granted
+
+    def _fastest_m_s(self, now_s: float) -> float:
+        """The greatest speed that the body can have now. It obeys late, and then loses speed at a steady rate."""
+        late_s, gain_m_s2 = self._body.late_s, self._body.dynamics[2]
+        if gain_m_s2 == math.inf:
+            return 0.0
+        told = (*self._told, (self._speed_m_s, now_s))
+        self._told = [(m_s, until_s) for m_s, until_s in told if now_s < until_s + late_s + m_s / gain_m_s2]
+        return max((m_s - gain_m_s2 * max(now_s - until_s - late_s, 0.0) for m_s, until_s in self._told), default=0.0)

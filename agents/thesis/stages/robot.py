@@ -1,0 +1,407 @@
+"""A robot that drives in stages: follows its way in the team's motion, reports, and stands when nobody leads.
+
+==========  ====================================================================
+waiting     has received no order yet
+moving      on its way, in a stage that it may be in
+yielding    stands on its way until others are farther, or more is released
+arrived     stands where its way ends
+holding     stands as ordered, or obeys nobody any more, or cannot follow its orders
+retreating  drives back the way that it has come
+==========  ====================================================================
+
+Standing is safe everywhere. So after any fault a robot stands, or finishes the motion that it has accepted before. Only
+when nobody has led for long do robots go back (:mod:`agents.thesis.stages.retreat`), towards places where they may hear
+more of the team.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+from typing import Final, Literal, Protocol
+
+from msgspec import structs
+
+from agents.driver import patience_s
+from agents.hardware.path_follower import STANDING, Leg
+from agents.mission import Mission
+from agents.records import LogLine
+from agents.rhythm import EARLY_S
+from agents.role import Compute, Effect, Event, Heard, JobDone, Record, Woken
+from agents.team.allegiance import AT_ONCE_S, Allegiance
+from agents.team.self_report import SelfReport
+from agents.team.standing_orders import StandingOrders, task_of
+from agents.thesis.stages.certificate_judge import Judge
+from agents.thesis.stages.forgotten_robots import object_to_forgotten
+from agents.thesis.stages.inertia import Inertia
+from agents.thesis.stages.retreat import Terms
+from agents.thesis.stages.right_of_way import RightOfWay
+from agents.thesis.stages.stage_follower import StageFollower
+from agents.thesis.stages.team_progress import Precedences
+from agents.thesis.stages.tolerance import BodyTolerance
+from agents.thesis.stages.way_back import WAY_BACK, WayBack
+from agents.wording import describe_place
+from protocol.messages import DeploymentOrder, MapRevision, Mode, OrderedMotion, Point, State, Term
+
+CERTIFICATE: Final = "certificate"
+"""Name of the job that judges a motion."""
+
+
+LONG_S: Final = 2.0
+"""A robot that yields for longer logs whom it waits for."""
+
+SILENCE_S: Final = 1.0
+"""A robot that has been silent for longer than this counts as missing for a retreat;"""
+
+SILENT_STATES: Final = 5
+"""or than the time of so many ``state`` messages, if that is longer."""
+
+
+class Others(Protocol):
+    """Reports of other robots."""
+
+    def last_state(self, robot: str) -> State | None:
+        """The robot's last report, even if it is absent now; None: it has not been heard."""
+
+    def behind(self, robot: str) -> tuple[Point, ...]:
+        """The way that it came, the latest place first, as it said last."""
+
+
+class Robot:
+    """The part of a robot's mind that obeys the leader's deployments while its orders are in force.
+
+    The robot accepts a motion after judging it. Until then, or if it refuses the motion, it goes on with the one
+    accepted before. When it obeys nobody it stands at once and keeps the accepted motion, which the same leader may
+    continue. Another leader's motion begins afresh.
+
+    Args:
+        mission: rates and speeds.
+        name: of this robot.
+        judge: finds what is wrong with a motion (:func:`agents.thesis.stages.certificate_judge.certificate_judge`).
+        precedences: says who has to wait for whom in it.
+        allegiance: knows until when orders are in force.
+        orders: the leader's orders; the leader may be this robot.
+        others: their reported places.
+        right_of_way: of the agent.
+        now_s: the present time.
+        scan_guard: has to be None, as robots with scanners steer themselves.
+        door_pace: likewise.
+    """
+
+    hears = frozenset({"state"})
+
+    def __init__(
+        self,
+        mission: Mission,
+        name: str,
+        judge: Judge,
+        precedences: Precedences,
+        allegiance: Allegiance,
+        orders: StandingOrders,
+        others: Others,
+        right_of_way: RightOfWay,
+        now_s: float,
+        scan_guard: None = None,  # noqa: ARG002 - programs pass it
+        door_pace: None = None,  # noqa: ARG002
+    ) -> None:
+        self.state: State | None = None
+        """Its present state, as last reported or ready to be."""
+        self.person_at: Point | None = None
+        """Always None: it has no scanner that could show the person."""
+        self._name, self._judge, self._right_of_way = name, judge, right_of_way
+        self._allegiance, self._standing, self._others = allegiance, orders, others
+        self._map_revision: MapRevision = (0, 0)
+        self._starts = {robot.name: robot.start for robot in mission.robots if robot.name != name}
+        tolerance = BodyTolerance.of(mission)
+        start = mission.entry(name).start
+        self._follower = StageFollower(name, mission.robot_speed_m_s, tolerance, start, precedences)
+        self._way_back = WayBack(name, judge, mission.robot_speed_m_s, tolerance)
+        self._patience_s = patience_s(mission.control_hz)
+        self._apart_m = 2.0 * mission.clear_radius_m
+        # A robot that drives reports at each control period, and one report may be missing.
+        self._unheard_m = mission.robot_speed_m_s * (self._patience_s + 2.0 / mission.control_hz) + mission.braking_m
+        """How far a teammate can have got since its last report."""
+        self._inertia = Inertia(mission.braking_s, tolerance)
+        self._retreat_after_s = mission.retreat_after_s
+        silence_s = max(SILENCE_S, SILENT_STATES / mission.control_hz)
+        self._retreat_terms = Terms((mission.base_station.name,), silence_s, others.behind)
+        self._does = ""
+        """What it did in its retreat when that was logged last."""
+        self._report = SelfReport(mission, "robot", mission.robot_radius_m, now_s)
+        self._wake_s = now_s
+        self._mode: Mode = "waiting"
+        self._obeys = False
+        """Whether it had orders to follow at its last wake-up."""
+        self._orders: DeploymentOrder | None = None
+        """The latest orders at its last wake-up, in force or not."""
+        self._followed: Term | None = None
+        """The term followed at its last wake-up."""
+        self._judging: tuple[int, OrderedMotion] | None = None
+        """Epoch and motion that the running job judges."""
+        self._judged: tuple[int, OrderedMotion, str] | None = None
+        """Epoch and motion judged last, and what is wrong with it."""
+        self._refusing = ""
+        self._refused: tuple[int, int, int] | None = None
+        """Epoch, plan and revision of the last refusal in the log."""
+        self._yields_since_s = now_s
+        self._said: object = None
+        """The part of the last report whose change is reported at once."""
+        self._leg: Leg = STANDING
+        self._effects: list[Effect] = []
+
+    @property
+    def next_s(self) -> float:
+        """When something is due; at once if the orders say anything new, or the leader has changed."""
+        followed = self._allegiance.followed
+        if followed is not self._followed and followed != self._followed:
+            return AT_ONCE_S
+        latest = self._standing.latest
+        if latest is not self._orders:
+            moves = self._leg is not STANDING
+            if not self._obeys or task_of(latest, moves=moves) != task_of(self._orders, moves=moves):
+                return AT_ONCE_S
+        if not self._obeys:
+            return self._wake_s
+        until_s = self._allegiance.obeyed_until_s
+        return until_s if until_s < self._wake_s else self._wake_s
+
+    def use_map(self, revision: MapRevision) -> None:
+        """Report this revision of the map from now on."""
+        self._map_revision = revision
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Take note of the others' progress; decide and move when woken."""
+        match event:
+            case Woken(position, lost):
+                if now_s >= self.next_s - EARLY_S:
+                    return self._stay(now_s, position) if lost else self._live(now_s, position)
+            case Heard(_, envelope) if isinstance(envelope.body, State):
+                progress = envelope.body.progress
+                if self._follower.retreat is not None:
+                    self._follower.retreat.hear(envelope.sender, progress, now_s)
+                if progress is not None and self._follower.hear(envelope.sender, progress):
+                    stands = self._mode in ("yielding", "arrived")
+                    if self._follower.may_go_on if stands else self._slows_down():
+                        self._wake_s = now_s
+            case JobDone(job=name) if name == CERTIFICATE:
+                self._take_verdict(event)
+                self._wake_s = now_s
+            case JobDone(job=name) if name == WAY_BACK:
+                self._way_back.take(event)
+                self._wake_s = now_s
+            case _:
+                pass
+        return ()
+
+    def _slows_down(self) -> bool:
+        return self.state is not None and self._inertia.slows_down(self.state.position)
+
+    def _take_verdict(self, done: JobDone) -> None:
+        if self._judging is not None:
+            wrong = f"the motion could not be certified: {done.failure}" if done.failure else str(done.result)
+            self._judged, self._judging = (*self._judging, wrong), None
+
+    def _live(self, now_s: float, position: Point) -> list[Effect]:
+        self._orders, self._followed = self._standing.latest, self._allegiance.followed
+        place = self._follower.locate(position)
+        obeys = self._obeys = self._obey(now_s, position, place)
+        obeyed_s = self._allegiance.obeyed_until_s - now_s
+        settles = STANDING
+        if obeys:
+            back = self._way_back
+            self._leg = (back if back.leads(self._follower.progress) else self._follower).steer(position)
+            # The body stands when the orders end, even if this mind hangs after sending this command.
+            drives_s = min(self._patience_s, max(0.0, obeyed_s))
+        else:
+            lost = -obeyed_s >= self._retreat_after_s and self._inertia.stands(now_s)
+            self._leg = self._go_back(now_s, position, place) if lost else STANDING
+            drives_s = self._patience_s
+            if self._follower.progress is None and obeyed_s > 0.0:
+                settles, drives_s = self._follower.settle(position), min(drives_s, obeyed_s)
+        self._leg = self._right_of_way.grant(self._leg, position, now_s)
+        self._settle_mode(obeys, place, now_s)
+        if settles != STANDING:
+            self._leg = self._right_of_way.grant(settles, position, now_s)
+        place = self._follower.locate(position)
+        drive, drives_s = self._inertia.command(
+            self._leg, position, drives_s, now_s, self._follower.upcoming if self._mode == "yielding" else None
+        )
+        self._effects.append(drive)
+        self.state = State(
+            position=place,
+            velocity=self._leg.velocity,
+            mode=self._mode,
+            target=self._follower.target,
+            path=self._follower.remaining(place),
+            obeying=self._orders.authority if self._orders is not None else None,
+            progress=self._follower.progress,
+            refusing=self._refusing,
+            behind=self._follower.behind(place) if self._report.tells_way(now_s) else None,
+            map_revision=self._map_revision,
+        )
+        epoch = None if self._orders is None else self._orders.authority.epoch
+        news = (self.state.progress, self.state.refusing, self.state.mode == "holding", epoch)
+        self._effects += self._report.due(
+            now_s, self.state, urgent=news != self._said, calm=self._standing.is_calm(now_s)
+        )
+        self._said = news
+        self._wake_s = self._report.next_s
+        if drives_s > 0.0:
+            self._wake_s = min(self._wake_s, now_s + drives_s)
+        effects, self._effects = self._effects, []
+        return effects
+
+    def _stay(self, now_s: float, position: Point) -> list[Effect]:
+        """Stand, as nobody knows where the body is, and say so. What it follows stays as it is."""
+        self._orders, self._followed, self._obeys = self._standing.latest, self._allegiance.followed, False
+        self._leg, self._mode, self.state = STANDING, "holding", None
+        stand, _ = self._inertia.command(STANDING, position, self._patience_s, now_s)
+        obeying, progress = None if self._orders is None else self._orders.authority, self._follower.progress
+        said = State(
+            position=position,
+            velocity=(0.0, 0.0),
+            mode="holding",
+            obeying=obeying,
+            progress=progress,
+            lost=True,
+            map_revision=self._map_revision,
+        )
+        urgent, self._said = self._said != "lost", "lost"
+        effects = [stand, *self._report.due(now_s, said, urgent=urgent)]
+        self._wake_s = self._report.next_s
+        return effects
+
+    def _obey(self, now_s: float, position: Point, place: Point) -> bool:
+        """Adopt the orders as far as possible; return whether there is a plan of theirs to follow.
+
+        Args:
+            now_s: the present time.
+            position: the body's pose.
+            place: the place on its way that it claims.
+        """
+        orders = self._standing.in_force(now_s)
+        if orders is None:
+            return False
+        self._refusing = ""
+        if orders.motion is None:
+            return self._halt(f"decision {orders.decision}: ordered to hold", now_s)
+        if not self._follower.takes_part(orders.motion):
+            return self._halt(f"decision {orders.decision} has no path for {self._name}: holding", now_s)
+        self._consider(orders.authority.epoch, orders.motion, place)
+        if self._follower.is_astray(position) and self._follower.is_in(orders.authority.epoch, orders.motion):
+            self._find_back(orders.authority.epoch, orders.motion, position, now_s)
+        progress = self._follower.progress
+        return progress is not None and progress.epoch == orders.authority.epoch
+
+    def _find_back(self, epoch: int, motion: OrderedMotion, position: Point, now_s: float) -> None:
+        """Say that the body has left its way, and look for a way back."""
+        self._effects += self._follower.ask_back(self._way_back, position, now_s)
+        off, wrong = f"{self._name} is {self._follower.astray_m(position):.2f} m off its path", self._way_back.objection
+        self._refuse(epoch, motion, f"{off}, and cannot drive back: {wrong}" if wrong else off)
+
+    def _go_back(self, now_s: float, position: Point, place: Point) -> Leg:
+        """The leg to drive after a long time without a leader."""
+        if self._follower.retreat is None:
+            self._does = ""
+            self._follower.turn_back(place, now_s, self._retreat_terms)
+        retreat = self._follower.retreat
+        if retreat is None:
+            return STANDING
+        leg, does = retreat.steer(position, now_s), retreat.describe(now_s)
+        if does != self._does:
+            self._does = does
+            self._log("warning", f"no leader for {self._retreat_after_s:g} s: {does}")
+        return leg
+
+    def _halt(self, why: str, now_s: float) -> Literal[False]:
+        """Stand, and forget the motion; but not before the body stands, as it brakes along its way."""
+        if self._inertia.stands(now_s):
+            if self._follower.progress is not None:
+                self._log("info", why)
+            self._follower.halt()
+        return False
+
+    def _consider(self, epoch: int, motion: OrderedMotion, place: Point) -> None:
+        """Accept the ordered motion, refuse it, or have it judged."""
+        self._accept_judged(epoch, motion, place)
+        if self._follower.has(epoch, motion):
+            self._follower.release(motion)
+            return
+        objection = (
+            self._follower.object_to(epoch, motion, place)
+            or self._object_to_forgotten(motion)
+            or self._verdict(epoch, motion)
+        )
+        if objection:
+            self._refuse(epoch, motion, objection)
+        elif self._judging is None:
+            self._judging = (epoch, motion)
+            # The judge ignores releases and caches its verdicts: without them, repetitions are equal.
+            asked = structs.replace(motion, released=motion.first_stage - 1)
+            self._effects.append(Compute(CERTIFICATE, self._judge, (asked,)))
+
+    def _object_to_forgotten(self, motion: OrderedMotion) -> str:
+        """Why another robot blocks its way, judged by reports that a restarted leader may have missed.
+
+        This robot then stands until another peer leads or the lost one comes back: nobody tells the leader where it is.
+        """
+        last = {robot: state for robot in self._starts if (state := self._others.last_state(robot)) is not None}
+        return object_to_forgotten(motion, self._name, self._starts, last, self._apart_m, self._unheard_m)
+
+    def _accept_judged(self, epoch: int, motion: OrderedMotion, place: Point) -> None:
+        """Follow a certified motion that still belongs to the ordered plan, even before a later revision."""
+        if self._judged is None:
+            return
+        judged_epoch, judged, wrong = self._judged
+        if wrong or (judged_epoch, judged.plan) != (epoch, motion.plan) or self._follower.has(epoch, judged):
+            return
+        if self._follower.object_to(epoch, judged, place):
+            return
+        before = self._follower.progress
+        self._follower.accept(epoch, judged)
+        if before is None or (before.epoch, before.plan) != (epoch, judged.plan):
+            goal = describe_place(self._follower.target or place)
+            self._log("info", f"accepted plan {judged.plan} with the goal {goal}")
+
+    def _verdict(self, epoch: int, motion: OrderedMotion) -> str:
+        """What is wrong with a motion; empty if nothing is, or it has not been judged yet."""
+        if self._judged is None:
+            return ""
+        judged_epoch, judged, wrong = self._judged
+        return wrong if _key(judged_epoch, judged) == _key(epoch, motion) else ""
+
+    def _refuse(self, epoch: int, motion: OrderedMotion, why: str) -> None:
+        """Report the reason to the leader, and log it once."""
+        self._refusing = why[:500]
+        if _key(epoch, motion) != self._refused:
+            self._refused = _key(epoch, motion)
+            self._log("warning", f"refused revision {motion.revision} of plan {motion.plan}: {why}")
+
+    def _settle_mode(self, obeys: bool, place: Point, now_s: float) -> None:
+        before = self._mode
+        if self._leg != STANDING:
+            self._mode = "moving" if obeys else "retreating"
+        elif self._orders is None:
+            self._mode = "waiting"
+        elif not obeys or self._refusing:
+            self._mode = "holding"
+        elif self._follower.target is not None and not self._follower.remaining(place):
+            self._mode = "arrived"  # even if others have stages left
+        else:
+            self._mode = "yielding"
+        if self._mode != "yielding":
+            self._yields_since_s = math.inf
+        elif before != "yielding":
+            self._yields_since_s = now_s
+        elif now_s - self._yields_since_s > LONG_S:
+            self._yields_since_s = math.inf
+            others = ", ".join(self._follower.waits_for()) or "the leader to release the next stage"
+            others = "the person to pass" if self._right_of_way.waits else others
+            self._log("info", f"has waited {LONG_S:g} s for {others}")
+
+    def _log(self, level: Literal["info", "warning"], text: str) -> None:
+        self._effects.append(Record(LogLine(level=level, text=text)))
+
+
+def _key(epoch: int, motion: OrderedMotion) -> tuple[int, int, int]:
+    return epoch, motion.plan, motion.revision

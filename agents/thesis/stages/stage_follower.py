@@ -1,0 +1,404 @@
+"""Drives one robot's way in the team's motion, stage by stage.
+
+It begins a stage if it has to wait for nobody (:mod:`agents.thesis.stages.team_progress`), and if the leader has
+*released* the stage. Released stages never change. So robots that follow different revisions of a plan are still on
+ways that all revisions share.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+
+from agents.hardware.path_follower import PASSED_M, STANDING, Leg, distance_off, nearest_between, passed, straight_to
+from agents.role import Compute
+from agents.team.motion_message import InvalidMotion, check, end_stage, piece
+from agents.thesis.stages.retreat import Retreat, Terms
+from agents.thesis.stages.team_progress import Precedences, TeamProgress
+from agents.thesis.stages.tolerance import EXACT, BodyTolerance
+from agents.thesis.stages.travelled_way import TravelledWay, waypoints
+from agents.thesis.stages.unheard_members import UnheardMembers
+from agents.thesis.stages.way_back import WayBack
+from protocol.messages import MemberWay, OrderedMotion, Point, Progress
+
+
+class StageFollower:
+    """Follows one plan at a time, at full speed, as far as stages are released and others are far enough.
+
+    It uses neither time nor orders: :class:`agents.thesis.stages.robot.Robot` decides which motions to accept, and when
+    to stand.
+
+    Args:
+        name: of this robot.
+        speed_m_s: its greatest speed; a motion may demand less.
+        tolerance: how exact its body is.
+        start: where it stands before its first plan; None: where its pose is then.
+        precedences: allow it to leave others behind; None: it waits for all.
+    """
+
+    def __init__(
+        self,
+        name: str,
+        speed_m_s: float,
+        tolerance: BodyTolerance = EXACT,
+        start: Point | None = None,
+        precedences: Precedences | None = None,
+    ) -> None:
+        self._name = name
+        self._speed_m_s = speed_m_s
+        self._tolerance = tolerance
+        self._place = self._settling = start
+        """The place that it claimed last; the one to settle at before it drives on, None if it has settled."""
+        self._plan = (-1, -1)
+        """Epoch and number of the latest plan accepted."""
+        self._motion: OrderedMotion | None = None
+        self._ways: dict[str, MemberWay] = {}
+        self._team = TeamProgress(name, precedences)
+        self._halted = False
+        self._finished = 0
+        self._passed = 0
+        """Waypoints passed in the present stage, without the one at which it begins."""
+        self._released = -1
+        self._allowed = -1
+        """The last stage of this plan that a body with inertia has been allowed to begin."""
+        self._travelled = TravelledWay()
+        self._joined = 0
+        """The first stage in which it took part in this plan. It stood where that begins in all stages before."""
+        self._left: tuple[OrderedMotion | None, Retreat | None] = (None, None)
+        """The motion and the retreat that it was told to forget last."""
+        self.retreat: Retreat | None = None
+        """Its retreat, from when it turns until it forgets the plan."""
+
+    @property
+    def progress(self) -> Progress | None:
+        """The progress to report to the others; None without a plan."""
+        if self._motion is None:
+            return None
+        epoch, plan = self._plan
+        back = None if self.retreat is None else self.retreat.stage
+        return Progress(epoch=epoch, plan=plan, revision=self._motion.revision, finished=self._finished, retreat=back)
+
+    @property
+    def arrived(self) -> bool:
+        """Whether it has finished all stages that it knows."""
+        return self._motion is not None and self.retreat is None and self._finished == end_stage(self._motion)
+
+    @property
+    def target(self) -> Point | None:
+        """Where its way ends; None without a plan."""
+        if self._motion is None:
+            return None
+        ahead = self._ways[self._name].waypoints if self.retreat is None else self.retreat.ahead
+        return ahead[-1] if ahead else None
+
+    def remaining(self, position: Point) -> tuple[Point, ...]:
+        """The rest of its way, from ``position`` on; empty at the end."""
+        if self._motion is None:
+            return ()
+        if self.retreat is not None:
+            return (position, *self.retreat.ahead)
+        way = self._ways[self._name]
+        ahead = way.waypoints[way.stages[self._finished - self._motion.first_stage] + 1 + self._passed :]
+        return (position, *ahead) if ahead else ()
+
+    def is_in(self, epoch: int, motion: OrderedMotion) -> bool:
+        """Whether it goes forward in the plan that a motion belongs to."""
+        return self._motion is not None and self.retreat is None and (epoch, motion.plan) == self._plan
+
+    def has(self, epoch: int, motion: OrderedMotion) -> bool:
+        """Whether it follows this revision already; repetitions of the message count as the same."""
+        return self.is_in(epoch, motion) and self._motion is not None and motion.revision == self._motion.revision
+
+    def halt(self) -> None:
+        """Forget the plan. The robot stands, and may accept a new plan from now on."""
+        if self._motion is not None:
+            self._left = self._motion, self.retreat
+        self._motion, self.retreat, self._halted = None, None, True
+        self._settling = self._place
+
+    def hand_back(self, position: Point) -> None:
+        """Do nothing: no leader takes released stages back, so the robot drives them when it can."""
+
+    def locate(self, position: Point) -> Point:
+        """The place that the robot claims: the nearest to its pose on the piece of its way that it may be on.
+
+        A robot without a plan keeps the place where it came to a stand. One that has left its way is where its pose is,
+        and so is an exact one.
+        """
+        if self._tolerance.exact:
+            return position
+        if self._tolerance.look_m and self._settling is None:
+            self._pass(position)
+        place = self._place if self._motion is None else nearest_between(*self._present(), position)
+        if place is None or math.dist(place, position) > self._tolerance.astray_m:
+            place, self._settling = position, None
+        self._place = place
+        return place
+
+    def settle(self, position: Point) -> Leg:
+        """The leg to where it claims to stand, until it has been there once.
+
+        It came to a stand in its tube, so this leads through nothing but its tube. Afterwards its body is within the
+        margin of that place, and the next plan can begin there.
+        """
+        if self._tolerance.exact or self._settling is None:
+            return STANDING
+        if math.dist(position, self._settling) <= self._tolerance.arrival_m:
+            self._settling = None
+            return STANDING
+        return straight_to(self._settling, position, self._speed_m_s)
+
+    def behind(self, position: Point) -> tuple[Point, ...]:
+        """The way that it would go back if nobody led it, the latest place first. O(n) for n waypoints."""
+        motion, retreat = self._left if self._motion is None else (self._motion, self.retreat)
+        if retreat is not None:
+            return retreat.ahead
+        return () if motion is None else waypoints(self._travelled.pieces(position, self._begun(motion)))
+
+    def _begun(self, motion: OrderedMotion) -> tuple[Point, ...]:
+        """The waypoints that it has passed in the stage under way, with the one at which that begins."""
+        way, stage = self._ways[self._name], self._finished - motion.first_stage
+        return piece(way, stage)[: self._passed + 1] if stage < len(way.stages) - 1 else ()
+
+    def turn_back(self, position: Point, now_s: float, terms: Terms) -> None:
+        """Go forward no more in this plan, or the last; :attr:`retreat` leads back.
+
+        Without effect if it has had no plan or is off its way.
+
+        Args:
+            position: the place that the robot claims.
+            now_s: the present time.
+            terms: what it knows of the others.
+        """
+        if self._motion is None:
+            self._motion, self.retreat = self._left
+        if self._motion is None or self.retreat is not None or self.is_astray(position):
+            return
+        begun = self._begun(self._motion)
+        begun = begun if len(begun) > 1 or (begun and math.dist(position, begun[0]) >= PASSED_M) else ()
+        motion = self._motion
+        self.retreat = Retreat(
+            self._plan,
+            {other.member for other in motion.ways if other.scheduled} - {self._name, *terms.still},
+            UnheardMembers(self._name, motion, self._team.finished(), terms.behind),
+            stage=self._finished + bool(begun),
+            joined=self._joined,
+            pieces=self._travelled.pieces(position, begun),
+            position=position,
+            speed_m_s=min(self._speed_m_s, self._ways[self._name].speed_m_s),
+            silence_s=terms.silence_s,
+            now_s=now_s,
+            tolerance=self._tolerance,
+        )
+
+    def takes_part(self, motion: OrderedMotion) -> bool:
+        """Whether a motion schedules this robot."""
+        return any(way.member == self._name and way.scheduled for way in motion.ways)
+
+    def object_to(self, epoch: int, motion: OrderedMotion, position: Point) -> str:
+        """Why it cannot accept a motion that schedules it, with the place that it claims; empty if it can.
+
+        Complexity: O(k m) for k ways of m waypoints.
+        """
+        try:
+            check(motion)
+        except InvalidMotion as problem:
+            return str(problem)
+        way = next(way for way in motion.ways if way.member == self._name)
+        if self._motion is None or (epoch, motion.plan) != self._plan:
+            if objection := self._object_to_plan(epoch, motion):
+                return objection
+            off_m = math.dist(position, way.waypoints[0])
+        else:
+            if self.retreat is not None:
+                return f"{self._name} has already retreated from this plan"
+            if objection := self._object_to_revision(self._motion, motion):
+                return objection
+            stage = self._finished - motion.first_stage
+            if self._finished <= self._released:
+                off_m = _distance_off(way, stage, self._passed, position)
+            else:
+                off_m = math.dist(position, way.waypoints[way.stages[stage]])
+        return (
+            f"the motion puts {self._name} {off_m:.2f} m from its actual position"
+            if off_m > self._tolerance.astray_m
+            else ""
+        )
+
+    def accept(self, epoch: int, motion: OrderedMotion) -> None:
+        """Follow a motion from now on. :meth:`object_to` must have no objection to it."""
+        is_new = self._motion is None or (epoch, motion.plan) != self._plan
+        if is_new:
+            self._travelled.begin(
+                self.behind(next(way for way in motion.ways if way.member == self._name).waypoints[0])
+            )
+        self._ways = {way.member: way for way in motion.ways}
+        if is_new:
+            self._plan, self._halted = (epoch, motion.plan), False
+            self._finished, self._passed = motion.first_stage, 0
+            self._joined = motion.first_stage
+            self._team.begin(self._plan)
+            self.retreat = None
+            self._released, self._allowed = -1, motion.first_stage - 1
+            self._place = self._settling = self._ways[self._name].waypoints[0]
+        self._motion = motion
+        self._team.follow(motion)
+        self.release(motion)
+
+    def release(self, motion: OrderedMotion) -> None:
+        """Learn from a repetition of the present motion how far it may go."""
+        assert self._motion is not None
+        self._released = max(self._released, min(motion.released, end_stage(self._motion) - 1))
+        self._team.learn(motion.first_stage)
+
+    def hear(self, member: str, progress: Progress) -> bool:
+        """Note another robot's progress. Returns whether it is news."""
+        return self._team.hear(member, progress)
+
+    @property
+    def may_go_on(self) -> bool:
+        """Whether it may begin its next stage now. O(k) for k members."""
+        return self._motion is not None and self.retreat is None and self._may_begin(self._finished)
+
+    def steer(self, position: Point) -> Leg:
+        """The leg to drive from here, within the stages that it may begin. O(k) per stage."""
+        if self.retreat is not None:
+            return STANDING
+        if (leg := self.settle(position)) != STANDING:
+            return leg
+        if self._tolerance.look_m:
+            self._pass(position)
+            place, *then = self._ahead() or [position]
+            if place == position or self.is_astray(position):
+                return STANDING
+            return straight_to(place, position, min(self._speed_m_s, self._ways[self._name].speed_m_s), *then)
+        while self._motion is not None and not self.arrived and self._may_begin(self._finished):
+            way, stage = self._ways[self._name], self._finished - self._motion.first_stage
+            ahead = piece(way, stage)[1 + self._passed :]
+            if not ahead:
+                self._travelled.finish(piece(way, stage))
+                self._finished, self._passed = self._finished + 1, 0
+                continue
+            if math.dist(position, ahead[0]) >= self._tolerance.arrival_m:
+                if self.is_astray(position):
+                    return STANDING
+                return straight_to(ahead[0], position, min(self._speed_m_s, way.speed_m_s))
+            self._passed += 1
+        return STANDING
+
+    @property
+    def upcoming(self) -> Point | None:
+        """Its next waypoint, whether or not it may go there now."""
+        ahead = self.remaining((0.0, 0.0))
+        return ahead[1] if ahead else None
+
+    def _ahead(self) -> list[Point]:
+        """Waypoints from the next one on, in stages that it may begin, as far as a body with inertia looks."""
+        ahead: list[Point] = []
+        if self._motion is None or self.retreat is not None:
+            return ahead
+        way, first = self._ways[self._name], self._motion.first_stage
+        for stage in range(self._finished, end_stage(self._motion)):
+            if not self._may_begin(stage):
+                break
+            passed = self._passed if stage == self._finished else 0
+            ahead.extend(piece(way, stage - first)[1 + passed :])
+            if ahead and math.dist(ahead[0], ahead[-1]) > self._tolerance.look_m:
+                break
+        return ahead
+
+    def _pass(self, position: Point) -> None:
+        """Count the waypoints that a body with inertia has passed, and finish the stages that end there."""
+        ahead = self._ahead()
+        many = passed(self._present()[0], ahead, position, self._tolerance.arrival_m) if ahead else 0
+        while self._motion is not None and not self.arrived and self._may_begin(self._finished):
+            whole = piece(self._ways[self._name], self._finished - self._motion.first_stage)
+            if self._passed < len(whole) - 1:
+                if many == 0:
+                    return
+                many -= 1
+                self._passed += 1
+            else:
+                self._travelled.finish(whole)
+                self._finished, self._passed = self._finished + 1, 0
+
+    def astray_m(self, position: Point) -> float:
+        """Distance of ``position`` from the present piece of its way; 0 without a plan."""
+        if self._motion is None:
+            return 0.0
+        return _distance_off(self._ways[self._name], self._finished - self._motion.first_stage, self._passed, position)
+
+    def is_astray(self, position: Point) -> bool:
+        """Whether a body with this pose has certainly left its way."""
+        return self.astray_m(position) > self._tolerance.astray_m
+
+    def ask_back(self, way_back: WayBack, position: Point, now_s: float) -> Iterable[Compute]:
+        """Have the way back judged from a place beside its way to the nearest place on it."""
+        progress = self.progress
+        if self._motion is None or progress is None or self.retreat is not None:
+            return ()
+        place = nearest_between(*self._present(), position)
+        return way_back.ask(self._motion, progress, position, place, self._team.finished(), now_s)
+
+    def _present(self) -> tuple[Point, Point]:
+        """Ends of the straight piece that it is on; the same place twice if it may not go on."""
+        assert self._motion is not None
+        if self.retreat is not None:
+            return self.retreat.present
+        way, stage = self._ways[self._name], self._finished - self._motion.first_stage
+        if stage == len(way.stages) - 1:
+            return way.waypoints[-1], way.waypoints[-1]
+        place, *ahead = piece(way, stage)[self._passed :]
+        return place, ahead[0] if ahead and self._may_begin(self._finished) else place
+
+    def waits_for(self) -> tuple[str, ...]:
+        """Members that must finish a stage before this robot goes on; empty if it waits for none."""
+        if self._motion is None or self.retreat or self.arrived or self._finished > self._released:
+            return ()
+        return self._team.waits_for(self._finished)
+
+    def _may_begin(self, stage: int) -> bool:
+        if stage > self._released:
+            return False
+        # A body with inertia may be too fast to stand before a stage that it was allowed. That stage stays safe, as
+        # it is for a robot that has not heard the revision since.
+        if self._tolerance.look_m and stage == self._allowed + 1 and self._team.may_begin(stage):
+            self._allowed = stage
+        return stage <= self._allowed or self._team.may_begin(stage)
+
+    def _object_to_plan(self, epoch: int, motion: OrderedMotion) -> str:
+        if (epoch, motion.plan) <= self._plan:
+            return f"plan {motion.plan} arrived after plan {self._plan[1]}, but its number is not higher"
+        if not (self._halted or self.arrived):
+            return f"plan {motion.plan} is new, and {self._name} was not ordered to hold first"
+        way = next(way for way in motion.ways if way.member == self._name)
+        released = max(motion.released + 1 - motion.first_stage, 0)
+        if motion.first_stage > 0 and way.stages[released] > 0:
+            return f"plan {motion.plan} is at stage {motion.first_stage}, and {self._name} has not begun it"
+        return ""
+
+    def _object_to_revision(self, before: OrderedMotion, motion: OrderedMotion) -> str:
+        if motion.first_stage > self._finished:
+            return f"the revision begins at stage {motion.first_stage}, but {self._name} is at stage {self._finished}"
+        if motion.revision < before.revision:
+            return f"revision {motion.revision} arrived after revision {before.revision}"
+        if end_stage(motion) <= self._released:
+            return f"the revision ends before stage {self._released}, which is already released"
+        ways = {way.member: way for way in motion.ways if way.scheduled}
+        known = {way.member: way for way in before.ways if way.scheduled}
+        if not ways.keys() >= known.keys():
+            return f"revision {motion.revision} lacks members of revision {before.revision}"
+        for name, way in ways.items():
+            for stage in range(max(before.first_stage, motion.first_stage), self._released + 1):
+                new = piece(way, stage - motion.first_stage)
+                if new != (piece(known[name], stage - before.first_stage) if name in known else new[:1]):
+                    return f"the revision changes stage {stage} of {name}, which is already released"
+        return ""
+
+
+def _distance_off(way: MemberWay, stage: int, passed: int, position: Point) -> float:
+    """Distance of a place from the segment to the next waypoint. ``stage`` counts from the first stage contained."""
+    if stage == len(way.stages) - 1:
+        return math.dist(position, way.waypoints[-1])
+    place, *ahead = piece(way, stage)[passed:]
+    return distance_off(place, ahead[0] if ahead else place, position)

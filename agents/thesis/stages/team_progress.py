@@ -1,0 +1,130 @@
+"""How far all robots are in a plan, and whom one of them has to wait for.
+
+The rule (:mod:`planning.motion_plan`): nobody begins stage n + 2 before all have finished stage n. Each robot keeps the
+rule by itself, from the progress that it hears of the others. A lost message only makes robots wait.
+
+There are two exceptions, so that nobody waits in vain:
+
+- A member that does not move in a stage has finished it: it already is where the stage ends.
+- Whoever is sure that it keeps clear of those behind, and that the network holds meanwhile, leaves them behind
+  (:mod:`planning.certificate.precedence`).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TypeAlias
+
+from msgspec import structs
+
+from planning.certificate import Precedence
+from protocol.messages import MemberWay, OrderedMotion, Progress
+
+Precedences: TypeAlias = Callable[[OrderedMotion], Precedence]
+"""Returns who has to wait for whom in a certified motion (:mod:`agents.thesis.stages.certificate_judge`)."""
+
+
+class TeamProgress:
+    """What one robot knows of the others' progress. It only grows within a plan.
+
+    Args:
+        name: of this robot.
+        precedences: allow it to leave others behind; None: it waits for all.
+    """
+
+    def __init__(self, name: str, precedences: Precedences | None = None) -> None:
+        self._name, self._precedences = name, precedences
+        self._precedence: Precedence | None = None
+        """Of the present motion; None until it is needed, as a robot that waits for nobody never asks."""
+        self._motion: OrderedMotion | None = None
+        self._plan = (-1, -1)
+        """Epoch and number of the present plan."""
+        self._ways: dict[str, MemberWay] = {}
+        self._first = 0
+        """Number of the first stage that the motion contains."""
+        self._all_finished = 0
+        """Number of stages that all have finished, according to the leader."""
+        self._heard: dict[str, Progress] = {}
+        """What each other robot said last, in whatever plan."""
+        self._finished: dict[str, int] = {}
+        """Number of stages of this plan that each has finished. That stays true when it leaves the plan."""
+        self._may_begin: dict[int, bool] = {}
+        """Answers since anything was new: a robot asks many times a second, and for several stages ahead."""
+
+    def begin(self, plan: tuple[int, int]) -> None:
+        """Begin a plan, given as epoch and number. :meth:`follow` comes next."""
+        self._plan, self._all_finished = plan, 0
+        self._finished.clear()
+
+    def follow(self, motion: OrderedMotion) -> None:
+        """Take over a revision of the plan."""
+        self._ways, self._first = {way.member: way for way in motion.ways}, motion.first_stage
+        self._may_begin.clear()
+        self._motion, self._precedence = motion, None
+        for member, progress in self._heard.items():
+            self._note(member, progress)
+
+    def learn(self, finished: int) -> None:
+        """Take the leader's word for how many stages all have finished."""
+        if finished > self._all_finished:
+            self._all_finished = finished
+            self._may_begin.clear()
+
+    def hear(self, member: str, progress: Progress) -> bool:
+        """Note another robot's progress. Returns whether it is news."""
+        known = self._heard.get(member)
+        news = known is None or (progress != known and _order(progress) > _order(known))  # most repeat the last one
+        if news:
+            self._heard[member] = progress
+            self._note(member, progress)
+        return news
+
+    def _note(self, member: str, progress: Progress) -> None:
+        if (progress.epoch, progress.plan) == self._plan:
+            self._finished[member] = progress.finished
+            self._may_begin.clear()
+
+    def finished(self) -> dict[str, int]:
+        """Member → number of stages of the present plan that it has certainly finished."""
+        return {name: max(self._all_finished, self._finished.get(name, 0)) for name in self._ways}
+
+    def waits_for(self, stage: int) -> tuple[str, ...]:
+        """Members that must get on before this robot begins a stage. O(k) for k members if none is far behind."""
+        return tuple(name for name in self._ways if self._keeps_back(name, stage))
+
+    def may_begin(self, stage: int) -> bool:
+        """Whether it has to wait for nobody."""
+        known = self._may_begin.get(stage)
+        if known is None:
+            known = True
+            for name in self._ways:
+                if self._keeps_back(name, stage):
+                    known = False
+                    break
+            self._may_begin[stage] = known
+        return known
+
+    def _keeps_back(self, name: str, stage: int) -> bool:
+        way, first = self._ways[name], self._first
+        if name == self._name or not way.scheduled:
+            return False
+        finished = max(self._all_finished, self._finished.get(name, 0))
+        if finished > stage - 2:  # as nearly always
+            return False
+        moves = (n - first for n in range(finished, stage - 1) if way.stages[n - first] < way.stages[n - first + 1])
+        since = next(moves, None)
+        if since is None or self._precedences is None or self._motion is None:
+            return since is not None
+        if self._precedence is None:
+            self._precedence = self._precedences(structs.replace(self._motion, released=first - 1))
+        begins = stage - first
+        if not self._precedence.keeps_clear(self._name, begins, name, since, begins - 2):
+            return True
+        # The stage before counts for all: robots that go back are in two stages at once.
+        known = self.finished() | {self._name: stage}
+        firsts = {member: max(min(own - first, begins - 1), 0) for member, own in known.items()}
+        return not self._precedence.stays_joined(firsts, begins)
+
+
+def _order(progress: Progress) -> tuple[int, int, int]:
+    return progress.epoch, progress.plan, progress.finished

@@ -1,0 +1,61 @@
+"""How exactly a robot knows its place and keeps to its way, and what follows for everybody.
+
+A robot knows its *pose*, which may be wrong by the pose error. It claims the nearest *place on its way*, and steers by
+its pose. Its body is then within the *margin* of its way: the sum of pose error and tracking error. So all others plan
+for a tube of this radius about every way, and nobody needs to know where in its tube a body is.
+
+The steering keeps a body in its tube. The tube of a straight piece is convex, and a body in it that drives straight to
+a point of the piece ends within the pose error of that point. A waypoint counts as reached within the tracking error.
+So the body is then in the tube of the next piece, too.
+
+A pose may jump by twice the pose error while the body stands. So only a pose that is farther from the way than that,
+besides the tracking error, proves that the body has left its tube.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from agents.hardware.path_follower import ASTRAY_M, PASSED_M
+from agents.mission import Mission
+
+
+@dataclass(frozen=True, slots=True)
+class BodyTolerance:
+    """See the module."""
+
+    pose_error_m: float = 0.0
+    """Greatest distance between a body and its pose."""
+    tracking_error_m: float = 0.0
+    """Greatest distance between a way and a body that knows its place."""
+    braking_m: float = 0.0
+    """How far a body gets at most before it stands."""
+
+    @classmethod
+    def of(cls, mission: Mission) -> BodyTolerance:
+        """The tolerance of a mission's robots."""
+        return cls(mission.pose_error_m, mission.tracking_error_m, mission.braking_m)
+
+    @property
+    def exact(self) -> bool:
+        """Whether bodies are exactly where they claim to be."""
+        return self.pose_error_m == self.tracking_error_m == 0.0
+
+    @property
+    def look_m(self) -> float:
+        """How far ahead a body with inertia needs to know its way; 0: to the next waypoint."""
+        return 2.0 * self.braking_m
+
+    @property
+    def arrival_m(self) -> float:
+        """Distance of a pose from a waypoint within which that counts as reached."""
+        return max(PASSED_M, self.tracking_error_m)
+
+    @property
+    def astray_m(self) -> float:
+        """Distance of a pose from the way beyond which the body has certainly left its tube."""
+        return max(ASTRAY_M, self.tracking_error_m + 2.0 * self.pose_error_m)
+
+
+EXACT = BodyTolerance()
+"""Of bodies that are where they say, on their way."""

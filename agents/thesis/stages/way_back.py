@@ -1,0 +1,132 @@
+"""Leads a robot that has left its way back to it, if that is certified.
+
+Somebody may push a robot aside, or carry it off. Its plan's certificate then says nothing about where it is. So it
+leaves its progress as it was, asks its judge about the straight line back to its way, and takes that. Meanwhile the
+others go on as far as its progress allows. The judge lets each be anywhere from the stage that it is known to have
+reached to where it has to wait for this robot.
+
+Without a certificate the robot holds, and asks again a moment later.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Mapping
+from itertools import pairwise
+from typing import Final
+
+from agents.hardware.path_follower import STANDING, Leg, distance_off, straight_to
+from agents.role import Compute, JobDone
+from agents.team.motion_message import piece
+from agents.thesis.stages.certificate_judge import Judge
+from agents.thesis.stages.tolerance import BodyTolerance
+from protocol.messages import MemberWay, OrderedMotion, Point, Progress
+
+WAY_BACK: Final = "way back"
+"""Name of the job that judges the way back."""
+
+AGAIN_S: Final = 0.5
+"""Time after a refusal until the judge is asked again: by then others may have made room."""
+
+TOUCH_M: Final = 1e-3
+"""Discs that overlap by more surely touch, however the certificate rounds."""
+
+
+class WayBack:
+    """See the module.
+
+    Args:
+        name: of this robot.
+        judge: finds what is wrong with a motion.
+        speed_m_s: of the robot.
+        tolerance: how exact its body is.
+    """
+
+    def __init__(self, name: str, judge: Judge, speed_m_s: float, tolerance: BodyTolerance) -> None:
+        self._name, self._judge = name, judge
+        self._speed_m_s, self._tolerance = speed_m_s, tolerance
+        self._progress: Progress | None = None
+        """Its progress when it asked."""
+        self._motion: OrderedMotion | None = None
+        """The way back that was asked about last."""
+        self.objection: str | None = None
+        """What is wrong with that; None while it is judged, empty if nothing is."""
+        self._asked_s = -math.inf
+
+    def leads(self, progress: Progress | None) -> bool:
+        """Whether the robot is on a certified way back to the piece of its way where its progress has it."""
+        return self._motion is not None and self.objection == "" and progress == self._progress
+
+    def steer(self, position: Point) -> Leg:
+        """The leg back. The robot stands once it is there, or if it has left the way back, too."""
+        assert self._motion is not None
+        start, place = next(way for way in self._motion.ways if way.member == self._name).waypoints
+        is_back = math.dist(position, place) <= self._tolerance.arrival_m
+        if is_back or distance_off(start, place, position) > self._tolerance.astray_m:
+            self._motion = None
+            return STANDING
+        return straight_to(place, position, self._speed_m_s)
+
+    def ask(
+        self,
+        motion: OrderedMotion,
+        progress: Progress,
+        position: Point,
+        place: Point,
+        finished: Mapping[str, int],
+        now_s: float,
+    ) -> Iterable[Compute]:
+        """Have the way from its position to a place of its way judged, unless that was done just now."""
+        if self.leads(progress) or (progress == self._progress and now_s < self._asked_s + AGAIN_S):
+            return
+        self._progress, self._asked_s, self.objection = progress, now_s, None
+        self._motion = straight_back(motion, {**finished, self._name: progress.finished}, self._name, position, place)
+        yield Compute(WAY_BACK, self._judge, (self._motion,))
+
+    def take(self, done: JobDone) -> None:
+        """Take the judge's answer."""
+        self.objection = f"the path back could not be checked: {done.failure}" if done.failure else str(done.result)
+
+
+def straight_back(
+    motion: OrderedMotion, finished: Mapping[str, int], name: str, position: Point, place: Point
+) -> OrderedMotion:
+    """A robot's way back, in one stage, while all others are anywhere that its progress allows.
+
+    Args:
+        motion: the robot's plan.
+        finished: number of stages that each member has finished at least.
+        name: of the robot.
+        position: where it is.
+        place: where it is going.
+    """
+    ways, radius_m = [], next(way.radius_m for way in motion.ways if way.member == name)
+    for way in motion.ways:
+        if way.member == name:
+            waypoints: tuple[Point, ...] = (position, place)
+        elif way.scheduled:
+            first, stage = (finished[member] - motion.first_stage for member in (way.member, name))
+            waypoints = _reach(way, first, stage, place, radius_m)
+        else:
+            waypoints = way.waypoints
+        ways.append(
+            MemberWay(
+                member=way.member, radius_m=way.radius_m, speed_m_s=way.speed_m_s, waypoints=waypoints,
+                stages=(0, len(waypoints) - 1), scheduled=way.member == name,
+            )
+        )  # fmt: skip
+    return OrderedMotion(
+        plan=motion.plan, revision=motion.revision, first_stage=0, released=-1, ways=tuple(ways), connection="none"
+    )
+
+
+def _reach(way: MemberWay, first: int, stage: int, place: Point, radius_m: float) -> tuple[Point, ...]:
+    """Where a member can be, from some stage on, while a robot is in a stage at a place.
+
+    It may leave that robot behind, but begins no later stage that would touch it.
+    """
+    end, apart_m = len(way.stages) - 1, way.radius_m + radius_m - TOUCH_M
+    last = min(max(stage + 2, first, 0), end)
+    while last < end and all(distance_off(a, b, place) >= apart_m for a, b in pairwise(piece(way, last))):
+        last += 1
+    return way.waypoints[way.stages[min(max(first, 0), last)] : way.stages[last] + 1]

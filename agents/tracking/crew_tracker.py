@@ -1,0 +1,61 @@
+"""Gives the leader the targets of all persons who are in the building, by falling priority."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from agents.mission import Mission
+from agents.tracking.attendance import Attendance
+from agents.tracking.target import Glance, Target
+from agents.tracking.tracker import AnnouncedTracker, RangedTracker
+from protocol.messages import Instruction
+
+
+def rank_persons(mission: Mission, instructions: Sequence[Instruction]) -> list[str]:
+    """The persons by falling priority.
+
+    First come those who have called for help, the earliest call first; then those whom an operator prefers, the latest
+    order first; then the others by ``priority``, and in the order of the scenario.
+    """
+    calling = [one.agent for one in instructions if one.what == "mayday"]
+    preferred = [one.agent for one in reversed(instructions) if one.what == "prefer"]
+    others = sorted(mission.crew, key=lambda name: -mission.crew[name].priority)
+    return [
+        name for name in dict.fromkeys((*calling, *preferred, *others)) if name is not None and name in mission.crew
+    ]
+
+
+class CrewTracker:
+    """See the module.
+
+    Args:
+        mission: has the crew.
+        trackers: person → what follows them.
+        attendance: says who is inside.
+    """
+
+    def __init__(
+        self, mission: Mission, trackers: Mapping[str, AnnouncedTracker | RangedTracker], attendance: Attendance
+    ) -> None:
+        self._mission, self._trackers, self.attendance = mission, trackers, attendance
+
+    def goal(self) -> object:
+        """A value that changes when anybody announces another goal."""
+        return tuple(tracker.goal() for tracker in self._trackers.values())
+
+    def glance(self, now_s: float) -> Glance | None:
+        """Roughly where the persons inside are; None if that is not known of one of them, or nobody is inside."""
+        inside = (tracker for name, tracker in self._trackers.items() if self.attendance.is_inside(name, now_s))
+        glances = [tracker.glance(now_s) for tracker in inside]
+        known = [glance for glance in glances if glance is not None]
+        return known[0]._replace(others=tuple(known[1:])) if known and len(known) == len(glances) else None
+
+    def targets(self, instructions: Sequence[Instruction], now_s: float) -> tuple[Target, ...]:
+        """The persons inside of whom anything is known. Without any, the team waits at the first person's start."""
+        ranked = rank_persons(self._mission, instructions)
+        urgent = {one.agent for one in instructions if one.what in ("mayday", "prefer")}
+        found = (self._trackers[name].target(now_s) for name in ranked if self.attendance.is_inside(name, now_s))
+        targets = tuple(replace(one, is_urgent=one.name in urgent) for one in found if one is not None)
+        door = self._mission.entry(ranked[0]).start
+        return targets or (Target(name=ranked[0], announced_path=(door,), is_meeting_place=True),)

@@ -1,0 +1,176 @@
+"""Where the agent may be in the next minute or two: a few walks, each with its chance.
+
+People walk to somewhere, by about the shortest way. So a place is a likely goal if the agent's course brings it nearer
+at nearly the speed at which it walks; far ones count less. Walks lead to a few goals that stand for all. An agent that
+announces its way walks that first, and may go anywhere from its end.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Final
+
+import numpy as np
+
+from agents.tracking.constants import FORECAST
+from agents.tracking.habit import share_of_errands
+from agents.tracking.track import ParticleTrack
+from planning.arrays import Floats, Ints
+from planning.paths.geodesic_table import GeodesicTable
+from planning.paths.polyline import length, walk
+from planning.readiness.moves import drive
+
+STARTS: Final = 4
+"""Particles that stand for the guess at the agent's course."""
+
+PROBE_M: Final = 0.5
+"""Length of the step by which it is found what a course brings nearer."""
+
+REST_S: Final = 1.0
+"""An agent that stands sets off after so long."""
+
+
+@dataclass(frozen=True, eq=False)
+class PathForecast:
+    """The p paths that the agent may walk, each with its chance."""
+
+    places: Floats
+    """(p, t, 2) float, metres, map frame: where it is on each at the moments asked for."""
+    chances: Floats
+    """(p,) float, sum 1."""
+    rested_s: Floats
+    """(p, t) float: for how long it has been at the end of the walk by then."""
+    purpose: float = 0.0
+    """From 0 to 1: how sure it is that the agent is on its way to some far place that nobody knows."""
+    strolls: float = 0.0
+    """From 0 to 1: how sure it is that the agent only looks around."""
+    stands: float = 0.0
+    """From 0 to 1: how sure it is that it stands at present. On the walks it sets off soon all the same."""
+
+    @classmethod
+    def standing_at(cls, position: Floats, moments: int) -> PathForecast:
+        """The forecast, for so many moments, of a target that stays at a position (2,), metres, for good."""
+        return cls(np.tile(position, (1, moments, 1)), np.ones(1), np.full((1, moments), np.inf), stands=1.0)
+
+    @classmethod
+    def of_all(cls, forecasts: Sequence[PathForecast]) -> PathForecast:
+        """The paths of several persons, for the same moments. The chances add up to the number of persons.
+
+        A person who may stand gets a path that stays there.
+        """
+        places, chances = [], []
+        for one in forecasts:
+            places += [one.places, np.tile(one.chances @ one.places[:, 0], (1, one.places.shape[1], 1))]
+            chances += [(1.0 - one.stands) * one.chances, np.array([one.stands])]
+        paths = np.concatenate(places)
+        return cls(paths, np.concatenate(chances), np.zeros(paths.shape[:2]))
+
+    @cached_property
+    def middle(self) -> Floats:
+        """That of the places at the last moment, (2,), which is nearest to their mean."""
+        ends = self.places[:, -1]
+        return np.asarray(ends[np.hypot(*(ends - self.chances @ ends).T).argmin()])
+
+    def during(self, moments: slice) -> PathForecast:
+        """The same for some of the moments."""
+        return replace(self, places=np.ascontiguousarray(self.places[:, moments]), rested_s=self.rested_s[:, moments])
+
+
+class Forecaster:
+    """Makes forecasts on one map.
+
+    Args:
+        goals: the agent's shortest paths to n places that are spread evenly over the floor.
+        speed_m_s: its greatest speed.
+    """
+
+    def __init__(self, goals: GeodesicTable, speed_m_s: float) -> None:
+        self._goals, self._geodesics, self._speed_m_s = goals, goals.geodesics, speed_m_s
+
+    def of_track(self, course: ParticleTrack, times_s: Floats, *, seen: bool = True) -> PathForecast:
+        """The forecast for a silent agent, which somebody sees or not, at these times (t,) after the guess. O(p n)."""
+        places, velocities, shares = _gather(course)
+        starts = [self._geodesics.nearest(place) for place in places]
+        away_m = np.array([self._goals.lengths_again(start) for start in starts])
+        errands = share_of_errands(course, self._geodesics, self._speed_m_s)
+        likely = np.array([self._weigh(*one, errands) for one in zip(starts, velocities, away_m, strict=True)])
+        likely *= shares[:, None]
+        goals, chances = self._choose(likely.sum(axis=0), shares @ away_m)
+        # Evenly spread numbers instead of random ones: the forecast changes little from one plan to the next.
+        draws = (np.arange(len(goals)) * 0.618 + 0.5) % 1.0
+        owners = (np.cumsum(likely[:, goals], axis=0) < draws * likely[:, goals].sum(axis=0)).sum(axis=0)
+        walks = np.empty((len(goals) + len(starts), len(times_s), 2))
+        ends_s = np.zeros(len(walks))
+        for number, (start, velocity) in enumerate(zip(starts, velocities, strict=True)):
+            rests_s = REST_S * (1.0 - np.hypot(*velocity) / self._speed_m_s)
+            own = np.flatnonzero(owners == number)
+            walks[own] = self._walk(start, goals[own], times_s - rests_s)
+            ends_s[own] = rests_s + away_m[number, goals[own]] / self._speed_m_s
+            walks[len(goals) + number] = start
+        stays = FORECAST.stays if seen else FORECAST.hides
+        chances = np.concatenate([(1.0 - stays) * chances, stays * shares])
+        purpose = (FORECAST.strolls - errands) / (FORECAST.strolls - FORECAST.errands)
+        pace = math.hypot(*course.velocities.mean(axis=0)) / self._speed_m_s
+        stands = seen * max(1.0 - pace / FORECAST.walking, 0.0)
+        return PathForecast(walks, chances, np.maximum(times_s - ends_s[:, None], 0.0), purpose, 1.0 - purpose, stands)
+
+    def of_path(self, way: Floats, times_s: Floats) -> PathForecast:
+        """The forecast for an agent at the beginning of its announced way (m, 2), metres, at these times (t,)."""
+        arrives_s, end = length(way) / self._speed_m_s, self._geodesics.nearest(way[-1])
+        away_m = self._goals.lengths_again(end)
+        goals, chances = self._choose(self._weigh(end, np.zeros(2), away_m, FORECAST.errands), away_m)
+        walks = self._walk(end, goals, times_s - arrives_s - REST_S)
+        ends_s = arrives_s + REST_S + away_m[goals] / self._speed_m_s
+        announced = walk(way, times_s * self._speed_m_s)
+        walks[:, times_s <= arrives_s] = announced[times_s <= arrives_s]
+        chances, ends_s = np.append((1.0 - FORECAST.stays) * chances, FORECAST.stays), np.append(ends_s, arrives_s)
+        rested_s = np.maximum(times_s - ends_s[:, None], 0.0)
+        return PathForecast(np.concatenate([walks, [announced]]), chances, rested_s, stands=float(arrives_s == 0.0))
+
+    def _weigh(self, start: Floats, velocity: Floats, away_m: Floats, errands: float) -> Floats:
+        """The chance of each goal, (n,), sum 1, if this share of all walks is short."""
+        speed_m_s = float(np.hypot(*velocity))
+        near, far = (np.exp((away_m.min() - away_m) / trip_m) for trip_m in (FORECAST.errand_m, FORECAST.trip_m))
+        chances: Floats = errands * near / near.sum() + (1.0 - errands) * far / far.sum()
+        if speed_m_s == 0.0:
+            return chances
+        behind = self._geodesics.nearest(start - PROBE_M * velocity / speed_m_s)
+        nearer = np.clip((self._goals.lengths_again(behind) - away_m) / PROBE_M, -1.0, 1.0)
+        ahead = chances * np.exp(FORECAST.insistence * speed_m_s / self._speed_m_s * nearer)
+        return np.asarray(FORECAST.turns * chances + (1.0 - FORECAST.turns) * ahead / ahead.sum())
+
+    def _choose(self, chances: Floats, away_m: Floats) -> tuple[Ints, Floats]:
+        """Goals that are likely and far from each other, each with the chance of all that are nearest to it."""
+        between, matters = self._goals.between, chances / (away_m + FORECAST.errand_m)
+        chosen = [int(chances.argmax())]
+        gaps_m = between[chosen[0]]
+        for _ in range(min(FORECAST.ways, len(chances)) - 1):
+            chosen.append(int((matters * gaps_m**2).argmax()))
+            gaps_m = np.minimum(gaps_m, between[chosen[-1]])
+        shares = np.bincount(between[chosen].argmin(axis=0), chances, len(chosen)) ** FORECAST.caution
+        return np.array(chosen), shares / shares.sum()
+
+    def _walk(self, start: Floats, goals: Ints, times_s: Floats) -> Floats:
+        """Places (g, t, 2) on the ways to some goals."""
+        geodesics, walked_m = self._geodesics, np.tile(times_s * self._speed_m_s, (len(goals), 1))
+        return drive(start, self._goals.places[goals], walked_m, geodesics.environment.triangles, geodesics.paths)
+
+
+def _gather(course: ParticleTrack) -> tuple[Floats, Floats, Floats]:
+    """Places (s, 2), velocities (s, 2) and shares (s,) of a few particles that stand for those most like them."""
+    states = np.concatenate([course.places, REST_S * course.velocities], axis=1)
+    groups = [states]
+    spreads = [states.var(axis=0) * len(states)]
+    while len(groups) < STARTS:
+        widest, axis = divmod(int(np.argmax(spreads)), 4)
+        low = groups[widest][:, axis] < groups[widest][:, axis].mean()
+        if low.all() or not low.any():
+            break
+        halves = [groups[widest][low], groups[widest][~low]]
+        groups[widest : widest + 1] = halves
+        spreads[widest : widest + 1] = [half.var(axis=0) * len(half) for half in halves]
+    middles = np.array([group[np.square(group - group.mean(axis=0)).sum(axis=1).argmin()] for group in groups])
+    return middles[:, :2], middles[:, 2:] / REST_S, np.array([len(group) / len(states) for group in groups])

@@ -1,0 +1,227 @@
+"""A particle filter that follows the course of an agent that announces nothing.
+
+The feasible set holds all that is possible. Where anchors stand in line, as they do in a corridor, it is long or has a
+mirror image, and its middle jumps. People keep their course, and answer who sees them. Most are on a shortest path
+to somewhere, so they turn sharply round a door post. That tells the likely places from the possible ones, and goes on
+for some seconds when nobody ranges the agent.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import replace
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from agents.sensing.latest_ranges import LatestRanges
+from agents.sensing.target_set import TargetSet
+from agents.tracking.track import ParticleTrack
+from planning.arrays import Floats
+from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
+from planning.links.link_model import LinkModel
+from planning.paths.geodesic_table import GeodesicTable
+from planning.paths.walking_on import walk_on
+
+PARTICLES: Final = 400
+
+FRESH: Final = 40
+"""Particles that are drawn from the feasible set at each step, so that a wrong guess does not last …"""
+
+FRESH_WEIGHT: Final = 1e-3
+"""… and how much each of them counts beside the others …"""
+
+FRESH_M: Final = 3.0
+"""… or half of that, so far from their middle. Else one behind some far wall would explain any silence best."""
+
+STALE_S: Final = 3.0
+"""An older guess is dropped."""
+
+VEERS_RAD: Final = 0.25
+"""Standard deviation of the change of course within a second …"""
+
+SWAYS_M: Final = 0.1
+"""… and of the place besides."""
+
+CHANGES_S: Final = 2.0
+"""Mean time until a particle stops, sets off or turns sharply. People do so less often, but some particle has to."""
+
+CHANGE_WEIGHT: Final = 0.4
+"""How much one counts that has."""
+
+PURPOSEFUL: Final = 0.85
+"""Share of the particles that look for a goal ahead at each step. The others, and who finds none, go straight on."""
+
+GOALS: Final = 5
+"""Random goals that one of them tries."""
+
+INSISTENCE: Final = 5.0
+"""It takes a goal straight on e to this power times as often as one at right angles."""
+
+MOMENTS: Final = 5
+"""Places on the track of a particle during a step."""
+
+INSTANT_S: Final = 1e-3
+"""No step is shorter."""
+
+UNLIKELY: Final = 0.01
+"""Likelihood of a range that is far off, and of an answer through a wall."""
+
+LOST: Final = 0.1
+"""Likelihood that a peer in sight gets no answer once. All that get none twice count as one: they may well have a
+common cause."""
+
+OVERDUE: Final = 1.3
+"""A peer's next range is missing after so many periods."""
+
+FAR_OFF: Final = 5.0
+"""A range is half as likely again if it is off by so many standard deviations. Else no wrong guess would be worse than
+another."""
+
+LEAST_SCATTER_M: Final = 0.1
+"""Ranges count as no better than this: so few particles cannot follow them."""
+
+
+class _Tracks(NamedTuple):
+    """Of n particles during a step."""
+
+    places: Floats
+    """(n, t, 2) float, metres, at even times."""
+    since_s: float
+    lasts_s: float
+
+    def at(self, time_s: float) -> Floats:
+        """The places (n, 2) at a time, or at the end of the step that is nearer to it."""
+        moment = min(max((time_s - self.since_s) / self.lasts_s, 0.0), 1.0) * (MOMENTS - 1)
+        first = min(int(moment), MOMENTS - 2)
+        return np.asarray((first + 1 - moment) * self.places[:, first] + (moment - first) * self.places[:, first + 1])
+
+
+class ParticleFilter:
+    """Follows the course of an agent on one map. Every answer is a function of its arguments alone.
+
+    Args:
+        links: the map as drawn, or the link model on it: a peer that is linked with the agent ranges it.
+        goals: the agent's shortest paths to places that are spread evenly over the floor.
+        speed_m_s: its greatest speed.
+        period_s: time between two ranges of one peer.
+    """
+
+    def __init__(self, links: Environment | LinkModel, goals: GeodesicTable, speed_m_s: float, period_s: float) -> None:
+        self._links = LinkModel.of(links)
+        self._environment, self._goals, self._speed_m_s, self._period_s = self._links.sight, goals, speed_m_s, period_s
+
+    def follow(
+        self, before: ParticleTrack | None, target: TargetSet, heard: LatestRanges, silent: Floats
+    ) -> ParticleTrack:
+        """The guess at the time of a feasible set.
+
+        Args:
+            before: the last guess; None: there is none.
+            target: the feasible set.
+            heard: the latest ranges; those since the last guess count.
+            silent: (k, 2) float, metres: places of those that have asked in vain twice.
+
+        Complexity: O(n r) for n particles and r ranges, O(n) lines of sight for each peer, and O(n) shortest paths.
+        """
+        now_s = target.time_s
+        chance = np.random.default_rng(abs(round(1e3 * now_s)))
+        if before is None or not 0.0 <= now_s - before.time_s <= STALE_S:
+            before = self._draw(target, PARTICLES, chance)
+        times_s = np.linspace(0.0, max(now_s - before.time_s, INSTANT_S), MOMENTS)
+        tracks, velocities, weights = self._move(before, times_s, chance)
+        fresh = self._draw(target, FRESH, chance)
+        came = fresh.places[:, None] - times_s[::-1, None] * fresh.velocities[:, None]
+        tracks, velocities = np.concatenate([tracks, came]), np.concatenate([velocities, fresh.velocities])
+        off_m = np.hypot(*(fresh.places - before.places.mean(axis=0)).T)
+        fit = np.log(np.concatenate([weights, FRESH_WEIGHT / (1.0 + (off_m / FRESH_M) ** 4)]))
+        moved = _Tracks(tracks, before.time_s, times_s[-1])
+        fit += self._fit_ranges(moved, heard) + self._fit_silence(moved, heard, silent)
+        total = np.cumsum(np.exp(fit - fit.max()))
+        kept = np.searchsorted(total, (np.arange(PARTICLES) + 0.5) * total[-1] / PARTICLES)
+        return ParticleTrack(now_s, tracks[kept, -1], velocities[kept])
+
+    def begin(self, target: TargetSet) -> ParticleTrack:
+        """The guess at the time of a feasible set if nothing else is known."""
+        return self._draw(target, PARTICLES, np.random.default_rng(abs(round(1e3 * target.time_s))))
+
+    def on_floor(self, track: ParticleTrack) -> ParticleTrack:
+        """A track with each particle at the nearest position from which the agent can walk on."""
+        return replace(track, places=pulled_inside(self._goals.geodesics.environment, track.places))
+
+    def _draw(self, target: TargetSet, number: int, chance: np.random.Generator) -> ParticleTrack:
+        places = np.array(target.samples)[chance.integers(len(target.samples), size=number)]
+        return ParticleTrack(target.time_s, places, self._change(np.zeros((number, 2)), chance))
+
+    def _change(self, velocities: Floats, chance: np.random.Generator) -> Floats:
+        """Other velocities: a third stand, half are at full speed. Who walked seldom turns right round."""
+        number, stood = len(velocities), ~velocities.any(axis=1)
+        speeds = self._speed_m_s * np.clip(chance.uniform(-2.0, 4.0, number), 0.0, 1.0)
+        turns = np.where(stood, chance.uniform(-np.pi, np.pi, number), chance.normal(0.0, 1.2, number))
+        return _turned(velocities, turns, speeds)
+
+    def _move(
+        self, before: ParticleTrack, times_s: Floats, chance: np.random.Generator
+    ) -> tuple[Floats, Floats, Floats]:
+        """The places (n, t, 2) of the particles so much later, their velocities at last, and how much each counts."""
+        passed_s, number, paths = times_s[-1], len(before.places), self._goals.geodesics
+        veers = chance.normal(0.0, VEERS_RAD * math.sqrt(passed_s), number)
+        velocities = _turned(before.velocities, veers, np.hypot(*before.velocities.T))
+        changes = chance.random(number) < -math.expm1(-passed_s / CHANGES_S)
+        velocities[changes] = self._change(velocities[changes], chance)
+        tracks = before.places[:, None] + times_s[:, None] * velocities[:, None]
+        straight_on = self._environment.line_of_sight(before.places, tracks[:, -1])
+
+        goals = chance.integers(len(self._goals.places), size=(number, GOALS))
+        least = 1.0 - chance.exponential(1.0 / INSISTENCE, (number, GOALS))
+        tries = GOALS * (chance.random(number) < PURPOSEFUL)
+        found = walk_on(
+            tracks,
+            velocities,
+            goals,
+            least,
+            tries,
+            times_s,
+            self._goals.onward,
+            paths.environment.triangles,
+            paths.paths,
+        )
+        stopped = np.logical_not(found | straight_on)
+        tracks[stopped] = before.places[stopped, None]
+        velocities[stopped] = self._change(velocities[stopped], chance)
+
+        sways = chance.normal(0.0, SWAYS_M * math.sqrt(passed_s), (number, 2))
+        # Nearer to a wall than the agent's radius, a particle would find no path any more.
+        sways[~paths.environment.line_of_sight(tracks[:, -1], tracks[:, -1] + sways)] = 0.0
+        tracks += times_s[:, None] / passed_s * sways[:, None]
+        return tracks, velocities, np.where(changes | stopped, CHANGE_WEIGHT, 1.0)
+
+    def _fit_ranges(self, tracks: _Tracks, heard: LatestRanges) -> Floats:
+        """The logarithm of how likely the ranges during a step are for each particle: (n,)."""
+        fit = np.zeros(len(tracks.places))
+        new = [one for one in heard.ranges if one.time_s > tracks.since_s]
+        last = {one.peer: one for one in new}
+        for one in new:
+            then = tracks.at(one.time_s)
+            off = (np.hypot(*(then - one.anchor).T) - one.range_m) / max(0.5 * one.bound_m, LEAST_SCATTER_M)
+            fit += np.log(np.exp(-0.5 * off**2) + UNLIKELY / (1.0 + (off / FAR_OFF) ** 2))
+            if heard.prove_sight and one is last[one.peer]:
+                fit += math.log(UNLIKELY) * ~self._environment.line_of_sight(np.array(one.anchor), then)
+        return fit
+
+    def _fit_silence(self, tracks: _Tracks, heard: LatestRanges, silent: Floats) -> Floats:
+        """The same for the ranges that are missing. Who lacks its first tells early to which side the agent turns."""
+        now_s, sees = tracks.since_s + tracks.lasts_s, self._links.direct
+        asked, lost = tracks.at(now_s - 0.5 * self._period_s), np.zeros(len(tracks.places))
+        for eye in silent:
+            lost[sees(eye, asked)] = 2.0
+        for one in {one.peer: one for one in heard.ranges}.values():
+            if OVERDUE < (now_s - one.time_s) / self._period_s <= 2.0:
+                lost += sees(np.array(one.anchor), tracks.at(one.time_s + self._period_s))
+        return math.log(LOST) * lost
+
+
+def _turned(velocities: Floats, turns_rad: Floats, speeds_m_s: Floats) -> Floats:
+    angles = np.arctan2(velocities[:, 1], velocities[:, 0]) + turns_rad
+    return np.column_stack([speeds_m_s * np.cos(angles), speeds_m_s * np.sin(angles)])

@@ -1,0 +1,46 @@
+"""A few positions that stand for many: for a feasible set, or for the whole floor."""
+
+from __future__ import annotations
+
+import math
+
+import numpy as np
+
+from agents.tracking.constants import SEARCH
+from planning.arrays import Floats
+from planning.paths.geodesic import GeodesicMap
+from planning.paths.geodesic_table import GeodesicTable
+from protocol.messages import Point
+
+
+def sample(geodesics: GeodesicMap, center: Point | Floats, places: Floats) -> Floats:
+    """A few of the places (m, 2), metres, moved into free space and apart from each other; the centre comes first."""
+    points = np.concatenate([np.reshape(center, (1, 2)), places])
+    for row in np.flatnonzero(~geodesics.environment.contains(points)):
+        points[row] = geodesics.nearest(points[row])
+    return thin(points, SEARCH.samples, SEARCH.pitch_m)
+
+
+def thin(points: Floats, number: int, pitch_m: float = 0.0) -> Floats:
+    """At most this number of the points (m, 2): the first, then always the one farthest from those chosen.
+
+    It ends when all others are within ``pitch_m`` of one that is chosen.
+    """
+    chosen = [0]
+    gaps = np.hypot(*(points - points[0]).T)
+    while len(chosen) < number and gaps.max() > pitch_m:
+        chosen.append(int(gaps.argmax()))
+        gaps = np.minimum(gaps, np.hypot(*(points - points[chosen[-1]]).T))
+    return points[chosen]
+
+
+def spread(geodesics: GeodesicMap) -> GeodesicTable:
+    """Ways to places that stand for the whole map: its convex corners, which are hard to see into, and a grid."""
+    free = geodesics.environment
+    spacing_m = math.sqrt(free.area / SEARCH.nodes)
+    low, high = np.array(free.bounds[:2]), np.array(free.bounds[2:])
+    numbers = np.floor((high - low) / spacing_m).astype(int) + 1
+    first = low + 0.5 * (high - low - (numbers - 1) * spacing_m)
+    grid = np.stack(np.meshgrid(*(np.arange(number) for number in numbers), indexing="ij"), axis=-1).reshape(-1, 2)
+    points = first + grid * spacing_m
+    return GeodesicTable(geodesics, np.concatenate([free.vertices[~free.is_reflex], points[free.contains(points)]]))

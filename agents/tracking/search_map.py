@@ -1,0 +1,165 @@
+"""The search map: where an agent may be that nobody has ranged for a while.
+
+Robots that see a place and get no answer from there say that the agent is not there. So the map holds, for each of some
+places, since when the agent can be there unseen. A place in sight is empty. Once it is out of sight again, the agent
+comes back no sooner than it can have walked there from a place that was out of sight all the time.
+
+Answers can be lost, and a wall can stop them. So this is a guess that tells the team where to look. It never narrows
+the feasible set (:mod:`agents.sensing.shared_estimate`), which keeps robots clear of the agent.
+"""
+
+from __future__ import annotations
+
+import itertools
+from dataclasses import dataclass, replace
+
+import numpy as np
+from scipy.spatial import KDTree
+
+from agents.sensing.target_set import TargetSet
+from agents.tracking.constants import SEARCH
+from agents.tracking.samples import sample
+from planning.arrays import Bools, Floats
+from planning.environment import Environment
+from planning.links.link_model import LinkModel
+from planning.paths.geodesic_table import GeodesicTable
+
+SOON_S = 0.1
+"""An agent that can have been nowhere for longer may be anywhere."""
+
+
+@dataclass(frozen=True, eq=False)
+class SearchMap:
+    """What a team knows from silence."""
+
+    begun_s: float
+    """When the agent was missed."""
+    since_s: Floats
+    """(n,) float: the earliest time at which the agent can be at each place unseen."""
+    eyes: Floats
+    """(k, 2) float, metres: from where the team looked last."""
+    seen_s: Floats
+    """(n,) float: when each place was in sight last; -inf: not since the agent was missed."""
+    places: Floats | None = None
+    """(n, 2) float, metres: those places, which change with the map."""
+
+
+class SearchMaps:
+    """Keeps the search map of one environment.
+
+    Args:
+        environment: the map in which robots see the agent, or the link model on it.
+        table: lengths of the agent's shortest paths to the n places of a search map.
+        speed_m_s: its greatest speed.
+    """
+
+    def __init__(self, environment: Environment | LinkModel, table: GeodesicTable, speed_m_s: float) -> None:
+        self._links, self._table, self._speed_m_s = LinkModel.of(environment), table, speed_m_s
+        apart_m = (table.between + np.diag(np.full(len(table.places), np.inf))).min(axis=1, initial=np.inf)
+        self._between_s = np.maximum(0.0, table.between - apart_m) / speed_m_s
+        """From around one place to another: the agent is between them most of the time."""
+
+    @property
+    def places(self) -> Floats:
+        """The n places of each search map: (n, 2) float, metres."""
+        return self._table.places
+
+    def update(self, known: SearchMap | None, region: TargetSet | None, eyes: Floats, now_s: float) -> SearchMap | None:
+        """The search map after another look; None while the agent answers.
+
+        Args:
+            known: the search map before; None if there was none.
+            region: the agent's feasible set; None before the first range.
+            eyes: (k, 2) float, metres: positions of the peers that ask for ranges.
+            now_s: the present time.
+        """
+        if region is not None and now_s - region.newest_s < SEARCH.silent_s:
+            return None
+        if known is None:
+            geodesics = self._table.geodesics
+            starts = np.empty((0, 2)) if region is None else sample(geodesics, region.center, np.array(region.samples))
+            known = self.begin(starts, now_s)
+        elif known.places is not None and known.places is not self.places:
+            rows = KDTree(known.places).query(self.places)[1]
+            known = replace(known, since_s=known.since_s[rows], seen_s=known.seen_s[rows])
+        return replace(self.look(known, eyes, now_s), places=self.places)
+
+    def begin(self, places: Floats, now_s: float) -> SearchMap:
+        """The map of an agent that may be at any of some places now, (m, 2) float, metres; without any: anywhere."""
+        nobody, never_s = np.empty((0, 2)), np.full(len(self._between_s), -np.inf)
+        if not len(places):
+            return SearchMap(now_s, np.full(len(self._between_s), now_s), nobody, never_s)
+        rows = [self._table.lengths(place) for place in places]
+        return SearchMap(now_s, now_s + np.min(rows, axis=0) / self._speed_m_s, nobody, never_s)
+
+    def look(self, known: SearchMap, eyes: Floats, now_s: float) -> SearchMap:
+        """The map after a look from all these places, (k, 2) float, metres, that nothing answered.
+
+        Complexity: O(k n) lines of sight and O(n²).
+        """
+        seen, since_s = self._sees(eyes, self._table.places), known.since_s
+        first_s = since_s[~seen].min(initial=np.inf)
+        if first_s < np.inf:  # it hides somewhere, also if it is between two places now: where it could be first
+            since_s = since_s - max(0.0, first_s - now_s)
+        hiding = ~seen & (since_s <= now_s)
+        back_s = now_s + self._between_s[hiding].min(axis=0, initial=np.inf)
+        later_s = np.maximum(back_s, np.nextafter(now_s, np.inf))
+        seen_s = np.where(seen, now_s, known.seen_s)
+        return SearchMap(known.begun_s, np.where(seen, later_s, np.minimum(since_s, back_s)), eyes, seen_s)
+
+    def chances(self, known: SearchMap, now_s: float) -> Floats:
+        """How likely the agent is at each place, compared with the others: (n,) float.
+
+        Soon after a place was in sight, hardly anybody can have come there, though somebody who ran might. So a place
+        counts by how long it has been out of sight, and by how long the agent can have been there.
+        """
+        unseen = 1.0 - np.exp((known.seen_s - now_s) / SEARCH.filling_s)
+        there_s = np.maximum(now_s - known.since_s, 0.0)  # it can never be at some places
+        return np.where(known.since_s <= now_s, unseen * (there_s + SOON_S) / (there_s.max() + SOON_S), 0.0)
+
+    def hiding_places(self, known: SearchMap, target: TargetSet | None, now_s: float) -> Floats:
+        """Where the agent may be, (m, 2) float, metres; empty if the robots see all of it.
+
+        Places of the map are too far apart for an agent that has just gone round a corner. So samples of its feasible
+        set count, too, unless they were in sight, or the nearest place says that the agent cannot be there yet.
+        """
+        places = self._table.places[known.since_s <= now_s]
+        if target is None:
+            return places
+        samples = np.array(target.samples)
+        gaps_m = np.hypot(*(samples[:, None] - self._table.places).transpose(2, 0, 1))
+        earliest_s = known.since_s[gaps_m.argmin(axis=1)] - gaps_m.min(axis=1) / self._speed_m_s
+        return np.concatenate([samples[(earliest_s <= now_s) & ~self._sees(known.eyes, samples)], places])
+
+    def likely(self, target: TargetSet, seeing: Floats, silent: Floats) -> TargetSet:
+        """The feasible set without the samples that the agent's answers speak against, unless they do so for all.
+
+        Bounds are wider than most errors, so the set reaches round corners and through thin walls.
+
+        Args:
+            target: the set.
+            seeing: places of those that range the agent, (k, 2) float, metres.
+            silent: places of those that do not, the same.
+        """
+        samples = np.array(target.samples)
+        likely = np.ones(len(samples), dtype=np.bool_)
+        for fits in (~self._sees(silent, samples), *(self._sees(eye[None], samples) for eye in seeing)):
+            if np.any(likely & fits):
+                likely &= fits
+        if likely.all():
+            return target
+        x, y = middle_of(samples[likely]).tolist()
+        return replace(target, center=(x, y), samples=tuple(itertools.compress(target.samples, likely)))
+
+    def _sees(self, eyes: Floats, points: Floats) -> Bools:
+        """Which of the points (m, 2) are in sight of any of the eyes (k, 2), metres: (m,) bool."""
+        seen = np.zeros(len(points), dtype=np.bool_)
+        for eye in eyes:
+            seen |= self._links.direct(eye, points)
+        return seen
+
+
+def middle_of(places: Floats) -> Floats:
+    """That of the places (m, 2) whose distance from the farthest of them is least."""
+    gaps_m = np.hypot(*(places[:, None] - places).transpose(2, 0, 1))
+    return np.asarray(places[gaps_m.max(axis=1).argmin()])

@@ -1,0 +1,82 @@
+"""The person's track from where scanners have seen them. It is far sharper than what ranges from one corridor give."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable
+from typing import Final, Protocol
+
+import numpy as np
+
+from agents.tracking.particle_filter import PARTICLES
+from agents.tracking.track import ParticleTrack
+from protocol.messages import Point
+
+WINDOW_S: Final = 0.7
+"""For so long the person is taken to walk straight."""
+
+FRESH_S: Final = 0.3
+LEAST_S: Final = 0.3
+"""The newest sighting has to be so young, and all have to span so long."""
+
+OFF_M: Final = 0.25
+"""Sightings that lie farther from their straight line show different bodies."""
+
+SCATTER_M: Final = 0.06
+SCATTER_M_S: Final = 0.12
+"""Standard deviations of the position and the velocity that result."""
+
+STANDS_M_S: Final = 0.3
+"""A lower speed is noise."""
+
+
+class Watcher(Protocol):
+    """The robot of this peer."""
+
+    person_at: Point | None
+
+
+class Sightings:
+    """The sightings of the last moments.
+
+    Args:
+        speed_m_s: the person's greatest speed.
+        counts: says whether a sighting at a position and a time may be this person.
+    """
+
+    def __init__(self, speed_m_s: float, counts: Callable[[Point, float], bool] = lambda *_: True) -> None:
+        self._speed_m_s, self._counts = speed_m_s, counts
+        self._seen: deque[tuple[float, float, float]] = deque(maxlen=64)
+        self._last: dict[str, Point] = {}
+        self._own: Watcher | None = None
+
+    def watch(self, own: Watcher) -> None:
+        """Count this peer's own scanner, too."""
+        self._own = own
+
+    def look(self, now_s: float) -> None:
+        """Note what this peer's own scanner shows."""
+        if self._own is not None:
+            self.note("", self._own.person_at, now_s)
+
+    def note(self, robot: str, position: Point | None, now_s: float) -> None:
+        """Note where a robot says that it sees the person, metres. It repeats that until its next scan."""
+        if position is not None and position != self._last.get(robot):
+            self._last[robot] = position
+            if self._counts(position, now_s):
+                self._seen.append((now_s, *position))
+
+    def track(self, now_s: float) -> ParticleTrack | None:
+        """The track at present; None unless recent sightings lie on one walk."""
+        seen = np.array([one for one in self._seen if one[0] > now_s - WINDOW_S]).reshape(-1, 3)
+        if not len(seen) or seen[-1, 0] < now_s - FRESH_S or np.ptp(seen[:, 0]) < LEAST_S:
+            return None
+        times = np.column_stack([seen[:, 0] - now_s, np.ones(len(seen))])
+        line = np.linalg.lstsq(times, seen[:, 1:])[0]
+        (velocity, position), speed_m_s = line, float(np.hypot(*line[0]))
+        if np.hypot(*(times @ line - seen[:, 1:]).T).max() > OFF_M or speed_m_s > 1.5 * self._speed_m_s:
+            return None
+        noise = np.random.default_rng(abs(round(1e3 * now_s))).normal(size=(2, PARTICLES, 2))
+        velocities = (velocity + SCATTER_M_S * noise[1]) * (speed_m_s >= STANDS_M_S)
+        velocities /= np.maximum(np.hypot(*velocities.T) / self._speed_m_s, 1.0)[:, None]
+        return ParticleTrack(now_s, position + SCATTER_M * noise[0], velocities)

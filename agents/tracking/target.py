@@ -1,0 +1,73 @@
+"""The one form in which the estimate tells a planner where the person is."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from agents.sensing.target_set import TargetSet
+from agents.tracking.track import ParticleTrack
+from planning.arrays import Floats
+from protocol.messages import Point
+
+
+@dataclass(frozen=True, eq=False, kw_only=True)
+class Target:
+    """Somebody, or some position, that the chain has to reach. Metres, map frame.
+
+    A person who announces a path has :attr:`announced_path`. A person who is only ranged has :attr:`region` and
+    :attr:`track` from the first range on. A meeting place is a path of one point that nobody stands at yet.
+    """
+
+    name: str
+    announced_path: tuple[Point, ...] = ()
+    """The rest of the announced path, from where the person is."""
+    is_heard: bool = True
+    """False if a person who announces is not heard at present, and is supposed to have gone on as announced."""
+    is_meeting_place: bool = False
+    """Whether the person is only expected at this position, and is elsewhere. The chain ends before it."""
+    region: TargetSet | None = None
+    """The feasible set, which surely contains the person."""
+    drift_m_s: Point = (0.0, 0.0)
+    """Velocity of the middle of that set."""
+    track: ParticleTrack | None = None
+    """Likely positions and velocities within that set. It guides the robots, and no promise rests on it."""
+    standing: Floats | None = None
+    """(n, 2): where the person has probably stood for the last seconds. None unless the ranges show that they have,
+    and always None for a team that drives in stages."""
+    ranged_by: frozenset[str] = frozenset()
+    """Names of the peers that range the person at present."""
+    without_radio: frozenset[str] = frozenset()
+    """Names of the peers that may have no ranging radio, so that their silence tells nothing."""
+    chains: int = 1
+    """How many chains without a common relay should reach the target: 1 or 2."""
+    is_urgent: bool = False
+    """Whether the person has called for help, or an operator prefers them. A search for them comes before others."""
+
+    @property
+    def position(self) -> Point | None:
+        """Where the target is, or the middle of where it may be; None if nothing is known."""
+        if self.region is not None:
+            return self.region.center
+        return self.announced_path[0] if self.announced_path else None
+
+
+class Glance(NamedTuple):
+    """What a leader can tell of the person at no cost, to see whether another plan is needed."""
+
+    position: Point
+    """Roughly; metres, map frame."""
+    ranged_by: frozenset[str] = frozenset()
+    stands: bool = False
+    others: tuple[Glance, ...] = ()
+    """The same for each further person of a crew."""
+
+    def differs(self, before: Glance, moved_m: float) -> bool:
+        """Whether somebody has since come, gone, stopped, set off or moved so far, or is ranged by other peers."""
+        if (len(self.others), self.ranged_by, self.stands) != (len(before.others), before.ranged_by, before.stands):
+            return True
+        pairs = zip(self.others, before.others, strict=True)
+        return math.dist(self.position, before.position) >= moved_m or any(
+            one.differs(was, moved_m) for one, was in pairs
+        )

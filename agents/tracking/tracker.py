@@ -1,0 +1,249 @@
+"""The part of a peer that turns what it knows of the person into a :class:`~agents.tracking.target.Target`.
+
+Only the leader runs the particle filter. The other voters note where the middle of the feasible set goes, which costs
+nothing. So a new leader knows the person's habit, and begins its track with the ranges of the last second.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Callable, Iterable
+from typing import Final
+
+import numpy as np
+
+from agents.mission import Mission
+from agents.role import Compute, Effect, Event, Heard, JobDone, Woken
+from agents.sensing.shared_estimate import SharedEstimate
+from agents.sensing.target_set import TargetSet
+from agents.team.latest_reports import LatestReports
+from agents.tracking.explored_part import explored_part
+from agents.tracking.habit import leave_footprint
+from agents.tracking.particle_filter import ParticleFilter
+from agents.tracking.sightings import Sightings
+from agents.tracking.standing import WINDOW_S, StandingWatch
+from agents.tracking.target import Glance, Target
+from agents.tracking.track import ParticleTrack
+from planning.arrays import Floats
+from planning.environment import Environment
+from planning.world.world import World
+from protocol.messages import Point, State
+
+PREPARING: Final = "preparing to track"
+"""Name of the job beside the control loop."""
+
+DRIFT_OVER_S: Final = 2.0
+"""Time over which the drift of a set is measured. Its middle jumps with every range, so that less would be noise."""
+
+BESIDE_M: Final = 0.2
+"""A body that scanners see farther from the feasible set is somebody else."""
+
+STANDBY_S: Final = 2.4
+"""A peer whose track is this old does not plan, and follows the middle of the set instead."""
+
+
+class AnnouncedTracker:
+    """Follows a person who announces position and path.
+
+    Args:
+        mission: names the person.
+        reports: the latest reports, with the person's intent.
+    """
+
+    def __init__(self, mission: Mission, reports: LatestReports) -> None:
+        self._mission, self._reports, self._agent = mission, reports, mission.tracked_agent.name
+
+    def goal(self) -> object:
+        """A value that changes when the person announces another goal, and when they are first heard."""
+        intent = self._reports.intent(self._agent)
+        return None if intent is None else (intent.goal,)
+
+    def glance(self, now_s: float) -> Glance | None:  # noqa: ARG002 - an intent that is too old is not given out
+        """The announced position; None while the person is not heard."""
+        intent = self._reports.intent(self._agent)
+        return None if intent is None else Glance(intent.position)
+
+    def target(self, now_s: float) -> Target | None:
+        """The person now; None if nothing is known of their path.
+
+        The team goes on making the chain to a person who is not heard any more. So a part of the team that hears
+        neither the person nor the base station does not stand there for good.
+        """
+        path, mission = self._reports.agent_way(now_s, self._agent), self._mission
+        if not path:
+            return None
+        is_heard = self._reports.intent(self._agent) is not None
+        return Target(name=self._agent, announced_path=path, is_heard=is_heard, chains=mission.redundancy)
+
+    def latest(self, now_s: float) -> Target | None:
+        """The same as :meth:`target`."""
+        return self.target(now_s)
+
+    def motion(self, now_s: float) -> tuple[tuple[Point, ...], float] | None:
+        """The rest of the announced path, and the speed on it in m/s; None if nothing is known."""
+        path, intent = self._reports.agent_way(now_s, self._agent), self._reports.intent(self._agent)
+        return (path, 0.0 if intent is None else math.hypot(*intent.velocity)) if path else None
+
+
+class RangedTracker:
+    """Follows a person who only answers ranging.
+
+    Args:
+        mission: names the person and the peers.
+        name: of this peer.
+        reports: tell where the other peers are.
+        estimate: the shared feasible set, and its ranges.
+        particle_filter: returns the filter for the team's map. It may take long, so a job calls it.
+    """
+
+    next_s = math.inf
+
+    def __init__(
+        self,
+        mission: Mission,
+        name: str,
+        reports: LatestReports,
+        estimate: SharedEstimate,
+        particle_filter: Callable[[], ParticleFilter],
+    ) -> None:
+        self._mission, self._name, self._reports, self._estimate = mission, name, reports, estimate
+        self._build_filter: Callable[[], ParticleFilter] | None = particle_filter
+        """None as soon as the job has begun."""
+        self.hears = frozenset({"state"} if mission.scanner or mission.drivers else ())
+        self._job = f"{PREPARING} {mission.tracked_agent.name}" if mission.crew else PREPARING
+        self.sightings = Sightings(mission.agent_speed_m_s, self._may_be_at if mission.crew else lambda *_: True)
+        self._outdated: Callable[[], ParticleFilter] | None = None
+        """Builds the filter of a later revision. Only a peer that plans needs it."""
+        self._explored: Environment | None = None
+        """Where the person is expected to walk, if the floor borders on unexplored space."""
+        self._is_building = False
+        self._filter: ParticleFilter | None = None
+        self._position: Point | None = None
+        self.track: ParticleTrack | None = None
+        """The latest track; None before the first range."""
+        self._standby: TargetSet | None = None
+        """The set in whose middle the track is; None while the filter makes the track."""
+        self._standing = StandingWatch(1.0 / mission.ranging.rate_hz)
+        self._middles: deque[tuple[float, Point]] = deque()
+        """Time and middle of the sets within the last :data:`DRIFT_OVER_S`, and of the one before; oldest first."""
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Note where this peer is, and follow the recorded set if no plan has advanced the track lately."""
+        if self._build_filter is not None and not self._is_building:
+            build, self._build_filter, self._is_building = self._build_filter, None, True
+            return (Compute(self._job, build),)
+        if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):
+            self.sightings.note(event.envelope.sender, state.person_at, now_s)
+        elif isinstance(event, JobDone) and event.job == self._job:
+            self._filter, self._is_building = event.result or self._filter, False
+        elif isinstance(event, Woken):
+            self._position = None if event.lost else event.position
+            self.sightings.look(now_s)
+            region = self._estimate.recorded
+            if region is not None and region is not self._standby:
+                self._stand_by(region)
+        return ()
+
+    def use_map(self, world: World, particle_filter: Callable[[], ParticleFilter]) -> None:
+        """Follow the person on another revision of the map, as soon as a job has built this filter."""
+        self._outdated, self._explored = particle_filter, world.guessed
+
+    def goal(self) -> None:
+        """Nothing: the person announces no goal."""
+
+    def glance(self, now_s: float) -> Glance | None:
+        """The middle of the set, who ranges the person, and whether they stand; None while nobody does."""
+        known, seen_by = self._estimate.where(now_s), self._estimate.seen_by(now_s)
+        circle = None if known is None or not seen_by else known[0].circle
+        return None if circle is None else Glance(circle[0], seen_by, self._find_standing(now_s) is not None)
+
+    def target(self, now_s: float) -> Target:
+        """The person now. Before the first range the target has neither region nor track."""
+        mission, estimate = self._mission, self._estimate
+        region = self._update(now_s)
+        return Target(
+            name=mission.tracked_agent.name,
+            region=region,
+            drift_m_s=self._drift_m_s(),
+            track=None if region is None or self._standby is not None else self.track,
+            standing=self._find_standing(now_s),
+            ranged_by=estimate.seen_by(now_s),
+            without_radio=estimate.deaf,
+            chains=mission.redundancy,
+        )
+
+    def latest(self, now_s: float) -> Target | None:
+        """The person with the latest track, at no cost; None before the first range."""
+        if self.track is None:
+            return None
+        return Target(name=self._mission.tracked_agent.name, track=self.track, ranged_by=self._estimate.seen_by(now_s))
+
+    def fresh_track(self, time_s: float) -> ParticleTrack | None:
+        """The filter's track at a recent time, or a later one; None before the first range."""
+        if self.track is None or self._standby is not None or self.track.time_s < time_s:
+            self._update(time_s if self.track is None else max(time_s, self.track.time_s))
+        return self.track
+
+    def _update(self, now_s: float) -> TargetSet | None:
+        """Advance the track to the present set, and return that set."""
+        self._build_filter, self._outdated = self._outdated or self._build_filter, None
+        estimate = self._estimate
+        region = estimate.target(now_s)
+        if region is not None and self._explored is not None and (shape := estimate.state_at(now_s).region) is not None:
+            region = explored_part(region, shape, self._explored, estimate.latest(now_s))
+        if region is not None:
+            self._advance(region)
+        return region
+
+    def _find_standing(self, now_s: float) -> Floats | None:
+        if self.track is None or self._standby is not None or self._mission.motion != "steering":
+            return None
+        return self._standing.find(self.track.places, self._estimate.latest(now_s, WINDOW_S).ranges, now_s)
+
+    def _may_be_at(self, position: Point, now_s: float) -> bool:
+        """Whether a body that a scanner shows may be this person."""
+        known = self._estimate.where(now_s)
+        walked_m = 0.0 if known is None else self._mission.agent_speed_m_s * (now_s - known[1])
+        return known is not None and known[0].is_near(BESIDE_M + walked_m, position)
+
+    def _stand_by(self, region: TargetSet) -> None:
+        if self._standby is not None or self.track is None or region.time_s >= self.track.time_s + STANDBY_S:
+            self._standby = region
+            self._follow(ParticleTrack(region.time_s, np.array([region.center]), np.zeros((1, 2))), region)
+
+    def _advance(self, region: TargetSet) -> None:
+        if self._filter is None:
+            return
+        estimate, time_s = self._estimate, region.time_s
+        if (seen := self.sightings.track(time_s)) is not None:
+            x, y = seen.places.mean(axis=0).tolist()
+            if self._may_be_at((x, y), time_s):
+                self._standby = None
+                self._follow(self._filter.on_floor(seen), region)
+                return
+        excused = estimate.seen_by(time_s) | estimate.deaf
+        asking = [name for name in self._mission.voters.voters if name not in excused]
+        silent = [position for name in asking if (position := self._position_of(name)) is not None]
+        before = self.track if self._standby is None else self._filter.begin(self._standby)
+        self._standby = None
+        self._follow(self._filter.follow(before, region, estimate.latest(time_s), np.reshape(silent, (-1, 2))), region)
+
+    def _follow(self, track: ParticleTrack, region: TargetSet) -> None:
+        time_s = region.time_s
+        self.track = leave_footprint(self.track, track)
+        self._middles.append((time_s, region.center))
+        while len(self._middles) > 1 and self._middles[1][0] <= time_s - DRIFT_OVER_S:
+            self._middles.popleft()
+
+    def _position_of(self, name: str) -> Point | None:
+        if name == self._name:
+            return self._position
+        state = self._reports.state(name)
+        return None if state is None else state.position
+
+    def _drift_m_s(self) -> Point:
+        if not self._middles or (lasts_s := self._middles[-1][0] - self._middles[0][0]) < DRIFT_OVER_S / 2:
+            return 0.0, 0.0
+        (_, (x0, y0)), (_, (x1, y1)) = self._middles[0], self._middles[-1]
+        return (x1 - x0) / lasts_s, (y1 - y0) / lasts_s

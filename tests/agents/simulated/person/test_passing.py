@@ -1,0 +1,127 @@
+"""The agent walks round robots that it sees, and into none."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+
+import numpy as np
+import pytest
+import shapely
+from msgspec import structs
+
+from agents.mind import Mind
+from agents.mission import Behaviour, OnDemand, Scripted
+from agents.role import Heard
+from agents.simulated.person.behaviour import begin
+from agents.simulated.person.passing import Passing
+from agents.simulated.person.tracked_agent import TrackedAgent
+from planning.environment import Environment
+from planning.paths.geodesic import GeodesicMap
+from protocol.keys import Address
+from protocol.messages import Envelope, Goal, Point, State
+from tests.agents.conftest import make_mission
+from tests.agents.life import Life
+
+APART_M = 0.4
+"""Two bodies in touch."""
+
+START = (1.0, 1.0)
+
+
+class Walk:
+    """An agent among robots that stand."""
+
+    def __init__(self, ground: Environment, behaviour: Behaviour, **changes: object) -> None:
+        mission = structs.replace(make_mission(), behaviour=behaviour, **changes)
+        free = ground.inflated(mission.agent_radius_m, containing=START)
+        passing = Passing(mission, ground, free)
+        agent = TrackedAgent(mission, free, GeodesicMap(free), begin(mission, free), passing)
+        self.life = Life(Mind([agent]), START, mission.agent_speed_m_s)
+        self.places: list[Point] = []
+
+    def go_on(self, robots: Mapping[str, Point], until_s: float) -> None:
+        while self.life.now_s < until_s - 1e-9:
+            for robot, place in robots.items():
+                state = State(position=place, velocity=(0.0, 0.0), mode="arrived")
+                envelope = Envelope(sender=robot, incarnation=0, sequence=0, sent_at_s=0.0, body=state)
+                self.life.hear(Heard(Address("team", robot, "state"), envelope))
+            self.life.live_until(self.life.now_s + 0.1)
+            self.places.append(self.life.driver.pose())
+            for place in robots.values():
+                assert math.dist(place, self.places[-1]) > APART_M - 1e-6, f"{place} at {self.life.now_s:.1f} s"
+
+    @property
+    def length_m(self) -> float:
+        return float(np.hypot(*np.diff([START, *self.places], axis=0).T).sum())
+
+
+def script(*goals: Point) -> Scripted:
+    return Scripted(goals=goals, pause_s=0.0, start_after_s=0.0)
+
+
+@pytest.mark.parametrize(
+    "robots",
+    [
+        {"robot1": (4.0, 1.0)},
+        {"robot1": (4.0, 1.2), "robot2": (4.0, 0.5)},
+        {"robot1": (2.5, 0.9), "robot2": (3.4, 1.3), "robot3": (5.0, 1.0)},
+    ],
+)
+def test_walks_round_those_who_stand_in_its_way(corner: Environment, robots: dict[str, Point]) -> None:
+    walk = Walk(corner, script((8.0, 1.0)))
+    walk.go_on(robots, 20.0)
+    assert walk.places[-1] == pytest.approx((8.0, 1.0))
+    assert 7.0 < walk.length_m < 8.0
+
+
+def test_does_not_mind_whom_it_does_not_meet(corner: Environment) -> None:
+    walk = Walk(corner, script((8.0, 1.0)))
+    walk.go_on({"robot1": (4.0, 1.45), "robot2": (8.0, 4.0)}, 15.0)
+    assert walk.places[-1] == pytest.approx((8.0, 1.0))
+    assert walk.length_m == pytest.approx(7.0)
+
+
+def test_knows_nothing_of_robots_behind_a_wall() -> None:
+    ground = Environment(
+        [(0.0, 0.0), (10.0, 0.0), (10.0, 5.0), (0.0, 5.0)], [[(2.0, 1.3), (8.0, 1.3), (8.0, 1.35), (2.0, 1.35)]]
+    )
+    free = ground.inflated(0.2, containing=START)
+    passing = Passing(make_mission(), ground, free)
+    for robot, place in (("robot1", (5.0, 1.6)), ("robot2", (5.0, 0.6)), ("robot3", (9.0, 1.0))):
+        passing.hear(robot, State(position=place, velocity=(0.0, 0.0), mode="arrived"), 0.0)
+    assert passing._seen((5.0, 1.0), 0.0) == [(5.0, 0.6)]
+
+
+@pytest.mark.parametrize("ordered", [False, True])
+def test_waits_steps_aside_and_goes_on_when_the_way_is_free(ordered: bool) -> None:
+    corridor = Environment(
+        [(0.0, 0.0), (12.0, 0.0), (12.0, 2.0), (8.0, 2.0), (8.0, 1.0), (4.0, 1.0), (4.0, 2.0), (0, 2)]
+    )
+    walk = Walk(corridor, OnDemand() if ordered else script((11.0, 1.0)))
+    if ordered:
+        goal = Goal(goal=(11.0, 1.0), correlation="a")
+        envelope = Envelope(sender="anna", incarnation=0, sequence=0, sent_at_s=0.0, body=goal)
+        walk.life.hear(Heard(Address("team", "anna", "goal", operator=True), envelope))
+    walk.go_on({"robot1": (6.0, 0.5)}, 25.0)
+    xs = [x for x, _ in walk.places]
+    assert 5.4 < max(xs) < 6.0
+    reached = xs.index(max(xs))
+    assert min(xs[reached:]) < max(xs) - 0.7, "it has stepped back"
+    walk.go_on({"robot1": (9.0, 1.7)}, 60.0)
+    assert walk.places[-1] == pytest.approx((11.0, 1.0))
+
+
+def test_steps_aside_away_from_a_robot_in_a_door_and_not_through_it() -> None:
+    """The room behind the door is farthest from all robots."""
+    rooms = Environment(
+        [(0.0, 0.0), (8.0, 0.0), (8.0, 2.0), (4.4, 2.0), (4.4, 2.1), (8.0, 2.1), (8.0, 6.0), (0.0, 6.0), (0.0, 2.1),
+         (3.6, 2.1), (3.6, 2.0), (0.0, 2.0)]
+    )  # fmt: skip
+    robots = {"robot1": (4.0, 2.0), "robot2": (4.0, 0.4), "robot3": (2.6, 1.0), "robot4": (5.4, 1.0)}
+    passing, here = Passing(make_mission(), rooms, rooms.inflated(0.2)), (4.0, 1.55)
+    for robot, place in robots.items():
+        passing.hear(robot, State(position=place, velocity=(0.0, 0.0), mode="arrived"), 0.0)
+    passing._waits_since_s = 0.0
+    way = shapely.LineString([here, passing.step_aside(here, 3.0)])
+    assert way.distance(shapely.MultiPoint([*robots.values()])) >= APART_M
