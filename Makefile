@@ -46,13 +46,13 @@ lint-page: $(PAGE_TOOLS)/.ready
 	$(PAGE_TOOLS)/node_modules/.bin/tsc --project $(PAGE_TESTS)
 	$(PAGE_TOOLS)/node_modules/.bin/tsc --project $(PAGE_TESTS)/tsconfig.phone.json
 
-# Times single functions. With ONLY it prints tables of `make figures` instead, and writes nothing:
-# `make bench ONLY=ratios` compares the costs of this tree with those of an earlier commit.
+# Times single functions. With ONLY it prints tables with their aims instead, and writes nothing: those of the manual, and
+# those for developers (tests/figures/making.py). `make bench ONLY=ratios` compares costs with an earlier commit.
 bench: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)
 	$(BIN)/python -m $(if $(ONLY),tests.figures --print $(FIGURES),tests.benchmarks)
 
-# Measures and writes the tables of docs/measurements.md: about 40 minutes on two cores that have nothing else to do.
+# Measures and writes the tables of docs/measurements.md: about half an hour on two cores that have nothing else to do.
 # `make figures ONLY=takeover SCALE=3` makes one table, with three times as many trials.
 figures: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)

@@ -1,7 +1,7 @@
 """`make figures`: measures the tables of docs/measurements.md and the README's headline figures, and writes them.
 
-    make figures                                  # all tables
-    make figures ONLY="takeover faults" SCALE=3   # two tables, with three times as many trials
+    make figures                                  # all tables of the manual
+    make figures ONLY="takeover demo"   SCALE=3   # two tables, with three times as many trials
     make bench ONLY=ratios                        # prints the tables of costs, and writes nothing
 
 Each table is written as soon as it is measured. A table that fails, or whose optional input is missing, stays as it is.
@@ -23,13 +23,15 @@ def main() -> int:
     parser = argparse.ArgumentParser(
         prog="python -m tests.figures", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
     )
-    parser.add_argument("tables", nargs="*", help=f"{', '.join(TABLES)}; ratios stands for {', '.join(RATIOS)}")
+    parser.add_argument("tables", nargs="*", help=f"{', '.join(MODULES)}; ratios stands for {', '.join(RATIOS)}")
     parser.add_argument("--scale", type=float, default=1.0, help="factor on the numbers of missions and trials")
     parser.add_argument("--print", action="store_true", help="leave the documents as they are")
     options = parser.parse_args()
     names = [name for asked in options.tables or TABLES for name in (RATIOS if asked == "ratios" else [asked])]
-    if unknown := [name for name in names if name not in TABLES]:
-        parser.error(f"there is no table '{unknown[0]}'; choose among {', '.join(TABLES)} and ratios")
+    if unknown := [name for name in names if name not in MODULES]:
+        parser.error(f"there is no table '{unknown[0]}'; choose among {', '.join(MODULES)} and ratios")
+    if not options.print and (unwritten := [name for name in names if name not in TABLES]):
+        parser.error(f"the manual has no table '{unwritten[0]}'; `make bench ONLY={unwritten[0]}` prints it")
     if not 0.0 < options.scale <= 1000.0:
         parser.error(f"the scale is {options.scale:g}; give more than 0 and at most 1000")
     os.environ.update(ONE_THREAD)

@@ -33,7 +33,7 @@ MISSIONS = 6
 
 
 def measure(size: Size, folder: Path) -> Table:
-    duration_s, rows, failures = size.seconds(90.0), [], []
+    duration_s, rows, failures = size.seconds(60.0), [], []
     for speed_m_s, heeds in ROWS:
         text = on_floor12().replace("speed_m_s = 1.5", f"speed_m_s = {speed_m_s}")
         (folder / "scenario.toml").write_text(text.replace("[robots]", f"heeds = {str(heeds).lower()}\n[robots]"))

@@ -1,4 +1,4 @@
-"""Teams with scanners in buildings that differ from their plans, beside teams that are given the true map."""
+"""Teams with scanners in buildings that differ from their plans."""
 
 from __future__ import annotations
 
@@ -31,6 +31,8 @@ TITLES = (
     "aims",
 )
 
+OF_PAIRS = ("beside the true map, points", "processor time, times")
+
 USUAL_S = 60.0
 
 IN_HOSPITAL_S = 30.0
@@ -49,9 +51,18 @@ class Row(NamedTuple):
     delay_s: float = 2.0
 
 
-def measure(size: Size, folder: Path, first_seed: int = FIRST_SEED) -> Table:
+def measure(size: Size, folder: Path) -> Table:
+    """The rows that have enough missions for an interval, without the teams that are given the true map."""
     scenarios.check_inputs()
-    rows = make_rows(size, folder)
+    rows = [
+        row._replace(cases=[case._replace(knowing=None) for case in row.cases])
+        for row in make_rows(size, folder)
+        if len(row.cases) > 1
+    ]
+    return measure_rows(rows, size).without_columns(*OF_PAIRS)
+
+
+def measure_rows(rows: Sequence[Row], size: Size, first_seed: int = FIRST_SEED) -> Table:
     seeds = {row.name: range(first_seed, first_seed + size.count(row.seeds)) for row in rows}
     jobs = [
         (row.name, case, seed, size.seconds(row.duration_s))
@@ -65,10 +76,10 @@ def measure(size: Size, folder: Path, first_seed: int = FIRST_SEED) -> Table:
         TITLES,
         [cells(row, by_row[row.name]) for row in rows],
         [
-            f"Missions last {size.seconds(USUAL_S):g} s, in the hospital {size.seconds(IN_HOSPITAL_S):g} s.",
+            f"Missions last {' or '.join(dict.fromkeys(f'{job[3]:g}' for job in jobs))} s.",
             f"Their seeds begin at {first_seed}.",
-            *common_aims(outcomes),
         ],
+        aims=common_aims(outcomes),
         failures=[f"{name}: {failure}" for name, found in by_row.items() for one in found for failure in one.failures],
     )
 

@@ -1,4 +1,4 @@
-"""Time in contact on tours from a far room of the packaged maps, beside ideal conditions and the references."""
+"""Time in contact on tours from a far room of the packaged maps, beside ideal conditions."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def tour_from_far_room(name: str, row: Row) -> str:
 
 def measure(size: Size, folder: Path) -> Table:
     duration_s = size.seconds(90.0)
-    return tabulate(run_missions(list(FAR_ROOMS), list(ROWS), size, duration_s, folder), duration_s)
+    return tabulate(run_missions(list(FAR_ROOMS), [FIELD, IDEAL], size, duration_s, folder), duration_s)
 
 
 def run_missions(

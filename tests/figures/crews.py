@@ -19,7 +19,7 @@ TITLES = (
     "persons", "robots", "missions", "all in contact, %", "each mission", "processor, s per s", "messages per s", "aim",
 )  # fmt: skip
 
-PERSON_STARTS = ((4.5, 10.5), (4.5, 11.5), (5.3, 10.5), (5.3, 11.5))
+PERSON_STARTS = ((4.5, 10.5), (4.5, 11.5))
 TOUR, HEEDS, PAIRED = 'behaviour = "tour"\n', 'behaviour = "tour"\nheeds = true\n', 'stays_with = "person1"\n'
 
 ROWS = {
@@ -27,7 +27,6 @@ ROWS = {
     "a pair that keeps together": ((TOUR, PAIRED), 2, 2, None),
     "two on tours of their own": ((TOUR, TOUR), 2, 2, 0.93),
     "two who heed": ((HEEDS, HEEDS), 2, 2, 0.99),
-    "four who heed": ((HEEDS,) * 4, 3, 2, 0.97),
 }
 """Keys of each person, robots as a multiple of k, missions, and the aim."""
 

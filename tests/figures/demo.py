@@ -12,7 +12,7 @@ from tests.figures.table import MissingInput, Size, Table, contact_of, judged, p
 from tests.figures.trees import environment_of
 from tests.places import ROOT
 
-RUNS = 5
+RUNS = 2
 """On two cores. Live runs do not repeat."""
 
 MOST_POINTS = 3.0

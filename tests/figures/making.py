@@ -14,15 +14,18 @@ from pathlib import Path
 from tests.figures.page import describe_commit, describe_machine, write_block
 from tests.figures.table import MissingInput, Size, Table
 
-RATIOS = ("simulation-cost", "live-cost", "demo", "growth", "start")
-"""The tables of costs, which have aims."""
+TABLES = ("contact", "advice", "building", "crews", "data", "demo", "takeover", "ranges")
+"""The tables of the manual. They are printed with their aims, and written without them."""
 
-TABLES = (
-    "contact", "thesis", "advice", "evidence", "building", "crews", "fleet", "doors", "batteries", "data", "takeover",
-    "faults", "ranges", "speed", *RATIOS,
+RATIOS = ("simulation-cost", "live-cost", "growth", "start")
+"""The tables that compare costs: with an earlier commit, or with a smaller mission."""
+
+ONLY_PRINTED = (
+    "references", "thesis", "evidence", "building-pairs", "fleet", "doors", "batteries", "faults", "speed", *RATIOS,
 )  # fmt: skip
+"""The tables for developers, which `make bench` prints."""
 
-MODULES = {name: f"tests.figures.{name.replace('-', '_')}" for name in TABLES}
+MODULES = {name: f"tests.figures.{name.replace('-', '_')}" for name in (*TABLES, *ONLY_PRINTED)}
 """Each has a function ``measure``, which takes a `Size` and an empty folder, and returns a `Table`."""
 
 
@@ -56,11 +59,13 @@ def _measure(module: str, size: Size, folder: Path) -> Table:
 
 
 def _publish(name: str, table: Table, size: Size, when: str, root: Path | None) -> None:
-    command = f"make figures ONLY={name}" + f" SCALE={size.scale:g}" * (size.scale != 1.0)
+    command = f"make {'bench' if root is None else 'figures'} ONLY={name}" + f" SCALE={size.scale:g}" * (
+        size.scale != 1.0
+    )
     trial = " **This is a shortened trial, too small for conclusions.**" * (size.scale < 1.0)
-    text = f"{table.markdown()}\n\nMeasured by `{command}` {when}, on {describe_machine()}.{trial}"
-    print(f"\n{text}\n", flush=True)
+    origin = f"Measured by `{command}` {when}, on {describe_machine()}.{trial}"
+    print(f"\n{table.markdown()}\n\n{origin}\n", flush=True)
     if root is not None:
-        write_block(root / "docs" / "measurements.md", name, f"\n{text}\n")
+        write_block(root / "docs" / "measurements.md", name, f"\n{table.without_aims().markdown()}\n\n{origin}\n")
         if table.headline:
             write_block(root / "README.md", name, table.headline + trial)

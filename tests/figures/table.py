@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from launcher.evaluation.summary import mean_of
 
@@ -38,11 +38,22 @@ class Table:
     """What the README says of this table."""
     failures: Sequence[str] = ()
     """What must not happen and did. The table is written with them, and the command fails."""
+    aims: Sequence[str] = ()
+    """Sentences on the aims that hold for all rows. The aims of single rows stand in the column "aim" or "aims"."""
+
+    def without_columns(self, *unwanted: str) -> Table:
+        kept = [column for column, title in enumerate(self.titles) if title not in unwanted]
+        titles, *rows = ([row[column] for column in kept] for row in (self.titles, *self.rows))
+        return replace(self, titles=titles, rows=rows)
+
+    def without_aims(self) -> Table:
+        """The table as the manual shows it."""
+        return replace(self.without_columns("aim", "aims"), aims=())
 
     def markdown(self) -> str:
         lines = [_row(self.titles), "|---" * len(self.titles) + "|", *map(_row, self.rows)]
-        if self.notes:
-            lines += ["", " ".join(self.notes)]
+        if self.notes or self.aims:
+            lines += ["", " ".join([*self.notes, *self.aims])]
         if self.failures:
             lines += ["", *(f"- **Failed:** {failure}" for failure in self.failures)]
         return "\n".join(lines)

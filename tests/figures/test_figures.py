@@ -13,7 +13,7 @@ from tests.figures.demo import leaders_lost
 from tests.figures.making import MODULES, TABLES, make_tables
 from tests.figures.page import blocks
 from tests.figures.simulation_cost import compare
-from tests.figures.table import MissingInput, Size, contact_of
+from tests.figures.table import MissingInput, Size, Table, contact_of
 from tests.figures.timed_missions import TimedMission, simulator
 from tests.figures.trees import export
 from tests.places import ROOT
@@ -63,6 +63,14 @@ def test_the_page_has_every_table_with_its_origin_and_no_other_table():
         page = page.replace(text, "")
     assert "|---" not in page
     assert set(blocks((ROOT / "README.md").read_text(encoding="utf-8"))) == {"contact", "demo", "takeover"}
+
+
+def test_aims_are_printed_but_stay_out_of_the_manual():
+    table = Table(["missions", "aim"], [["4", "99 %: met"]], ["A note."], aims=["No ghosts: met."])
+    assert table.markdown().count(": met") == 2
+    assert table.without_aims().markdown() == "| missions |\n|---|\n| 4 |\n\nA note."
+    page = (ROOT / "docs" / "measurements.md").read_text(encoding="utf-8")
+    assert not re.search(r"\b(aims?|met|missed)\b", page)
 
 
 @pytest.mark.parametrize("module", MODULES.values())
