@@ -11,11 +11,14 @@ import ast
 import inspect
 import itertools
 import json
+import pkgutil
 import re
 import sys
 from collections.abc import Iterator
+from functools import cache
+from importlib import import_module
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 import msgspec
 
@@ -43,7 +46,6 @@ from protocol.messages import (
     Topology,
     VoteRequest,
     body_key,
-    wire_types,
 )
 from protocol.messages.examples import BODY_EXAMPLES, EXAMPLES
 
@@ -96,15 +98,6 @@ SPEAKERS: Final = {
 }
 """Kind → its publisher, and how often it is published."""
 
-PARTS: Final = (
-    "Authority", "Progress", "OrderedMotion", "MemberWay", "Placement", "Router", "ChainReason", "Term", "Warrant",
-    "LastHeard", "MemberTree", "TreeProposal", "NewLink", "Milestone", "LinkView", "Offer", "AuctionAim", "SharedRange",
-    "HeardRanges", "ConvexPiece", "Ring", "ChainLink", "Alarm", "Instruction",
-    "Instructed", "MeasuredLink", "Branch", "PersonContact", "RobotDuty",
-    "DrivingReport", "GroundReport", "Holding", "RobotTask",
-)  # fmt: skip
-"""Names of the structs in bodies that the page explains."""
-
 PAGE: Final = """\
 # Messages
 
@@ -113,7 +106,7 @@ PAGE: Final = """\
 Every peer is a zenoh peer. All that it publishes under `<team>/{version}` is JSON (encoding `application/json`).
 To listen or to send a goal you need zenoh and a JSON reader; [examples](../../examples/README.md) do both.
 Connect to each peer whose messages you want: `runs/<name>/mission.json` lists their endpoints. One connection suffices
-if the peers [relay messages](../relaying.md).
+if the peers [relay messages](../radio.md#relaying).
 
 [estimate](#estimate), [chain](#chain) and [alarm](#alarm) give the state of the mission, and you need no map to read
 them. The other messages coordinate the team. The person's peer is named `agent`.
@@ -192,6 +185,10 @@ A robot with the driver `zenoh` is moved by a program of your own ([how](../driv
 The program and the driver have their own connection. They publish plain JSON, without an envelope, under `{key}`.
 
 {messages}
+
+## Types
+
+{types}
 """
 
 
@@ -202,7 +199,10 @@ def documents() -> dict[str, str]:
     texts["envelope.schema.json"] = _schema(Envelope)
     texts["README.md"] = _page()
     sections = "\n\n".join(map(_body_message, BODY_MESSAGES))
-    texts["bodies.md"] = BODIES_PAGE.format(key=body_key("<robot>", "<kind>"), messages=sections)
+    types = _named_types(*BODY_MESSAGES.values())
+    texts["bodies.md"] = BODIES_PAGE.format(
+        key=body_key("<robot>", "<kind>"), messages=sections, types=_type_table(types)
+    )
     return texts
 
 
@@ -263,13 +263,11 @@ def _page() -> str:
         f"```json\n{_readable(payloads[kind])}\n```"
         for kind, body in BODIES.items()
     ]
+    types = _named_types(Envelope, *BODIES.values())
     parts = [
         f"### {part.__name__}\n\n{_plain(inspect.getdoc(part) or '')}\n\n{_field_table(part)}"
-        for part in (getattr(messages, name) for name in PARTS)
-    ]
-    types: list[tuple[str, ...]] = [
-        (f"`{name}`", f"`{json.dumps(msgspec.json.schema(getattr(messages, name)))}`".replace("|", "\\|"), meaning)
-        for name, meaning in _aliases()
+        for part in (_definitions()[name].value for name in types)
+        if _is_struct(part)
     ]
     return PAGE.format(
         keys=_table(("key", "publisher", "rate", "content"), rows),
@@ -282,7 +280,7 @@ def _page() -> str:
         envelope_fields=_field_table(Envelope),
         bodies="\n\n".join(bodies),
         parts="\n\n".join(parts),
-        types=_table(("type", "JSON Schema", "meaning"), types),
+        types=_type_table(types),
     )
 
 
@@ -315,16 +313,55 @@ def _fields(struct: type[msgspec.Struct]) -> Iterator[tuple[str, str, str]]:
         for statement, after in zip(definition.body, [*definition.body[1:], None], strict=True):
             if isinstance(statement, ast.AnnAssign) and isinstance(statement.target, ast.Name):
                 default = "" if statement.value is None else f"; `{_json(statement.value)}` if left out"
-                yield statement.target.id, _type(ast.unparse(statement.annotation)) + default, _docstring(after)
+                yield statement.target.id, _type(statement.annotation) + default, _docstring(after)
 
 
-def _aliases() -> Iterator[tuple[str, str]]:
-    """Name and meaning of each type that fields refer to."""
-    statements = ast.parse(inspect.getsource(wire_types)).body
-    for statement, after in itertools.pairwise(statements):
-        match statement:
-            case ast.AnnAssign(target=ast.Name(id=name), annotation=ast.Name(id="TypeAlias")):
-                yield name, _docstring(after)
+class Definition(NamedTuple):
+    """A struct, an alias or a constant in the files of the messages."""
+
+    value: Any
+    alias_of: ast.expr | None = None
+    meaning: str = ""
+
+
+@cache
+def _definitions() -> dict[str, Definition]:
+    """All that an annotation of a field can name."""
+    found = {}
+    for file in pkgutil.iter_modules(messages.__path__, f"{messages.__name__}."):
+        module = import_module(file.name)
+        found |= {name: Definition(value) for name, value in vars(module).items() if name not in found}
+        for statement, after in itertools.pairwise([*ast.parse(inspect.getsource(module)).body, ast.Pass()]):
+            match statement:
+                case ast.AnnAssign(target=ast.Name(id=name), annotation=ast.Name(id="TypeAlias"), value=alias_of):
+                    found[name] = Definition(getattr(module, name), alias_of, _docstring(after))
+    return found
+
+
+def _is_struct(value: object) -> bool:
+    return isinstance(value, type) and issubclass(value, msgspec.Struct)
+
+
+def _named_types(*structs: type[msgspec.Struct]) -> list[str]:
+    """The structs and aliases that the fields of these structs name, directly or through each other."""
+    names: list[str] = []
+    texts = [kind for struct in structs for _, kind, _ in _fields(struct)]
+    while texts:
+        for name in re.findall(r"\b[A-Z]\w+", re.sub(r"`[^`]*`", "", texts.pop())):
+            if name not in names:
+                names.append(name)
+                value, alias_of, _ = _definitions()[name]
+                texts += [_type(alias_of)] if alias_of else [kind for _, kind, _ in _fields(value)]
+    return sorted(names)
+
+
+def _type_table(names: list[str]) -> str:
+    rows: list[tuple[str, ...]] = []
+    for name in names:
+        _, alias_of, meaning = _definitions()[name]
+        if alias_of:
+            rows.append((f"`{name}`", _type(alias_of), meaning))
+    return _table(("type", "is", "meaning"), rows)
 
 
 def _docstring(statement: ast.stmt | None) -> str:
@@ -335,22 +372,33 @@ def _docstring(statement: ast.stmt | None) -> str:
             return ""
 
 
-def _type(annotation: str) -> str:
-    if bounded := re.fullmatch(r"Annotated\[(.+), msgspec\.Meta\((.+)\)\]", annotation):
-        return f"{_type(bounded[1])} ({_limits(bounded[2])})"
-    annotation = annotation.replace(" | None", " or null")
-    annotation = re.sub(r"tuple\[(.+), \.\.\.\]", r"list of \1", annotation)
-    annotation = re.sub(r"tuple\[(\w+), \1\]", r"pairs of \1", annotation)
-    annotation = re.sub(r"\bfloat\b", "number", annotation)
-    annotation = re.sub(r"\bbool\b", "boolean", annotation)
-    return {"AnyBody": "one of the bodies", "Literal[1]": "1"}.get(annotation, annotation)
+def _type(annotation: ast.expr) -> str:
+    """An annotation in words, with its limits as numbers."""
+    match annotation:
+        case ast.BinOp(left=left, right=right):
+            return f"{_type(left)} or {_type(right)}"
+        case ast.Subscript(value=ast.Name(id="Annotated"), slice=ast.Tuple(elts=[kind, ast.Call(keywords=limits)])):
+            return f"{_type(kind)} ({', '.join(map(_limit, limits))})"
+        case ast.Subscript(value=ast.Name(id="Literal"), slice=choices):
+            values = choices.elts if isinstance(choices, ast.Tuple) else [choices]
+            return " or ".join(f"`{_json(value)}`" for value in values)
+        case ast.Subscript(value=ast.Name(id="tuple"), slice=ast.Tuple(elts=[kind, ast.Constant()])):
+            return f"list of {_type(kind)}"
+        case ast.Subscript(value=ast.Name(id="tuple"), slice=ast.Tuple(elts=kinds)):
+            return f"[{', '.join(map(_type, kinds))}]"
+    words = {"float": "number", "int": "integer", "bool": "boolean", "str": "string", "None": "null"}
+    name = ast.unparse(annotation)
+    return "one of the bodies" if name == "AnyBody" else words.get(name, name)
 
 
-def _limits(arguments: str) -> str:
-    """Limits in words: ``ge=-1, le=5`` is at least -1, at most 5."""
-    words = {"ge": "at least", "le": "at most", "min_length": "at least", "max_length": "at most"}
-    limits = (argument.split("=") for argument in arguments.split(", "))
-    return ", ".join(f"{words[name]} {value}" for name, value in limits)
+def _limit(limit: ast.keyword) -> str:
+    """A limit in words: ``le=2**10`` is at most 1,024."""
+    constants = {name: definition.value for name, definition in _definitions().items()}
+    value = eval(ast.unparse(limit.value), constants)  # the text is from the package's own source
+    if limit.arg == "pattern":
+        return f"matching `{value}`".replace("|", "\\|")
+    words = {"ge": "at least", "gt": "above", "le": "at most", "min_length": "at least", "max_length": "at most"}
+    return f"{words[str(limit.arg)]} {value:,}".removesuffix(".0")
 
 
 def _readable(payload: bytes) -> str:

@@ -110,6 +110,18 @@ def test_every_field_that_is_on_the_wire_is_on_the_page() -> None:
             assert f"| `{field}` |" in page
 
 
+@pytest.mark.parametrize("name", ["README.md", "bodies.md"])
+def test_a_page_defines_every_type_that_it_names_and_gives_limits_as_numbers(name: str) -> None:
+    page = (PUBLISHED / name).read_text(encoding="utf-8")
+    kinds = " ".join(re.findall(r"^\| `\w+` \| (.*?) \| ", page, flags=re.MULTILINE))
+    kinds = re.sub(r"`[^`]*`", "", kinds)
+    defined = re.findall(r"^(?:### |\| `)([A-Z]\w+)", page, flags=re.MULTILINE)
+    assert set(re.findall(r"\b[A-Z]\w+", kinds)) == set(defined)
+    limits = re.findall(r"at (?:least|most) (.*?)(?:, |\))", kinds)
+    assert limits
+    assert [limit for limit in limits if not re.fullmatch(r"-?[\d,.]+", limit)] == []
+
+
 def test_the_command_writes_them_and_says_how_it_is_used(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert schemas.main([str(tmp_path / "new")]) == 0
     assert {file.name for file in (tmp_path / "new").iterdir()} == set(schemas.documents())
