@@ -327,7 +327,7 @@ class Definition(NamedTuple):
 @cache
 def _definitions() -> dict[str, Definition]:
     """All that an annotation of a field can name."""
-    found = {}
+    found: dict[str, Definition] = {}
     for file in pkgutil.iter_modules(messages.__path__, f"{messages.__name__}."):
         module = import_module(file.name)
         found |= {name: Definition(value) for name, value in vars(module).items() if name not in found}
