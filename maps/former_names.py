@@ -288,7 +288,8 @@ FORMER_NAMES: Final = {
 """Former name of a module → its name today."""
 
 FORMER_FOLDERS: Final = {former.rpartition(".")[0] for former in FORMER_NAMES} - {
-    "agents", "agents.leading", "agents.policies", "estimation", "launcher", "planning", "planning.map_files", "protocol",
+    "agents", "agents.leading", "agents.policies", "estimation", "launcher",
+    "planning", "planning.map_files", "protocol",
 }  # fmt: skip
 """Packages that are gone. They import as empty ones, so that the former names in them do."""
 

@@ -52,67 +52,70 @@ MAY_USE = {
     "protocol/relaying": "protocol protocol/messages protocol/buses protocol/credentials",
     "protocol/election": "protocol protocol/messages protocol/buses",
     "protocol/tree": "protocol protocol/messages",
-    # Beside its folders, agents has what a peer is made of: mission, role, mind, records, shell, runtime, composition.
-    "agents": "maps agents agents/* planning/environment planning/links planning/radio planning/world protocol"
-    " protocol/*",
-    "agents/drivers": "agents agents/driving planning/environment planning/mapping protocol/buses protocol/credentials"
+    # Beside its folders, agents has the seams and the values that all of them share: mission, role, driver, records.
+    "agents": "agents/hardware agents/peer agents/simulated planning/environment planning/links"
+    " planning/radio planning/world protocol protocol/buses protocol/carrying protocol/credentials"
+    " protocol/election protocol/messages protocol/tree",
+    "agents/hardware": "agents planning/environment planning/mapping protocol/buses protocol/credentials"
     " protocol/messages",
-    "agents/ros2": "agents agents/drivers planning/environment protocol/messages"
-    " agents/mapping agents/situation planning/map_files",  # for the corrected map as a grid
-    "agents/driving": "agents planning/environment planning/certificate planning/scheduling planning/world"
-    " agents/steering planning/steering protocol/messages",
-    "agents/sensing": "agents estimation/exact_sets estimation/measurements planning/environment protocol"
-    " planning/radio protocol/messages",
-    "agents/steering": "agents agents/drivers agents/sensing agents/targets agents/team planning/environment"
-    " planning/links planning/paths planning/steering planning/world protocol/election protocol/messages",
-    "agents/team": "agents agents/driving planning/environment planning/links protocol protocol/*",
-    "agents/bodies": "agents agents/advice agents/driving agents/team planning/environment planning/links"
-    " planning/paths protocol/carrying protocol/messages",
-    "agents/ground_truth": "agents agents/advice agents/bodies agents/drivers agents/sensing agents/team"
-    " planning/environment planning/world protocol protocol/messages",
-    "agents/advice": "agents agents/policies agents/targets agents/team agents/tree planning/environment planning/links"
-    " planning/paths planning/steering planning/world protocol/messages",
-    "agents/targets": "agents agents/sensing agents/team planning/environment planning/links planning/paths"
+    "agents/ros2": "agents agents/hardware agents/situation planning/environment planning/map_files protocol/messages",
+    "agents/sensing": "agents estimation/exact_sets estimation/measurements planning/environment planning/radio"
+    " protocol protocol/messages",
+    "agents/tracking": "agents agents/sensing agents/team planning/environment planning/links planning/paths"
     " planning/readiness planning/world protocol/messages",
-    "agents/policies": "agents agents/driving agents/sensing agents/targets estimation/exact_sets planning/* protocol"
+    "agents/mapping": "agents agents/hardware agents/leading agents/policies agents/sensing agents/situation"
+    " agents/steering agents/team agents/tracking estimation/measurements planning/environment"
+    " planning/links planning/mapping planning/paths planning/world protocol/messages",
+    "agents/team": "agents agents/sensing planning/certificate planning/environment planning/links"
+    " planning/paths planning/scheduling protocol protocol/buses protocol/carrying"
+    " protocol/election protocol/messages protocol/tree",
+    "agents/leading": "agents agents/hardware agents/policies agents/situation agents/steering agents/team"
+    " agents/thesis agents/tracking planning/environment planning/links planning/paths"
+    " planning/placements planning/world protocol/election protocol/messages",
+    "agents/policies": "agents agents/sensing agents/team agents/thesis agents/tracking planning/environment"
+    " planning/links planning/paths planning/placements planning/radio planning/readiness"
+    " planning/trees planning/world protocol/messages",
+    "agents/steering": "agents agents/hardware agents/sensing agents/team agents/tracking planning/environment"
+    " planning/links planning/paths planning/steering planning/world protocol/election"
     " protocol/messages",
-    "agents/foresight": "agents agents/policies agents/targets agents/tree planning/* protocol/messages",
-    "agents/planner": "agents agents/driving agents/policies agents/targets planning/* protocol/messages",
-    "agents/crew": "agents agents/mapping agents/sensing agents/situation agents/targets agents/team"
-    " agents/steering protocol/messages",
-    "agents/batteries": "agents agents/drivers agents/policies agents/situation agents/team planning/paths"
-    " planning/environment protocol/messages",
-    "agents/tree": "agents agents/driving agents/sensing agents/team agents/policies planning/environment"
-    " planning/certificate planning/links planning/paths protocol protocol/*",
-    "agents/leading": "agents agents/driving agents/team agents/planner agents/policies agents/targets agents/tree"
-    " agents/batteries agents/crew agents/situation agents/steering planning/links planning/paths planning/world"
-    " protocol protocol/*",
-    "agents/situation": "agents agents/sensing agents/team agents/tree planning/environment protocol/messages"
-    " agents/mapping planning/links planning/world protocol/election protocol/relaying",
-    "agents/mapping": "agents agents/advice agents/drivers agents/planner agents/policies agents/sensing"
-    " agents/steering agents/targets agents/team estimation/measurements planning/* protocol/messages",
-    "agents/recording": "agents agents/driving agents/mapping agents/situation planning/environment planning/world"
-    " protocol/carrying protocol/messages",
+    "agents/situation": "agents agents/mapping agents/policies agents/sensing agents/team agents/tracking"
+    " planning/environment planning/links planning/paths planning/steering planning/world"
+    " protocol/election protocol/messages protocol/relaying",
+    "agents/peer": "agents agents/hardware agents/leading agents/mapping agents/policies agents/sensing"
+    " agents/simulated agents/situation agents/steering agents/team agents/thesis agents/tracking"
+    " planning/environment planning/world protocol protocol/buses protocol/carrying"
+    " protocol/credentials protocol/election protocol/messages protocol/relaying",
+    "agents/simulated": "agents agents/hardware agents/sensing agents/situation agents/team planning/environment"
+    " planning/paths planning/world protocol protocol/carrying protocol/messages",
+    "agents/thesis": "agents agents/hardware agents/leading agents/policies agents/steering agents/team"
+    " estimation/exact_sets planning/cells planning/certificate planning/environment"
+    " planning/links planning/motion planning/paths planning/placements planning/radio"
+    " planning/scheduling planning/steering planning/trees planning/world protocol"
+    " protocol/election protocol/messages protocol/tree",
     # Beside its folders, launcher has the command line, the Python API, and how it words things.
     "launcher": "maps launcher launcher/commands launcher/scenario_file launcher/review launcher/simulation"
     " launcher/pages planning/map_files protocol/messages",
     "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
-    "launcher/starter": "launcher launcher/scenario_file agents agents/drivers planning/* protocol/messages",
-    "launcher/hosts": "launcher launcher/scenario_file agents agents/drivers agents/policies agents/ros2"
+    "launcher/starter": "launcher launcher/scenario_file agents agents/hardware planning/* protocol/messages",
+    "launcher/hosts": "agents/peer agents/simulated"
+    " launcher launcher/scenario_file agents agents/hardware agents/policies agents/ros2"
     " planning/mapping planning/environment protocol/buses protocol/credentials protocol/messages",
     "launcher/live": "launcher launcher/scenario_file launcher/hosts agents agents/*"
     " planning/environment planning/radio protocol protocol/*",
     "launcher/console": "launcher launcher/live launcher/review launcher/scenario_file launcher/simulation agents"
-    " agents/mapping agents/recording agents/situation"
+    " agents/mapping agents/peer agents/situation"
     " planning/environment planning/map_files protocol protocol/*",
-    "launcher/device": "launcher launcher/console launcher/hosts launcher/scenario_file agents protocol/buses"
+    "launcher/device": "agents/peer"
+    " launcher launcher/console launcher/hosts launcher/scenario_file agents protocol/buses"
     " protocol protocol/credentials protocol/messages",
     "launcher/editor": "launcher launcher/console launcher/scenario_file launcher/sizing launcher/starter"
     " planning/environment planning/map_files protocol/messages",
     "launcher/sizing": "launcher launcher/* agents agents/policies planning/* protocol/messages",
-    "launcher/tak": "launcher launcher/console launcher/live launcher/scenario_file agents agents/situation"
+    "launcher/tak": "agents/peer"
+    " launcher launcher/console launcher/live launcher/scenario_file agents agents/situation"
     " planning/map_files protocol protocol/*",
-    "launcher/trace": "launcher agents planning/environment planning/radio protocol/carrying protocol/messages"
+    "launcher/trace": "agents/simulated"
+    " launcher agents planning/environment planning/radio protocol/carrying protocol/messages"
     " protocol/tree agents/situation",
     "launcher/simulation": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment"
     " planning/radio protocol protocol/*",
@@ -124,9 +127,9 @@ MAY_USE = {
     "launcher/offline": "launcher launcher/scenario_file planning/* protocol/messages",
     "launcher/studies": "maps launcher launcher/* agents agents/* planning/* estimation estimation/* protocol"
     " protocol/messages",
-    "launcher/evaluation": "maps launcher launcher/* agents agents/bodies agents/planner agents/policies planning/*"
+    "launcher/evaluation": "maps launcher launcher/* agents agents/simulated agents/leading agents/policies planning/*"
     " protocol/messages",
-    "launcher/commands": "maps launcher launcher/* agents agents/recording planning/* protocol/credentials"
+    "launcher/commands": "maps launcher launcher/* agents agents/peer planning/* protocol/credentials"
     " protocol/messages",
 }
 """Folder → folders that all files below it may import from besides their own. ``x/*``: any in x."""
@@ -148,8 +151,8 @@ GATES = {
         "protocol/buses/zenoh_settings.py",
         "agents/ros2/zenoh_node.py",
     ],
-    "rerun": ["agents/recording/", "launcher/review/recordings.py"],
-    "rerun_bindings": ["agents/recording/"],
+    "rerun": ["agents/peer/recording/", "launcher/review/recordings.py"],
+    "rerun_bindings": ["agents/peer/recording/"],
     "cyclonedds": ["agents/ros2/"],
     "pytak": ["launcher/tak/link.py"],
     "cryptography": ["protocol/credentials/"],
@@ -157,23 +160,28 @@ GATES = {
 """Sockets, recordings and keys have one door each: only these may import the library."""
 
 PURE = ["planning/", "estimation/", "protocol/election/", "protocol/tree/", "protocol/messages/", "protocol/core.py"]
-PURE += ["agents/bodies/", "agents/driving/", "agents/sensing/", "agents/team/", "agents/planner/", "agents/tree/"]
+PURE += [
+    "agents/simulated/person/",
+    "agents/thesis/",
+    "agents/sensing/",
+    "agents/team/",
+    "agents/hardware/path_follower.py",
+]
 PURE += ["agents/leading/", "agents/policies/", "agents/mind.py", "agents/role.py"]
 PURE += [
     "protocol/relaying/",
     "protocol/carrying/",
-    "agents/advice/",
-    "agents/foresight/",
+    "agents/situation/advice/",
     "agents/steering/",
-    "agents/targets/",
-    "agents/crew/",
-    "agents/ground_truth/",
+    "agents/tracking/",
+    "agents/peer/person_senses.py",
+    "agents/simulated/",
     "agents/peer/voter_factory.py",
 ]
 PURE += ["protocol/credentials/guard.py", "protocol/credentials/signer.py", "protocol/credentials/holders.py"]
 IMPURE = {"time", "datetime", "socket", "threading", "asyncio", "subprocess", "random", "zenoh"}
 SEEDED = "random.Random"
-TOUCH_FILES = {"planning/map_cache.py"}
+TOUCH_FILES = {"planning/map_cache.py", "agents/simulated/body_places.py"}
 
 
 @cache

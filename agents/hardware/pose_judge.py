@@ -42,7 +42,7 @@ NEW_POSE_RAD: Final = 0.5
 """A localiser that moves or turns the robot by more at once was given a new pose."""
 
 NUDGE_M: Final = 0.17
-"""A scan moves the pose farther only if it rules out the pose before. A row of cabinets looks like a nearer wall."""
+"""Scans move the pose farther only if they rule out the pose before. A row of cabinets looks like a nearer wall."""
 
 TROUBLE_M: Final = 4.0
 """A localiser with a larger spread does not know the room. Scans cannot make up for that, since rooms look alike."""
@@ -101,6 +101,8 @@ class PoseJudge:
         """The odometry's frame by the localiser, and the robot's place in it, at the last pose."""
         self._scene: tuple[float, Floats, float] | None = None
         """Time, hits and share on walls of the last scan."""
+        self._nudged: Floats = np.zeros(2)
+        """By how much scans have moved the pose, without proof and beyond the drift of the odometry."""
         self._searched_s, self._strikes = -math.inf, 0
         self._refuted, self._share_before = "", 1.0
         """Why scans have refuted the pose, and the share of their hits that lay on walls before."""
@@ -151,7 +153,9 @@ class PoseJudge:
             self._belief, self._scene, self._refuted, self._strikes = None, None, "", 0
         elif (belief := self._belief) is not None:
             belief.turned_rad += math.remainder(odometry[2] - before[1][2], math.tau)
-            belief.radius_m += DRIFT * math.hypot(1.0, belief.turned_rad) * math.dist(before[1][:2], odometry[:2])
+            drift_m = DRIFT * math.hypot(1.0, belief.turned_rad) * math.dist(before[1][:2], odometry[:2])
+            belief.radius_m += drift_m
+            self._nudged *= max(1.0 - drift_m / max(math.hypot(*self._nudged), 1e-9), 0.0)
 
     def _is_off_the_plan(self, place: Place) -> bool:
         """Whether the robot is in unexplored space, where the plan has no walls to compare with."""
@@ -179,9 +183,13 @@ class PoseJudge:
             if is_found := rival.beats(fit) or (is_first and rival.explains_more(fit)):
                 fit, belief = rival, _Belief(frame, SEARCH_M)
         moved_m = math.dist(fit.position, before)
-        may_be_furniture = moved_m > NUDGE_M and not on_map.rules_out(before, fit)
+        nudged = fit.position - before + (0.0 if belief is not self._belief else self._nudged)
+        is_far = math.hypot(*nudged) > NUDGE_M
+        may_be_furniture = is_far and not on_map.rules_out(before, fit)
         if may_be_furniture and not is_first:
             fit, is_found = fit._replace(position=before, held=0), False
+        else:
+            self._nudged = nudged * (0.5 if may_be_furniture else not (is_far or is_first))
         self.fit, off_m = fit, math.dist(fit.position, scan.origin)
         in_odometry = scan.carried(inverted(frame))
         if self._is_new_scene(in_odometry.hits, fit, now_s) and not is_found:

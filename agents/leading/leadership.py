@@ -46,10 +46,6 @@ GRACE_S: Final = 1.5
 """How long the first plan waits for robots that have not been heard, counted from when this peer started."""
 
 
-AGAIN_S: Final = 0.2
-"""Time between two repetitions of an order while some robots have not answered it."""
-
-
 class Planner(Protocol):
     """The part of ``Planners`` that is used here. Pure, so that jobs can run it."""
 

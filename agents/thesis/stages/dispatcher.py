@@ -21,6 +21,7 @@ import numpy as np
 
 from agents.hardware.path_follower import ASTRAY_M
 from agents.leading.orders import has_heard
+from agents.leading.plan_timer import allow_for_s as allow_for_s  # programs import it from here
 from agents.records import Advance
 from agents.thesis.stages.lost_robots import LostRobots
 from agents.thesis.stages.movement_authority import HORIZON_S, MovementAuthority, Onset

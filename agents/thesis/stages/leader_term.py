@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import Literal
+from typing import Final, Literal
 
 from msgspec import structs
 
@@ -28,6 +28,9 @@ from agents.thesis.stages.roll_call import RollCall
 from agents.thesis.stages.setbacks import Setbacks
 from agents.wording import describe_hemmed_in
 from protocol.messages import OrderedMotion, Plan, Point
+
+AGAIN_S: Final = 0.2
+"""Time between two repetitions of an order while some robots have not answered it."""
 
 
 class LeaderTerm(TermOfOffice):

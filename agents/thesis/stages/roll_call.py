@@ -8,9 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from agents.leading.orders import has_heard
 from agents.team.latest_reports import LatestReports
 from agents.team.surroundings import OwnBody
-from agents.thesis.stages.dispatcher import Dispatcher, has_heard
+from agents.thesis.stages.dispatcher import Dispatcher
 from protocol.messages import Authority, State
 
 

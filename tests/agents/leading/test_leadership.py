@@ -7,10 +7,10 @@ from itertools import pairwise
 import pytest
 from msgspec import structs
 
+from agents.leading.leadership import GRACE_S
 from agents.leading.plan_timer import DRIVING_S
 from agents.leading.term_of_office import PACE_S, REPEAT_S
 from agents.records import Planned
-from agents.thesis.stages.leader_term import GRACE_S
 from agents.thesis.stages.setbacks import LONGEST_S, REST_S
 from planning.paths.polyline import distance
 from protocol.messages import (

@@ -16,8 +16,8 @@ from agents.thesis.stages.right_of_way import RightOfWay
 from planning.environment import Environment
 from planning.steering.rollouts import PERSON_M_S2
 from tests.agents.conftest import make_mission
-from tests.agents.simulated.person.ordered_robot import HALL, intend
 from tests.agents.thesis.stages.floors import floor_of
+from tests.agents.thesis.stages.ordered_robot import HALL, intend
 
 APART_M = 0.4
 """Two bodies in touch."""

@@ -18,7 +18,7 @@ from protocol.messages import (
 )
 from tests.agents.conftest import make_mission
 from tests.agents.life import Life
-from tests.agents.simulated.person.ordered_robot import certify, go, make_robot, order, say, send, state, tracks, way
+from tests.agents.thesis.stages.ordered_robot import certify, go, make_robot, order, say, send, state, tracks, way
 
 
 def test_waits_and_says_so_until_it_hears_orders(life: Life) -> None:

@@ -6,7 +6,7 @@ import pytest
 
 from agents.mission import Mission
 from tests.agents.life import Life
-from tests.agents.simulated.person.ordered_robot import make_robot
+from tests.agents.thesis.stages.ordered_robot import make_robot
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from msgspec import structs
 from agents.role import JobDone
 from protocol.messages import Point, Progress
 from tests.agents.life import Life
-from tests.agents.simulated.person.ordered_robot import BAD, certify, go, order, send, state
+from tests.agents.thesis.stages.ordered_robot import BAD, certify, go, order, send, state
 
 
 def test_holds_when_the_motion_has_no_way_for_it(life: Life) -> None:

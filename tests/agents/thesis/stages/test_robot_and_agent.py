@@ -7,7 +7,7 @@ import pytest
 from protocol.messages import Point
 from tests.agents.conftest import make_mission
 from tests.agents.life import Life
-from tests.agents.simulated.person.ordered_robot import go, intend, make_robot, order, send, state
+from tests.agents.thesis.stages.ordered_robot import go, intend, make_robot, order, send, state
 
 AGENT = (2.0, 0.0)
 
