@@ -199,3 +199,25 @@ def test_a_wall_that_is_missing_refutes_no_pose():
 def test_without_a_plan_the_covariance_counts():
     pose = Pose(2.0, 2.0, 0.0, 1.2, (0.0, 0.0, 0.0))
     assert judged(None, ROOM, (2.0, 2.0), pose) == pose
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_odd_scans_raise_nothing_and_warn_of_nothing(seed):
+    """Of any size and field of view, with any share of failed rays, from inside walls and far from them."""
+    chance, judge = np.random.default_rng(seed), PoseJudge(OFFICES, 0.3)
+    for step in range(40):
+        count, (x, y) = chance.choice([1, 2, 19, 20, 90, 2000]), chance.uniform(-3, 12, 2) * chance.choice([1, 1, 50])
+        ranges_m = chance.choice([1e-9, 0.5, 3.0, 90.0]) * chance.uniform(chance.choice([0.0, 1.0]), 1.0, count)
+        ranges_m[chance.random(count) < chance.choice([0.0, 0.5, 1.0])] = chance.choice([math.nan, math.inf])
+        scan = Scanned((x, y), np.linspace(0.0, chance.choice([0.0, 4.7, -6.28]), count), ranges_m)
+        pose = Pose(x, y, 0.0, 1.2, (0.0, 0.0, 0.0) if chance.random() < 0.7 else None)
+        believed, _ = judge.judge(pose, scan, 0.2 * step)
+        assert math.dist((believed.x_m, believed.y_m), (x, y)) <= 0.7
+        assert believed.error_m > 0.0
+
+
+def test_a_scanner_that_sees_three_quarters_of_a_turn_holds_the_pose():
+    ranges_m, angles_rad = cast_rays((2.0, 2.0), 0.0, 2000, 8.0, ROOM.walls, ()), np.arange(2000) * math.tau / 2000
+    scan, pose = Scanned((2.2, 1.9), angles_rad[:1500], ranges_m[:1500]), Pose(2.2, 1.9, 0.0, 1.2, (0.0, 0.0, 0.0))
+    believed, _ = PoseJudge(ROOM, 0.3).judge(pose, scan, 0.0)
+    assert math.dist((believed.x_m, believed.y_m), (2.0, 2.0)) <= believed.error_m <= 0.1

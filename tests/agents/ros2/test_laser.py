@@ -88,3 +88,10 @@ def test_scans_by_another_clock_are_refused():
 def test_a_place_of_the_scanner_that_cannot_be_is_refused(mount):
     with pytest.raises(ValueError, match="metres ahead"):
         Ros2Options("robot1", scanner_at=mount)
+
+
+@pytest.mark.parametrize("ranges_m", [[], [math.nan] * 99, [1.0] * 99])
+@pytest.mark.parametrize("increment_s", [math.nan, -1e-3, 555.0, math.inf])
+def test_odd_messages_raise_nothing(ranges_m, increment_s):
+    scan = scan_of(laser(100.1, *ranges_m, time_increment=increment_s), turning(), (0, 0, 0))
+    assert (scan.pose.x_m, scan.pose.y_m, len(scan.ranges_m)) == pytest.approx((3.0, 4.0, len(ranges_m)))
