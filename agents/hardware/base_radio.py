@@ -14,7 +14,7 @@ from protocol.messages import Point
 
 
 class BaseRadio(GuardedDriver):
-    """See the module.
+    """Takes the base station's ranges from a user's driver, and checks them.
 
     Args:
         mission: names, rates, and the place of the base station.

@@ -13,7 +13,9 @@ ReturnT = TypeVar("ReturnT")
 
 
 class CallThread:
-    """See the module. The thread starts with the first call, and ends when this object is gone.
+    """Runs calls one after another in its own thread, and returns a future for each.
+
+    The thread starts with the first call, and ends when this object is gone.
 
     Args:
         name: of the thread.

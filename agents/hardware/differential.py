@@ -39,7 +39,7 @@ FORGOTTEN: Final = 30
 
 
 class DifferentialDriver:
-    """See the module.
+    """Simulates a robot with two driven wheels, with inertia and latency.
 
     Args:
         position: where it starts; metres, map frame.

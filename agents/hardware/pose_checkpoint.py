@@ -24,7 +24,7 @@ STEADY_S: Final = 1.0
 
 
 class PoseCheckpoint:
-    """See the module.
+    """Rejects poses that jump, or whose error is larger than the mission allows.
 
     Args:
         mission: speed and errors of the robots.

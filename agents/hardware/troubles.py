@@ -29,7 +29,7 @@ class _Trouble:
 
 
 class Troubles:
-    """See the module.
+    """Reports each fault of a driver once when it begins, and once when it ends.
 
     Args:
         robot: whose driver it is.

@@ -46,7 +46,7 @@ MOST_RANGES: Final = 64
 
 
 class ZenohDriver(Driver):
-    """See the module.
+    """Exchanges poses, scans and commands with a robot's own program, as JSON over zenoh.
 
     Args:
         name: of the robot.

@@ -60,7 +60,7 @@ class Planner(Protocol):
 
 
 class Leadership:
-    """See the module.
+    """Begins and ends this peer's terms as the leader, and runs their planning jobs.
 
     Args:
         mission: roster, rates and periods.

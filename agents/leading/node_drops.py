@@ -30,7 +30,7 @@ APART_M: Final = 1.0
 
 
 class NodeDrops:
-    """See the module.
+    """Decides when a relay leaves a node behind.
 
     Args:
         mission: how many nodes each robot carries, and the routers on the map.

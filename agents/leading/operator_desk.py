@@ -39,7 +39,7 @@ REMEMBERED: Final = 64
 
 
 class OperatorDesk:
-    """See the module.
+    """Checks each order of an operator, answers it, and keeps the standing ones.
 
     Args:
         object_to: says why a robot, or any if none is named, cannot go to a place; empty if it can. It may take long.

@@ -35,7 +35,9 @@ class Tracker(Protocol):
 
 
 class RequestMaker:
-    """See the module. It outlasts the terms of a leader.
+    """Builds the plan request from what this peer believes.
+
+    It outlasts the terms of a leader.
 
     Args:
         mission: the robots and their radios.

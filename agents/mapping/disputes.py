@@ -32,7 +32,7 @@ class _Report(NamedTuple):
 
 
 class Disputes:
-    """See the module."""
+    """Keeps count of the robots whose hits other robots have seen through."""
 
     def __init__(self) -> None:
         self._reports: dict[Index, dict[str, _Report]] = {}

@@ -45,7 +45,7 @@ FARTHEST_M: Final = 7.0
 
 
 class KnownBodies:
-    """See the module.
+    """Sorts out the hits of a scan that lie on teammates, persons or the base station.
 
     Args:
         mission: roster and radii.

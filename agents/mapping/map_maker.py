@@ -73,7 +73,9 @@ class _Term:
 
 
 class MapMaker:
-    """See the module. It needs no wake-ups of its own: every body wakes its mind often.
+    """Turns observations and orders into revisions of the map while this peer leads.
+
+    It needs no wake-ups of its own: every body wakes its mind often.
 
     Args:
         mission: the roster.

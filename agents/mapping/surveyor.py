@@ -54,7 +54,9 @@ class _Told(NamedTuple):
 
 
 class Surveyor:
-    """See the module. It has to come before the robot's body, and needs no wake-ups of its own.
+    """Adds each scan to the robot's grid, and publishes the tiles that contradict the map.
+
+    It has to come before the robot's body, and needs no wake-ups of its own.
 
     Args:
         mission: the errors of poses.

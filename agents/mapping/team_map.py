@@ -31,7 +31,9 @@ WHOLE_AGAIN_S: Final = 1.0
 
 
 class TeamMap:
-    """See the module. It needs no wake-ups of its own: every body wakes its mind often.
+    """Holds the revision of the map that is in force, and sends it to voters that lack it.
+
+    It needs no wake-ups of its own: every body wakes its mind often.
 
     Args:
         atlas: makes the tables of revisions.

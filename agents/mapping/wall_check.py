@@ -39,7 +39,7 @@ _AROUND: Final = np.array([(0.0, 0.0), (1.0, 1.0), (1.0, -1.0), (-1.0, 1.0), (-1
 
 
 class WallCheck:
-    """See the module.
+    """Tests whether the ranges fit a walk that the plan's walls allow.
 
     Args:
         mission: the person's speed, the errors of poses, and whether radios need sight.

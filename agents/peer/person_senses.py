@@ -23,7 +23,9 @@ from agents.tracking.tracker import AnnouncedTracker, RangedTracker
 
 
 class PersonSenses:
-    """See the module. They listen to a person who announces, and range any other.
+    """Holds the components with which one voter locates and tracks one person.
+
+    They listen to a person who announces, and range any other.
 
     Args:
         mission: as if that person were the only one.

@@ -44,7 +44,9 @@ LEAST_RADIUS_M: Final = 0.02
 
 
 class Roadmap:
-    """See the module. Reading a table raises ValueError if the map cannot be planned on.
+    """Holds the planning tables of one world and one team.
+
+    Reading a table raises ValueError if the map cannot be planned on.
 
     Args:
         mission: the robots' traits, the radios, and the kind of placements.

@@ -18,7 +18,7 @@ from protocol.messages import Intent, Point
 
 
 class AnnouncedPlace:
-    """See the module.
+    """Keeps the position that a person has last announced.
 
     Args:
         agent: name of the agent.

@@ -32,7 +32,7 @@ class AgentRegion:
 
 
 class AgentInView(Protocol):
-    """See the module."""
+    """Tells where the person is, and which peers see them."""
 
     @property
     def heard_s(self) -> float:

@@ -48,7 +48,7 @@ class _Entry:
 
 
 class AlarmBook:
-    """See the module."""
+    """Raises an alarm for each concern that lasts, and ends it with that concern."""
 
     def __init__(self) -> None:
         self._entries: dict[Subject, _Entry] = {}

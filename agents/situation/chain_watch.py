@@ -25,7 +25,7 @@ WHOLE: Final = frozenset[str]()
 
 
 class ChainWatch:
-    """See the module.
+    """Tells whether the chain and each of its links hold, and since when.
 
     Args:
         links: the link model, or a map in which every line of sight is a link.

@@ -28,7 +28,7 @@ OF_THE_PERSON: Final = frozenset({"chain_broken", "agent_unheard", "out_of_reach
 
 
 class PersonWatch:
-    """See the module.
+    """Follows the contact with one person, and reports on it.
 
     Args:
         mission: the roster.

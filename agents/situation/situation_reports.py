@@ -70,7 +70,7 @@ class Leading(Protocol):
 
 
 class SituationReports:
-    """See the module.
+    """Publishes the estimate, the chain and the alarms for programs outside the team.
 
     Args:
         mission: the roster.

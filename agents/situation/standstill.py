@@ -18,7 +18,7 @@ HARDLY_M: Final = 0.5
 
 
 class Standstill:
-    """See the module."""
+    """Finds the robots that have made no progress for a while."""
 
     def __init__(self) -> None:
         self._since: dict[str, tuple[Point, float]] = {}

@@ -37,7 +37,10 @@ KEPT_S: Final = 1.0
 
 
 class Course(NamedTuple):
-    """See the module. Positions are metres in the map frame."""
+    """Holds a robot's route to its goal, and the grids on which its rollouts are priced.
+
+    Positions are metres in the map frame.
+    """
 
     path: Floats
     """(m, 2): the shortest path from where the robot was to the goal."""

@@ -60,7 +60,7 @@ class WatchedPerson(NamedTuple):
 
 
 class DriverSeat:
-    """See the module.
+    """Runs one control period of a robot: it takes a snapshot, steers, and reports.
 
     Args:
         mission: of the whole team.

@@ -30,7 +30,9 @@ TRAIL_PITCH_M: Final = 0.04
 
 
 class HeldGround:
-    """See the module. Positions are metres in the map frame.
+    """Keeps the ground that the leader has granted to this peer, and that it has not yet left.
+
+    Positions are metres in the map frame.
 
     Args:
         name: of this peer.

@@ -37,7 +37,7 @@ WALKS: Final = 0.3
 
 
 class PersonLookout:
-    """See the module.
+    """Forecasts one person's paths for a robot's next choice of motion.
 
     Args:
         mission: in the view of one robot and one person.

@@ -26,7 +26,7 @@ RETREATS: Final = "no leader: retreating to where one was last heard"
 
 
 class SteeredRobot:
-    """See the module.
+    """Connects a robot's steering with its tasks and the team's messages.
 
     Args:
         mission: in the view of this robot.

@@ -44,7 +44,9 @@ WRITE_AGAIN_S: Final = 1.0
 
 
 class Allegiance:
-    """See the module. Times are of this peer's own clock, in seconds.
+    """Runs this peer's election and membership, and tells whom it obeys.
+
+    Times are of this peer's own clock, in seconds.
 
     Args:
         roster: the team's voters and other peers.

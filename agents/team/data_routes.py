@@ -17,7 +17,7 @@ from protocol.messages import ChainReport, NamedEdge
 
 
 class DataRoutes:
-    """See the module.
+    """Tells the carrier of users' data which links it can route over.
 
     Args:
         mission: the roster and the channels.

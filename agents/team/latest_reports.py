@@ -29,7 +29,7 @@ class Known(msgspec.Struct, frozen=True):
 
 
 class LatestReports:
-    """See the module.
+    """Keeps the last report of each peer.
 
     Args:
         allegiance: tells who is present.

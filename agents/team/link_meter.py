@@ -38,7 +38,9 @@ LEAST_SHARE: Final = 0.01
 
 
 class LinkMeter:
-    """See the module. It needs no wake-ups of its own: every body wakes its mind often.
+    """Measures this peer's links, and publishes them.
+
+    It needs no wake-ups of its own: every body wakes its mind often.
 
     Args:
         mission: the roster, and the rate of ranges.

@@ -50,7 +50,7 @@ class _Silence:
 
 
 class LinkWatch:
-    """See the module.
+    """Finds the pairs of peers that see each other but do not hear each other.
 
     Args:
         peers: names on the roster. Links of routers are watched by :attr:`routers`.

@@ -45,7 +45,7 @@ class _Chain(NamedTuple):
 
 
 class RouterWatch:
-    """See the module.
+    """Finds the routers that pass nothing on.
 
     Args:
         peers: names on the roster; all others in a chain are routers.

@@ -25,7 +25,7 @@ UNEASY_S: Final = 5.0
 
 
 class StandingOrders:
-    """See the module.
+    """Keeps the last deployment that this peer has accepted.
 
     Args:
         allegiance: tells whose orders count.

@@ -45,7 +45,7 @@ class AgentEstimate(Protocol):
 
 
 class Surroundings:
-    """See the module.
+    """Gathers the positions and motions by which this peer judges links.
 
     Args:
         mission: the roster.

@@ -24,7 +24,7 @@ class LinkFinding(NamedTuple):
 
 
 class TeamLinks:
-    """See the module.
+    """Keeps the measurements of links that this peer has heard from all others.
 
     Args:
         name: of this peer.

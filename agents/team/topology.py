@@ -72,7 +72,7 @@ class _Wish:
 
 
 class TeamTree:
-    """See the module.
+    """Takes part in the negotiation of the team's tree, and keeps the tree in force.
 
     Args:
         mission: the roster.

@@ -28,7 +28,10 @@ MOST_FOR_ALL_TREES: Final = 10
 
 
 class ThesisPolicy:
-    """See the module. Of an agent that announces no goal, each place out of the chain's sight is a new one."""
+    """Redeploys the team for each goal of the person, as the thesis does in §4.4.2.
+
+    Of an agent that announces no goal, each place out of the chain's sight is a new one.
+    """
 
     def __init__(self, site: Site) -> None:
         self._site = site

@@ -29,7 +29,7 @@ NEAR_S: Final = 3.0
 
 
 class Attendance:
-    """See the module.
+    """Tells which persons of a crew are in the building.
 
     Args:
         mission: the persons and their times.

@@ -27,7 +27,7 @@ def rank_persons(mission: Mission, instructions: Sequence[Instruction]) -> list[
 
 
 class CrewTracker:
-    """See the module.
+    """Collects the targets of all persons in the building, by falling priority.
 
     Args:
         mission: has the crew.

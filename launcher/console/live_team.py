@@ -70,7 +70,9 @@ class Operator:
 
 
 class LiveTeam:
-    """See the module, and :class:`~launcher.console.source.Source`.
+    """Follows a running team by its messages, as a source for the console.
+
+    See also :class:`~launcher.console.source.Source`.
 
     Args:
         mission: the team's.

@@ -102,7 +102,7 @@ class OpenPage:
 
 
 class ConsoleServer:
-    """See the module.
+    """Serves the console's pages, and forwards between them and a source.
 
     Args:
         source: is shown.

@@ -32,7 +32,9 @@ PATIENCE_S: Final = 0.08
 
 
 class SimulatedFilm:
-    """See the module, and :class:`~launcher.console.player.Film`.
+    """Runs a simulation as far as the console's player needs it.
+
+    See also :class:`~launcher.console.player.Film`.
 
     Args:
         mission: the team's.

@@ -23,7 +23,7 @@ SHUNNED_S: Final = 5.0
 
 
 class RouteChoice:
-    """See the module.
+    """Picks the hosts over which a joining launcher reaches the launcher of the run.
 
     Args:
         name: of this launcher.

@@ -40,7 +40,9 @@ class Errand(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Uplink:
-    """See the module. Until it is closed it also passes on the questions of other hosts.
+    """Keeps this host's launcher connected with the launcher of the run.
+
+    Until it is closed it also passes on the questions of other hosts.
 
     Args:
         mission: with endpoints on several hosts.

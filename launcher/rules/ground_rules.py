@@ -11,7 +11,9 @@ from protocol.messages import Envelope, Grants
 
 
 class GroundRules:
-    """See the module. The simulation itself checks the ground (:mod:`launcher.trace.ground_ledger`).
+    """Checks that robots keep to their ground, and only retreat without a leader.
+
+    The simulation itself checks the ground (:mod:`launcher.trace.ground_ledger`).
 
     Args:
         team: has not begun.

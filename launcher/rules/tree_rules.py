@@ -43,7 +43,9 @@ class _Proposed:
 
 
 class TreeRules:
-    """See the module. What is confirmed is known from what the peers have said, not from what leaders believe.
+    """Checks that each tree spans its members, and that its links were confirmed.
+
+    What is confirmed is known from what the peers have said, not from what leaders believe.
 
     Args:
         voters: who can confirm: base station and robots, in this order. The base station stands where everybody knows:

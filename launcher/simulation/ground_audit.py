@@ -21,7 +21,7 @@ JUMP_S: Final = 3.0 * LOOK_S
 
 
 class GroundAudit:
-    """See the module.
+    """Feeds the ledger of ground with the messages and true positions of a simulation.
 
     Args:
         mission: of a team whose robots steer themselves.

@@ -16,7 +16,7 @@ LOOK_S = 0.05
 
 
 class SimulatedData:
-    """See the module.
+    """Carries the texts of simulated persons in virtual time.
 
     Args:
         time: true time, which stands for mission time.

@@ -42,7 +42,7 @@ class _Entry:
 
 
 class GroundLedger:
-    """See the module.
+    """Checks from messages and true positions that no two robots ever hold the same ground.
 
     Args:
         robots: name → the radius of its body, and the greatest error of its pose, metres.

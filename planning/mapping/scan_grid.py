@@ -56,7 +56,7 @@ class HitKinds(NamedTuple):
 
 
 class ScanGrid:
-    """See the module.
+    """Keeps the odds of the cells around one robot, and finds those that contradict the map.
 
     Args:
         expectation: of the map in force.

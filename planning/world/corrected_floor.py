@@ -27,7 +27,10 @@ LEAST_FRONTIER_M: Final = 0.4
 
 @dataclass(frozen=True, eq=False)
 class CorrectedFloor:
-    """See the module. Each result is computed at its first use."""
+    """Applies corrections to a plan, and gives the shapes of the result.
+
+    Each result is computed at its first use.
+    """
 
     plan: Environment
     added: tuple[BaseGeometry, ...] = ()

@@ -40,7 +40,9 @@ _PRIORITIES: Final = {MAYDAY: zenoh.Priority.DATA, "text": zenoh.Priority.DATA_L
 
 
 class DataBus:
-    """See the module. Its threads end with the session.
+    """Carries users' data between a peer's carrier and its zenoh session.
+
+    Its threads end with the session.
 
     Args:
         session: the peer's.

@@ -28,7 +28,7 @@ Tidings: TypeAlias = Datum | Receipt | Capacity
 
 
 class DataClient:
-    """See the module.
+    """Sends and receives users' data at one end of the chain.
 
     Args:
         team: its name.

@@ -21,7 +21,7 @@ LOOK_S: Final = 1.0
 
 
 class Identity:
-    """See the module.
+    """Seals the messages of one key's holder, and checks those of others.
 
     Args:
         folder: of the keys.

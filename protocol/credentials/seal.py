@@ -44,7 +44,7 @@ class Introduction(msgspec.Struct, frozen=True, array_like=True):
 
 
 class Seal(msgspec.Struct, frozen=True, array_like=True):
-    """See the module."""
+    """Tells who has signed a message, and when."""
 
     signed_us: Count
     """Microseconds since 1970 by the signer's clock; rises with every message."""

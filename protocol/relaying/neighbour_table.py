@@ -46,7 +46,10 @@ class _Neighbour:
 
 
 class NeighbourTable:
-    """See the module. Times are seconds on the peer's own clock."""
+    """Keeps which peers hear each other directly, as the neighbours report it.
+
+    Times are seconds on the peer's own clock.
+    """
 
     def __init__(self) -> None:
         self._neighbours: dict[str, _Neighbour] = {}

@@ -72,7 +72,9 @@ class _Purse:
 
 
 class Outbox:
-    """See the module. Times are seconds on the peer's own clock.
+    """Queues parcels by urgency, and sends no more than the radio can carry.
+
+    Times are seconds on the peer's own clock.
 
     Args:
         budget_bytes_s: what may be sent in a second, on average.

@@ -35,7 +35,7 @@ class Neighbours(Bus, Protocol):
 
 
 class RelayingBus:
-    """See the module.
+    """Passes messages on over a bus whose links do not reach every peer.
 
     Args:
         below: sends to the neighbours; listens to :data:`HEARD_KINDS`.

@@ -47,7 +47,10 @@ class Expected(NamedTuple):
 
 
 class SceneMaker:
-    """See the module. It keeps the tables of one site."""
+    """Builds the scenes in which the robots choose their moves.
+
+    It keeps the tables of one site.
+    """
 
     def __init__(self, site: Site) -> None:
         mission = self._mission = site.roadmap.mission

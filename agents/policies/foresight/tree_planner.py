@@ -30,7 +30,9 @@ FIRST_RANGE_S: Final = 1.0
 
 
 class TreePlanner:
-    """See the module. Every answer is a function of its arguments alone.
+    """Gives the robots to the persons of a crew, and plans their moves and the tree.
+
+    Every answer is a function of its arguments alone.
 
     Args:
         site: map and team.

@@ -13,7 +13,7 @@ from agents.situation.advice.advice_words import PACES, REACTS_S, Counsel
 
 
 class Heeding:
-    """See the module.
+    """Makes a simulated person follow the advice after a short delay.
 
     Args:
         advised: returns what the person's device says now.

@@ -12,7 +12,7 @@ from protocol.carrying.channels import MAYDAY, TEXT
 
 
 class Remarks:
-    """See the module.
+    """Sends each text of a simulated person when it is due.
 
     Args:
         remarks: what the person says.

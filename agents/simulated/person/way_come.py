@@ -16,7 +16,7 @@ STEPS: Final = 200
 
 
 class WayCome:
-    """See the module.
+    """Remembers a simulated person's path, so that they can walk back along it.
 
     Args:
         routes: the person's shortest paths.

@@ -85,7 +85,9 @@ class LatestTarget(Protocol):
 
 
 class Advisor:
-    """See the module. It needs no wake-ups of its own: every body wakes its mind often.
+    """Decides on the advice for one person while this peer leads.
+
+    It needs no wake-ups of its own: every body wakes its mind often.
 
     Args:
         mission: roster and speeds; of a crew, the view for one person.

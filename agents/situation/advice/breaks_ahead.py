@@ -77,7 +77,9 @@ class AdviceRequest:
 
 
 class BreaksAhead:
-    """See the module. Its answers depend on their arguments alone, so that jobs can ask for them.
+    """Predicts how long contact would break at each pace of the person.
+
+    Its answers depend on their arguments alone, so that jobs can ask for them.
 
     Args:
         roadmap: the person's paths, and the speeds.

@@ -34,7 +34,7 @@ _UNLED: Final = Advice(epoch=0, what="wait", valid_for_s=3.0 * TELLS_S, text=UNL
 
 
 class Device:
-    """See the module.
+    """Shows the person the leader's advice, or its own when none arrives.
 
     Args:
         mission: the rates, and whether the person is simulated; of a crew, the view for this person.

@@ -9,7 +9,10 @@ from agents.situation.advice.advice_words import PACES, Counsel
 
 
 class GivenAdvice:
-    """See the module. Times are mission time, seconds."""
+    """Remembers the advice of the last seconds.
+
+    Times are mission time, seconds.
+    """
 
     def __init__(self) -> None:
         self.counsel: Counsel = "go"

@@ -17,7 +17,10 @@ KEPT_S: Final = 60.0
 
 
 class LostPlace:
-    """See the module. Metres in the map frame, and mission time."""
+    """Remembers the position at which contact with the person was lost.
+
+    Metres in the map frame, and mission time.
+    """
 
     def __init__(self) -> None:
         self.linked_at: Point | None = None

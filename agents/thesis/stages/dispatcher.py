@@ -50,7 +50,7 @@ answering an order to hold, it does not hear the leader."""
 
 
 class Dispatcher:
-    """See the module.
+    """Begins the staged motions of one term, and releases their stages.
 
     Args:
         base: name of the base station.

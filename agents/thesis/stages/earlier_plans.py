@@ -28,7 +28,9 @@ FASTER: Final = 1.0 / (1.0 - CLOCK_DRIFT)
 
 
 class EarlierPlans:
-    """See the module. Made when a term begins, before the new leader's first order.
+    """Tells a new leader where earlier leaders may have sent the robots that it does not hear.
+
+    Made when a term begins, before the new leader's first order.
 
     Args:
         mission: says where robots start, and how fast they are.

@@ -73,7 +73,7 @@ class Earlier(Protocol):
 
 
 class LostRobots:
-    """See the module.
+    """Tells where each robot may be that the leader does not hear.
 
     Args:
         robots: the roster's; all are lost until they are heard.

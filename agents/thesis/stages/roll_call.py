@@ -16,7 +16,7 @@ from protocol.messages import Authority, State
 
 
 class RollCall:
-    """See the module.
+    """Tells which robots take part in the next plan.
 
     Args:
         robots: all robots of the roster.

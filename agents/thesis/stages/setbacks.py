@@ -36,7 +36,10 @@ class _Setback:
 
 
 class Setbacks:
-    """See the module. Two trees are the same if their links are, in any order and direction."""
+    """Keeps the leader from proposing a tree again soon after it has failed.
+
+    Two trees are the same if their links are, in any order and direction.
+    """
 
     def __init__(self) -> None:
         self._setbacks: dict[frozenset[frozenset[str]], _Setback] = {}

@@ -22,7 +22,7 @@ from agents.mission import Mission
 
 @dataclass(frozen=True, slots=True)
 class BodyTolerance:
-    """See the module."""
+    """Holds the errors of a robot's pose and tracking, and the distances that follow from them."""
 
     pose_error_m: float = 0.0
     """Greatest distance between a body and its pose."""

@@ -24,7 +24,7 @@ Pieces: TypeAlias = list[tuple[Point, ...]]
 
 
 class TravelledWay:
-    """See the module."""
+    """Remembers the path along which a robot may retreat."""
 
     def __init__(self) -> None:
         self._stages: deque[tuple[Point, ...]] = deque(maxlen=MEMORY)

@@ -24,7 +24,7 @@ the other one could not leave: planners take polygons for circles."""
 
 
 class UnheardMembers:
-    """See the module.
+    """Tells a retreating robot where the teammates may be that it does not hear.
 
     Args:
         name: of the robot that goes back.

@@ -33,7 +33,7 @@ TOUCH_M: Final = 1e-3
 
 
 class WayBack:
-    """See the module.
+    """Leads a robot back to its path if the certificate allows that.
 
     Args:
         name: of this robot.
