@@ -86,7 +86,7 @@ FORMER_NAMES: Final = {
     "agents.driving.certificate_judge": "agents.thesis.stages.certificate_judge",
     "agents.driving.forgotten_robots": "agents.thesis.stages.forgotten_robots",
     "agents.driving.inertia": "agents.thesis.stages.inertia",
-    "agents.driving.motion_level": "agents.leading.planner.motion_level",
+    "agents.driving.motion_level": "agents.team.motion_level",
     "agents.driving.motion_message": "agents.team.motion_message",
     "agents.driving.movement_authority": "agents.thesis.stages.movement_authority",
     "agents.driving.path_follower": "agents.hardware.path_follower",

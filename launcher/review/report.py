@@ -14,7 +14,7 @@ import msgspec
 import numpy as np
 from msgspec import structs
 
-from agents.leading.planner.motion_level import AGENT, CHAIN, TEAM, certified_level
+from agents.team.motion_level import AGENT, CHAIN, TEAM, certified_level
 from agents.team.self_report import silence_s
 from launcher.review.beliefs import belief_at
 from launcher.review.bystander_contacts import BystanderContact, bystander_failures, find_bystander_contacts

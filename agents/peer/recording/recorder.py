@@ -54,7 +54,6 @@ import numpy as np
 import rerun as rr
 from numpy.typing import NDArray
 
-from agents.leading.planner.motion_level import certified_level
 from agents.mission import Mission
 from agents.mission_links import needs_referee
 from agents.peer.recording.map_picture import draw_map
@@ -95,6 +94,7 @@ from agents.records import (
     Track,
     TreeAnswer,
 )
+from agents.team.motion_level import certified_level
 from agents.wording import describe_cost
 from planning.world.start_floor import has_plan
 from protocol.carrying.channels import MAYDAY

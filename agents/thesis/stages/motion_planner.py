@@ -31,11 +31,11 @@ import numpy as np
 from msgspec import structs
 
 from agents.leading.planner.constants import MOTION
-from agents.leading.planner.motion_level import joined_members
 from agents.mission import Mission
 from agents.mission_links import planned_links
 from agents.policies.fleet import Fleet, alike
 from agents.policies.whereabouts import Whereabouts
+from agents.team.motion_level import joined_members
 from agents.team.motion_message import put_off, to_motion
 from agents.thesis.deployments.rollout import Haste, Prospect
 from agents.thesis.stages.clear_onset import clear_onset

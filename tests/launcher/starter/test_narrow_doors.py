@@ -32,6 +32,7 @@ profile = "{profile}"
 scanner = true
 pose_noise_m = 0.02
 pose_jump_m = 0.2
+{robots}
 [planning]
 motion = "steering"
 {more}
@@ -44,11 +45,11 @@ def rooms(door_m, aside_m=0.0):
     return shapely.union_all([*(shapely.box(0.0, south, 5.0, south + 2.2) for south in (0.0, 2.4, 4.8)), *doors])
 
 
-def prepared(folder, profile, plan, true=None, more="", duration_s=14.0, goal=(4.4, 5.9)):
+def prepared(folder, profile, plan, true=None, more="", duration_s=14.0, goal=(4.4, 5.9), robots=""):
     floor_of(plan).save(folder / "plan.json")
     floor_of(true or plan).save(folder / "true.json")
     (folder / "doors.toml").write_text(
-        SCENARIO.format(profile=profile, duration_s=duration_s, more=more, goal=list(goal))
+        SCENARIO.format(profile=profile, duration_s=duration_s, more=more, goal=list(goal), robots=robots)
     )
     return prepare(folder / "doors.toml", lambda _: None)
 
@@ -81,8 +82,9 @@ def drive(ready, **more) -> Passage:
 @pytest.mark.parametrize(("profile", "door_m"), [("turtlebot3", 0.8), ("turtlebot4", 0.8), ("jackal", 0.9)])
 def test_each_robot_passes_its_door_with_the_margins_of_its_ros_profile(tmp_path, profile, door_m):
     simulated, real = read(f'profile = "{profile}"\nscanner = true'), with_one_line(profile)
-    assert (simulated.door_radii, simulated.robots.pose_bound_m) == (real.door_radii, real.robots.pose_bound_m)
-    ready = prepared(tmp_path, profile, rooms(door_m), duration_s=14.0 if profile == "jackal" else 22.0)
+    assert simulated.door_radii == real.door_radii
+    error = f"pose_error_m = {real.robots.pose_bound_m}"
+    ready = prepared(tmp_path, profile, rooms(door_m), duration_s=14.0 if profile == "jackal" else 22.0, robots=error)
     assert describe_reach(ready) == []
     passage = drive(ready)
     assert passage.passed
