@@ -39,7 +39,8 @@ TOLERATED_M: Final = 0.7
 
 NEW_POSE_M: Final = 0.35
 NEW_POSE_RAD: Final = 0.5
-"""A localiser that moves or turns the robot by more at once was given a new pose."""
+"""A localiser that moves or turns the robot by more at once was given a new pose. AMCL also jumps so far by itself, so
+a position that a corner has proven gives way only to a jump that is not tolerated."""
 
 NUDGE_M: Final = 0.17
 """Scans move the pose farther only if they rule out the pose before. A row of cabinets looks like a nearer wall."""
@@ -101,6 +102,8 @@ class PoseJudge:
         """The odometry's frame by the localiser, and the robot's place in it, at the last pose."""
         self._scene: tuple[float, Floats, float] | None = None
         """Time, hits and share on walls of the last scan."""
+        self._is_proven = False
+        """Whether walls have held the belief in both directions since it began."""
         self._nudged: Floats = np.zeros(2)
         """By how much scans have moved the pose, without proof and beyond the drift of the odometry."""
         self._searched_s, self._strikes = -math.inf, 0
@@ -149,7 +152,8 @@ class PoseJudge:
             return
         was, now = composed(before[0], odometry if is_tracked else before[1]), composed(frame, odometry)
         jump_m = math.dist(was[:2], now[:2])
-        if jump_m > TOLERATED_M or (is_tracked and (jump_m > NEW_POSE_M or _apart_rad(was, now) > NEW_POSE_RAD)):
+        most_m = NEW_POSE_M if is_tracked and not self._is_proven else TOLERATED_M
+        if jump_m > most_m or (is_tracked and _apart_rad(was, now) > NEW_POSE_RAD):
             self._belief, self._scene, self._refuted, self._strikes = None, None, "", 0
         elif (belief := self._belief) is not None:
             belief.turned_rad += math.remainder(odometry[2] - before[1][2], math.tau)
@@ -205,6 +209,7 @@ class PoseJudge:
             self._share_before = fit.share
         if pose.odometry is not None and not self._refuted and fit.held and fit.through_walls < 0.3 * fit.on_walls:
             self._belief = _narrowed(belief, on_map, fit, in_odometry.origin, frame[2], is_new=is_first or is_found)
+            self._is_proven = fit.held == 2 or (self._is_proven and not (is_first or is_found))
             if may_be_furniture and moved_m <= self._tolerated_m:  # so the robot is at either position, or between
                 (x, y, turn_rad), (dx, dy) = self._belief.frame, (0.5 * (before - fit.position)).tolist()
                 self._belief = _Belief((x + dx, y + dy, turn_rad), self._belief.error_m + 0.5 * moved_m)
