@@ -40,7 +40,7 @@ TOLERATED_M: Final = 0.7
 NEW_POSE_M: Final = 0.35
 NEW_POSE_RAD: Final = 0.5
 """A localiser that moves or turns the robot by more at once was given a new pose. AMCL also jumps so far by itself, so
-a position that a corner has proven gives way only to a jump that is not tolerated."""
+a position that a corner has proven gives way only to a jump beyond the reach of the search."""
 
 NUDGE_M: Final = 0.17
 """Scans move the pose farther only if they rule out the pose before. A row of cabinets looks like a nearer wall."""
@@ -152,7 +152,7 @@ class PoseJudge:
             return
         was, now = composed(before[0], odometry if is_tracked else before[1]), composed(frame, odometry)
         jump_m = math.dist(was[:2], now[:2])
-        most_m = NEW_POSE_M if is_tracked and not self._is_proven else TOLERATED_M
+        most_m = SEARCH_M if self._is_proven and not self._refuted else NEW_POSE_M if is_tracked else TOLERATED_M
         if jump_m > most_m or (is_tracked and _apart_rad(was, now) > NEW_POSE_RAD):
             self._belief, self._scene, self._refuted, self._strikes = None, None, "", 0
         elif (belief := self._belief) is not None:

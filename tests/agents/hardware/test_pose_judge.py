@@ -123,10 +123,11 @@ def test_a_new_pose_counts_although_it_is_near_the_wrong_one():
     assert abs(complex(*peer.body.place) - peer.robot.base.at) < 0.1
 
 
-def test_a_jump_of_the_localiser_does_not_move_a_pose_that_a_corner_has_proven():
+@pytest.mark.parametrize("jump_m", [0.45, 1.0])
+def test_a_jump_of_the_localiser_does_not_move_a_pose_that_a_corner_has_proven(jump_m):
     peer = Peer(BARE, (2.5, 1.0), allowed_m=0.5)
     peer.run(10.0, 0.2)
-    peer.robot.amcl.off += 0.45
+    peer.robot.amcl.off += jump_m
     peer.robot.amcl.estimate(0.5)
     peer.run(1.0)
     assert peer.worst_m < 0.1
