@@ -8,7 +8,6 @@ from itertools import groupby
 
 from agents.mapping.areas import corrected_floor
 from agents.mission import Mission
-from agents.thesis.stages.certificate_judge import certificate_judge
 from launcher.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from planning.world.corrected_world import corrected_world
@@ -16,6 +15,10 @@ from planning.world.corrected_world import corrected_world
 
 def refuted_motions(mission: Mission, plan: Environment, trace: MissionTrace) -> Iterator[str]:
     """A sentence for each ordered motion that is not certified. A revision that was not recorded cannot be judged."""
+    if not trace.motions:
+        return
+    from agents.thesis.stages.certificate_judge import certificate_judge  # only a motion in stages needs the thesis
+
     recorded = {corrections.revision: corrections.areas for _, corrections in trace.corrections}
     for revision, motions in groupby(trace.motions, lambda entry: entry[1].motion.map_revision):
         if revision == (0, 0):

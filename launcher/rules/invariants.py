@@ -5,7 +5,7 @@ hold to be true; none of them asks the code that they judge whether it did right
 own: leases and obedience here, orders and motion in :mod:`launcher.rules.order_rules`, trees in
 :mod:`launcher.rules.tree_rules`, bodies in :mod:`launcher.rules.body_rules`, lost robots in
 :mod:`launcher.rules.lost_rules`, robots that steer themselves in :mod:`launcher.rules.ground_rules`,
-what peers know of the agent in :mod:`launcher.rules.set_rules`; how soon a team
+what peers know of the person in :mod:`launcher.rules.set_rules`; how soon a team
 recovers is for :mod:`launcher.rules.recovery_rules`.
 """
 
@@ -22,7 +22,6 @@ from agents.team.allegiance import Allegiance
 from launcher.rules.body_rules import BodyRules
 from launcher.rules.ground_rules import GroundRules
 from launcher.rules.kept_memory import count_kept
-from launcher.rules.lost_rules import LostRules
 from launcher.rules.order_rules import MotionRules, OrderRules
 from launcher.rules.set_rules import SetRules, estimates_of
 from launcher.rules.tree_rules import TreeRules
@@ -76,12 +75,15 @@ class Invariants:
         mission = mission.as_run()
         keeps_disks = not any(isinstance(fault, Kill) and fault.disk == "lost" for fault in faults.faults)
         self._team, self._further_persons = team, len(mission.persons) - 1
-        self._rules: Sequence[Rules] = (OfficeRules(team.peers, keeps_disks), OrderRules(keeps_disks))
+        orders = OrderRules(keeps_disks, has_auctions=mission.topology == "auction")
+        self._rules: Sequence[Rules] = (OfficeRules(team.peers, keeps_disks), orders)
         if keeps_disks:
             self._rules += (TreeRules(mission.voters.voters),)
         if mission.motion == "steering":
             self._rules += (GroundRules(team, keeps_disks),)
         elif keeps_disks:
+            from launcher.rules.lost_rules import LostRules  # it loads the thesis' motion in stages
+
             motions = MotionRules(team.peers, dict.fromkeys(team.peers, mission.margin_m))
             self._rules += (motions, LostRules(mission, team.peers))
         if not mission.announces:

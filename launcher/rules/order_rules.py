@@ -14,8 +14,6 @@ from shapely import Point as Place
 from agents.team.motion_message import end_stage, piece
 from agents.team.standing_orders import StandingOrders
 from agents.team.topology import TeamTree
-from agents.thesis.auction import Auctioneer
-from agents.thesis.stages.robot import Robot
 from launcher.rules.violation import BrokenRule
 from launcher.simulation.simulated_peer import SimulatedPeer, holds_lease
 from protocol.messages import (
@@ -66,7 +64,6 @@ class _Hand:
 HOLDERS: Final[Mapping[str, tuple[type[object], Callable[[Any], OrderHolder]]]] = {
     "deployment": (StandingOrders, lambda part: part),
     "topology": (TeamTree, lambda part: part.held),
-    "auction": (Auctioneer, lambda part: part),
 }
 """By kind of order: which part of a mind takes it, and what that part says of it."""
 
@@ -76,10 +73,15 @@ class OrderRules:
 
     Args:
         keeps_disks: whether no disk is lost; otherwise epochs may begin again, and with them the order.
+        has_auctions: whether the team holds the thesis' auctions, which are orders too.
     """
 
-    def __init__(self, keeps_disks: bool) -> None:
-        self._keeps_disks = keeps_disks
+    def __init__(self, keeps_disks: bool, *, has_auctions: bool = True) -> None:
+        self._keeps_disks, self._holders = keeps_disks, dict(HOLDERS)
+        if has_auctions:
+            from agents.thesis.auction import Auctioneer
+
+            self._holders["auction"] = Auctioneer, lambda part: part
         self._given: dict[tuple[str, int, str, int], float] = {}
         """By kind, epoch, leader and sequence: when the lease ends that they were given in, by true time."""
         self._taken: dict[tuple[str, str], Authority] = {}
@@ -115,7 +117,7 @@ class OrderRules:
 
     def _look_for(self, peer: SimulatedPeer) -> list[_Hand]:
         """Where a process that has just begun keeps what it takes."""
-        parts = ((kind, peer.part(part), holder) for kind, (part, holder) in HOLDERS.items())
+        parts = ((kind, peer.part(part), holder) for kind, (part, holder) in self._holders.items())
         hands = [_Hand(kind, holder(part)) for kind, part, holder in parts if part is not None]
         self._hands[peer.name] = peer.role, hands
         return hands
@@ -206,6 +208,8 @@ class MotionRules:
 
         Who joins the plan stands in these stages, and need not know of them.
         """
+        from agents.thesis.stages.robot import Robot
+
         for way in motion.ways:
             peer = self._peers.get(way.member)
             if not way.scheduled or peer is None or peer.part(Robot) is None:

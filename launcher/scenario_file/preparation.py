@@ -35,7 +35,6 @@ from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.sensing.rehearsal import rehearse
-from agents.thesis.deployments.deployment_planner import MOST_TO_PLAN_ON, remedy_for
 from agents.tracking.target import Target
 from launcher.kernels import parts_for, warm_up
 from launcher.scenario_file.battery_checks import check_batteries
@@ -218,6 +217,8 @@ def rehearse_planning(mission: Mission, casting: Casting) -> str:
 
 def _check_cells(file: Path, mission: Mission, environment: Environment) -> None:
     """Raise if the map has too many cells, before minutes are spent on them."""
+    from agents.thesis.deployments.deployment_planner import MOST_TO_PLAN_ON, remedy_for  # only the thesis uses cells
+
     cells = forecast_cells(environment, mission.decomposition).cells
     if cells > MOST_TO_PLAN_ON:
         raise ScenarioFault(
