@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 
+from protocol.keys import AGENT
 from protocol.messages import Point
 
 _KINDS = {
@@ -23,9 +25,27 @@ def text_of_size(sides_m: tuple[float, float]) -> str:
     return f"{sides_m[0]:.1f} × {sides_m[1]:.1f} m"
 
 
-def in_prose(peer: str) -> str:
-    """The name of a peer in a sentence, where the peer ``agent`` is called "the person"."""
-    return "the person" if peer == "agent" else peer
+def is_named(person: str) -> bool:
+    """Whether a person has a name. The person of a scenario's table ``[agent]`` has none, and is the peer ``agent``.
+
+    The launcher treats that person as a crew of one. Only its outputs have shorter forms without the name.
+    """
+    return person != AGENT
+
+
+def named_persons(persons: Iterable[str]) -> list[str]:
+    """The persons whom outputs list by name: all of a scenario's ``[agents]``, and not the one of ``[agent]``."""
+    return [person for person in persons if is_named(person)]
+
+
+def in_prose(peer: str, article: str = "the") -> str:
+    """What users read for a peer: its name, or "person" after the article for a person without a name."""
+    return peer if is_named(peer) else f"{article} person".lstrip()
+
+
+def table_of(person: str) -> str:
+    """The table of a scenario that describes a person."""
+    return f"agents.{person}" if is_named(person) else "agent"
 
 
 def text_of(point: Point) -> str:

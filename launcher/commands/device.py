@@ -13,7 +13,7 @@ import typer
 from launcher.commands.console import Listen, is_exposed_address
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import plainly
-from launcher.wording import in_prose
+from launcher.wording import in_prose, table_of
 
 CertificateFile = Annotated[
     Path | None,
@@ -44,9 +44,9 @@ def device(
         if folder.recording.is_file():
             raise ScenarioFault(f"{folder.path} is over: name a mission that runs")
         mission = folder.read_mission()
-        name = choose_person(mission, person, [entry.name for entry in mission.processes if entry.name in mission.crew])
+        name = choose_person(mission, person, [one.name for one in mission.persons if one in mission.processes])
         if mission.entry(name) not in mission.processes:
-            table = f"agents.{name}" if mission.crew else "agent"
+            table = table_of(name)
             raise ScenarioFault(f"{in_prose(name)} of {folder.path} carries no peer: set device = true in [{table}]")
         if exposed and not mission.keys:
             raise ScenarioFault(

@@ -111,11 +111,11 @@ def goal(
         there = f"{room}{' at ' * bool(room)}({x:.1f}, {y:.1f})"
         folder = RunFolder.find(run)
         mission = folder.read_mission()
-        name = choose_person(mission, person, [name for name, one in mission.crew.items() if one.simulated])
+        name = choose_person(mission, person, [name for name, one in mission.person_traits.items() if one.simulated])
         reply = send_goal(mission, (x, y), MissionClock(folder.path, mission.epoch_unix_s).unix_s, name)
         if not reply.accepted:
             raise ScenarioFault(f"{in_prose(name)} cannot go to {there}: {reply.reason}")
-        tell(f"{name if mission.crew else 'The person'} goes to {there}.")
+        tell(f"{in_prose(name, 'The')} goes to {there}.")
 
 
 def fault(

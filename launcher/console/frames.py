@@ -12,6 +12,7 @@ import msgspec
 
 from agents.mission import Mission
 from launcher.live.fault_order import Action
+from launcher.wording import is_named
 from protocol.carrying.notices import Capacity
 from protocol.messages import Envelope, Instruction, MapArea, MapReport, Name, Point
 from protocol.messages.wire_types import Seconds
@@ -258,6 +259,7 @@ def describe_mission(mission: Mission) -> dict[str, Any]:
     peers = {entry.name for entry in mission.processes}
     told["crew"] = {
         name: {"speed_m_s": one.speed_m_s, "simulated": one.simulated, "has_peer": name in peers}
-        for name, one in mission.crew.items()
+        for name, one in mission.person_traits.items()
+        if is_named(name)
     }
     return told

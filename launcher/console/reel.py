@@ -15,6 +15,7 @@ from launcher.console.conversation import MOST_LINES, SHOWN_CHANNELS, fold_answe
 from launcher.console.feed import Gathered, gather
 from launcher.console.frames import MessagesFrame, TextLine
 from launcher.console.revisions import RevisionLog
+from launcher.wording import named_persons
 from protocol.keys import AGENT
 from protocol.messages import Envelope, Point
 
@@ -70,7 +71,9 @@ class Reel:
         """Add the next message that has arrived at a peer of a mission."""
         at_base = peer == mission.base_station.name
         person = arrived.sender if at_base else peer
-        self.add_text(time_s, arrived, at_base=at_base, agents=(person,) if person in mission.crew else ())
+        self.add_text(
+            time_s, arrived, at_base=at_base, agents=(person,) if person in named_persons(mission.person_traits) else ()
+        )
 
     def add_text(self, time_s: float, arrived: Carried, *, at_base: bool, agents: tuple[str, ...] = ()) -> None:
         """Add the next message that has arrived at an end of the chain; pages see it as the base station did."""

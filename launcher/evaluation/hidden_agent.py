@@ -38,7 +38,7 @@ def hide_agent(ready: Preparation, seed: int) -> tuple[Mission, float]:
             ready.casting.truth.floor, radius_m=mission.agent_radius_m, containing=agent.start
         ).geodesics
         starts[agent.name] = Tour(walks, seed + number * SEEDS_APART).choose(mission.base_station.start) or agent.start
-    for name, person in (*mission.crew.items(),) * len(mission.crew):  # a companion may have a companion
+    for name, person in (*mission.person_traits.items(),) * len(starts):  # a companion may have a companion
         if isinstance(person.behaviour, Accompanying):
             starts[name] = starts[person.behaviour.person]
     roster = tuple(structs.replace(entry, start=starts.get(entry.name, entry.start)) for entry in mission.roster)

@@ -30,6 +30,7 @@ from launcher.scenario_file.drivers import check_virtual
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation import simulate
+from launcher.wording import named_persons
 from maps.compilation.digest import digest
 from planning.world.world import World
 
@@ -100,7 +101,7 @@ class Cell:
             overlaps=sum(overlap.episodes for overlap in metrics.overlaps), breaks=breaks,
             moment=None if longest is None else moment_at(trace, longest.at_s, ready.environment, longest.agent),
             failures=metrics.failures,
-            shifts=_shifts(trace) if is_of_thesis(self.floor.name, self.walk.text) and not mission.crew else (),
+            shifts=_shifts(trace) if is_of_thesis(self.floor.name, self.walk.text) and not metrics.persons else (),
             found_s=metrics.found_s, away_s=away_s, first_deployment_s=from_s, chain_made_s=metrics.chain_made_s,
             persons={
                 name: own.chain_connected or 0.0
@@ -118,13 +119,13 @@ class Cell:
         who are inside throughout. Beyond that, the bounds are what the team did keep, and 1.
         """
         mission = self.preparation.mission
-        is_plain = not mission.crew and mission.battery_s is None
+        is_plain = not named_persons(trace.persons) and mission.battery_s is None
         least = max(kept, self.hindsight.share(trace, from_s)) if is_plain else kept
         most = 1.0
         if all(mission.for_robot(name).clear_radius_m == mission.clear_radius_m for name in mission.fleet):
             floor, drives = self.preparation.true_floor, self.hindsight.graph.geodesics
-            for name in trace.persons:
-                if trace.is_inside(name, np.array([from_s, trace.duration_s])).all():
+            for name, person in trace.persons.items():
+                if person.is_inside(np.array([from_s, trace.duration_s])).all():
                     most = min(
                         most, share_at_most(trace.for_person(name), from_s, floor, drives, mission.robot_speed_m_s)
                     )

@@ -18,6 +18,7 @@ from launcher.live.person_view import (
     PersonView,
     replaces,
 )
+from launcher.wording import is_named
 from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.election import LEASE_S
 from protocol.keys import AGENT, parse
@@ -71,7 +72,7 @@ class Status:
 
     peers: tuple[PeerStatus, ...]
     goal: Point | None
-    """Where the agent announces to go."""
+    """Where the person announces to go."""
     deployment: DeploymentOrder | None
     """The leader's latest order."""
     leader: str | None
@@ -212,10 +213,11 @@ class TeamView:
         base = next(peer for peer in peers if peer.name == self.mission.base_station.name)
         is_lost = base.mode == "lost" and not base.up
         persons = tuple(person.at(now_s, base_is_lost=is_lost) for person in self._persons.values())
+        crew = tuple(person for person in persons if is_named(person.name))
         relief = self._relief[0] if self._relief is not None and now_s < self._relief[1] + REPORT_LASTS_S else None
         return Status(
             peers, self.goal, self.deployment, self.leader(now_s), persons[0].whereabouts,
-            self._contact.at(now_s, base_is_lost=is_lost), persons if self.mission.crew else (), relief,
+            self._contact.at(now_s, base_is_lost=is_lost), crew, relief,
         )  # fmt: skip
 
     def _note_leader(self, epoch: int, leader: str, now_s: float) -> None:

@@ -14,6 +14,7 @@ from agents.mission import Mission
 from agents.peer.team_identity import identity_of
 from launcher.live.order_words import why_no_goal
 from launcher.scenario_file.scenario import ScenarioFault
+from launcher.wording import in_prose, is_named
 from protocol.buses.bus import Received
 from protocol.buses.inbox import Inbox
 from protocol.buses.zenoh_bus import ZenohBus
@@ -45,7 +46,7 @@ _Reply = TypeVar("_Reply", GoalReply, OrderReply)
 def send_goal(
     mission: Mission, goal: Point, clock: Callable[[], float] = time.time, agent: str | None = None
 ) -> GoalReply:
-    """Ask the agent to go somewhere, repeatedly until it answers.
+    """Ask a simulated person to go somewhere, repeatedly until it answers.
 
     Args:
         mission: the team's.
@@ -61,11 +62,11 @@ def send_goal(
     if reason := why_no_goal(mission, agent):
         raise ScenarioFault(reason)
     name = agent or mission.tracked_agent.name
-    request = Goal(goal=goal, correlation=secrets.token_hex(8), agent=name if mission.crew else None)
+    request = Goal(goal=goal, correlation=secrets.token_hex(8), agent=name if is_named(name) else None)
     reply = _ask(mission, request, GoalReply, [name], ANSWER_WITHIN_S, clock)
     if reply is None:
         raise ScenarioFault(
-            f"{name if mission.crew else 'the simulated person'} of team '{mission.team}' did not answer within "
+            f"{in_prose(name, 'the simulated')} of team '{mission.team}' did not answer within "
             f"{ANSWER_WITHIN_S:g} s; its process may be restarting: look at the run's status, and try again"
         )
     return reply

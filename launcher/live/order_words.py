@@ -10,7 +10,7 @@ import msgspec
 from agents.mission import Mission
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import read_point
-from launcher.wording import printable
+from launcher.wording import is_named, named_persons, printable
 from protocol.messages import Instruction, Point
 
 _AREA: Final = ((0,), range(2, 65), "two opposite corners, or the 3 to 64 corners of a polygon", "3,1 5,2.5")
@@ -75,12 +75,13 @@ def addressed(order: Instruction, mission: Mission) -> Instruction:
     Raises:
         ScenarioFault: the order is for robots and names a person, or the other way round.
     """
-    if order.robot in mission.crew:
+    crew = named_persons(mission.person_traits)
+    if order.robot in crew:
         if order.what not in _PERSONS_EFFECTS:
             raise ScenarioFault(f"{order.what} is for robots, and {order.robot} is a person; name a robot")
         return Instruction(what=order.what, agent=order.robot)
     if order.what == "prefer":
-        if not mission.crew:
+        if not crew:
             raise ScenarioFault(f"prefer is for a crew, and team '{mission.team}' follows one person; leave it out")
         raise ScenarioFault(_no_person(mission, str(order.robot)))
     return order
@@ -91,7 +92,7 @@ def why_no_goal(mission: Mission, agent: str | None) -> str:
     name = agent or mission.tracked_agent.name
     if (traits := mission.person_traits.get(name)) is None:
         return _no_person(mission, name)
-    who = f"{name} is" if mission.crew else f"team '{mission.team}' follows"
+    who = f"{name} is" if is_named(name) else f"team '{mission.team}' follows"
     return "" if traits.simulated else f"{who} a real person, who takes no goals; tell them yourself"
 
 

@@ -14,7 +14,7 @@ from agents.mission import Mission
 from launcher.live.supervisor import PeerProcesses
 from launcher.scenario_file.ground import Ground
 from launcher.scenario_file.scenario import ScenarioFault
-from launcher.wording import text_of
+from launcher.wording import named_persons, text_of
 from protocol.messages import Point
 
 CLEAR_M: Final = 1.0
@@ -67,7 +67,8 @@ class Replacements:
             place = self._find(entry.name) or entry.start
             least_m = radii_m[name] + radii_m[entry.name] + CLEAR_M
             if entry.name != name and math.dist(at, place) < least_m:
+                which = "every" if named_persons(mission.person_traits) else "the"
                 raise ScenarioFault(
                     f"{AT} {text_of(at)} is {math.dist(at, place):.2f} m from {entry.name}, which may be driving; "
-                    f"keep {least_m:.2f} m away from every robot and {'every' if mission.crew else 'the'} person"
+                    f"keep {least_m:.2f} m away from every robot and {which} person"
                 )

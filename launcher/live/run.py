@@ -48,7 +48,7 @@ from launcher.scenario_file.preparation import Preparation, kernel_parts, prepar
 from launcher.scenario_file.run_folder import RUNS, RunFolder
 from launcher.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.terminal import busy, tell
-from launcher.wording import counted
+from launcher.wording import counted, in_prose
 from planning.environment.named_rooms import Room
 from protocol.buses.bus import Refused
 from protocol.buses.inbox import Inbox
@@ -126,9 +126,7 @@ def run(
     mission = structs.replace(mission if radio is None else radio.mission, epoch_unix_s=time.time())
     casting = preparation.casting
     folder.write(file, mission, preparation.environment, casting.true_floor, casting.scenery, scenario_text)
-    persons = [entry.name for entry in mission.processes if entry.name in mission.crew]
-    if mission.agent_simulated and not mission.crew:
-        persons = ["person"]
+    persons = [in_prose(entry.name, article="") for entry in mission.processes if entry.role == "tracked_agent"]
     team = ", ".join(("base station", *persons, counted(len(mission.robots), "robot")))
     tell(
         f"Starting {len(here)} process{'es' * (len(here) != 1)} ({team}) for {folder.path}; Ctrl-C stops them.",

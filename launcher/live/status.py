@@ -17,7 +17,7 @@ from agents.wording import describe_escort, describe_hold_up, hold_up_of, is_sta
 from launcher.live.observer import PeerStatus, Status
 from launcher.live.person_view import STATES, PersonStatus
 from launcher.terminal import tell
-from launcher.wording import counted
+from launcher.wording import counted, is_named, named_persons
 from planning.environment.named_rooms import Room, room_at
 from protocol.messages import Point
 
@@ -56,7 +56,7 @@ def shown(mission: Mission, console: Console, rooms: Sequence[Room] = ()) -> Ite
 
     def say(status: Status, now_s: float) -> None:
         nonlocal said
-        state = _contact(status).plain, status.up, [_standing(person) for person in status.crew]
+        state = _contact(status).plain, status.up, [_standing(person) for person in status.persons]
         if now_s >= said[0] + LINE_S or state != said[1]:
             said = (now_s, state)
             tell(describe(status, mission, now_s, rooms), console)
@@ -147,13 +147,13 @@ def draw(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] =
         # As Text, because rich takes brackets in a string for markup, and the names of rooms may have any.
         position = Text(_place(peer.position) + _room(peer.position, rooms))
         table.add_row(peer.name, Text(peer.mode, _COLOURS.get(peer.mode, "")), position, Text(task))
-    for name, task in tasks.items() if mission.crew else ():
-        table.add_row(name, "no device", _place(None), Text(task))
+    for name in named_persons(tasks):
+        table.add_row(name, "no device", _place(None), Text(tasks[name]))
     return table
 
 
 def _task(person: PersonStatus, mission: Mission, rooms: Sequence[Room]) -> str:
-    if not mission.crew:
+    if not is_named(person.name):
         return _person(person, mission, rooms)
     return "outside" if person.state == "outside" else f"{_standing(person)}, {_person(person, mission, rooms)}"
 

@@ -13,6 +13,7 @@ from launcher.pages.found_map import FoundMap
 from launcher.pages.map_sheet import MapSheet
 from launcher.review.broken_moment import SHOWN_S, BrokenMoment
 from launcher.review.chain_breaks import ways_from
+from launcher.wording import is_named
 from planning.environment import Environment
 from protocol.messages import Point
 
@@ -129,7 +130,7 @@ def draw_peer(name: str, at: Sequence[float], kind: str, colour: str = "") -> st
     text = "".join(sign for sign in name if sign.isdigit())[-2:] or name[0].upper()
     fill = f' style="fill:{colour}"' if colour else ""
     shape = f'<circle class="{kind}"{fill} cx="{at[0]:.1f}" cy="{at[1]:.1f}" r="{RADIUS}"/>'
-    if "agent" in kind.split() and name != "agent":
+    if "agent" in kind.split() and is_named(name):
         corner, side = f'x="{at[0] - RADIUS:.1f}" y="{at[1] - RADIUS:.1f}"', 2.0 * RADIUS
         shape = f'<rect class="{kind}"{fill} {corner} width="{side:g}" height="{side:g}" rx="2"/>'
     return (

@@ -174,7 +174,7 @@ class RunPage:
             yield "Squares and thick lines: persons."
         if self._breaks:
             yield "Crosses: where the person was when the chain broke."
-        if not self._trace.agent_known:
+        if not self._trace.are_persons_known:
             yield "Dashed: the person's estimated path."
         yield "</p></section>"
 
@@ -205,7 +205,7 @@ class RunPage:
         moment, found = moment_at(self._trace, one.at_s, plan, one.agent), FoundMap.of(self._trace, plan, one.at_s)
         picture = draw_moment(self._run.true_floor, moment, one.link, self._colours, found)
         when, _, why = describe_break(structs.replace(one, believed=None)).partition(": ")
-        text = f"<h3>{number} <small>{escape(when)}</small></h3><p>{escape(_sentence(why, self._trace.crew))}</p>"
+        text = f"<h3>{number} <small>{escape(when)}</small></h3><p>{escape(_sentence(why, self._trace.persons))}</p>"
         if one.believed is not None:
             text += f'<p class="note">{escape(_sentence(describe_belief(one.believed)))}</p>'
         return f'<article id="break{number}">{picture}{text}</article>'

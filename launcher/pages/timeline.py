@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 
 from launcher.review.chain_breaks import ChainBreak, describe_break
+from launcher.wording import is_named
 
 if TYPE_CHECKING:
     from agents.records import Estimate, Mishap
@@ -116,9 +117,7 @@ class Timeline:
         every = np.concatenate([*powers.values()])
         low, high = math.floor(every.min()), math.ceil(every.max() + 1e-9)
         curves = "".join(
-            self._curve(
-                name if self._trace.crew else "", [at_s for at_s, _ in own], (powers[name] - low) / (high - low)
-            )
+            self._curve(name if is_named(name) else "", [at_s for at_s, _ in own], (powers[name] - low) / (high - low))
             for name, own in regions.items()
         )
         lines = "".join(
@@ -192,7 +191,7 @@ def estimates_of_one(trace: MissionTrace) -> list[tuple[float, Estimate]]:
     if not number:
         return []
     (who, _), = number.most_common(1)  # fmt: skip
-    inside = trace.is_inside(trace.agent, np.array([at_s for at_s, _, _ in trace.estimates]))
+    inside = trace.persons[trace.first_person].is_inside(np.array([at_s for at_s, _, _ in trace.estimates]))
     return [(at_s, one) for at_s, peer, one in compress(trace.estimates, inside) if peer == who]
 
 

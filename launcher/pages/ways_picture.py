@@ -15,7 +15,7 @@ from launcher.pages.map_sheet import MapSheet
 from launcher.pages.moment_picture import draw_peer
 from launcher.pages.page_style import HUES, PERSON_HUES
 from launcher.pages.timeline import estimates_of_one, ticks_of
-from launcher.wording import in_prose
+from launcher.wording import in_prose, named_persons
 
 if TYPE_CHECKING:
     from launcher.pages.found_map import FoundMap
@@ -56,9 +56,9 @@ class WaysPicture:
         self._persons = {trail.peer: trail for trail in self._trails if trail.role == "tracked_agent"}
         views = (trace.for_person(name) for name in trace.persons)
         self._believed = {
-            view.agent: np.array([one.center for _, one in estimates_of_one(view)])
+            view.first_person: np.array([one.center for _, one in estimates_of_one(view)])
             for view in views
-            if not view.agent_known and view.estimates
+            if not view.are_persons_known and view.estimates
         }
         """Where the team took each person to be whose position nobody knew."""
         ways = [*(trail.positions for trail in self._trails), *self._believed.values()]
@@ -86,7 +86,7 @@ class WaysPicture:
         for place, trail in enumerate(self._trails):
             at = sheet.point(trail.positions[-1])
             gone = self._trace.duration_s - trail.times_s[-1] > silence_s(self._trace.control_hz)
-            kind = " ".join(["agent"] * (trail.peer in self._trace.crew) + ["gone"] * bool(gone))
+            kind = " ".join(["agent"] * (trail.peer in self._trace.persons) + ["gone"] * bool(gone))
             peer = draw_peer(trail.peer, at, kind, self._colours[trail.peer])
             parts.append(f'<g class="of{place}">{peer}</g>')
         return "".join(parts) + "</svg>"
@@ -145,5 +145,5 @@ def colours_of(trace: MissionTrace) -> dict[str, str]:
             robots += 1
         else:
             colours[trail.peer] = "var(--ink)" if trail.role == "base_station" else "var(--agent)"
-    colours |= dict(zip(trace.crew, cycle(PERSON_HUES)))
+    colours |= dict(zip(named_persons(trace.persons), cycle(PERSON_HUES)))
     return colours | {router.peer: "var(--soft)" for router in trace.routers}

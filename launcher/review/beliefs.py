@@ -65,14 +65,14 @@ def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
                 goal = steered[relay.robot].target if relay.robot in steered else None
                 short_m = math.dist(_place(trails[relay.robot], at_s), goal or relay.position)
                 missing |= {relay.robot: short_m} if short_m > THERE_M else {}
-    agent = trails.get(trace.agent)
+    agent = trails.get(trace.first_person)
     inside = None
     if believed is not None and agent is not None:
         inside = held_agent(believed, trace.estimates[estimates - 1][0], agent, trace.control_hz)
     away_m = {
         robot: math.dist(steered[robot].position, _place(agent, at_s))
         for robot, person in escorts.items()
-        if person == trace.agent and agent is not None
+        if person == trace.first_person and agent is not None
     }
     escort = min(away_m, key=away_m.__getitem__, default="")
     return TeamBelief(

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 SHOWN_S: Final = 6.0
-"""So much of the agent's way is kept before and after the moment."""
+"""So much of the person's path is kept before and after the moment."""
 
 
 class BrokenMoment(msgspec.Struct, frozen=True, kw_only=True):
@@ -28,7 +28,7 @@ class BrokenMoment(msgspec.Struct, frozen=True, kw_only=True):
     places: dict[str, Point]
     """By peer or router."""
     way: tuple[Point, ...]
-    """Of the agent in the seconds before and after."""
+    """The path of the person in the seconds before and after."""
     gone: tuple[str, ...] = ()
     """Who was not there any more; their places are the last that they recorded."""
     links: tuple[tuple[str, str], ...] | None = None
@@ -40,10 +40,10 @@ class BrokenMoment(msgspec.Struct, frozen=True, kw_only=True):
 def moment_at(trace: MissionTrace, at_s: float, environment: Environment, person: str = "") -> BrokenMoment:
     """Look up where everybody was in the control period that began then, to a centimetre.
 
-    Who had not come yet, or had left, is left out. ``environment`` is the team's map. In a crew, ``person`` names the
-    person whose chain broke; the links of the others are left out, because they pass nothing on.
+    Who had not come yet, or had left, is left out. ``environment`` is the team's map. ``person`` names the person
+    whose chain broke; the links of the others are left out, because they pass nothing on.
     """
-    person = person if person in trace.crew else trace.agent
+    person = person if person in trace.persons else trace.first_person
     others = [name for name in trace.persons if name != person]
     now_s = at_s + 0.5 / trace.control_hz  # its middle, at which sight is judged, too
     times_s = np.arange(max(0.0, at_s - SHOWN_S), min(trace.duration_s, at_s + SHOWN_S), 0.5)
@@ -54,12 +54,12 @@ def moment_at(trace: MissionTrace, at_s: float, environment: Environment, person
         before = int(np.searchsorted(trail.times_s, now_s, side="right"))
         if present:
             known[trail.peer] = rounded(place)
-        elif before and (trail.peer not in others or trace.is_inside(trail.peer, np.array([now_s]))[0]):
+        elif before and (trail.peer not in others or trace.persons[trail.peer].is_inside(np.array([now_s]))[0]):
             known[trail.peer] = rounded(trail.positions[before - 1])
             gone.append(trail.peer)
     known |= {router.peer: rounded(router.positions[0]) for router in trace.routers}
-    agent = [trail.peer for trail in trace.trails].index(person)
-    way = places[1:, agent][there[1:, agent]]
+    column = [trail.peer for trail in trace.trails].index(person)
+    way = places[1:, column][there[1:, column]]
     moment_s, names = np.array([now_s]), [trail.peer for trail in (*trace.trails, *trace.routers)]
     standing, everywhere = add_routers(trace, there[:1], places[:1], moment_s)
     linked = TrueLinks(trace, environment).over_time(everywhere, standing, moment_s)[0]

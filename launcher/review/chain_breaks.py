@@ -20,7 +20,7 @@ import shapely
 from launcher.review.beliefs import TeamBelief, describe_belief
 from launcher.review.contacts import STANDING_M_S
 from launcher.trace.robot_waits import RobotWait, describe_wait, main_hold_up
-from launcher.wording import in_prose
+from launcher.wording import in_prose, is_named
 from planning.arrays import Bools, Floats
 from planning.environment.named_rooms import Room, room_at
 from protocol.keys import AGENT
@@ -245,5 +245,5 @@ def describe_break(one: ChainBreak) -> str:
     if one.held_up:
         missing += f"; before and during the break, {', and '.join(map(describe_wait, one.held_up))}"
     believed = "" if one.believed is None else f"; {describe_belief(one.believed)}"
-    who = "" if one.agent == AGENT else f"{one.agent} at "
+    who = f"{one.agent} at " if is_named(one.agent) else ""
     return f"{who}{one.at_s:.1f} s, for {one.lasted_s:.1f} s: {describe_cause(one)}; {missing}{believed}"

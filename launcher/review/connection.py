@@ -57,13 +57,13 @@ class ContactSeries:
         """Judge the trace of one person, given who was linked with whom: (t, n, n), its trails and then its routers."""
         roles = [trail.role for trail in trace.trails]
         base, agent, peers = roles.index("base_station"), roles.index("tracked_agent"), len(roles)
-        inside = trace.is_inside(trace.agent, 0.5 * (edges_s[1:] + edges_s[:-1]))
+        inside = trace.persons[trace.first_person].is_inside(0.5 * (edges_s[1:] + edges_s[:-1]))
         reached = _reached(sights, base) & inside[:, None]
         visible = np.delete(sights[:, agent, :peers], agent, axis=1).any(axis=1) & inside
         chain = reached[:, agent]
         return cls(
             edges_s=edges_s,
-            is_known=trace.agent_known,
+            is_known=trace.are_persons_known,
             inside=inside,
             visible=visible,
             chain=chain,

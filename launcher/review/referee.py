@@ -1,6 +1,6 @@
 """Records who was truly linked with whom, for a team that cannot know it.
 
-No peer knows that if the agent announces nothing, or the floor or the radio differs from what the team expects. So it
+No peer knows that if the person announces nothing, or the floor or the radio differs from what the team expects. So it
 is computed after the mission, from the true tracks of all.
 """
 
@@ -18,6 +18,7 @@ from launcher.review.connection import members_with
 from launcher.review.report import add_routers, sample
 from launcher.review.true_links import TrueLinks
 from launcher.trace.mission_trace import MissionTrace
+from launcher.wording import named_persons
 from planning.environment import Environment
 from protocol.messages import Point
 
@@ -39,19 +40,19 @@ def judge(trace: MissionTrace, environment: Environment) -> Iterator[tuple[float
     )
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     decided_s = np.array([time_s for time_s, _ in trace.decisions])
-    inside = {name: trace.is_inside(name, times_s) for name in trace.persons}
+    inside = {name: person.is_inside(times_s) for name, person in trace.persons.items()}
     for row, time_s in enumerate(times_s.tolist()):
         known: dict[str, Point] = {
             name: (x, y) for name, here, (x, y) in zip(names, there[row], places[row].tolist(), strict=True) if here
         }
         persons = [name for name in trace.persons if inside[name][row]]
         if base not in known:
-            yield time_s, replace(NOBODY, persons=dict.fromkeys(persons if trace.crew else (), False))
+            yield time_s, replace(NOBODY, persons=dict.fromkeys(named_persons(persons), False))
             continue
         latest = int(np.searchsorted(decided_s, time_s, side="right")) - 1
         edges = trace.decisions[latest][1].deployment.edges if latest >= 0 else ()
         verdicts = {}
-        for person in persons or [trace.agent]:  # a person passes nothing on, so each is judged without the others
+        for person in persons or [trace.first_person]:  # persons pass nothing on, so each is judged without the others
             members = members_with(trace, person)
             present = [member for member in members if there[row, member]]
             own = {names[member]: known[names[member]] for member in present}
@@ -59,14 +60,14 @@ def judge(trace: MissionTrace, environment: Environment) -> Iterator[tuple[float
             verdict = describe_network(
                 linked[row][np.ix_(present, present)], base, person, own, edges, complete, routers
             )
-            if person not in persons or not (trace.crew[person].is_known if trace.crew else trace.agent_known):
+            if person not in persons or not trace.persons[person].is_known:
                 verdict = replace(verdict, agent_visible=None, chain_connected=None, team_connected=None)
             verdicts[person] = verdict
-        yield time_s, _of_all(verdicts, persons) if trace.crew else verdicts[trace.agent]
+        yield time_s, _of_all(verdicts, persons)
 
 
 def _of_all(verdicts: Mapping[str, Connectivity], inside: Sequence[str]) -> Connectivity:
-    """One verdict from those of the persons of a crew."""
+    """One verdict from those of all persons."""
     each = verdicts.values()
 
     def everybody(flags: Collection[bool | None]) -> bool | None:
@@ -79,7 +80,7 @@ def _of_all(verdicts: Mapping[str, Connectivity], inside: Sequence[str]) -> Conn
         team_connected=everybody([one.team_connected for one in each]),
         lambda2=min(one.lambda2 for one in each),
         tree_links=tuple(dict.fromkeys(link for one in each for link in one.tree_links)),
-        persons={name: verdicts[name].chain_connected for name in inside},
+        persons={name: verdicts[name].chain_connected for name in named_persons(inside)},
     )
 
 

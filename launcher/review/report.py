@@ -44,7 +44,7 @@ from launcher.trace.maydays import MaydayCall, list_maydays
 from launcher.trace.mission_trace import MissionTrace, Trail
 from launcher.trace.robot_waits import DrivingFigures, measure_driving
 from launcher.trace.wall_entries import wall_entries
-from launcher.wording import counted, in_prose
+from launcher.wording import counted, in_prose, named_persons
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 
@@ -70,7 +70,7 @@ class ChangedLinks(msgspec.Struct, frozen=True, kw_only=True):
     total_cost_m: float | None = None
     """Cost of the chain in metres, as the leader computed it."""
     lower_bound_m: float | None = None
-    """No chain that sees as much of the agent's way costs less."""
+    """No chain that sees as much of the person's way costs less."""
 
 
 class CertifiedShares(msgspec.Struct, frozen=True, kw_only=True):
@@ -79,7 +79,7 @@ class CertifiedShares(msgspec.Struct, frozen=True, kw_only=True):
     seconds: float
     """From the first motion on."""
     agent: float
-    """The network holds the whole team and the agent's next moments."""
+    """The network holds the whole team and the person's next moments."""
     team: float
     """It holds base station and robots."""
     chain: float
@@ -87,18 +87,18 @@ class CertifiedShares(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Metrics(msgspec.Struct, frozen=True, kw_only=True):
-    """The figures of a mission. Those about the agent are, for a crew, about all persons who are inside."""
+    """The figures of a mission. Those about the person are, for a crew, about all persons who are inside."""
 
     duration_s: float
     first_deployment_s: float | None
     whole_run: Shares
     since_first_deployment: Shares | None
     found_s: float | None = None
-    """When somebody of the team saw the agent first, or a router that was joined to it. None: never, or unknown."""
+    """When somebody of the team saw the person first, or a router that was joined to it. None: never, or unknown."""
     since_found: Shares | None = None
-    """None unless the agent had to be found after the first deployment."""
+    """None unless the person had to be found after the first deployment."""
     chain_made_s: float | None = None
-    """When the chain joined agent and base station first. None: never, or unknown."""
+    """When the chain joined person and base station first. None: never, or unknown."""
     chain_breaks: tuple[ChainBreak, ...] | None = ()
     """Why the chain broke, each time after it had been made; in a crew, once for each person who lost contact. None:
     unknown, as above."""
@@ -114,9 +114,9 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Metres driven by each robot."""
     total_distance_m: float
     agent_distance_m: float | None
-    """None: unknown, as the agent is a person without a program."""
+    """None: unknown, because the person is real."""
     driven_per_agent_metre: float | None
-    """Metres driven by all robots for each metre of the agent's way; None if it stood, or is such a person."""
+    """Metres driven by all robots for each metre of the person's path; None if the person stood, or is real."""
     planning: PlanningTimes | None
     lateness: LatenessFigures | None = None
     """None in virtual time."""
@@ -134,13 +134,13 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     certified: CertifiedShares | None
     """None if robots steer themselves, because nothing is certified then. The same holds for the next."""
     agent_certain: float | None
-    """Share of plans after which the last relay sees the agent until the next plan is due, wherever the agent goes."""
+    """Share of plans after which the last relay sees the person until the next plan is due, wherever they go."""
     overlaps: tuple[Overlap, ...]
     """Overlaps of robots. There should be none."""
     agent_contacts: tuple[Overlap, ...] | None
-    """Overlaps of robots and agent, which goes where it likes. None, like the next two, if that is such a person."""
+    """Overlaps of robots and the person, who walks freely. None, like the next two, if the person is real."""
     robot_drove: tuple[Overlap, ...] | None
-    """Those that began while the robot moved towards the agent. There should be none."""
+    """Those that began while the robot moved towards the person. There should be none."""
     agent_walked: tuple[Overlap, ...] | None
     """The others."""
     wall_contacts: tuple[WallContact, ...] | None = None
@@ -156,7 +156,7 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     messages: tuple[ArrivedMessage, ...] = ()
     maydays: tuple[MaydayCall, ...] = ()
     estimate: EstimateFigures | None
-    """None if the agent announces its place."""
+    """None if the person announces their position."""
     reigns: tuple[TermInterval, ...]
     """Intervals in which peers led, by time."""
     takeovers: tuple[Takeover, ...]
@@ -177,7 +177,7 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     first_warnings: tuple[str, ...]
     """The same of the warnings: what the team found out about its radios, for example."""
     persons: dict[str, PersonFigures] = {}
-    """The figures of each person of a crew; empty without a crew."""
+    """The figures of each person who has a name."""
     batteries: dict[str, BatteryFigures] = {}
     """Those of each robot that has said its charge."""
     driving: DrivingFigures | None = None
@@ -210,7 +210,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         members = members_with(trace, name)
         own = sights[:, members][:, :, members]
         connections[name] = ContactSeries.of(view, own, edges_s)
-        rows = connections[name].inside & view.agent_known
+        rows = connections[name].inside & view.are_persons_known
         found = find_breaks(
             (*view.trails, *view.routers), standing[rows][:, members], everywhere[rows][:, members], own[rows],
             middles_s[rows], lengths_s[rows], links, environment.rooms,
@@ -229,13 +229,12 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     contacts = tuple(find_overlaps(trace.trails, places, there, middles_s, lengths_s))
     told_apart = find_agent_contacts(trace.trails, places, there, middles_s, lengths_s)
     overlaps = tuple(contact for contact in contacts if set(contact.peers) <= set(robots))
-    estimate = measure_estimates(trace)
-    walked_m = sum(distance_m[name] for name in views) if trace.agent_known else None
+    known = trace.are_persons_known
+    walked_m = sum(distance_m[name] for name in views) if known else None
     persons = {
-        name: measure_person(views[name], connections[name], breaks[name], told_apart, distance_m[name])
-        for name in trace.crew
+        name: measure_person(view, connections[name], breaks[name], told_apart, distance_m[name])
+        for name, view in views.items()
     }
-    estimates = {name: one.estimate for name, one in persons.items()} or {trace.agent: estimate}
     warnings, errors = find_events(trace.logs, "warning"), find_events(trace.logs, "error")
     bystanders = find_bystander_contacts(trace)
     return Metrics(
@@ -246,9 +245,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         found_s=connection.found_s,
         since_found=connection.since_found(first_s),
         chain_made_s=connection.chain_made_s,
-        chain_breaks=tuple(sorted(chain.from_iterable(breaks.values()), key=lambda one: one.at_s))
-        if trace.agent_known
-        else None,
+        chain_breaks=tuple(sorted(chain.from_iterable(breaks.values()), key=lambda one: one.at_s)) if known else None,
         two_ways=connection.two_ways_share,
         robots=len(robots),
         robots_used=len(set().union(*relays)),
@@ -280,9 +277,9 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         certified=_certified(trace),
         agent_certain=_agent_certain(trace),
         overlaps=overlaps,
-        agent_contacts=tuple(contact for contact in contacts if contact not in overlaps) if trace.agent_known else None,
-        robot_drove=told_apart.robot_drove if trace.agent_known else None,
-        agent_walked=told_apart.agent_walked if trace.agent_known else None,
+        agent_contacts=tuple(contact for contact in contacts if contact not in overlaps) if known else None,
+        robot_drove=told_apart.robot_drove if known else None,
+        agent_walked=told_apart.agent_walked if known else None,
         wall_contacts=find_wall_contacts(trace),
         thing_contacts=find_thing_contacts(trace),
         bystander_contacts=bystanders,
@@ -290,7 +287,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         waiting=measure_waiting(trace),
         messages=list_messages(trace),
         maydays=list_maydays(trace, environment.rooms),
-        estimate=estimate,
+        estimate=measure_estimates(trace),
         reigns=trace.leader_terms.led,
         takeovers=trace.leader_terms.takeovers,
         driver_troubles=_mishaps(trace, "driver"),
@@ -311,14 +308,14 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             *reported_collisions(trace.testimony),
             *bystander_failures(bystanders),
             *trace.breaches,
-            *(failure for name, figures in estimates.items() for failure in failures_of(figures, name)),
+            *(failure for name, figures in persons.items() for failure in failures_of(figures.estimate, name)),
             *_failed_jobs(trace),
         ),
         warnings=len(warnings),
         errors=len(errors),
         first_errors=describe_first(errors, MOST_ERRORS),
         first_warnings=describe_first(warnings, MOST_ERRORS),
-        persons=persons,
+        persons={name: persons[name] for name in named_persons(persons)},
         batteries=measure_batteries(trace),
         driving=measure_driving(trace, environment.rooms),
     )
@@ -384,7 +381,7 @@ def _certified(trace: MissionTrace) -> CertifiedShares | None:
     begins_s = np.array([time_s for time_s, _ in trace.motions] + [trace.duration_s])
     lengths_s = np.diff(begins_s)
     each = np.array([[certified_level(one.motion, name) for _, one in trace.motions] for name in trace.persons])
-    inside = np.array([trace.is_inside(name, begins_s[:-1]) for name in trace.persons])
+    inside = np.array([person.is_inside(begins_s[:-1]) for person in trace.persons.values()])
     levels = np.where(inside, each, each.max(axis=0)).min(axis=0)
     judged = np.column_stack([levels >= level for level in (AGENT, TEAM, CHAIN)])
     seconds = math.fsum(lengths_s)  # exact sums, so that rounding cannot make a stricter share the greater one

@@ -1,4 +1,4 @@
-"""The figures of each person of a crew, and their words."""
+"""The figures of each person, and their words."""
 
 from __future__ import annotations
 
@@ -65,9 +65,9 @@ def measure_person(
     walked_m: float,
 ) -> PersonFigures:
     """The figures of the person of a trace (:meth:`MissionTrace.for_person`). ``touches`` may be those of all."""
-    name, known = trace.agent, trace.agent_known
+    name, known = trace.first_person, trace.are_persons_known
     deployed_s = trace.decisions[0][0] if trace.decisions else None
-    entered_s, left_s = (time_s if time_s < trace.duration_s else None for time_s in trace.crew[name].inside_s)
+    entered_s, left_s = (time_s if time_s < trace.duration_s else None for time_s in trace.persons[name].inside_s)
     held_s = [hold_up.lasted_s for hold_up in find_hold_ups(trace)]
     return PersonFigures(
         entered_s=entered_s,

@@ -1,4 +1,4 @@
-"""Compares the team's shared estimate of the agent with where the agent truly was."""
+"""Compares the team's shared estimate of each person with where the person truly was."""
 
 from __future__ import annotations
 
@@ -26,15 +26,15 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
 
     records: int
     error_median_m: float | None
-    """Distance from the centre of a set to the agent. None, like the next one and ``contained``: the agent is a person
-    without a program, and nobody knows."""
+    """Distance from the centre of a set to the person. None, like the next one and ``contained``: the person is real,
+    so the true position is unknown."""
     error_p95_m: float | None
     area_median_m2: float
     area_p95_m2: float
     age_p95_s: float
     """Age of the newest range."""
     contained: float | None
-    """Share of sets that contained the agent, from 0 to 1."""
+    """Share of sets that contained the person, from 0 to 1."""
     equal: float | None
     """Share of moments for which all peers had the same ranges two seconds later; None without comparable records."""
     ranges: int
@@ -46,22 +46,17 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
     refused: int
     """Impossible measurements that peers reported, over all peers that heard them."""
     outside_until_s: float | None = None
-    """Time of the last set that did not contain the agent; None if all did."""
+    """Time of the last set that did not contain the person; None if all did."""
 
 
 def measure_estimates(trace: MissionTrace) -> EstimateFigures | None:
-    """Compute the figures; None if nobody recorded an estimate while the agent was present."""
+    """Compute the figures; None if nobody recorded an estimate while the person was present."""
     trails = {trail.peer: trail for trail in trace.trails if trail.role == "tracked_agent"}
-    unknown = {name for name, one in trace.crew.items() if not one.is_known}
-
-    def trail_of(estimate: Estimate) -> Trail:
-        return trails[estimate.agent if trace.crew else trace.agent]
-
     judged = [
         (time_s, estimate, truth)
         for time_s, _, estimate in trace.estimates
-        if (truth := _place(trail_of(estimate), time_s, trace.control_hz)) is not None
-        or (estimate.agent in unknown if trace.crew else not trace.agent_known)
+        if (truth := _place(trails[estimate.agent], time_s, trace.control_hz)) is not None
+        or not trace.persons[estimate.agent].is_known
     ]
     if not judged:
         return None
@@ -69,7 +64,7 @@ def measure_estimates(trace: MissionTrace) -> EstimateFigures | None:
     outside_s = [
         at_s
         for at_s, one, truth in judged
-        if truth is not None and not _holds(one.rings, truth, _tolerance_m(trail_of(one), trace.control_hz))
+        if truth is not None and not _holds(one.rings, truth, _tolerance_m(trails[one.agent], trace.control_hz))
     ]
     error_m, worst_error_m = np.percentile(errors_m, (50, 95)).tolist() if errors_m else (None, None)
     area_m2, worst_area_m2 = np.percentile([estimate.area_m2 for _, estimate, _ in judged], (50, 95)).tolist()
@@ -96,18 +91,18 @@ def measure_estimates(trace: MissionTrace) -> EstimateFigures | None:
 
 
 def held_agent(estimate: Estimate, time_s: float, agent: Trail, control_hz: float) -> bool | None:
-    """Whether the set that was recorded at that time contained the agent; None if its place then is unknown."""
+    """Whether the set that was recorded at that time contained the person; None if their position is unknown."""
     truth = _place(agent, time_s, control_hz)
     return None if truth is None else _holds(estimate.rings, truth, _tolerance_m(agent, control_hz))
 
 
 def _tolerance_m(agent: Trail, control_hz: float) -> float:
-    """The agent may have turned between two samples, and outlines of sets are simplified."""
+    """The person may have turned between two samples, and outlines of sets are simplified."""
     return SIMPLER_M + 0.5 * agent.speed_m_s / control_hz
 
 
 def _place(trail: Trail, time_s: float, control_hz: float) -> Point | None:
-    """The agent's place, if it recorded before and after that moment without a gap."""
+    """The person's position, if it was recorded before and after that moment without a gap."""
     after = int(np.searchsorted(trail.times_s, time_s))
     if not 0 < after < len(trail.times_s) or trail.times_s[after] - trail.times_s[after - 1] > 2.0 / control_hz:
         return None

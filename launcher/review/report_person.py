@@ -59,7 +59,7 @@ class ArrivedMessage(msgspec.Struct, frozen=True, kw_only=True):
 
 def measure_reports(trace: MissionTrace) -> ReportedContact | None:
     """None where the true links are known: with a simulated person on one machine."""
-    if trace.agent_known and not trace.has_hosts:
+    if trace.are_persons_known and not trace.has_hosts:
         return None
     reports = list(dropwhile(lambda report: not report[1].holds or _is_nobody_inside(report[1]), trace.chains))
     if not reports or reports[0][0] >= trace.duration_s:
@@ -84,18 +84,18 @@ def _is_nobody_inside(chain: ChainReport) -> bool:
 
 def measure_waiting(trace: MissionTrace) -> WaitingFigures | None:
     """None unless a person is simulated, and heeds. The times of a crew are added up."""
-    if not trace.heeded:
+    persons = [person for person in trace.persons.values() if person.heeded]
+    if not persons:
         return None
     seconds: dict[str | None, float] = defaultdict(float)
-    each = [(one.heeded, min(one.inside_s[1], trace.duration_s)) for one in trace.crew.values() if one.heeded]
-    for changes, end_s in each or [(trace.heeded, trace.duration_s)]:
-        ends_s = [*(time_s for time_s, _ in changes[1:]), end_s]
-        for (from_s, heeded), until_s in zip(changes, ends_s, strict=True):
+    for person in persons:
+        ends_s = [*(time_s for time_s, _ in person.heeded[1:]), min(person.inside_s[1], trace.duration_s)]
+        for (from_s, heeded), until_s in zip(person.heeded, ends_s, strict=True):
             seconds[heeded.what] += max(until_s - from_s, 0.0)
     walking_s = sum(seconds[what] for what in PACES)
     lost_s = sum((1.0 - pace) * seconds[what] for what, pace in PACES.items()) + seconds["back"]
     return WaitingFigures(
-        waits=sum(heeded.what == "wait" for _, heeded in trace.heeded),
+        waits=sum(heeded.what == "wait" for person in persons for _, heeded in person.heeded),
         waited_s=seconds["wait"], slowed_s=seconds["slow"], went_back_s=seconds["back"],
         lost_s=lost_s, pace=max(1.0 - lost_s / walking_s, 0.0) if walking_s else 1.0,
     )  # fmt: skip

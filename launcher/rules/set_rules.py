@@ -12,6 +12,7 @@ from launcher.rules.person_rules import is_inside
 from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam
 from launcher.simulation.simulated_peer import SimulatedPeer
+from launcher.wording import is_named
 from protocol.messages import Envelope, Point
 
 EVERY: Final = 8
@@ -81,7 +82,7 @@ class SetRules:
     def _judge(self, peer: SimulatedPeer, person: str, estimate: SharedEstimate) -> None:
         x, y = self._team.peers[person].place
         if is_inside(self._mission, self._team, person) and not may_be_at(estimate, (x, y), peer.now_s):
-            who = f"{person} at " if self._mission.crew else ""
+            who = f"{person} at " if is_named(person) else ""
             raise BrokenRule(
                 "the person is inside every estimate", f"{who}({x:.1f}, {y:.1f}) is outside that of {peer.name}"
             )

@@ -410,7 +410,7 @@ def _check_yaw(environment: Environment, drivers: dict[str, DriverChoice]) -> tu
 
 def _check_times(mission: Mission) -> Iterator[str]:
     """Warn of keys that have no effect."""
-    for name, person in mission.crew.items():
+    for name, person in mission.person_traits.items():
         if mission.duration_s is not None and person.enters_s >= mission.duration_s:
             yield f"agents.{name}.enters_s is {person.enters_s:g}, and the mission ends before: {name} never comes in"
 

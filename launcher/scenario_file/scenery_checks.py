@@ -15,7 +15,7 @@ from agents.simulated.physics import SimulatorFault
 from agents.simulated.scenery import Scenery, SimulatorChoice, Thing
 from launcher.scenario_file.ground import named
 from launcher.scenario_file.scenario import Scenario, ScenarioFault
-from launcher.wording import text_of
+from launcher.wording import table_of, text_of
 from planning.environment.inflation import NothingLeft
 from planning.environment.polygon_validation import InvalidEnvironment
 
@@ -83,7 +83,7 @@ def _covered(mission: Mission, thing: Thing, shape: shapely.Polygon) -> str:
     discs = [(name, position, 0.0) for name, position in fixed.items()] if thing.stops_sight else []
     if thing.from_s == 0.0:
         for name, person in mission.person_traits.items():
-            discs.append((f"{_table_of(mission, name)}.start", mission.entry(name).start, person.radius_m))
+            discs.append((f"{table_of(name)}.start", mission.entry(name).start, person.radius_m))
         discs += [
             (f"the start of {robot.name}", robot.start, mission.for_robot(robot.name).robot_radius_m)
             for robot in mission.robots
@@ -105,9 +105,5 @@ def _crossed(mission: Mission, thing: Thing, shape: shapely.Polygon) -> str:
     meets = shapely.dwithin(shape, shapely.linestrings([(a[1:], b[1:]) for a, b in steps]), mission.agent_radius_m)
     if not meets.any():
         return ""
-    table = _table_of(mission, mission.tracked_agent.name)
+    table = table_of(mission.tracked_agent.name)
     return f"is in the way of {table}.track at {steps[meets.argmax()][0][0]:.1f} s; move it, or change its times"
-
-
-def _table_of(mission: Mission, person: str) -> str:
-    return f"agents.{person}" if mission.crew else "agent"

@@ -15,8 +15,8 @@ from agents.mission import GeographicAnchor, Mission
 from agents.situation.whereabouts import describe_disc
 from launcher.live.observer import Status
 from launcher.live.person_view import STATES, PersonStatus
+from launcher.wording import in_prose, is_named
 from planning.map_files.reference_systems import metres_per_radian
-from protocol.keys import AGENT
 from protocol.messages import Point
 
 STALE_S: Final = 5.0
@@ -71,7 +71,8 @@ def describe_status(
             members = dict.fromkeys(end for ends in status.deployment.for_person(person.name).edges for end in ends)
             if members and members.keys() <= places.keys():
                 line = [to_degrees(anchor, places[name]) for name in members]
-                uid, chain = (f"chain.{person.name}", f"chain to {person.name}") if status.crew else ("chain", "chain")
+                name = person.name
+                uid, chain = (f"chain.{name}", f"chain to {name}") if is_named(name) else ("chain", "chain")
                 label = f"{mission.team} {chain}: {_in_words(person)}"
                 event = _labelled(uid_of(mission, uid), "u-d-f", label, line[0], None, unix_s)
                 events.append(_line(event, line, _CONTACT[None if person.contact is None else person.contact.holds][1]))
@@ -85,7 +86,7 @@ def uid_of(mission: Mission, name: str) -> str:
 
 def name_of(mission: Mission, peer: str) -> str:
     """What TAK calls a peer."""
-    return f"{mission.team} {'person' if peer == AGENT else peer}"
+    return f"{mission.team} {in_prose(peer, article='')}"
 
 
 def _in_words(person: PersonStatus) -> str:

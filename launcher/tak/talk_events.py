@@ -16,6 +16,7 @@ from agents.situation.whereabouts import PersonDisc, describe_disc
 from launcher.console.frames import TextLine
 from launcher.tak.events import TYPES, as_document, make_event, name_of, time_text, to_degrees, uid_of
 from protocol.carrying.channels import MAYDAY
+from protocol.keys import AGENT
 
 LASTS_S: Final = 3600.0
 """An emergency or a text goes stale after so long. So an emergency stays on the map if this program dies."""
@@ -78,9 +79,9 @@ class TalkEvents:
         """The peer that a text comes from; the sending program if a crew's text comes from no person's peer."""
         if line.state != "received":
             return self._mission.base_station.name
-        if self._mission.crew:
-            return line.agents[0] if line.agents else line.sender
-        return self._mission.tracked_agent.name
+        if line.agents:
+            return line.agents[0]
+        return AGENT if AGENT in self._mission.person_traits else line.sender
 
     def _event(self, uid: str, kind: str, disc: PersonDisc | None, unix_s: float) -> tuple[Element, Element]:
         """An event and its detail. Without a position it stands at the base station, with an unknown error."""

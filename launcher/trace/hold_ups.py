@@ -9,6 +9,7 @@ from protocol.messages import Point
 
 if TYPE_CHECKING:
     from launcher.trace.mission_trace import MissionTrace
+    from launcher.trace.person_trace import PersonTrace
 
 HEADWAY_M: Final = 1.0
 """A person who has to wait again within this distance has not got on …"""
@@ -32,11 +33,13 @@ def find_hold_ups(trace: MissionTrace) -> list[HoldUp]:
 
     A hold-up that has not ended lasts until the end of the trace. A person who replays a track is never held up.
     """
-    if len(trace.crew) > 1:
-        return sorted(hold_up for name in trace.crew for hold_up in find_hold_ups(trace.for_person(name)))
+    return sorted(one for person in trace.persons.values() for one in _hold_ups_of(person, trace.duration_s))
+
+
+def _hold_ups_of(person: PersonTrace, end_s: float) -> list[HoldUp]:
     found: list[HoldUp] = []
-    times_s = [*(time_s for time_s, _ in trace.hindered), trace.duration_s]
-    for (from_s, record), until_s in zip(trace.hindered, times_s[1:], strict=True):
+    times_s = [*(time_s for time_s, _ in person.hindered), end_s]
+    for (from_s, record), until_s in zip(person.hindered, times_s[1:], strict=True):
         if not record.waits:
             continue
         at_s, position = from_s, record.position

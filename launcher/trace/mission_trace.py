@@ -11,15 +11,12 @@ from msgspec import structs
 
 from agents.mission import Mission
 from agents.records import (
-    Advised,
     AnyRecord,
     Carried,
     Charge,
     Decision,
     Estimate,
     Hearing,
-    Heeded,
-    Hindered,
     JobFailure,
     Lateness,
     LogLine,
@@ -34,7 +31,7 @@ from agents.simulated.scenery import NO_SCENERY, Scenery
 from agents.simulator import Testimony
 from launcher.trace.leader_terms import LeaderTerms, find_leader_terms
 from launcher.trace.person_trace import PersonTrace
-from planning.arrays import Bools, Floats
+from planning.arrays import Floats
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from protocol.messages import ChainReport, EstimateReport, MapCorrections, ReliefReport, RoleName
@@ -69,15 +66,13 @@ class MissionTrace:
     trees: tuple[tuple[float, str, TopologyChange], ...]
     """Proposals for another tree, each when it was settled, with its leader."""
     estimates: tuple[tuple[float, str, Estimate], ...]
-    """Each peer's estimates of an agent that announces nothing."""
+    """Each peer's estimates of each person who announces nothing."""
     logs: tuple[tuple[float, str, LogLine], ...]
     failed_jobs: tuple[tuple[float, str, JobFailure], ...]
     lateness: tuple[tuple[float, str, Lateness], ...]
     """How late each process woke."""
-    agent: str
-    """The agent's name; of a crew, the first person's."""
-    agent_known: bool
-    """Whether anybody knows where the agent truly was: not of a person without a program, whose trail is empty."""
+    persons: Mapping[str, PersonTrace]
+    """What belongs to each person, by name, in roster order. There is at least one person."""
     control_hz: float
     planning_period_s: float
     duration_s: float
@@ -88,7 +83,7 @@ class MissionTrace:
     routers: tuple[Trail, ...] = ()
     """Relays that are no peers."""
     redundancy: int = 1
-    """Number of ways to the agent that the team was to keep."""
+    """Number of ways to the person that the team was to keep."""
     true_floor: Environment | None = None
     """The floor as it truly was, without things; None: as the team's map has it."""
     radio: RadioModel = field(default_factory=RadioModel)
@@ -96,10 +91,6 @@ class MissionTrace:
     """Of the mission; it decides where the radio's shadows fall."""
     is_live: bool = False
     """Whether real processes ran, whose modelled links are either up or down."""
-    advised: tuple[tuple[float, Advised], ...] = ()
-    """What the person's device said, with every change."""
-    heeded: tuple[tuple[float, Heeded], ...] = ()
-    """What a simulated person who heeds did, with every change."""
     carried: tuple[tuple[float, str, Carried], ...] = ()
     """Users' messages, each when it arrived, and where."""
     chains: tuple[tuple[float, ChainReport], ...] = ()
@@ -108,14 +99,10 @@ class MissionTrace:
     """The revisions of the team's map in rising order, each with the time at which it was first told."""
     has_hosts: bool = False
     """Whether the peers ran on several hosts, whose radios no model knows."""
-    hindered: tuple[tuple[float, Hindered], ...] = ()
-    """When the simulated person began and ceased to wait for robots."""
     scenery: Scenery = NO_SCENERY
     """The things and bystanders on the true floor."""
     testimony: Testimony | None = None
     """The truth of somebody else's simulator. It goes before the true floor and its things."""
-    crew: Mapping[str, PersonTrace] = field(default_factory=dict)
-    """What belongs to each person of a crew; empty without one. The fields above have these records of all persons."""
     charges: tuple[tuple[float, str, Charge], ...] = ()
     """The robots' batteries."""
     reliefs: tuple[tuple[float, ReliefReport], ...] = ()
@@ -130,20 +117,17 @@ class MissionTrace:
     """The records of each robot's control periods, with what held it up; empty if the team drove in stages."""
 
     @property
-    def persons(self) -> tuple[str, ...]:
-        """The names of all persons."""
-        return tuple(self.crew) or (self.agent,)
+    def first_person(self) -> str:
+        """The name of the first person, who is the only one after :meth:`for_person`."""
+        return next(iter(self.persons))
 
-    def is_inside(self, person: str, times_s: Floats) -> Bools:
-        """Whether a person was in the building at mission times (t,): (t,) bool. Without a crew, always."""
-        from_s, until_s = self.crew[person].inside_s if self.crew else (-np.inf, np.inf)
-        return (from_s <= times_s) & (times_s < until_s)
+    @property
+    def are_persons_known(self) -> bool:
+        """Whether the true tracks of all persons are known. The trail of a real person is empty."""
+        return all(person.is_known for person in self.persons.values())
 
     def for_person(self, name: str) -> MissionTrace:
-        """The trace as if this person of the crew had been the only one; for all code that is about one person."""
-        if not self.crew:
-            return self
-        own = self.crew[name]
+        """The trace as if this person had been the only one; for all code that is about one person."""
         return replace(
             self,
             trails=tuple(trail for trail in self.trails if trail.role != "tracked_agent" or trail.peer == name),
@@ -153,12 +137,7 @@ class MissionTrace:
             ),
             estimates=tuple(one for one in self.estimates if one[2].agent == name),
             chains=tuple((time_s, chain.for_person(name)) for time_s, chain in self.chains),
-            agent=name,
-            agent_known=own.is_known,
-            advised=own.advised,
-            heeded=own.heeded,
-            hindered=own.hindered,
-            crew={name: own},
+            persons={name: self.persons[name]},
         )
 
     @classmethod
@@ -204,9 +183,7 @@ class MissionTrace:
             logs=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, LogLine)),
             failed_jobs=tuple((at_s, peer, record) for at_s, peer, record in ordered if isinstance(record, JobFailure)),
             lateness=tuple((at_s, peer, record) for at_s, peer, record in ordered if isinstance(record, Lateness)),
-            agent=mission.tracked_agent.name,
-            agent_known=all(person.simulated for person in mission.person_traits.values()),
-            crew={name: PersonTrace.of(ordered, name, traits) for name, traits in mission.crew.items()},
+            persons={name: PersonTrace.of(ordered, name, traits) for name, traits in mission.person_traits.items()},
             control_hz=mission.control_hz,
             planning_period_s=mission.planning_period_s,
             duration_s=duration_s,
@@ -214,9 +191,6 @@ class MissionTrace:
                 ordered, mission.epoch_unix_s, mission.ranging.clock_bound_s if mission.meeting else 0.0
             ),
             hearings=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Hearing)),
-            advised=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Advised)),
-            heeded=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Heeded)),
-            hindered=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Hindered)),
             carried=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Carried)),
             chains=tuple(
                 (time_s, record.body)

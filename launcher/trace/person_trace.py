@@ -1,4 +1,4 @@
-"""The records of a mission that belong to one person of a crew."""
+"""The records of a mission that belong to one person."""
 
 from __future__ import annotations
 
@@ -8,23 +8,31 @@ from dataclasses import dataclass
 
 from agents.mission import PersonTraits
 from agents.records import Advised, AnyRecord, Attended, Heeded, Hindered
+from planning.arrays import Bools, Floats
 
 
 @dataclass(frozen=True, eq=False)
 class PersonTrace:
-    """The fields without a meaning here are those of :class:`~launcher.trace.mission_trace.MissionTrace`."""
+    """The records of one person, each kind by mission time."""
 
     is_known: bool
     """Whether the person was simulated, so that their true track is known."""
     inside_s: tuple[float, float]
     """From when until when the person was in the building, in mission time; inf for what did not happen."""
     advised: tuple[tuple[float, Advised], ...]
+    """What the person's device said, with every change."""
     heeded: tuple[tuple[float, Heeded], ...]
+    """What a simulated person who heeds did, with every change."""
     hindered: tuple[tuple[float, Hindered], ...]
+    """When a simulated person began and ceased to wait for robots."""
+
+    def is_inside(self, times_s: Floats) -> Bools:
+        """Whether the person was in the building at mission times (t,): (t,) bool."""
+        return (self.inside_s[0] <= times_s) & (times_s < self.inside_s[1])
 
     @classmethod
     def of(cls, ordered: Sequence[tuple[float, str, AnyRecord]], name: str, traits: PersonTraits) -> PersonTrace:
-        """Pick them from records (mission time, peer, record) that are sorted by time."""
+        """Pick a person's records from all records (mission time, peer, record) that are sorted by time."""
         own = [(time_s, record) for time_s, peer, record in ordered if peer == name]
         passages = [(time_s, record.inside) for time_s, record in own if isinstance(record, Attended)]
         enters_s = traits.enters_s

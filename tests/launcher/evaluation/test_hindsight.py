@@ -12,6 +12,7 @@ from launcher.evaluation.head_start import PITCH_M, share_at_most
 from launcher.evaluation.hindsight import STEP_S, Hindsight
 from launcher.trace.leader_terms import LeaderTerms
 from launcher.trace.mission_trace import MissionTrace, Trail
+from launcher.trace.person_trace import PersonTrace
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.placements.placement_graph import PlacementGraph
@@ -34,8 +35,9 @@ def trace(agent: Floats, robots: list[tuple[float, float]], duration_s: float) -
     trails = [Trail(peer, role, 0.2, 1.0, times_s, np.tile(at, (len(times_s), 1))) for peer, role, at in roles]
     trails.insert(1, Trail("agent", "tracked_agent", 0.2, 1.0, times_s, way))
     nothing: LeaderTerms = None  # type: ignore[assignment]
+    person = PersonTrace(is_known=True, inside_s=(0.0, np.inf), advised=(), heeded=(), hindered=())
     return MissionTrace(
-        tuple(trails), (), (), (), (), (), (), (), (), agent="agent", agent_known=True, control_hz=10.0,
+        tuple(trails), (), (), (), (), (), (), (), (), persons={"agent": person}, control_hz=10.0,
         planning_period_s=0.5, duration_s=duration_s, leader_terms=nothing,
     )  # fmt: skip
 

@@ -44,9 +44,10 @@ def test_who_ignores_the_advice_loses_contact_and_has_been_warned():
     (lost,) = metrics.chain_breaks
     assert lost.lasted_s > 2.5
     assert any(
-        at_s < lost.at_s - 0.7 and one.what in ("slow", "wait") and not one.is_own for at_s, one in trace.advised[1:]
+        at_s < lost.at_s - 0.7 and one.what in ("slow", "wait") and not one.is_own
+        for at_s, one in trace.persons["agent"].advised[1:]
     )
-    at_s, alone = next((at_s, one) for at_s, one in trace.advised if one.what == "back")
+    at_s, alone = next((at_s, one) for at_s, one in trace.persons["agent"].advised if one.what == "back")
     assert (alone.is_own, alone.text) == (True, "Out of contact. Go back the way you came.")
     assert at_s - lost.at_s == pytest.approx(2.0, abs=0.3)
     assert metrics.waiting is None
@@ -70,7 +71,7 @@ def test_who_heeds_arrives_later_and_in_contact(behaviour, announces):
 @pytest.mark.long
 def test_the_person_reacts_late():
     trace, _ = run("script", heeds=True, announces=False)
-    told_s = next(at_s for at_s, one in trace.advised if at_s > 2.0 and one.what != "go")
+    told_s = next(at_s for at_s, one in trace.persons["agent"].advised if at_s > 2.0 and one.what != "go")
     trail = walked(trace)
     speeds_m_s = np.hypot(*np.diff(trail.positions, axis=0).T) / np.diff(trail.times_s)
     assert trail.times_s[1:][(trail.times_s[1:] > told_s) & (speeds_m_s < 1.0)][0] - told_s == pytest.approx(
@@ -103,7 +104,7 @@ def test_texts_arrive_once_and_in_order_across_a_break_and_the_loss_of_the_leade
 def test_a_person_who_hears_robots_but_no_base_station_is_told_so():
     cut = (("kind", "partition"), ("at_s", 2.0), ("for_s", 9.0), ("group", ("base",)))
     trace, _ = run("script", heeds=True, faults=(cut,), duration_s=5.5)
-    assert trace.advised[-1][1].text == "Wait here. The robots have no contact with the base station."
+    assert trace.persons["agent"].advised[-1][1].text == "Wait here. The robots have no contact with the base station."
 
 
 def test_with_the_ideal_radio_a_text_goes_round_a_link_that_is_cut():

@@ -96,7 +96,7 @@ def test_too_few_robots_keep_the_first_person_and_warn_the_other_before_they_lea
     assert states(trace, left) == ["kept", *["at_risk"] * is_warned, "given_up"]
     figures = measure(trace, FORK).persons
     assert figures[kept].counted.chain_connected > 0.9
-    told = [advice.text for _, advice in trace.crew[left].advised if "too few" in advice.text]
+    told = [advice.text for _, advice in trace.persons[left].advised if "too few" in advice.text]
     assert (told[0], told[-1]) == (NEEDED_ELSEWHERE if is_warned else GIVEN_UP, GIVEN_UP)
     assert any(f"too few for {left}" in line.text for _, _, line in trace.logs)
 
@@ -105,7 +105,7 @@ def test_too_few_robots_keep_the_first_person_and_warn_the_other_before_they_lea
 def test_a_person_comes_in_stays_with_another_and_leaves_without_an_alarm():
     ben = walker(behaviour=Accompanying(person="anna"), enters_s=3.0, leaves_s=11.0)
     trace = run({"anna": walker((4.0, 1.5)), "ben": ben}, 2, 22.0)
-    came_s, left_s = trace.crew["ben"].inside_s
+    came_s, left_s = trace.persons["ben"].inside_s
     assert 3.0 <= came_s < 4.0  # he waits until anna has passed the door
     assert 11.0 < left_s < 19.0
     trail = next(trail for trail in trace.trails if trail.peer == "ben")
