@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from itertools import groupby
 
@@ -81,8 +82,8 @@ def _tell_branches(demand: RelayDemand, facts: TreeFacts) -> None:
                 reached.append(other)
     tell("Branches")
     for name, place in agents:
-        tell(f"  {' – '.join([*paths[place][:-1], name] if place != demand.base else ['base', name])}")
-    if passed := [name for name, _ in agents if any(name in path[:-1] for path in paths.values())]:
+        tell("  " + _in_words(" – ".join([*paths[place][:-1], name] if place != demand.base else ["base", name])))
+    if passed := [_in_words(name) for name, _ in agents if any(name in path[:-1] for path in paths.values())]:
         tell(
             f"As in the thesis, this tree runs over {' and '.join(passed)}. In a mission persons pass nothing on, so "
             "it may take one more relay for each."
@@ -124,9 +125,9 @@ def _tell_motion(motion: MotionFacts) -> None:
         f"{motion.length_m:.1f} m driven, {motion.geodesic_m:.1f} m on shortest paths; {counted(stages, 'stage')}"
     )
     if not motion.certified:
-        tell(f"  broken    for {motion.break_s:.1f} s: {motion.violations[0]}")
+        tell(f"  broken    for {motion.break_s:.1f} s: {_in_words(motion.violations[0])}")
     elif len(motion.joined) > 1:
-        kept = ", ".join(motion.joined)
+        kept = _in_words(", ".join(motion.joined))
         tell(f"  certified {kept} stay connected, and no discs overlap, even if robots are late")
     else:
         tell(
@@ -141,9 +142,9 @@ def _tell_motion(motion: MotionFacts) -> None:
 def _describe_move(move: MoveFacts) -> str:
     first, last = move.stages
     stages = f"stage {first}" if first == last else f"stages {first} to {last}"
-    text = f"  {move.member:9} {move.begin_s:8.1f} to {move.end_s:8.1f} s  {move.length_m:8.2f} m  {stages}"
+    text = f"  {_in_words(move.member):9} {move.begin_s:8.1f} to {move.end_s:8.1f} s  {move.length_m:8.2f} m  {stages}"
     if move.waits_for:
-        text += f", after {move.waits_s:.1f} s of waiting for {' and '.join(move.waits_for)}"
+        text += f", after {move.waits_s:.1f} s of waiting for {_in_words(' and '.join(move.waits_for))}"
     return text
 
 
@@ -155,20 +156,25 @@ def _count(demand: RelayDemand, facts: TreeFacts | RedeploymentFacts) -> str:
     return counted(relays, "relay") + ("" if relays == needed else f" ({needed} would suffice)")
 
 
+def _in_words(names: str) -> str:
+    """A text with names of members, in which ``agent`` and ``agent 2`` of ``--json`` are "person" and "person 2"."""
+    return re.sub(r"\bagent\b", "person", names)
+
+
 def _tell_places(places: Sequence[tuple[str, Point]]) -> None:
     for title, (x, y) in places:
-        tell(f"  {title:9} {x:8.3f}, {y:8.3f}")
+        tell(f"  {_in_words(title):9} {x:8.3f}, {y:8.3f}")
 
 
 def _tell_end(request: Request, demand: RelayDemand, facts: TreeFacts | RedeploymentFacts) -> None:
-    """Print warnings about crowded places, what other agents would need, and where pictures are."""
+    """Print warnings about crowded places, what persons elsewhere would need, and where pictures are."""
     stand_apart = "let them stand beside each other"
     if isinstance(facts, RedeploymentFacts):
         stand_apart = "the motion lets them stand beside each other"
     for crowd in facts.crowds:
         more = f" and {len(crowd) - LISTED_NAMES} more" if len(crowd) > LISTED_NAMES else ""
         tell(
-            f"Too near: {', '.join(crowd[:LISTED_NAMES])}{more} share a position, or stand less than "
+            f"Too near: {_in_words(', '.join(crowd[:LISTED_NAMES]))}{more} share a position, or stand less than "
             f"{2 * demand.robot_radius_m:g} m apart; {stand_apart}."
         )
     most = counted(demand.most_relays_needed, "relay")

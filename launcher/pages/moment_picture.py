@@ -13,7 +13,7 @@ from launcher.pages.found_map import FoundMap
 from launcher.pages.map_sheet import MapSheet
 from launcher.review.broken_moment import SHOWN_S, BrokenMoment
 from launcher.review.chain_breaks import ways_from
-from launcher.wording import is_named
+from launcher.wording import in_prose, is_named
 from planning.environment import Environment
 from protocol.messages import Point
 
@@ -134,6 +134,6 @@ def draw_peer(name: str, at: Sequence[float], kind: str, colour: str = "") -> st
         corner, side = f'x="{at[0] - RADIUS:.1f}" y="{at[1] - RADIUS:.1f}"', 2.0 * RADIUS
         shape = f'<rect class="{kind}"{fill} {corner} width="{side:g}" height="{side:g}" rx="2"/>'
     return (
-        f'<g class="peer"><title>{escape(name)}</title>{shape}'
+        f'<g class="peer"><title>{escape(in_prose(name))}</title>{shape}'
         f'<text x="{at[0]:.1f}" y="{at[1]:.1f}" text-anchor="middle">{escape(text)}</text></g>'
     )

@@ -33,7 +33,7 @@ import { Talk } from "./talk/talk.js";
 import { Team } from "./team.js";
 import { judge, judgePast, judgeUnheard } from "./verdict.js";
 import { describeDisc, isSpread } from "./whereabouts.js";
-import { clock, lasting } from "./words.js";
+import { called, clock, lasting } from "./words.js";
 
 /** @import {Choice} from "./choices.js" */
 /** @import {Askable, CapacityFrame, Frame, Mission, MissionFrame, Moment, Peer, Playing, Point, Source, TextLine} from "./types.js" */
@@ -49,7 +49,7 @@ const ROBOT_TRAIL_S = 12;
 const STRIP_S = 300;
 
 /** @param {TextLine} line */
-const sender = (line) => line.agents[0] ?? (line.sender === "agent" ? "the person" : line.sender);
+const sender = (line) => line.agents[0] ?? called(line.sender, "the");
 
 export class OperatorConsole {
   feed = new Feed(

@@ -1,7 +1,7 @@
 /** The links of the chain: whether each holds, on what that rests, and what they carry together. */
 
 import { fill, keep, part, setText } from "./lists.js";
-import { sentence, shortened } from "./words.js";
+import { called, sentence, shortened } from "./words.js";
 
 /** @import {Talk} from "./talk/talk.js" */
 /** @import {Chain, ChainLink, Evidence, Moment} from "./types.js" */
@@ -42,9 +42,8 @@ export function linkKind(holds, chain) {
  * @param {HTMLElement} list
  * @param {Moment} moment
  */
-export function showLinks(list, { chain, peers, isCrew }) {
-  const called = (/** @type {string} */ end) =>
-    !isCrew && peers.get(end)?.role === "tracked_agent" ? "person" : shortened(end, 9);
+export function showLinks(list, { chain, isCrew }) {
+  const short = (/** @type {string} */ end) => shortened(called(end), 9);
   const depths = isCrew ? branching(chain?.links ?? []) : null;
   keep(
     list,
@@ -59,7 +58,7 @@ export function showLinks(list, { chain, peers, isCrew }) {
       const state = holds === null ? "unknown" : `${holds ? share : "broken"}, ${EVIDENCE[link.rests_on ?? "map"]}`;
       const isBypassed = entry.className === "changing";
       fill(entry, [
-        ["b", link.ends.map(called).join(" – ")],
+        ["b", link.ends.map(short).join(" – ")],
         ["span", isBypassed ? "bypassed" : state],
       ]);
     },

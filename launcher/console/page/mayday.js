@@ -7,7 +7,7 @@ import { takingBack } from "./choices.js";
 import { askFirst } from "./confirmation.js";
 import { fill, keep, part, setText } from "./lists.js";
 import { isMuted, playTune } from "./talk/sound.js";
-import { clock, listed } from "./words.js";
+import { called, clock, listed } from "./words.js";
 
 /** @import {OperatorConsole} from "./console.js" */
 /** @import {Tune} from "./talk/sound.js" */
@@ -83,7 +83,7 @@ export class MaydayBanner {
       ([caller]) => caller,
       (entry, [caller, { agents, at_s }]) => {
         const person = agents[0] ?? (this.#talk.isCrew ? caller : "agent");
-        const who = person === "agent" ? "The person" : person;
+        const who = called(person, "The");
         const now_s = page.latest?.time_s ?? 0;
         const [now, then] = [now_s, at_s ?? 0].map((time_s) => page.locate(person, time_s));
         const present = page.isHeard ? `${who} is ${now}.` : `${who} was ${now} at ${clock(now_s)}.`;

@@ -1,7 +1,7 @@
 /** The chain in the page's head, as on a line's sign: base station, robots, person. */
 
 import { linkHolds, linkKind } from "./links.js";
-import { shortened } from "./words.js";
+import { called, shortened } from "./words.js";
 
 /** @import {LinkKind} from "./links.js" */
 /** @import {Moment} from "./types.js" */
@@ -43,8 +43,8 @@ export function showRoute(list, moment) {
       const label = document.createElement("span");
       stop.className = role;
       if (link) stop.dataset.link = link;
-      label.textContent = shortened(name, 12);
-      label.title = name;
+      label.textContent = shortened(called(name), 12);
+      label.title = called(name);
       stop.append(document.createElement("i"), label);
       return stop;
     }),

@@ -64,6 +64,11 @@ export function shortened(name, most) {
   return name.length > most ? `${name.slice(0, most - 5)}…${name.slice(-4)}` : name;
 }
 
+/** What operators read for a peer: its name, or "person" for the peer `agent`. @param {string} name */
+export function called(name, article = "") {
+  return name === "agent" ? `${article} person`.trim() : name;
+}
+
 /** @param {string} text */
 export function sentence(text) {
   const whole = text.charAt(0).toUpperCase() + text.slice(1);

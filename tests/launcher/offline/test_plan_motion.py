@@ -66,7 +66,7 @@ def test_words_and_pictures_of_a_motion(tmp_path: Path) -> None:
     files = [tmp_path / "plan.svg", tmp_path / "pair.svg"]
     result = sightline(*TEAM, "--picture", str(files[0]), "--diagram", "agent-4", str(files[1]))
     assert result.exit_code == 0, result.output
-    assert "  certified base, agent, " in result.stdout
+    assert "  certified base, person, " in result.stdout
     assert "stay connected, and no discs overlap, even if robots are late" in result.stdout
     for name in ("agent", "robot 4"):
         assert f"  {name:9} " in result.stdout

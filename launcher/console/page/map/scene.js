@@ -5,7 +5,7 @@ import { priorityOf, standingOf } from "../crew.js";
 import { escortOf } from "../driving.js";
 import { kindOf } from "../links.js";
 import { isSpread } from "../whereabouts.js";
-import { distance_m, lasting, MODES, shortened, within } from "../words.js";
+import { called, distance_m, lasting, MODES, shortened, within } from "../words.js";
 import { placeSigns } from "./apart.js";
 import { outlined } from "./floor.js";
 import { drawGround, drawIntention } from "./intentions.js";
@@ -275,7 +275,7 @@ function markPerson(context, colours, moment, person, at) {
   const [spread, isInOneRoom] = [isSpread(person), (person.estimate?.rooms.length ?? 0) <= 1];
   const fresh = age_s < FRESH_S && (person.within_m ?? 0) < PLACE_M && isInOneRoom;
   if (!spread) drawPerson(context, at, colours, fresh);
-  const words = [shortened(person.name, 18), spread ? "somewhere in this region" : ""];
+  const words = [shortened(called(person.name), 18), spread ? "somewhere in this region" : ""];
   let colour = colours.person;
   if (moment.isCrew) {
     const [{ standing, note }, hasCalled] = [standingOf(person), priorityOf(moment, person.name) === "mayday"];
