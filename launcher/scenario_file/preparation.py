@@ -30,6 +30,7 @@ from agents.mission import (
     Wandering,
 )
 from agents.peer.composition import Casting
+from agents.policies import constants
 from agents.policies.loading import OWN_POLICY, policy_of
 from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
@@ -217,13 +218,13 @@ def rehearse_planning(mission: Mission, casting: Casting) -> str:
 
 def _check_cells(file: Path, mission: Mission, environment: Environment) -> None:
     """Raise if the map has too many cells, before minutes are spent on them."""
-    from agents.thesis.deployments.deployment_planner import MOST_TO_PLAN_ON, remedy_for  # only the thesis uses cells
+    cells, most = forecast_cells(environment, mission.decomposition).cells, constants.DEPLOYMENTS.chain.most_cells
+    if cells > most:
+        from agents.thesis.deployments.deployment_planner import remedy_for  # only the thesis plans on cells
 
-    cells = forecast_cells(environment, mission.decomposition).cells
-    if cells > MOST_TO_PLAN_ON:
         raise ScenarioFault(
             f"{file}: map: {environment.name!r} has about {cells:,} {mission.decomposition} cells, and at most "
-            f"{MOST_TO_PLAN_ON:,} can be planned on: {remedy_for(mission.decomposition)}, or use placements on points"
+            f"{most:,} can be planned on: {remedy_for(mission.decomposition)}, or use placements on points"
         )
 
 

@@ -217,6 +217,7 @@ def test_a_base_in_a_smaller_part_of_a_grid_is_where_the_mission_is(write: Write
 
 def test_too_many_cells_are_said_of_the_scenario(write: Write, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(constants, "DEPLOYMENTS", replace(DEPLOYMENTS, chain=replace(DEPLOYMENTS.chain, most_cells=3)))
+    monkeypatch.setattr("launcher.scenario_file.preparation._check_cells", lambda *_: None)  # as if forecast too low
     file = write(GOOD + CELLS)
     with pytest.raises(
         ScenarioFault, match=r"inflection cells, and at most 3 .* or use placements on points"
