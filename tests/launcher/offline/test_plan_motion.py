@@ -68,7 +68,7 @@ def test_words_and_pictures_of_a_motion(tmp_path: Path) -> None:
     assert result.exit_code == 0, result.output
     assert "  certified base, person, " in result.stdout
     assert "stay connected, and no discs overlap, even if robots are late" in result.stdout
-    for name in ("agent", "robot 4"):
+    for name in ("person", "robot 4"):
         assert f"  {name:9} " in result.stdout
     assert f"Diagram: {files[1]}" in result.stdout
     assert "<!-- lines of sight before -->" in files[0].read_text(encoding="utf-8")
