@@ -48,7 +48,7 @@ PAGES: Final = (
         (election_states.Standing.RESTING, election_states.Standing.OBSERVING),
     ),
     Page(
-        "topology.md",
+        "election.md",
         "protocol/tree/negotiation_states.py",
         topology_states.TRANSITIONS,
         (topology_states.Phase.IDLE,),

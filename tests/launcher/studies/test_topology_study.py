@@ -12,7 +12,7 @@ from launcher.studies.topology.study import METHODS, MissionOutcome, live_throug
 from tests.launcher.simulation.test_simulation import CORNER, around_the_corner
 from tests.places import ROOT
 
-PAGE = ROOT / "docs" / "topology.md"
+PAGE = ROOT / "docs" / "election.md"
 
 
 def test_a_mission_is_lived_through_and_counted() -> None:
