@@ -1,7 +1,8 @@
-"""A mission: the checked, complete form of a scenario, which all peers share.
+"""A mission: the checked, complete form of a scenario, as it is stored.
 
 The launcher writes it to ``runs/<name>/mission.json`` before it starts any process. Each process reads it and finds
-itself in the roster. The simulation builds the same roles from the same struct.
+itself in the roster. The simulation builds the same roles from the same struct. The components of a peer never see it:
+they get the small values of a briefing (:func:`brief`).
 """
 
 from __future__ import annotations
@@ -9,16 +10,21 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Iterable
 from pathlib import Path
-from typing import Annotated, Any, Final, Literal, TypeAlias
+from typing import TYPE_CHECKING, Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
 
+from agents.briefing import CHARGE_S, MATCHED_M, Briefing, Person, PlanningChoices, Ranging, Rates, RobotTraits, Team
+from agents.plug_ins import DriverChoice, PolicyChoice
 from agents.simulated.person.manners import Manners
 from planning.radio.radio_model import RadioModel
 from planning.world.door_radii import DoorRadii
 from protocol.carrying.channels import ChannelKind
 from protocol.election.roster import Roster
 from protocol.messages import Name, Point, RoleName, TreeMethod
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
 
 
 class RosterEntry(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -32,7 +38,7 @@ class RosterEntry(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
 
 
 class Scripted(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="script"):
-    """The agent visits these goals in order, then stays."""
+    """The person visits these goals in order, then stays."""
 
     goals: tuple[Point, ...]
     pause_s: float = 2.0
@@ -42,7 +48,7 @@ class Scripted(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 
 
 class Wandering(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="wander"):
-    """The agent explores: goals within its line of sight or just around a visible corner (thesis §4.4.2)."""
+    """The person explores: goals in line of sight or just around a visible corner (thesis §4.4.2)."""
 
     around_corner_share: float = 0.5
     """Share of goals that lie just around a visible corner; the others are in line of sight."""
@@ -51,14 +57,14 @@ class Wandering(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
 
 
 class Touring(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="tour"):
-    """The agent visits far rooms at random, by shortest paths (:mod:`agents.simulated.person.tour`)."""
+    """The person visits far rooms at random, by shortest paths (:mod:`agents.simulated.person.tour`)."""
 
     pause_s: float = 2.0
     start_after_s: float = 3.0
 
 
 class Evading(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="evade"):
-    """The agent goes where nobody of the team sees it (:mod:`agents.simulated.person.evasion`)."""
+    """The person goes where nobody of the team sees them (:mod:`agents.simulated.person.evasion`)."""
 
     pause_s: float = 0.0
     start_after_s: float = 3.0
@@ -67,7 +73,7 @@ class Evading(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 class Accompanying(
     msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="accompany"
 ):
-    """The agent stays with another person of the crew (:mod:`agents.simulated.person.company`)."""
+    """The person stays with another one of the crew (:mod:`agents.simulated.person.company`)."""
 
     person: str
     pause_s: float = 0.0
@@ -75,14 +81,14 @@ class Accompanying(
 
 
 class OnDemand(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="goals"):
-    """The agent waits for goals from operators. The other behaviours obey these too, and then resume."""
+    """The person waits for goals from operators. The other behaviours obey these too, and then resume."""
 
 
 class Replay(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="replay"):
-    """The agent walks a recorded track, and takes no goals."""
+    """The person walks a recorded track, and takes no goals."""
 
     track: tuple[tuple[float, float, float], ...]
-    """Mission time, x, y; evenly in between. Free of walls, and no faster than the agent."""
+    """Mission time, x, y; evenly in between. Free of walls, and no faster than the person."""
 
 
 Behaviour: TypeAlias = Scripted | Wandering | Touring | Evading | Accompanying | OnDemand | Replay
@@ -132,7 +138,7 @@ class SimulatedFaults(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_
     """What the built-in radio does besides its noise, whatever the team is told."""
 
     bias_m: dict[str, float] = {}
-    """By peer: its ranges read so much too long; of the agent: all ranges to it."""
+    """By peer: its ranges read so much too long; of a person: all ranges to that person."""
     scale: dict[str, float] = {}
     """By peer: measured metres per true metre."""
     through_walls: bool = False
@@ -144,87 +150,16 @@ class SimulatedFaults(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_
     outlier_m: float = 2.0
 
 
-class RangingModel(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """How peers measure the distance to the agent, and how far their clocks can differ."""
+class RangingModel(Ranging, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """What the team knows of its ranging radios, and what the built-in ones truly do."""
 
-    rate_hz: float = 4.0
-    """Rate at which each robot and the base station measure."""
-    bound_m: float = 0.2
-    """Greatest error of a range that peers assume."""
     noise_m: float = 0.1
     """Greatest actual error of the built-in radio, uniformly distributed; at most ``bound_m``."""
-    clock_bound_s: float = 0.05
-    """Greatest difference between the clocks of any two peers."""
-    through_walls: bool = False
-    """Whether the radio answers through walls, so that an answer proves no sight. The team also finds this out."""
-    needs_sight: bool = False
-    """Whether walls are known to stop it. Else the team allows for ranges through them until it has found that out."""
-    outliers: float = 0.05
-    """Share of ranges that may be wrong by any amount before the team doubts ``bound_m``."""
-    bias_m: dict[str, float] = {}
-    """By peer: its ranges are known to read so much too long. ``agent``: all ranges to it are, besides that."""
-    scale: dict[str, float] = {}
-    """By peer: measured metres per true metre, if known."""
     simulated: SimulatedFaults = SimulatedFaults()
 
-    def corrected(self, peer: str, range_m: float, bound_m: float, to_agent: bool = True) -> tuple[float, float]:
-        """A peer's range and its bound without the known bias and scale, metres; to the agent, or to a team member."""
-        bias_m, scale = self.bias_m.get(peer, 0.0), self.scale.get(peer, 1.0)
-        if to_agent:
-            bias_m += self.bias_m.get("agent", 0.0)
-        if (bias_m, scale) == (0.0, 1.0):
-            return range_m, bound_m
-        return max(0.0, (range_m - bias_m) / scale), bound_m / min(1.0, scale)
-
-
-class DriverChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Whose code moves a robot's body (:mod:`agents.hardware.loading`)."""
-
-    driver: str
-    """``package.module:Class``, or the short name of a built-in driver."""
-    options: dict[str, Any] = {}
-    """Arguments of the class, besides the robot's name."""
-    folder: str = ""
-    """Where modules are looked for after the Python path: the folder of the scenario. In a file it is relative to that
-    file's folder (:func:`read_mission`)."""
-    state: str = ""
-    """Stands for its files, of which other hosts have copies; empty if there are none."""
-
-
-FORESIGHT: Final = "foresight"
-"""Name of Sightline's own policy."""
-
-
-class PolicyChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Somebody else's rule for who stands where (:mod:`agents.policies`)."""
-
-    policy: str
-    """``package.module:Class``, or the short name of a built-in policy."""
-    folder: str = ""
-    """As that of a :class:`DriverChoice`."""
-    state: str = ""
-    """As that of a :class:`DriverChoice`."""
-
-
-class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
-    """All that a planner knows of a robot's body. The fields are those of :class:`Mission`."""
-
-    radius_m: float
-    speed_m_s: float
-    pose_error_m: float = 0.0
-    tracking_error_m: float = 0.0
-    braking_s: float = 0.0
-    braking_m: float = 0.0
-
-
-MATCHED_M: Final = 0.1
-"""Greatest error of a pose across the walls nearby, when a scan has been laid onto them."""
 
 SCANNED_M: Final = 0.16
 """Least margin of robots with scanners: the outlines that they scan are not exact."""
-
-CHARGE_S: Final = 1800.0
-"""Time that an empty battery takes to charge, unless the scenario gives it."""
 
 
 def margin_of(pose_error_m: float, tracking_error_m: float, *, scanner: bool, pose_noise_m: float = 0.0) -> float:
@@ -238,7 +173,7 @@ def margin_of(pose_error_m: float, tracking_error_m: float, *, scanner: bool, po
 
 
 class RobotBuild(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """One robot of a mixed fleet. The fields without a meaning here are those of :class:`Mission`."""
+    """One robot. The fields without a meaning here are those of :class:`Mission`."""
 
     robot_radius_m: float
     robot_speed_m_s: float
@@ -264,6 +199,11 @@ class RobotBuild(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
         """How far its body may be from its path."""
         return margin_of(self.pose_error_m, self.tracking_error_m, scanner=self.scanner, pose_noise_m=self.pose_noise_m)
 
+    @property
+    def clear_radius_m(self) -> float:
+        """Its radius and its margin."""
+        return self.robot_radius_m + self.margin_m
+
 
 _GREATEST: Final = (
     "robot_radius_m", "robot_speed_m_s", "pose_error_m", "pose_noise_m", "pose_jump_m", "tracking_error_m", "slip",
@@ -273,7 +213,7 @@ _GREATEST: Final = (
 
 
 class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Everything that the peers of a team must agree on."""
+    """Everything that the processes of a team must agree on, and what a simulation needs besides."""
 
     team: Name
     map_path: str
@@ -304,7 +244,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """What links cost: as they are in :mod:`planning.placements.placement_graph`, or in
     :mod:`planning.radio.radio_weights`."""
     redundancy: int = 1
-    """2: spares make a second way to the agent, which shares no relay with the chain."""
+    """2: spares make a second chain to the person, which shares no relay with the chain."""
     search: Literal["chain", "exact", "one-edge", "fixed"] = "chain"
     """How the leader finds chains (:mod:`agents.thesis.deployments.proposals`)."""
     policy: PolicyChoice | None = None
@@ -317,12 +257,12 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """After so long without a leader, robots go back the way that they have come
     (:mod:`agents.thesis.stages.retreat`)."""
     leave_chain_to_find: bool = True
-    """Whether robots leave the chain to look for an agent that has been lost for long
+    """Whether robots leave the chain to look for a person who has been lost for long
     (:mod:`agents.policies.search_party`)."""
     topology: TreeMethod = "optimum"
     """How the leader finds the trees that it proposes (:mod:`agents.team.topology`)."""
     announces: bool = True
-    """Whether the agent announces its position and goal; otherwise it only answers ranging."""
+    """Whether the person announces position and goal, or only answers ranging."""
     ranging: RangingModel = RangingModel()
     radio: RadioModel = RadioModel()
     """How messages pass from peer to peer: in simulation, and in runs on one machine."""
@@ -352,8 +292,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     braking_m: float = 0.0
     """How far it gets at most meanwhile."""
     agent_simulated: bool = True
-    """Whether a process plays the agent. Otherwise it is a person without a program: only the radios of drivers range
-    it, and nobody knows where it truly is."""
+    """Whether a process plays the person. Otherwise the person is real: only the radios of drivers range them, and
+    nobody knows their true position."""
     agent_device: bool = False
     """Whether a real person carries a peer, which takes advice and data."""
     heeds: bool = False
@@ -370,8 +310,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     meeting: str = ""
     """Endpoint at which the launcher of the run hears those of other hosts; empty: all peers run on one machine."""
     crew: dict[str, PersonTraits] = {}
-    """Name → traits of each person, if the scenario names its persons. The fields above that describe the agent then
-    hold for all of them (:meth:`with_crew`), and :meth:`for_person` gives those of one."""
+    """Name → traits of each person, if the scenario names its persons. The fields above that describe the person then
+    hold for all of them (:meth:`with_crew`), and :attr:`person_traits` has those of each."""
     ranges: bool = True
     """Whether robots have ranging radios. The base station always has one."""
     battery_s: float | None = None
@@ -382,12 +322,12 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Share of a full charge that it has at the start."""
     fleet: dict[str, RobotBuild] = {}
     """Name → build of each robot, if the robots differ. The fields above that describe a robot then hold for all of
-    them (:meth:`with_fleet`), and :meth:`for_robot` gives those of one."""
+    them (:meth:`with_fleet`), and :meth:`build_of` gives those of one."""
     fleet_margin_m: float | None = None
-    """The greatest margin in the fleet, where the fields above are about the whole fleet."""
+    """The greatest margin in a mixed fleet."""
     door_margin_m: float | None = None
     """A robot's margin towards walls in narrow doors (:mod:`planning.world.door_radii`); None: it needs its whole
-    margin. In a mixed fleet, ask the view of one robot."""
+    margin. In a mixed fleet, each build has its own."""
 
     def entry(self, name: str) -> RosterEntry:
         """Roster entry of a peer. Raises KeyError if there is none."""
@@ -419,48 +359,29 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     @property
     def margin_m(self) -> float:
-        """How far a robot's body may be from its way."""
+        """How far any robot's body may be from its path."""
         if self.fleet_margin_m is not None:
             return self.fleet_margin_m
         return margin_of(self.pose_error_m, self.tracking_error_m, scanner=self.scanner, pose_noise_m=self.pose_noise_m)
 
     @property
-    def steers_by_walls(self) -> bool:
-        """Whether a robot's margins rely on its scanner to correct its pose."""
-        return self.scanner and (self.pose_error_m > MATCHED_M or self.door_margin_m is not None)
-
-    @property
-    def sight_margin_m(self) -> float:
-        """How far planned links keep from walls: the greatest margin of the team, also in the view of one robot."""
-        return max((one.margin_m for one in self.fleet.values()), default=self.margin_m)
-
-    @property
-    def least_speed_m_s(self) -> float:
-        """The speed of the slowest robot of the team."""
-        return min((one.robot_speed_m_s for one in self.fleet.values()), default=self.robot_speed_m_s)
-
-    @property
     def clear_radius_m(self) -> float:
-        """Radius that is kept clear about a robot's place on its way: its disc is in there, wherever in its margin."""
+        """The radius that is kept clear around any robot's position on its path."""
         return self.robot_radius_m + self.margin_m
 
     @property
     def door_radii(self) -> DoorRadii:
-        """How near to walls the paths of the team's robots may lead; the same in the view of one robot."""
-        robots: Iterable[RobotBuild | Mission] = self.fleet.values() or [self]
-        return DoorRadii.of((one.robot_radius_m, one.margin_m, one.door_margin_m) for one in robots)
+        """How near to walls the paths of the team's robots may lead."""
+        return brief(self).team.door_radii
 
-    @property
-    def robot_traits(self) -> RobotTraits:
-        """The traits that all robots of the roster have; in a mixed fleet, ask the view of one robot."""
-        return RobotTraits(
-            radius_m=self.robot_radius_m,
-            speed_m_s=self.robot_speed_m_s,
-            pose_error_m=self.pose_error_m,
-            tracking_error_m=self.tracking_error_m,
-            braking_s=self.braking_s,
-            braking_m=self.braking_m,
-        )
+    def build_of(self, name: str) -> RobotBuild:
+        """The build of a robot. Any other name gets the mission's own fields, which hold for all robots."""
+        fields = (field for field in RobotBuild.__struct_fields__ if field != "ranging_errors_m")
+        return self.fleet.get(name) or RobotBuild(**{field: getattr(self, field) for field in fields})
+
+    def ranging_errors_m(self, name: str) -> tuple[float, float]:
+        """The stated bound and the true noise of a voter's ranges, metres."""
+        return self.build_of(name).ranging_errors_m or (self.ranging.bound_m, self.ranging.noise_m)
 
     def with_fleet(self, fleet: dict[str, RobotBuild]) -> Mission:
         """The same mission for these robots, which are on its roster.
@@ -480,25 +401,6 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             charge=min(one.charge for one in builds),
         )
 
-    def for_robot(self, name: str) -> Mission:
-        """The mission as if all robots were like this one; for all code that is about one robot's own body.
-
-        The view keeps :attr:`fleet`, so it gives the views of the other robots too. Any other name than that of a robot
-        gets the values of :meth:`with_fleet`, which hold for all.
-        """
-        if name not in self.fleet:
-            return self.with_fleet(self.fleet) if self.fleet and self.fleet_margin_m is None else self
-        fields = msgspec.structs.asdict(self.fleet[name])
-        if (errors_m := fields.pop("ranging_errors_m")) is not None:
-            fields["ranging"] = msgspec.structs.replace(self.ranging, bound_m=errors_m[0], noise_m=errors_m[1])
-        return msgspec.structs.replace(self, **fields, fleet_margin_m=None)
-
-    def with_robots(self, traits: RobotTraits) -> Mission:
-        """The same mission for robots with other traits."""
-        fields = msgspec.structs.asdict(traits)
-        fields["robot_radius_m"], fields["robot_speed_m_s"] = fields.pop("radius_m"), fields.pop("speed_m_s")
-        return msgspec.structs.replace(self, **fields)
-
     @property
     def routers(self) -> dict[str, Point]:
         """Relays that are no robots, and no processes either: name → where it stands."""
@@ -512,7 +414,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     @property
     def processes(self) -> tuple[RosterEntry, ...]:
-        """The peers that are processes: all, but for an agent without a program."""
+        """The peers that are processes: all, but for a real person without a device."""
         peerless = {name for name, one in self.person_traits.items() if not (one.simulated or one.device)}
         return tuple(entry for entry in self.roster if entry.name not in peerless)
 
@@ -545,7 +447,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     @property
     def tracked_agent(self) -> RosterEntry:
-        """The one tracked agent; of a crew, the first."""
+        """The first person."""
         return next(entry for entry in self.roster if entry.role == "tracked_agent")
 
     @property
@@ -568,8 +470,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     def with_crew(self, crew: dict[str, PersonTraits]) -> Mission:
         """The same mission for these persons, who are on its roster.
 
-        The fields that describe the agent get the greatest speed and radius. The agent announces if all persons do,
-        and is simulated, carries a device or heeds if any does.
+        The fields that describe the person get the greatest speed and radius. ``announces`` holds if it does for all
+        persons, and ``agent_simulated``, ``agent_device`` and ``heeds`` hold if they do for any.
         """
         everybody, first = crew.values(), next(iter(crew.values()))
         return msgspec.structs.replace(
@@ -587,21 +489,85 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             says=tuple(remark for one in everybody for remark in one.says),
         )
 
-    def for_person(self, name: str) -> Mission:
-        """The mission as if this person of the crew were the only one; for all code that is about one person.
-
-        The known bias of that person's radio is listed under ``agent``. Raises KeyError if the crew has no such person.
-        """
-        if not self.crew:
-            return self
-        bias_m = self.ranging.bias_m
-        ranging = msgspec.structs.replace(self.ranging, bias_m=bias_m | {"agent": bias_m.get(name, 0.0)})
-        return msgspec.structs.replace(self.with_crew({name: self.crew[name]}), ranging=ranging)
-
     @property
     def robots(self) -> tuple[RosterEntry, ...]:
         """The robots, in roster order."""
         return tuple(entry for entry in self.roster if entry.role == "robot")
+
+
+def brief(mission: Mission | Briefing) -> Briefing:
+    """What the peers are told of a mission. A briefing is returned as it is.
+
+    Raises:
+        RosterFault: the roster is invalid.
+    """
+    from agents.radio import Radio  # it needs numpy, which commands that only print do not load
+
+    if isinstance(mission, Briefing):
+        return mission
+    robots = {robot.name: _traits_of(mission, robot.name) for robot in mission.robots}
+    has_driver = any(one.has_driver for one in robots.values())
+    team = Team(
+        base=mission.base_station.name,
+        robots=robots,
+        persons={one.name: _person_of(mission, one) for one in mission.persons},
+        starts={entry.name: entry.start for entry in mission.roster},
+        peers=tuple(entry.name for entry in mission.processes),
+        voters=mission.voters,
+        envelope=msgspec.structs.replace(
+            _traits_of(mission, ""), fixed_margin_m=mission.margin_m, has_driver=has_driver
+        ),
+        nodes_per_robot=mission.nodes,
+    )
+    radio = Radio(
+        model=mission.radio, routers=mission.routers, is_relayed=mission.is_relayed,
+        weighs_links=mission.weights == "radio", margin_m=mission.margin_m,
+    )  # fmt: skip
+    return Briefing(
+        team=team,
+        rates=Rates(**_take(mission, Rates.__dataclass_fields__)),
+        ranging=Ranging(**_take(mission.ranging, Ranging.__struct_fields__)),
+        radio=radio,
+        planning=PlanningChoices(**_take(mission, PlanningChoices.__dataclass_fields__)),
+        channels=mission.channels,
+        seed=mission.seed,
+    )
+
+
+def _take(value: object, fields: Iterable[str]) -> dict[str, Any]:
+    return {field: getattr(value, field) for field in fields}
+
+
+def _traits_of(mission: Mission, robot: str) -> RobotTraits:
+    build = mission.build_of(robot)
+    return RobotTraits(
+        radius_m=build.robot_radius_m,
+        speed_m_s=build.robot_speed_m_s,
+        fixed_margin_m=build.margin_m if build.scanner else None,
+        range_bound_m=mission.ranging_errors_m(robot)[0],
+        has_driver=robot in mission.drivers,
+        **_take(build, ("pose_error_m", "tracking_error_m", "braking_s", "braking_m", "door_margin_m")),
+        **_take(build, ("scanner", "ranges", "battery_s", "charge_s")),
+    )
+
+
+def _person_of(mission: Mission, entry: RosterEntry) -> Person:
+    is_named, traits = entry.name in mission.crew, mission.person_traits[entry.name]
+    return Person(
+        name=entry.name,
+        is_named=is_named,
+        start=entry.start,
+        range_bias_m=mission.ranging.bias_m.get(entry.name if is_named else "agent", 0.0),
+        **_take(traits, ("radius_m", "speed_m_s", "announces", "simulated", "priority", "enters_s", "leaves_s")),
+    )
+
+
+def needs_referee(mission: Mission, true_floor: Environment | None) -> bool:
+    """Whether no peer can know which links truly hold, so that the review has to add them to the recording.
+
+    The contact of each named person is always judged there.
+    """
+    return bool(mission.crew) or not mission.announces or true_floor is not None or mission.radio.model == "path-loss"
 
 
 def read_mission(file: Path) -> Mission:

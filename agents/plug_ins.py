@@ -8,11 +8,42 @@ from dataclasses import dataclass
 from importlib import import_module
 from typing import Any, Final
 
+import msgspec
+
 EXTRAS: Final[Mapping[str, str]] = {
     "cyclonedds": "pip install 'cyclonedds>=11.0.1'",
     "pytak": "pip install 'pytak>=7.6'",
 }
 """Modules that only some need, and the command that installs them."""
+
+
+class DriverChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """Whose code moves a robot's body (:mod:`agents.hardware.loading`)."""
+
+    driver: str
+    """``package.module:Class``, or the short name of a built-in driver."""
+    options: dict[str, Any] = {}
+    """Arguments of the class, besides the robot's name."""
+    folder: str = ""
+    """Where modules are looked for after the Python path: the folder of the scenario. In a file it is relative to that
+    file's folder (:func:`agents.mission.read_mission`)."""
+    state: str = ""
+    """Stands for its files, of which other hosts have copies; empty if there are none."""
+
+
+FORESIGHT: Final = "foresight"
+"""Name of Sightline's own policy."""
+
+
+class PolicyChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """The policy that decides who stands where (:mod:`agents.policies`)."""
+
+    policy: str
+    """``package.module:Class``, or the short name of a built-in policy."""
+    folder: str = ""
+    """As that of a :class:`DriverChoice`."""
+    state: str = ""
+    """As that of a :class:`DriverChoice`."""
 
 
 class UnfitPlugIn(ValueError):

@@ -5,7 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from agents.mission import Mission, OnDemand, RosterEntry
+from agents.mission import Mission, OnDemand, RosterEntry, brief
+from agents.simulated.person.passing import Passing
+from agents.simulated.person.tracked_agent import TrackedAgent
+from agents.steering.body import SteeredBody
+from agents.steering.hazards import HazardFinder
 from protocol.messages import Point
 
 WHOLE_DEPLOYMENTS = {"search": "exact"}
@@ -44,3 +48,28 @@ def make_mission(base: Point, agent: Point, robots: Sequence[Point], **settings:
         *(RosterEntry(name=f"robot{number}", role="robot", start=start) for number, start in enumerate(robots, 1)),
     )
     return Mission(**{**ordinary, "roster": roster, **settings})
+
+
+def steered_body(mission, wheels=None):
+    """The body of the mission's first robot."""
+    told = brief(mission)
+    return SteeredBody.of(told.team.robots["robot1"], told.team.door_radii, told.rates, wheels)
+
+
+def hazard_finder(mission, source):
+    """What finds the hazards of the mission's first person for its first robot."""
+    told = brief(mission)
+    robot, person = told.team.robots["robot1"], told.team.first_person
+    return HazardFinder(robot, person, told.ranging, source, None, has_shadows=told.radio.is_relayed)
+
+
+def passing_of(mission, floor, free):
+    """What gets the mission's simulated person past robots."""
+    return Passing(mission.person_traits["agent"], brief(mission).team, floor, free)
+
+
+def walker_of(mission, free, routes, routine, passing):
+    """The mission's simulated person."""
+    return TrackedAgent(
+        mission.person_traits["agent"], brief(mission).rates, mission.seed, free, routes, routine, passing
+    )

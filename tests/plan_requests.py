@@ -11,12 +11,12 @@ def make_request(casting, onset, path=(), *, region=None, links=None, **fields):
 
     ``links`` are fields of the link model, and ``fields`` those of the request.
     """
-    roadmap, mission = casting.roadmap, casting.roadmap.mission
+    roadmap, chains = casting.roadmap, casting.roadmap.briefing.planning.redundancy
     return PlanRequest(
         world=roadmap.world,
         links=replace(roadmap.links, **links or {}),
-        targets=(Target(name="agent", announced_path=tuple(path), region=region, chains=mission.redundancy),),
-        robots={robot.name: mission.robot_traits for robot in mission.robots},
+        targets=(Target(name="agent", announced_path=tuple(path), region=region, chains=chains),),
+        robots=roadmap.team.robots,
         onset=onset,
         **fields,
     )

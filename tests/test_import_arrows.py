@@ -86,7 +86,7 @@ MAY_USE = {
     " planning/environment planning/world protocol protocol/buses protocol/carrying"
     " protocol/credentials protocol/election protocol/messages protocol/relaying",
     "agents/simulated": "agents agents/hardware agents/sensing agents/situation agents/team planning/environment"
-    " planning/paths planning/world protocol protocol/carrying protocol/messages",
+    " planning/paths planning/radio planning/world protocol protocol/carrying protocol/messages",
     "agents/thesis": "agents agents/hardware agents/leading agents/policies agents/steering agents/team"
     " estimation/exact_sets planning/cells planning/certificate planning/environment"
     " planning/links planning/motion planning/paths planning/placements planning/radio"
@@ -94,7 +94,7 @@ MAY_USE = {
     " protocol/election protocol/messages protocol/tree",
     # Beside its folders, launcher has the command line, the Python API, and how it words things.
     "launcher": "maps launcher launcher/commands launcher/scenario_file launcher/review launcher/simulation"
-    " launcher/pages planning/map_files protocol/messages",
+    " launcher/pages planning/map_files protocol protocol/messages",
     "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
     "launcher/starter": "launcher launcher/scenario_file agents agents/hardware planning/* protocol/messages",
     "launcher/hosts": "agents/peer agents/simulated"
@@ -119,7 +119,8 @@ MAY_USE = {
     " protocol/tree agents/situation",
     "launcher/simulation": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment"
     " planning/radio protocol protocol/*",
-    "launcher/rules": "launcher/scenario_file launcher/simulation launcher/trace agents agents/* protocol protocol/*",
+    "launcher/rules": "launcher launcher/scenario_file launcher/simulation launcher/trace agents agents/* protocol"
+    " protocol/*",
     "launcher/review": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment protocol/*"
     " planning/links planning/map_files planning/radio planning/world",
     "launcher/pages": "launcher launcher/trace launcher/review agents agents/team planning/environment"
@@ -135,6 +136,7 @@ MAY_USE = {
 """Folder → folders that all files below it may import from besides their own. ``x/*``: any in x."""
 
 EXCEPT = {
+    "agents/former_classes.py": "offers classes of several rooms under their former names",
     "planning/warm_up.py": "runs kernels of every room",
     "estimation/warm_up.py": "runs kernels of every room",
 }

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from agents.briefing import Briefing
 from agents.hardware.guarded import FIRST_S, GuardedDriver
-from agents.mission import Mission
 from protocol.messages import Point
 
 
@@ -17,13 +17,13 @@ class BaseRadio(GuardedDriver):
     """Takes the base station's ranges from a user's driver, and checks them.
 
     Args:
-        mission: names, rates, and the place of the base station.
+        briefing: has the names of the team, the rates, and the position of the base station.
         name: of the base station.
         build: makes the driver, which happens in its own thread.
     """
 
-    def __init__(self, mission: Mission, name: str, build: Callable[[], Any]) -> None:
-        super().__init__(mission, name, build)
+    def __init__(self, briefing: Briefing, name: str, build: Callable[[], Any]) -> None:
+        super().__init__(briefing, name, build)
         self.lost = False  # never: it is where the mission says
 
     def follow(self, way: Sequence[Point], speed_m_s: float, for_s: float) -> None:

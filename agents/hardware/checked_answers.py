@@ -6,8 +6,8 @@ import math
 from collections.abc import Collection, Mapping
 from typing import Any, Final
 
+from agents.briefing import Ranging, Team
 from agents.driver import Pose, Ranged
-from agents.mission import Mission
 from protocol.messages import Point
 
 AGENT: Final = "agent"
@@ -102,22 +102,23 @@ class RangeCheckpoint:
     """Lets through ranges that can be, no more than the mission allows.
 
     Args:
-        mission: names, and the rate of ranges.
+        team: has the names that ranges may go to.
+        ranging: has the rate of ranges.
         name: of the robot.
     """
 
-    def __init__(self, mission: Mission, name: str) -> None:
-        self._name, self._is_crew = name, bool(mission.crew)
-        self._speeds_m_s = {person: traits.speed_m_s for person, traits in mission.person_traits.items()}
-        self._known = frozenset(mission.voters.voters) - {name}
-        self._rate_hz = mission.ranging.rate_hz
+    def __init__(self, team: Team, ranging: Ranging, name: str) -> None:
+        self._name = name
+        self._speeds_m_s = {person: traits.speed_m_s for person, traits in team.persons.items()}
+        self._known = frozenset(team.voters.voters) - {name}
+        self._rate_hz = ranging.rate_hz
         self._credits, self._checked_s = dict.fromkeys(self._speeds_m_s, 1.0), math.nan
 
     def check(self, answer: Any, place: Point, now_s: float) -> tuple[list[Ranged], str]:
         """The ranges of an answer, and what is wrong with the first that is none.
 
         The bound of a range to a person grows by what that person can have walked since the last call. Such a range
-        names the person in ``to`` only in a crew.
+        always names the person in ``to``.
 
         Args:
             answer: of :meth:`agents.driver.Driver.ranges`.
@@ -141,7 +142,7 @@ class RangeCheckpoint:
             elif self._credits[checked.to] >= 1.0 - 1e-9:
                 self._credits[checked.to] -= 1.0
                 bound_m = checked.bound_m + self._speeds_m_s[checked.to] * max(passed_s, checked.age_s)
-                taken.append(Ranged(checked.anchor, checked.range_m, bound_m, checked.to if self._is_crew else ""))
+                taken.append(Ranged(checked.anchor, checked.range_m, bound_m, checked.to))
         return taken[::-1], wrong
 
     def _check_one(self, answer: Any, place: Point) -> Ranged | Wrong:

@@ -28,6 +28,7 @@ from dataclasses import dataclass, fields, replace
 from time import monotonic
 from typing import Any, Final, NamedTuple, cast
 
+from agents.briefing import Briefing
 from agents.driver import Battery, ClockedDriver, Driver, Pose, Ranged, patience_s
 from agents.hardware.call_thread import CallThread
 from agents.hardware.checked_answers import (
@@ -50,7 +51,6 @@ from agents.hardware.pose_judge import PoseJudge
 from agents.hardware.scanned import Scanned
 from agents.hardware.troubles import Troubles
 from agents.hardware.wheel_limits import WheelLimits
-from agents.mission import Mission
 from agents.records import LogLine, Mishap
 from agents.wording import describe_place
 from planning.environment import Environment
@@ -112,24 +112,26 @@ class GuardedDriver:
     """Checks all that a driver says. For its peer it is a ``WayDriver``, and may be a ``VelocityDriver``.
 
     Args:
-        mission: names, speeds, rates and errors.
+        briefing: has the robot's traits, the names of the team, and the rates.
         name: of the robot.
         build: makes the driver, which happens in its own thread.
         plan: the map by which scans judge the pose; None if there is none.
     """
 
     def __init__(
-        self, mission: Mission, name: str, build: Callable[[], Driver], plan: Environment | None = None
+        self, briefing: Briefing, name: str, build: Callable[[], Driver], plan: Environment | None = None
     ) -> None:
+        team, control_hz = briefing.team, briefing.rates.control_hz
+        robot = team.traits_of(name)
         self.pace = 1.0
         """Share of the commanded speed that is passed on."""
-        self.place: Point = mission.entry(name).start
+        self.place: Point = team.starts[name]
         """Where the body was when it last said so; at first where the mission has it."""
         self.heading_rad: float | None = None
         self.wheel_limits: WheelLimits | None = None
         """What the body can do if it takes velocities. That is settled with its first pose."""
         self._said_limits: Any = None
-        self._stale_s = STALE_PERIODS / mission.control_hz
+        self._stale_s = STALE_PERIODS / control_hz
         self.lost = True
         """Whether nobody knows where the body is now."""
         self.link_qualities: dict[str, float] = {}
@@ -138,18 +140,18 @@ class GuardedDriver:
         """What it has last said of its battery; None if that is long ago."""
         self._battery_s = -math.inf
         self._name, self._build = name, build
-        self._others = frozenset(entry.name for entry in mission.roster) - {name}
+        self._others = frozenset(team.starts) - {name}
         self._driver: Driver | None = None
         self._clocked: ClockedDriver | None = None
         """The same, if it follows a given clock."""
-        self._patience_s, self._virtual = patience_s(mission.control_hz), False
-        self._poses, self._ranges = PoseCheckpoint(mission), RangeCheckpoint(mission, name)
-        self._judge = PoseJudge(plan, mission.pose_error_m)
+        self._patience_s, self._virtual = patience_s(control_hz), False
+        self._poses, self._ranges = PoseCheckpoint(robot), RangeCheckpoint(team, briefing.ranging, name)
+        self._judge = PoseJudge(plan, robot.pose_error_m)
         self._measured: list[Ranged] = []
         self._scan: Scanned | None = None
         self.is_blocked = False
         """Whether the driver says that something keeps the body from going on."""
-        self._near_m = mission.robot_radius_m + mission.margin_m
+        self._near_m = robot.clear_radius_m
         self._built_s = -math.inf
         """When it was last tried to build the driver."""
         self._failed = ""
@@ -164,7 +166,7 @@ class GuardedDriver:
         """None: stand."""
         self._obeys: Future[None] | None = None
         self._troubles = Troubles(name)
-        self._turn = LocalisingTurn(mission, name, self._troubles)
+        self._turn = LocalisingTurn(robot, name, self._troubles)
         self._refusal = ""
         """Why the driver did not turn when it was last asked to."""
 

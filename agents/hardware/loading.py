@@ -8,8 +8,7 @@ from typing import Final, TypeAlias
 
 from agents.driver import Driver
 from agents.hardware.profiles import ROS_2_DRIVER
-from agents.mission import DriverChoice
-from agents.plug_ins import Socket, UnfitPlugIn
+from agents.plug_ins import DriverChoice, Socket, UnfitPlugIn
 
 BUILT_IN: Final[Mapping[str, str]] = {
     "ros2": ROS_2_DRIVER,

@@ -11,11 +11,11 @@ from typing import Final, Protocol, runtime_checkable
 
 import numpy as np
 
+from agents.briefing import RobotTraits
 from agents.driver import Pose
 from agents.hardware.checked_answers import Wrong, checked_pose
 from agents.hardware.scanned import Scanned
 from agents.hardware.troubles import Troubles
-from agents.mission import Mission
 
 TURNS_S: Final = 20.0
 """The longest time that a robot turns: a full turn and a half at 0.5 rad/s."""
@@ -54,21 +54,21 @@ class LocalisingTurn:
     """Decides when a robot turns, and says why it does or does not.
 
     Args:
-        mission: the robot's size and bound.
+        robot: has the size and the bound on errors of the pose.
         name: of the robot.
         troubles: receives the sentences.
     """
 
-    def __init__(self, mission: Mission, name: str, troubles: Troubles) -> None:
+    def __init__(self, robot: RobotTraits, name: str, troubles: Troubles) -> None:
         self.is_unsure = False
         """Whether the last answer was a pose with too large an error."""
         self.settles = False
         """Whether the pose is good enough, but the robot turns on to improve it."""
         self._name, self._troubles = name, troubles
-        self._bound_m, self._clear_m = mission.pose_error_m, mission.robot_radius_m + ROOM_M
+        self._bound_m, self._clear_m = robot.pose_error_m, robot.radius_m + ROOM_M
         self._error_m, self._now_s, self._left_s, self._good_s = math.inf, -math.inf, TURNS_S, math.inf
         self._turns_until_s = -math.inf
-        self._has_scanner, self._scanned_s, self._has_room = mission.scanner, -math.inf, True
+        self._has_scanner, self._scanned_s, self._has_room = robot.scanner, -math.inf, True
         self._first_scan_s = math.inf
         """By when the first scan should have come. It may show that the pose is good."""
         self._failure: tuple[str, float] | None = None

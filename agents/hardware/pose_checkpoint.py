@@ -8,9 +8,9 @@ from __future__ import annotations
 import math
 from typing import Any, Final
 
+from agents.briefing import RobotTraits
 from agents.driver import Pose
 from agents.hardware.checked_answers import Wrong, checked_pose
-from agents.mission import Mission
 from protocol.messages import Point
 
 FASTER: Final = 1.5
@@ -27,11 +27,11 @@ class PoseCheckpoint:
     """Rejects poses that jump, or whose error is larger than the mission allows.
 
     Args:
-        mission: speed and errors of the robots.
+        robot: has the speed and the bound on errors of the pose.
     """
 
-    def __init__(self, mission: Mission) -> None:
-        self._speed_m_s, self._error_m = FASTER * mission.robot_speed_m_s, mission.pose_error_m
+    def __init__(self, robot: RobotTraits) -> None:
+        self._speed_m_s, self._error_m = FASTER * robot.speed_m_s, robot.pose_error_m
         self.known_s = -math.inf
         """Time of the last pose that was believed."""
         self._place: Point = (math.nan, math.nan)

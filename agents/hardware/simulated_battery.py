@@ -47,7 +47,7 @@ class SimulatedBattery:
         """
         if mission.battery_s is None or mission.entry(name).role != "robot" or name in mission.drivers:
             return None
-        own = mission.for_robot(name)
+        own = mission.build_of(name)
         if own.battery_s is None:
             return None
         return cls(own.battery_s, own.charge_s, own.charge if charge is None else charge, mission.base_station.start)

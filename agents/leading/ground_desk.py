@@ -6,7 +6,7 @@ import math
 from collections.abc import Callable, Iterable
 from typing import Final
 
-from agents.mission import Mission
+from agents.briefing import Rates, Team
 from agents.records import LogLine
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Heard, Publish, Record, Woken
@@ -24,7 +24,8 @@ class GroundDesk:
     """Keeps a :class:`~agents.steering.ground_book.GroundBook` for each term, and publishes it each control period.
 
     Args:
-        mission: roster, rates and bodies.
+        team: has the voters, and the robots' traits.
+        rates: of the control loop.
         allegiance: says whether this peer leads.
         orders: has the tasks, and so the right of way.
         held: takes this peer's own messages, which it does not hear.
@@ -35,17 +36,18 @@ class GroundDesk:
 
     def __init__(
         self,
-        mission: Mission,
+        team: Team,
+        rates: Rates,
         allegiance: Allegiance,
         orders: StandingOrders,
         held: HeldGround,
         own_report: Callable[[], GroundReport | None],
     ) -> None:
-        self._mission, self._allegiance, self._orders = mission, allegiance, orders
-        self._held, self._own_report, self._voters = held, own_report, frozenset(mission.voters.voters)
+        self._team, self._needs, self._allegiance, self._orders = team, ground_needs(team, rates), allegiance, orders
+        self._held, self._own_report, self._voters = held, own_report, frozenset(team.voters.voters)
         self._term: Term | None = None
         self._book: GroundBook | None = None
-        self._rhythm, self._granted_s = Rhythm(1.0 / mission.control_hz, 0.0), -math.inf
+        self._rhythm, self._granted_s = Rhythm(1.0 / rates.control_hz, 0.0), -math.inf
         self._own: GroundReport | None = None
         self._unbounded: list[str] = []
         """The robots for which the log says that all others wait."""
@@ -64,7 +66,7 @@ class GroundDesk:
             self._term, self._book, self._own = term, None, None
             if term is not None:
                 authority = Authority(epoch=term.epoch, leader=term.leader, sequence=0)
-                self._book = GroundBook(authority, ground_needs(self._mission), self._mission.voters, now_s)
+                self._book = GroundBook(authority, self._needs, self._team.voters, now_s)
         if term is None or (book := self._book) is None:
             return ()
         if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):

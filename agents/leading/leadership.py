@@ -12,17 +12,17 @@ not know what leading needs.
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Final, Protocol
 
+from agents.briefing import Briefing
 from agents.leading.batteries.relief_desk import ReliefDesk
 from agents.leading.operator_desk import OperatorDesk
 from agents.leading.planner.result import PlanResult
 from agents.leading.request_maker import RequestMaker
 from agents.leading.steered_term import SteeredTerm
-from agents.mission import Mission
 from agents.policies.request import PlanRequest
 from agents.role import Compute, Effect, Event, JobDone
 from agents.situation.alarm_book import Concern
@@ -47,7 +47,7 @@ GRACE_S: Final = 1.5
 
 
 class Planner(Protocol):
-    """The part of ``Planners`` that is used here. Pure, so that jobs can run it."""
+    """The part of a team planner that is used here. Pure, so that jobs can run it."""
 
     def prepare(self) -> None:
         """Build or load all that planning needs."""
@@ -63,13 +63,13 @@ class Leadership:
     """Begins and ends this peer's terms as the leader, and runs their planning jobs.
 
     Args:
-        mission: roster, rates and periods.
+        briefing: has the team, the rates, and the choices for planning.
         allegiance: says whether this peer leads.
         tree: negotiates the team's tree.
         orders: takes this peer's own orders.
         reports: latest reports of the others.
         requests: gathers what this peer believes.
-        planner: plans deployments and motions.
+        planner: returns that of the present map.
         auctioneer: holds an auction before each plan; None: the leader plans alone.
         body: this peer's own body, if it is a robot.
         now_s: the present time.
@@ -81,25 +81,27 @@ class Leadership:
 
     def __init__(
         self,
-        mission: Mission,
+        briefing: Briefing,
         allegiance: Allegiance,
         tree: TeamTree,
         orders: StandingOrders,
         reports: LatestReports,
         requests: RequestMaker,
-        planner: Planner,
+        planner: Callable[[], Planner],
         auctioneer: Auctioneer | None,
         body: OwnBody | None,
         now_s: float,
         relief: ReliefDesk | None = None,
         held: HeldGround | None = None,
     ) -> None:
-        self._mission, self._allegiance, self._tree, self._orders = mission, allegiance, tree, orders
+        self._briefing, self._allegiance, self._tree, self._orders = briefing, allegiance, tree, orders
         self._reports, self._requests, self._planner, self._body = reports, requests, planner, body
         self._complete_by_s = now_s + GRACE_S
         self._auctioneer, self._relief = auctioneer, relief
         self._begin_term = _staged_term() if held is None else partial(SteeredTerm, held=held)
-        self._desk = OperatorDesk(mission, allegiance, reports, planner.object_to)
+        self._desk = OperatorDesk(
+            briefing.team, briefing.planning, allegiance, reports, lambda *asked: planner().object_to(*asked)
+        )
         self._prepared = False
         self._leading: LeaderTerm | SteeredTerm | None = None
         self._asked: LeaderTerm | SteeredTerm | None = None
@@ -140,13 +142,13 @@ class Leadership:
         effects: list[Effect] = []
         if not self._prepared:
             self._prepared = True
-            effects.append(Compute(PREPARING, self._planner.prepare))
+            effects.append(Compute(PREPARING, self._planner().prepare))
         term = self._allegiance.term
         if term is None:
             self._leading = None
         elif self._leading is None or self._leading.term != term:
             self._leading = self._begin_term(
-                self._mission, term, self._allegiance, self._tree, self._orders, self._reports, self._requests,
+                self._briefing, term, self._allegiance, self._tree, self._orders, self._reports, self._requests,
                 self._body, self._desk, now_s=now_s, complete_by_s=self._complete_by_s,
             )  # fmt: skip
         leading = self._leading
@@ -161,7 +163,7 @@ class Leadership:
             if request is not None:
                 self._asked = leading
                 effects += self._requests.explain(request.links)
-                effects.append(Compute(PLANNING, self._planner.plan, (request,)))
+                effects.append(Compute(PLANNING, self._planner().plan, (request,)))
             effects += leading.collect()
         return effects
 

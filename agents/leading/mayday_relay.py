@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Final
 
-from agents.mission import Mission
 from agents.role import Called, Effect, Event, Publish, Woken
 from protocol.messages import Instruction, Mayday
 
@@ -17,7 +16,7 @@ class MaydayRelay:
     """Repeats each call until it is among the leader's instructions. Its body wakes the mind often enough.
 
     Args:
-        mission: has the crew.
+        persons: those whom an instruction can name.
         instructions: returns the instructions that stand.
         tell_own: takes each message, too, as this peer may lead and does not hear itself.
     """
@@ -26,9 +25,12 @@ class MaydayRelay:
     next_s = math.inf
 
     def __init__(
-        self, mission: Mission, instructions: Callable[[], Sequence[Instruction]], tell_own: Callable[[Mayday], None]
+        self,
+        persons: Collection[str],
+        instructions: Callable[[], Sequence[Instruction]],
+        tell_own: Callable[[Mayday], None],
     ) -> None:
-        self._crew, self._instructions, self._tell_own = mission.crew, instructions, tell_own
+        self._crew, self._instructions, self._tell_own = persons, instructions, tell_own
         self._calling: list[str] = []
         self._told_s = -math.inf
 

@@ -16,7 +16,6 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from agents.leading.orders import has_heard
-from agents.mission import Mission
 from protocol.messages import Authority, DeploymentOrder, Plan, Point, Router, State
 
 LONG_S: Final = 8.0
@@ -33,12 +32,13 @@ class NodeDrops:
     """Decides when a relay leaves a node behind.
 
     Args:
-        mission: how many nodes each robot carries, and the routers on the map.
+        nodes_per_robot: how many each robot carries at the start.
+        routers: name → position of those on the map.
         order: the last one, of whatever leader.
     """
 
-    def __init__(self, mission: Mission, order: DeploymentOrder) -> None:
-        self._mission = mission
+    def __init__(self, nodes_per_robot: int, routers: Mapping[str, Point], order: DeploymentOrder) -> None:
+        self._carried, self._fixed = nodes_per_robot, routers
         self._nodes, self._drops = order.nodes, order.drops
         self._asked: Authority | None = None
         """The first order of this leader to drop the node."""
@@ -53,7 +53,7 @@ class NodeDrops:
     @property
     def routers(self) -> dict[str, Point]:
         """All routers to plan with."""
-        return self._mission.routers | {node.name: node.position for node in self._nodes}
+        return {**self._fixed} | {node.name: node.position for node in self._nodes}
 
     def note_order(self, authority: Authority) -> None:
         """Note the authority under which the leader has just given an order."""
@@ -68,7 +68,7 @@ class NodeDrops:
             states: latest report of each robot that takes part.
             now_s: the present time.
         """
-        if not self._mission.nodes:
+        if not self._carried:
             return False
         for robot, state in states.items():
             place, _ = self._stood.get(robot, (None, 0.0))
@@ -94,7 +94,7 @@ class NodeDrops:
             dropped = sum(node.name.startswith(f"{relay.robot}_node") for node in self._nodes)
             if (
                 now_s - since_s > LONG_S
-                and dropped < self._mission.nodes
+                and dropped < self._carried
                 and math.dist(place, relay.position) < APART_M
                 and all(math.dist(place, router) > APART_M for router in self.routers.values())
             ):

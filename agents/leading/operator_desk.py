@@ -11,8 +11,8 @@ import math
 from collections.abc import Callable, Collection, Iterable
 from typing import Final, Literal
 
+from agents.briefing import PlanningChoices, Team
 from agents.leading.orders import has_heard
-from agents.mission import Mission
 from agents.role import Compute, Effect, Event, Heard, JobDone, Publish
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
@@ -43,26 +43,28 @@ class OperatorDesk:
 
     Args:
         object_to: says why a robot, or any if none is named, cannot go to a place; empty if it can. It may take long.
-        mission: the roster.
+        team: who takes part.
+        planning: says which orders the robots can carry out, and how many chains a meeting place gets.
         allegiance: says whether this peer leads, and which instructions it knows.
         reports: latest reports of the others.
     """
 
     def __init__(
         self,
-        mission: Mission,
+        team: Team,
+        planning: PlanningChoices,
         allegiance: Allegiance,
         reports: LatestReports,
         object_to: Callable[[Point, str | None], str],
     ) -> None:
-        self._object_to, self._apart_m = object_to, 2.0 * mission.clear_radius_m
+        self._object_to, self._apart_m = object_to, 2.0 * team.envelope.clear_radius_m
         self.looking: tuple[Term, OperatorOrder] | None = None
         """The order whose place a job looks at, and the term in which it was given."""
         self._allegiance, self._reports = allegiance, reports
-        self._agent, self._chains = mission.tracked_agent.name, mission.redundancy
-        self._crew, self._steers = tuple(mission.crew), mission.motion == "steering"
-        self._robots = frozenset(robot.name for robot in mission.robots)
-        self._roster = mission.voters
+        self._agent, self._chains = team.first_person.name, planning.redundancy
+        self._crew, self._steers = team.named_persons, planning.motion == "steering"
+        self._robots = frozenset(team.robots)
+        self._roster = team.voters
         self._wanted: tuple[Term, tuple[Instruction, ...]] | None = None
         """The instructions that this peer has taken in its term."""
         self._waiting: set[str] = set()

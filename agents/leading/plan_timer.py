@@ -1,7 +1,7 @@
 """When the leader plans: every period in which something has changed, and less often on a slow host.
 
-The default policy's plan depends on where the person and the robots are. So the leader skips a period if the person has
-hardly moved and is ranged by the same peers. Other policies are asked every period, as they may count on that.
+The plan of a steady policy, such as the default, depends only on where the persons and the robots are. So the leader
+skips a period if the persons have hardly moved and are ranged by the same peers. Other policies are asked every period.
 """
 
 from __future__ import annotations

@@ -57,7 +57,7 @@ class SteeredTerm(TermOfOffice):
 
     def lead(self, now_s: float) -> None:
         """Take in what is new, and give the order that is due."""
-        self._desk.note("leave", self._requests.departed(now_s))
+        self._desk.note("leave", self._requests.tracker.attendance.departed(now_s))
         self._call_roll(now_s)
         self._desk.note_return(self._states)
         if self._desk.standing != self._instructions:
@@ -71,8 +71,8 @@ class SteeredTerm(TermOfOffice):
             self._give_order(now_s)
 
     def _call_roll(self, now_s: float) -> None:
-        for robot in self._mission.robots:
-            name, own = robot.name, self._body if robot.name == self.term.leader else None
+        for name in self._team.robots:
+            own = self._body if name == self.term.leader else None
             state = self._reports.state(name) if own is None else own.state
             if state is None:
                 self._states.pop(name, None)
@@ -90,7 +90,7 @@ class SteeredTerm(TermOfOffice):
             return []
         grants = self._held.latest
         out = {*self._desk.excused, *(one.robot for one in (grants.holdings if grants else ()) if one.silent)}
-        robots = (robot.name for robot in self._mission.robots if robot.name in self._states)
+        robots = (name for name in self._team.robots if name in self._states)
         return [name for name in robots if name not in out and now_s > self._stuck_s.get(name, -math.inf)]
 
     def ask(self, now_s: float, *, busy: bool) -> PlanRequest | None:
@@ -112,7 +112,7 @@ class SteeredTerm(TermOfOffice):
 
     def ask_now(self, now_s: float) -> PlanRequest | None:
         """The request to plan, with the positions of now."""
-        missing = (robot.name for robot in self._mission.robots if robot.name not in self._states)
+        missing = (name for name in self._team.robots if name not in self._states)
         targets = self._find_targets(missing, now_s)
         if not targets:
             return None
@@ -120,8 +120,8 @@ class SteeredTerm(TermOfOffice):
         self._timer.note_request(self._requests.tracker.glance(now_s), now_s)
         if (world := self._requests.world) is not self._planned_on:
             self._planned_on, self._memory = world, self._memory.on_another_map
-        base, available = self._mission.base_station, self._available(now_s)
-        places = {base.name: base.start, **{name: _soon(self._states[name]) for name in available}}
+        team, available = self._team, self._available(now_s)
+        places = {team.base: team.base_position, **{name: _soon(self._states[name]) for name in available}}
         return replace(
             self._requests.make(targets, Onset(0, 0, 0, places), self._nodes.routers, now_s),
             previous=self._latest,
@@ -160,7 +160,7 @@ class SteeredTerm(TermOfOffice):
             self._decide(pending.plan, pending.planning_s)
             self._order_at_s = min(self._order_at_s, self._ordered_s + PACE_S)
         elif pending.base_answers and not self._tree.base_answers:
-            self._effects += self._tree.withdraw((self._mission.base_station.name,), now_s)
+            self._effects += self._tree.withdraw((self._team.base,), now_s)
         elif self._tree.busy:
             return
         self._pending = None
@@ -176,10 +176,10 @@ class SteeredTerm(TermOfOffice):
         """The paths that the leader expects, for programs that watch. They schedule and certify nothing."""
         ways = []
         for task in tasks:
-            own, waypoints = self._mission.for_robot(task.robot), self._paths.get(task.robot, (task.goal,))
+            own, waypoints = self._team.robots[task.robot], self._paths.get(task.robot, (task.goal,))
             ways.append(
                 MemberWay(
-                    member=task.robot, radius_m=own.clear_radius_m, speed_m_s=own.robot_speed_m_s, waypoints=waypoints,
+                    member=task.robot, radius_m=own.clear_radius_m, speed_m_s=own.speed_m_s, waypoints=waypoints,
                     stages=(0, len(waypoints) - 1), scheduled=False,
                 )
             )  # fmt: skip

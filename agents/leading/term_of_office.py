@@ -14,14 +14,14 @@ from typing import Final, Literal, NamedTuple
 
 from msgspec import structs
 
+from agents.briefing import Briefing
 from agents.leading.node_drops import NodeDrops
 from agents.leading.operator_desk import HOLD, OperatorDesk
 from agents.leading.orders import changes_topology, first_order, is_decision, renew
 from agents.leading.plan_timer import PlanTimer
 from agents.leading.planner.result import PlanResult
 from agents.leading.request_maker import RequestMaker
-from agents.mission import Mission
-from agents.policies.loading import OWN_POLICY, policy_of
+from agents.policies.loading import abilities_of
 from agents.policies.request import PlanMemory
 from agents.records import Decision, LogLine, Planned
 from agents.role import Effect, JobDone, Record
@@ -55,7 +55,7 @@ class TermOfOffice:
     """The base of the terms of both kinds of motion.
 
     Args:
-        mission: roster, rates and periods.
+        briefing: has the team, the rates, and the choices for planning.
         term: epoch and leader.
         allegiance: gives the warrants for orders.
         tree: negotiates the team's tree.
@@ -70,7 +70,7 @@ class TermOfOffice:
 
     def __init__(
         self,
-        mission: Mission,
+        briefing: Briefing,
         term: Term,
         allegiance: Allegiance,
         tree: TeamTree,
@@ -84,34 +84,31 @@ class TermOfOffice:
         complete_by_s: float,
     ) -> None:
         self.term = term
-        self._mission, self._allegiance, self._standing, self._reports = mission, allegiance, orders, reports
+        self._briefing, self._team = briefing, briefing.team
+        self._allegiance, self._standing, self._reports = allegiance, orders, reports
         self._requests, self._tree, self._desk, self._body = requests, tree, desk, body
         self._complete_by_s = complete_by_s
         last = first_order(term.leader) if orders.latest is None else orders.latest
         self._order = structs.replace(last, authority=Authority(epoch=term.epoch, leader=term.leader, sequence=0))
         """The last order given, or the next one."""
-        self._nodes, self._memory = NodeDrops(mission, last), PlanMemory()
+        self._nodes, self._memory = NodeDrops(self._team.nodes_per_robot, briefing.radio.routers, last), PlanMemory()
         self._plan: Plan | None = last if last.decision else None
         """The plan whose tree is in force, also if another leader made it."""
         self._pending: PendingPlan | None = None
         self._instructions: tuple[Instruction, ...] = ()
         """Those of the operators that the leader plans with."""
-        skips = policy_of(mission).policy == OWN_POLICY
-        self._timer = PlanTimer(mission.planning_period_s, mission.agent_speed_m_s, now_s, skips=skips)
+        skips = abilities_of(briefing.planning).is_steady
+        self._timer = PlanTimer(briefing.rates.planning_period_s, self._team.person_speed_m_s, now_s, skips=skips)
         self._urgent, self._order_at_s, self._ordered_s = True, now_s, -math.inf
         self._complaints: dict[str, str] = {}
         """Subject → last complaint about it, so that the log has each complaint once."""
         self._left_out: dict[str, Point] = {}
         self._effects: list[Effect] = []
-        self._begin(now_s)
 
     @property
     def left_out(self) -> Mapping[str, Point]:
         """Robots that the last plan excludes because the map has no room for them where they stand."""
         return self._left_out
-
-    def _begin(self, now_s: float) -> None:
-        """Set up what this kind of motion needs besides."""
 
     def collect(self) -> list[Effect]:
         """Effects since the last call."""
@@ -124,7 +121,7 @@ class TermOfOffice:
             return ()
         if HOLD in self._instructions:
             return ()
-        return self._desk.expect(self._requests.targets(self._instructions, now_s), now_s)
+        return self._desk.expect(self._requests.tracker.targets(self._instructions, now_s), now_s)
 
     def _read(self, done: JobDone, now_s: float) -> PlanResult | None:
         """Record how a planning job went, and return its result; None if it has failed."""
@@ -144,7 +141,9 @@ class TermOfOffice:
     def _propose(self, plan: Plan, motion: OrderedMotion | None, planning_s: float, now_s: float) -> None:
         """Begin to negotiate the tree of a plan."""
         self._pending = PendingPlan(plan, planning_s, self._tree.base_answers)
-        self._effects += self._tree.propose(plan.edges, motion, self._mission.topology, describe_plan(plan), now_s)
+        self._effects += self._tree.propose(
+            plan.edges, motion, self._briefing.planning.topology, describe_plan(plan), now_s
+        )
 
     def _decide(self, plan: Plan, planning_s: float) -> None:
         """Make a plan the one that stands."""

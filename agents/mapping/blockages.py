@@ -10,9 +10,9 @@ import numpy as np
 import shapely
 from msgspec import structs
 
+from agents.briefing import RobotTraits
 from agents.mapping.areas import area_of, shape_of
 from agents.mapping.revising import MapNews
-from agents.mission import Mission
 from planning.world.world import World
 from protocol.messages import MapArea, Point
 
@@ -27,17 +27,15 @@ DOOR_M: Final = 2.2
 """… unless the passage is no wider than this. Then it is a shut door."""
 
 
-def blocked_area(mission: Mission, world: World, position: Point, velocity: Point, now_s: float) -> MapArea | None:
+def blocked_area(robot: RobotTraits, world: World, position: Point, velocity: Point, now_s: float) -> MapArea | None:
     """What has stopped a robot that wanted to drive on at a velocity; None if the map has something there already."""
     floor, speed_m_s = (world.drivable or world.free).polygon, math.hypot(*velocity)
-    if speed_m_s == 0.0 or not floor.contains(
-        shapely.Point(position).buffer(mission.robot_radius_m + mission.pose_error_m)
-    ):
+    if speed_m_s == 0.0 or not floor.contains(shapely.Point(position).buffer(robot.radius_m + robot.pose_error_m)):
         return None
     ahead = np.array(velocity) / speed_m_s
     aside = np.array([-ahead[1], ahead[0]])
     # The robot has to remain near enough to free space to be planned for.
-    middle = position + ahead * (mission.clear_radius_m - min(0.1, 0.5 * mission.robot_radius_m) + 0.5 * DEEP_M)
+    middle = position + ahead * (robot.clear_radius_m - min(0.1, 0.5 * robot.radius_m) + 0.5 * DEEP_M)
     across = shapely.get_parts(
         shapely.intersection(shapely.LineString([middle - DOOR_M * aside, middle + DOOR_M * aside]), floor)
     )

@@ -7,12 +7,13 @@ the one body that stands at the range just measured is the person, and that plac
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import Final
+from typing import Final, NamedTuple
 
 import numpy as np
 
+from agents.briefing import Person, Rates, Team
 from agents.driver import patience_s
-from agents.mission import Mission
+from agents.radio import Radio
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.team.latest_reports import LatestReports
@@ -44,66 +45,57 @@ FARTHEST_M: Final = 7.0
 """An older or longer range finds nobody."""
 
 
+class LocatedPerson(NamedTuple):
+    """What one robot knows of one person's position."""
+
+    person: Person
+    source: SharedEstimate | AnnouncedPlace
+    own_range: Callable[[], TimedRange | None]
+    """Returns the robot's last range to the person; None if there is none."""
+
+
 class KnownBodies:
     """Sorts out the hits of a scan that lie on teammates, persons or the base station.
 
     Args:
-        mission: roster and radii.
+        team: has the robots' sizes and starts.
+        rates: say how long a robot drives on that falls silent.
+        radio: has the routers.
         name: of this robot.
         reports: latest reports of the others.
-        agent: what this robot knows of the person's position.
-        own_range: returns this robot's last range to the person; None if there is none.
-        others: the same for each further person of a crew.
+        persons: the whole crew.
     """
 
     def __init__(
         self,
-        mission: Mission,
+        team: Team,
+        rates: Rates,
+        radio: Radio,
         name: str,
         reports: LatestReports,
-        agent: SharedEstimate | AnnouncedPlace,
-        own_range: Callable[[], TimedRange | None],
-        others: Sequence[KnownBodies] = (),
+        persons: Sequence[LocatedPerson],
     ) -> None:
-        self._mission, self._reports, self._agent = mission, reports, agent
-        self._own_range, self._crew = own_range, (self, *others)
-        self._others = [robot for robot in mission.robots if robot.name != name]
-        self._fixed = [(x, y, FIXED_M) for x, y in (mission.base_station.start, *mission.routers.values())]
+        self._robot, self._reports, self._persons = team.envelope, reports, persons
+        self._patience_s = patience_s(rates.control_hz)
+        self._starts = {robot: team.starts[robot] for robot in team.robots if robot != name}
+        self._fixed = [(x, y, FIXED_M) for x, y in (team.base_position, *radio.routers.values())]
 
     def on_team(self, hits: Floats) -> Bools:
         """Which hits (m, 2), metres, are on teammates, the base station or a router: (m,) bool."""
-        mission, discs = self._mission, [*self._fixed]
-        for robot in self._others:
-            state = self._reports.last_state(robot.name)
-            driven_m = OLD_S * mission.robot_speed_m_s * (state is not None and state.velocity != (0.0, 0.0))
-            if driven_m and self._reports.state(robot.name) is None:  # it has driven on until its command ran out
-                driven_m += patience_s(mission.control_hz) * mission.robot_speed_m_s + mission.braking_m
-            discs.append(
-                (*(robot.start if state is None else state.position), mission.clear_radius_m + SCATTER_M + driven_m)
-            )
+        robot, discs = self._robot, [*self._fixed]
+        for name, start in self._starts.items():
+            state = self._reports.last_state(name)
+            driven_m = OLD_S * robot.speed_m_s * (state is not None and state.velocity != (0.0, 0.0))
+            if driven_m and self._reports.state(name) is None:  # it has driven on until its command ran out
+                driven_m += self._patience_s * robot.speed_m_s + robot.braking_m
+            discs.append((*(start if state is None else state.position), robot.clear_radius_m + SCATTER_M + driven_m))
         x, y, radius_m = np.array(discs).T[..., None]
         known: Bools = ((hits[:, 0] - x) ** 2 + (hits[:, 1] - y) ** 2 <= radius_m**2).any(axis=0)
         return known
 
     def on_person(self, hits: Floats, now_s: float) -> Bools:
         """Which hits (m, 2), metres, in the order of their rays, may be on a person: (m,) bool."""
-        return np.asarray(np.any([one._on_this_person(hits, now_s) for one in self._crew], axis=0))
-
-    def _on_this_person(self, hits: Floats, now_s: float) -> Bools:
-        known = self._agent.where(now_s)
-        circle = None if known is None or self._agent.is_out_of_sight(now_s) else known[0].circle
-        if known is None or circle is None or not len(hits):
-            return np.zeros(len(hits), dtype=np.bool_)
-        centre, radius_m = circle
-        walked_m = self._mission.agent_speed_m_s * min(max(now_s - known[1], 0.0), OLD_S)
-        near: Bools = np.hypot(*(hits - centre).T) <= radius_m + walked_m + self._mission.agent_radius_m + 0.1
-        if (own := self._fresh_range(now_s)) is not None:
-            off_m = np.abs(np.hypot(*(hits - own.anchor).T) - own.range_m)
-            near &= off_m <= self._slack_m(own, now_s) + self._mission.agent_radius_m
-        if radius_m <= SURE_M or not near.any():
-            return near
-        runs, widths_m = _runs(hits)
-        return np.asarray(near & (widths_m <= WIDEST_M)[runs])
+        return np.asarray(np.any([_on_person(one, hits, now_s) for one in self._persons], axis=0))
 
     def find_person(self, origin: Point, hits: Floats, now_s: float) -> Point | None:
         """The person's centre; None unless exactly one body is at the range that this robot has just measured.
@@ -115,29 +107,50 @@ class KnownBodies:
             hits: (m, 2) in the order of their rays, without those that the map or the team explain.
             now_s: the present time.
         """
-        fresh = (own for one in self._crew if (own := one._fresh_range(now_s)) is not None)
-        own, radius_m = min(fresh, key=lambda one: one.range_m, default=None), self._mission.agent_radius_m
-        if own is None or own.range_m > FARTHEST_M or not len(hits):
+        fresh = [(own, one.person) for one in self._persons if (own := _fresh_range(one, now_s)) is not None]
+        if not fresh or not len(hits):
             return None
-        runs, widths_m = _runs(hits)
+        own, person = min(fresh, key=lambda one: one[0].range_m)
+        if own.range_m > FARTHEST_M:
+            return None
+        (runs, widths_m), radius_m = _runs(hits), person.radius_m
         counts = np.bincount(runs)
         arms = np.column_stack([np.bincount(runs, hits[:, axis]) for axis in (0, 1)]) / counts[:, None] - origin
         # The hits on a disc lie, on average, so far before its centre.
         centres = origin + arms * (1.0 + 0.25 * np.pi * radius_m / np.maximum(np.hypot(*arms.T), radius_m))[:, None]
-        fits = np.abs(np.hypot(*(centres - own.anchor).T) - own.range_m) <= self._slack_m(own, now_s)
+        fits = np.abs(np.hypot(*(centres - own.anchor).T) - own.range_m) <= _slack_m(person, own, now_s)
         found = centres[fits & (counts > 1) & (widths_m <= WIDEST_M)]
         if not len(found) or np.ptp(found, axis=0).max() > WIDEST_M:  # two legs are one body
             return None
         x, y = found.mean(axis=0).round(3).tolist()
         return x, y
 
-    def _fresh_range(self, now_s: float) -> TimedRange | None:
-        own = self._own_range()
-        return own if own is not None and now_s <= own.time_s + FRESH_S else None
 
-    def _slack_m(self, own: TimedRange, now_s: float) -> float:
-        """By how much the person's distance from the anchor of a range may differ from it by now."""
-        return float(np.max(own.bound_m)) + self._mission.agent_speed_m_s * (now_s - own.time_s)
+def _on_person(located: LocatedPerson, hits: Floats, now_s: float) -> Bools:
+    person, known = located.person, located.source.where(now_s)
+    circle = None if known is None or located.source.is_out_of_sight(now_s) else known[0].circle
+    if known is None or circle is None or not len(hits):
+        return np.zeros(len(hits), dtype=np.bool_)
+    centre, radius_m = circle
+    walked_m = person.speed_m_s * min(max(now_s - known[1], 0.0), OLD_S)
+    near: Bools = np.hypot(*(hits - centre).T) <= radius_m + walked_m + person.radius_m + 0.1
+    if (own := _fresh_range(located, now_s)) is not None:
+        off_m = np.abs(np.hypot(*(hits - own.anchor).T) - own.range_m)
+        near &= off_m <= _slack_m(person, own, now_s) + person.radius_m
+    if radius_m <= SURE_M or not near.any():
+        return near
+    runs, widths_m = _runs(hits)
+    return np.asarray(near & (widths_m <= WIDEST_M)[runs])
+
+
+def _fresh_range(located: LocatedPerson, now_s: float) -> TimedRange | None:
+    own = located.own_range()
+    return own if own is not None and now_s <= own.time_s + FRESH_S else None
+
+
+def _slack_m(person: Person, own: TimedRange, now_s: float) -> float:
+    """By how much the person's distance from the anchor of a range may differ from it by now."""
+    return float(np.max(own.bound_m)) + person.speed_m_s * (now_s - own.time_s)
 
 
 def _runs(hits: Floats) -> tuple[Ints, Floats]:

@@ -7,9 +7,9 @@ from typing import Final
 
 import shapely
 
+from agents.briefing import Team
 from agents.mapping.areas import area_of
 from agents.mapping.revising import MapNews
-from agents.mission import Mission
 from agents.role import Effect, Publish
 from planning.environment import Environment
 from protocol.messages import MapRevision, OperatorOrder, OrderReply, Point
@@ -25,13 +25,13 @@ class MapDesk:
     """The desk of one term. It works on one order at a time; operators repeat theirs.
 
     Args:
-        mission: the roster, and the robots' size.
+        team: has the voters, and the robots' size.
     """
 
-    def __init__(self, mission: Mission) -> None:
+    def __init__(self, team: Team) -> None:
         self.news: MapNews | None = None
         """What the order at hand changes, until a job takes it."""
-        self._mission = mission
+        self._team = team
         self._order: str | None = None
         """Correlation of the order at hand."""
         self._awaited: MapRevision | None = None
@@ -66,7 +66,7 @@ class MapDesk:
     def look(self, others: Mapping[str, MapRevision]) -> Iterator[Effect]:
         """Answer if enough of the other voters have the revision."""
         awaited = self._awaited
-        if awaited is not None and 1 + sum(one >= awaited for one in others.values()) >= self._mission.voters.majority:
+        if awaited is not None and 1 + sum(one >= awaited for one in others.values()) >= self._team.voters.majority:
             yield self._answer("")
 
     def _object(
@@ -79,7 +79,7 @@ class MapDesk:
             return f"the area is empty, crosses itself, or is longer than {LONGEST_M:g} m: give a simple polygon"
         if not shape.intersects(possible.polygon):
             return "the area lies inside a wall or off the map: give one that reaches onto the floor"
-        radius_m = self._mission.robot_radius_m
+        radius_m = self._team.envelope.radius_m
         inside = [name for name, place in positions.items() if shape.dwithin(shapely.Point(place), radius_m)]
         if order.what == "close" and inside:
             return f"the area holds {', '.join(inside)}: close another area, or send the robots out of it first"

@@ -9,8 +9,10 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Final
 
+from agents.briefing import Ranging, Team
 from agents.mapping.areas import area_of
 from agents.mapping.blockages import age_blockages, blocked_area
 from agents.mapping.disputes import MUTED_S, Disputes
@@ -20,7 +22,6 @@ from agents.mapping.revising import AHEAD_S, MapNews, Revised, revise
 from agents.mapping.team_map import TeamMap
 from agents.mapping.tile_message import unpack_tile
 from agents.mapping.wall_check import WallCheck
-from agents.mission import Mission
 from agents.records import LogLine
 from agents.role import Compute, Effect, Event, Heard, JobDone, Record, Woken
 from agents.sensing.shared_estimate import SharedEstimate
@@ -78,7 +79,8 @@ class MapMaker:
     It needs no wake-ups of its own: every body wakes its mind often.
 
     Args:
-        mission: the roster.
+        team: who takes part.
+        ranging: says whether walls stop ranges.
         atlas: builds the tables of revisions.
         team_map: holds the map.
         allegiance: says whether this peer leads.
@@ -92,7 +94,8 @@ class MapMaker:
 
     def __init__(
         self,
-        mission: Mission,
+        team: Team,
+        ranging: Ranging,
         atlas: Atlas,
         team_map: TeamMap,
         allegiance: Allegiance,
@@ -100,7 +103,8 @@ class MapMaker:
         link_watch: LinkWatch,
         estimates: Sequence[SharedEstimate],
     ) -> None:
-        self._mission, self._atlas, self._map, self._allegiance = mission, atlas, team_map, allegiance
+        self._needs_sight = ranging.needs_sight
+        self._team, self._atlas, self._map, self._allegiance = team, atlas, team_map, allegiance
         self._position_of, self._link_watch = position_of, link_watch
         self._estimates = estimates if has_plan(atlas.plan.world.free) else ()
         self._term: _Term | None = None
@@ -125,7 +129,7 @@ class MapMaker:
             and observation.revision == self._map.revision
             and math.dist(blocked[0], position) < BLOCKED_WITHIN_M
         ):
-            area = blocked_area(self._mission, self._map.tables.world, *blocked, now_s)
+            area = blocked_area(self._team.traits_of(robot), self._map.tables.world, *blocked, now_s)
             if area is not None and self._job is None:
                 term.added[robot] = area
 
@@ -137,9 +141,9 @@ class MapMaker:
         if leads is None:
             self._term = None
         elif self._term is None or self._term.term != leads:
-            self._term = _Term(
-                leads, now_s, MapDesk(self._mission), [WallCheck(self._mission) for _ in self._estimates]
-            )
+            team = self._team
+            check = partial(WallCheck, team.person_speed_m_s, team.envelope.pose_error_m, needs_sight=self._needs_sight)
+            self._term = _Term(leads, now_s, MapDesk(team), [check() for _ in self._estimates])
         term = self._term
         if isinstance(event, JobDone) and event.job == REVISING:
             return self._finish(event, now_s)
@@ -157,8 +161,8 @@ class MapMaker:
         return ()
 
     def _positions(self) -> dict[str, Point]:
-        base, robots = self._mission.base_station, (robot.name for robot in self._mission.robots)
-        return {base.name: base.start} | {name: at for name in robots if (at := self._position_of(name)) is not None}
+        robots = {name: at for name in self._team.robots if (at := self._position_of(name)) is not None}
+        return {self._team.base: self._team.base_position, **robots}
 
     def _look(self, term: _Term, now_s: float) -> Iterator[Effect]:
         self._check_walls(term, now_s)

@@ -2,19 +2,20 @@
 
 from __future__ import annotations
 
-from functools import cached_property, lru_cache
+from functools import cached_property, lru_cache, partial
 from typing import Final
 
 import numpy as np
 import shapely
 
 from agents.driver import CLEARANCE_M
-from agents.leading.planner.planners import Planners
+from agents.leading.planner.team_planner import TeamPlanner, planner_for
 from agents.mapping.areas import corrected_floor, shape_of, shapes_of
 from agents.mapping.patches import PLAN
-from agents.mission_links import nominal_links
 from agents.policies.roadmap import Roadmap
 from agents.sensing.sighted_set import AgentSight
+from agents.sensing.silent_radio import HiddenGround
+from agents.sensing.walls_between import hidden_ground
 from agents.situation.advice.breaks_ahead import BreaksAhead
 from agents.steering.floors import steered_floor
 from agents.steering.snapshot import SteeredFloor
@@ -35,23 +36,23 @@ KEPT: Final = 4
 """Revisions whose tables are kept."""
 
 UNNOTICED_M: Final = (CLEAR + 1) * CELL_M
-"""A wall may stand so much farther out than the plan has it before scanners notice, and the agent may go there."""
+"""A wall may stand so much farther out than the plan has it before scanners notice, and the person may go there."""
 
 
 class Atlas:
     """The tables of a mission's plan, and of its latest revisions.
 
     Args:
-        planners: of the mission, with the roadmap of its plan.
+        roadmap: of the mission's plan.
     """
 
-    def __init__(self, planners: Planners) -> None:
-        self.planners, self.mission = planners, planners.roadmap.mission
+    def __init__(self, roadmap: Roadmap) -> None:
+        self.roadmap, self.briefing = roadmap, roadmap.briefing
         self.plan = MapTables(self, PLAN)
         self._revised = lru_cache(KEPT)(lambda corrections: MapTables(self, corrections))
         self.possible = lru_cache(KEPT)(self._find_possible)
         """Doubted areas → all that is not known to be wall."""
-        self.agent_sight = lru_cache(KEPT * len(self.mission.persons))(self._find_agent_sight)
+        self.agent_sight = lru_cache(KEPT * len(self.briefing.team.persons))(self._find_agent_sight)
         """Doubted areas and a person's name → where that person's disc can be, and from where one sees it."""
 
     def tables(self, corrections: MapCorrections) -> MapTables:
@@ -59,24 +60,25 @@ class Atlas:
         return self.plan if corrections == PLAN else self._revised(corrections)
 
     def _find_possible(self, doubted: tuple[MapArea, ...]) -> Environment:
-        plan = self.planners.roadmap.world
+        plan = self.roadmap.world
         if not doubted:
             return plan.possible
         return part_at(shapely.union_all([plan.possible.polygon, *map(shape_of, doubted)]), plan.anchor, plan.free.name)
 
-    def _find_agent_sight(self, doubted: tuple[MapArea, ...], person: str) -> AgentSight:
+    def _find_agent_sight(self, doubted: tuple[MapArea, ...], name: str) -> AgentSight:
         """Only the plan's walls count: what scanners see may be a door. Unexplored space hides nobody for certain."""
-        mission, plan, possible = self.mission.for_person(person), self.planners.roadmap.world, self.possible(doubted)
-        walked = World(possible, plan.anchor) if doubted or (mission.scanner and possible is not plan.free) else plan
-        off_walls_m = mission.agent_radius_m - (UNNOTICED_M if mission.scanner else CLEARANCE_M)
+        robots, person = self.briefing.team.envelope, self.briefing.team.persons[name]
+        plan, possible = self.roadmap.world, self.possible(doubted)
+        walked = World(possible, plan.anchor) if doubted or (robots.scanner and possible is not plan.free) else plan
+        off_walls_m = person.radius_m - (UNNOTICED_M if robots.scanner else CLEARANCE_M)
         return AgentSight(
             possible,
-            walked.space(max(off_walls_m, 0.0), mission.tracked_agent.start).free,
-            mission.pose_error_m,
-            mission.ranging,
-            mission.agent_speed_m_s,
-            plan.sight(mission.margin_m),
-            mission.margin_m,
+            walked.space(max(off_walls_m, 0.0), person.start).free,
+            robots.pose_error_m,
+            self.briefing.ranging,
+            person.speed_m_s,
+            plan.sight(robots.margin_m),
+            robots.margin_m,
             since_s=max((area.since_s for area in doubted), default=0.0),
         )
 
@@ -90,19 +92,17 @@ class MapTables:
     """
 
     def __init__(self, atlas: Atlas, corrections: MapCorrections) -> None:
-        self.corrections, self._atlas, self._mission = corrections, atlas, atlas.mission
-        self._plan = atlas.planners.roadmap.world
+        self.corrections, self._atlas, self._plan = corrections, atlas, atlas.roadmap.world
+        self._team, self._radio = atlas.briefing.team, atlas.briefing.radio
+        self._sights: dict[str, AgentSight] = {}
         self._floors: dict[str, SteeredFloor] = {}
         self.doubted = tuple(area for area in corrections.areas if area.kind == "doubted")
 
     def prepare(self) -> None:
         """Build what every voter reads in its control loop. It takes some hundredths of a second, so a job calls it."""
         _ = self.nominal_links.sight.triangles, self.roadmap.links.sight.triangles
-        _ = self.destinations.onward, [self.steered_floor(robot.name) for robot in self._mission.robots]
-        _ = (
-            self.expectation,
-            [self.sight_of(name) for name, one in self._mission.person_traits.items() if not one.announces],
-        )
+        _ = self.destinations.onward, [self.steered_floor(robot) for robot in self._team.robots]
+        _ = self.expectation, self.hidden
 
     @cached_property
     def alarming(self) -> tuple[MapArea, ...]:
@@ -125,14 +125,14 @@ class MapTables:
         return corrected_world(self.floor, self._plan.anchor, self.corrections.revision, possible)
 
     @cached_property
-    def planners(self) -> Planners:
-        """Of this world."""
-        return self._atlas.planners.of(self.world)
-
-    @property
     def roadmap(self) -> Roadmap:
         """The tables for planning."""
-        return self.planners.roadmap
+        return self._atlas.roadmap if self.corrections is PLAN else Roadmap(self._atlas.briefing, self.world)
+
+    @cached_property
+    def planner(self) -> TeamPlanner:
+        """Answers the plan requests for this world."""
+        return planner_for(self.roadmap)
 
     @property
     def destinations(self) -> GeodesicTable:
@@ -144,38 +144,43 @@ class MapTables:
         if (floor := self._floors.get(robot)) is None:
             routes = self.roadmap.routes(robot)
             alike = (one for one in self._floors.values() if one.routes is routes)
-            floor = self._floors[robot] = next(alike, None) or steered_floor(self._mission, self.world, routes)
+            floor = self._floors[robot] = next(alike, None) or steered_floor(
+                self._team, self._radio, self.world, routes
+            )
         return floor
 
     @cached_property
     def nominal_links(self) -> LinkModel:
         """The links that are expected to carry anything."""
-        return nominal_links(self._mission, self.world.free)
+        return self._radio.nominal_links(self.world.free)
 
     @cached_property
     def likely_links(self) -> LinkModel:
         """The same with what is guessed behind the frontier."""
-        return nominal_links(self._mission, self.world.likely) if self.world.guessed else self.nominal_links
+        return self._radio.nominal_links(self.world.likely) if self.world.guessed else self.nominal_links
 
     @cached_property
     def breaks(self) -> dict[str, BreaksAhead]:
         """For each person, what foresees breaks of the chain, for advice."""
-        return {person.name: BreaksAhead(self.roadmap, person.name) for person in self._mission.persons}
-
-    @property
-    def agent_sight(self) -> AgentSight:
-        """Where the agent's disc can be, and from where one sees it; for the shared estimate."""
-        return self.sight_of(self._mission.tracked_agent.name)
+        return {name: BreaksAhead(self.roadmap, person) for name, person in self._team.persons.items()}
 
     def sight_of(self, person: str) -> AgentSight:
-        """The same for a person of the crew."""
-        return self._atlas.agent_sight(self.doubted, person)
+        """Where a person's disc can be, and from where one sees it; for the shared estimate."""
+        if (sight := self._sights.get(person)) is None:
+            sight = self._sights[person] = self._atlas.agent_sight(self.doubted, person)
+        return sight
 
-    def particle_filter(self, person: str = "") -> ParticleFilter:
-        """The filter for the track of the agent, or of a person of the crew. Its tables take long to build at first."""
-        mission = self._mission.for_person(person) if person else self._mission
-        period_s = 1.0 / mission.ranging.rate_hz
-        return ParticleFilter(self.likely_links, self.roadmap.destinations, mission.agent_speed_m_s, period_s)
+    @cached_property
+    def hidden(self) -> dict[str, HiddenGround]:
+        """For each person who is ranged, where they may be hidden from a position. Things that were found hide too."""
+        margin_m, ranged = self._radio.margin_m, (name for name, one in self._team.persons.items() if not one.announces)
+        certain = self.world.sight(margin_m)
+        return {name: partial(hidden_ground, self.sight_of(name).room, certain, margin_m) for name in ranged}
+
+    def particle_filter(self, person: str) -> ParticleFilter:
+        """The filter for a person's track. Its tables take long to build at first."""
+        speed_m_s, period_s = self._team.persons[person].speed_m_s, 1.0 / self._atlas.briefing.ranging.rate_hz
+        return ParticleFilter(self.likely_links, self.roadmap.destinations, speed_m_s, period_s)
 
     @cached_property
     def expectation(self) -> Expectation:

@@ -106,7 +106,7 @@ def revise(
     tables = atlas.tables(MapCorrections(revision=revision, areas=tuple(areas)))
     try:
         tables.prepare()
-        tables.planners.prepare()
+        tables.planner.prepare()
     except ValueError as problem:
         return Revised(known, refusal=str(problem))
     return Revised(known, tables)

@@ -13,11 +13,11 @@ from typing import Final, NamedTuple, Protocol
 
 import numpy as np
 
+from agents.briefing import MATCHED_M, RobotTraits
 from agents.hardware.frames import composed
 from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_tables import MapTables
 from agents.mapping.tile_message import pack_tile
-from agents.mission import MATCHED_M, Mission
 from agents.role import Effect, Event, Publish, Scanned, Woken
 from agents.steering.scan_view import ScanView
 from planning.mapping.raster import Index
@@ -59,9 +59,8 @@ class Surveyor:
     It has to come before the robot's body, and needs no wake-ups of its own.
 
     Args:
-        mission: the errors of poses.
-        name: of this robot.
-        tables: of the map in force.
+        traits: of this robot.
+        tables: returns those of the present map.
         bodies: tells the hits that are no part of the building.
         guard: gets each scan, and by how much the pose is off.
         robot: reports where the scanner sees the person.
@@ -73,30 +72,30 @@ class Surveyor:
 
     def __init__(
         self,
-        mission: Mission,
-        name: str,
-        tables: MapTables,
+        traits: RobotTraits,
+        tables: Callable[[], MapTables],
         bodies: KnownBodies,
         guard: ScanView,
         robot: ScanningRobot,
         tell_own: Callable[[MapObservation, float], None],
     ) -> None:
-        self._mission, self._tables, self._bodies, self._guard, self._robot = mission, tables, bodies, guard, robot
-        self._steers_by_walls = mission.steers_by_walls
-        is_real = name in mission.drivers  # real headings are not exact
-        self._matches = mission.steers_by_walls or mission.pose_error_m > MATCHED_M or is_real
+        self._traits, self._present, self._bodies, self._guard, self._robot = traits, tables, bodies, guard, robot
+        self._tables = tables()
+        """Those that the grid compares with."""
+        # The headings of real robots are not exact.
+        self._matches = traits.steers_by_walls or traits.pose_error_m > MATCHED_M or traits.has_driver
         self._tell_own = tell_own
         self._grid: ScanGrid | None = None
         """None before the first scan."""
         self._added_s = self._told_s = -math.inf
         self._told: dict[Index, _Told] = {}
 
-    def use_map(self, tables: MapTables) -> None:
-        """Compare with another revision. Where that has followed a tile only in part, the rest is news."""
-        self._tables = tables
-        if self._grid is not None:
+    def _follow_map(self) -> None:
+        """Compare with the present revision. Where a new one has followed a tile only in part, the rest is news."""
+        earlier, self._tables = self._tables, self._present()
+        if self._grid is not None and self._tables is not earlier:
             before = self._grid.contradictions()
-            self._grid.use_map(tables.expectation)
+            self._grid.use_map(self._tables.expectation)
             after = self._grid.contradictions()
             self._told = {index: told for index, told in self._told.items() if before.get(index) == after.get(index)}
 
@@ -107,6 +106,7 @@ class Surveyor:
         return self._take(event, now_s) if isinstance(event, Scanned) else ()
 
     def _take(self, scan: Scanned, now_s: float) -> Iterator[Effect]:
+        self._follow_map()
         grid = self._grid = self._grid or ScanGrid(self._tables.expectation)
         scan = self._matched(scan) if self._matches and len(scan.hits) else scan
         grid.centre(scan.origin)
@@ -127,8 +127,8 @@ class Surveyor:
     def _matched(self, scan: Scanned) -> Scanned:
         """The scan laid onto the walls."""
         walls, (x, y) = walls_near(self._tables.world.free.walls, scan.origin, REACH_M), scan.origin
-        dx, dy, turn_rad = match_scan(scan.origin, scan.hits, walls, self._mission.pose_error_m)
-        if not self._steers_by_walls:
+        dx, dy, turn_rad = match_scan(scan.origin, scan.hits, walls, self._traits.pose_error_m)
+        if not self._traits.steers_by_walls:
             dx, dy = 0.0, 0.0  # the guard needs hits and pose in one frame
         self._guard.shift = dx, dy
         return scan.carried(composed((x + dx, y + dy, turn_rad), (-x, -y, 0.0)))
@@ -161,7 +161,7 @@ class Surveyor:
         if state is not None and state.velocity != (0.0, 0.0) and now_s >= self._told_s + TELL_S:
             self._told_s = now_s
             blocked = position, state.velocity
-            yield self._tell(MapObservation(revision=self._tables.corrections.revision, blocked=blocked), now_s)
+            yield self._tell(MapObservation(revision=self._present().corrections.revision, blocked=blocked), now_s)
 
     def _tell(self, observation: MapObservation, now_s: float) -> Effect:
         self._tell_own(observation, now_s)

@@ -8,7 +8,7 @@ The leader does that if it can. Else the first voter does that has the latest re
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from typing import Final
 
 from agents.mapping.map_tables import KEPT, Atlas, MapTables
@@ -46,11 +46,9 @@ class TeamMap:
 
     def __init__(self, atlas: Atlas, allegiance: Allegiance, reports: LatestReports) -> None:
         self.tables = atlas.plan
-        """Of the revision in force, which all parts of this mind use."""
-        self.users: list[Callable[[MapTables], None]] = []
-        """Each is called when another revision comes into force."""
+        """Of the revision in force. The components of this peer read them here whenever they need the map."""
         self._atlas, self._allegiance, self._reports = atlas, allegiance, reports
-        self._voters, self._base = atlas.mission.voters.voters, atlas.mission.base_station.name
+        self._voters, self._base = atlas.briefing.team.voters.voters, atlas.briefing.team.base
         self._latest = PLAN
         """The latest revision received. A job may still be building its tables."""
         self._building: MapTables | None = None
@@ -113,8 +111,6 @@ class TeamMap:
 
     def _adopt(self, tables: MapTables, now_s: float) -> Iterator[Effect]:
         self.tables, self._recent, self._helps_s = tables, (tables, *self._recent[: KEPT - 1]), now_s + ANSWERED_S
-        for use in self.users:
-            use(tables)
         if self._allegiance.term is not None or self._allegiance.name == self._base:
             yield Publish(tables.corrections, repeats=True)  # for programs only
 

@@ -15,7 +15,6 @@ import numpy as np
 import shapely
 from scipy.spatial import KDTree
 
-from agents.mission import Mission
 from agents.sensing.latest_ranges import LATEST_S, ReadRange
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
@@ -42,12 +41,14 @@ class WallCheck:
     """Tests whether the ranges fit a walk that the plan's walls allow.
 
     Args:
-        mission: the person's speed, the errors of poses, and whether radios need sight.
+        person_speed_m_s: greatest speed of the person.
+        pose_error_m: greatest error of the anchors' positions.
+        needs_sight: whether walls are known to stop ranges.
     """
 
-    def __init__(self, mission: Mission) -> None:
-        self._speed_m_s, self._needs_sight = mission.agent_speed_m_s, mission.ranging.needs_sight
-        self._eyes = _AROUND * mission.pose_error_m if mission.pose_error_m else _AROUND[:1]
+    def __init__(self, person_speed_m_s: float, pose_error_m: float, *, needs_sight: bool) -> None:
+        self._speed_m_s, self._needs_sight = person_speed_m_s, needs_sight
+        self._eyes = _AROUND * pose_error_m if pose_error_m else _AROUND[:1]
         self._taken_s = self._allowed_s = -math.inf
         """Time of the last batch, and of the last one that the walls allowed."""
         self._allowed: Floats = np.empty((0, 2))

@@ -1,7 +1,8 @@
 """Gives each peer its role and its body, the same live and in virtual time.
 
-This is the one place where belief and truth meet. Minds come from :mod:`agents.peer.voter_factory`, which knows the
-team's map. Simulated bodies, the person and their radios come from :mod:`agents.simulated`, which knows the true floor.
+This is the one place where belief and truth meet. Minds come from :mod:`agents.peer.voter_factory`, which knows only
+the briefing and the team's map. Simulated bodies, persons and radios come from :mod:`agents.simulated`, which knows the
+whole mission and the true floor.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from agents.hardware.differential import DifferentialDriver
 from agents.hardware.guarded import GuardedDriver
 from agents.hardware.loading import build
 from agents.mind import Mind, Part
-from agents.mission import Mission
+from agents.mission import Mission, brief
 from agents.peer.floor_files import load_floors, load_scenery
 from agents.peer.voter_factory import VoterFactory
 from agents.policies.roadmap import Roadmap
@@ -71,7 +72,7 @@ class Casting:
         self.true_floor = environment if true_floor is None and scenery else true_floor
         """The true floor without things; None if the team's map is the whole truth."""
         world = World(environment, mission.base_station.start)
-        self.roadmap = Roadmap(mission, world, planner)
+        self.roadmap = Roadmap(brief(mission), world, planner)
         self.voters = VoterFactory(self.roadmap)
         self.truth = GroundTruth(world if true_floor is None else World(true_floor, world.anchor), scenery)
 
@@ -121,17 +122,17 @@ class Casting:
             KeyError: the roster does not have this name.
             ValueError: the map has no room for the peer's disc at its start, or the roster is invalid.
         """
-        mission, entry = self._mission, self._mission.entry(name)
-        if entry.role == "tracked_agent":
-            own = mission.for_person(name)
-            device, meter = Device(own, now_s), LinkMeter(mission, name, lambda: False, speaks=False)
+        mission, entry, briefing = self._mission, self._mission.entry(name), brief(self._mission)
+        team, radio = briefing.team, briefing.radio
+        if (person := team.persons.get(name)) is not None:
+            device = Device(team, person, briefing.rates, now_s)
+            meter = LinkMeter(team, briefing.ranging, name, lambda: False, speaks=False)
             parts: list[Part] = [device]
-            if own.agent_simulated:
-                parts += self.truth.person(
-                    mission, now_s, lambda: device.advice.what, is_first=incarnation == 0, name=name
-                )
+            if person.simulated:
+                parts += self.truth.person(mission, name, now_s, lambda: device.advice.what, is_first=incarnation == 0)
             team_links = TeamLinks(name, meter)
-            parts += [*((meter, team_links) if mission.is_relayed else ()), DataRoutes(mission, name, team_links, None)]
+            parts += (meter, team_links) if radio.is_relayed else ()
+            parts.append(DataRoutes(team, radio, briefing.channels, name, team_links, None))
         else:
             allegiance = Allegiance(
                 mission.voters,
@@ -144,21 +145,21 @@ class Casting:
                 heartbeat_s=1.0 / mission.heartbeat_hz,
                 now_s=now_s,
             )
-            parts, rangers, meter, reports = self.voters.compose(mission, allegiance, incarnation, now_s)
-            simulated = [person for person in rangers if mission.person_traits[person].simulated]
+            parts, rangers, meter, reports = self.voters.compose(briefing, allegiance, incarnation, now_s)
+            simulated = [team.persons[person] for person in rangers if team.persons[person].simulated]
             if simulated and not mission.is_relayed:  # else peers know their links by what they hear
                 answers = self.truth.teammate_answers(mission, name, meter, reports.state)
-                parts.insert(parts.index(rangers[simulated[0]]), answers)
+                parts.insert(parts.index(rangers[simulated[0].name]), answers)
             for person in simulated:
-                before = parts.index(rangers[person])
-                parts[before:before] = self.truth.radio(mission.for_person(person), name, rangers[person])
+                before = parts.index(rangers[person.name])
+                parts[before:before] = self.truth.radio(mission, name, person, rangers[person.name])
         if (choice := mission.drivers.get(name)) is None:
             return Mind(parts), self.truth.body(mission, name, incarnation)
         driver = partial(build, choice, name, mission.keys)
         if entry.role == "base_station":
-            return Mind(parts), BaseRadio(mission, name, driver)
+            return Mind(parts), BaseRadio(briefing, name, driver)
         return Mind(parts), GuardedDriver(
-            mission, name, driver, self.environment if has_plan(self.environment) else None
+            briefing, name, driver, self.environment if has_plan(self.environment) else None
         )
 
     @property
@@ -172,8 +173,8 @@ class Casting:
 
     @property
     def sight(self) -> AgentSight:
-        """Where the agent's disc can be, and from where one sees it; for the shared estimate."""
-        return self.voters.sight
+        """Where the first person's disc can be, and from where one sees it; for the shared estimate."""
+        return self.voters.atlas.plan.sight_of(self._mission.tracked_agent.name)
 
     def planner(self) -> DeploymentPlanner:
         """The planner of whole deployments, which the reference policies use; built at the first call.
@@ -184,5 +185,7 @@ class Casting:
         return self.roadmap.deployments
 
     def team_planner(self) -> TeamPlanner:
-        """The planner that answers the leader's requests, built at the first call. Raises like :meth:`planner`."""
-        return self.voters.planners.first()
+        """The planner that answers the leader's requests on the plan. Raises like :meth:`planner`."""
+        planner = self.voters.atlas.plan.planner
+        planner.prepare()
+        return planner

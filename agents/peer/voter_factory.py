@@ -3,29 +3,28 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import partial
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, NamedTuple
 
+from agents.briefing import Briefing
 from agents.leading.batteries.battery_watch import BatteryWatch
 from agents.leading.batteries.relief_desk import ReliefDesk
 from agents.leading.ground_desk import GroundDesk
 from agents.leading.leadership import Leadership
 from agents.leading.mayday_relay import MaydayRelay
-from agents.leading.planner.planners import Planners, PresentPlanners
 from agents.leading.request_maker import RequestMaker
+from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_maker import MapMaker
 from agents.mapping.map_tables import Atlas, MapTables
 from agents.mapping.surveyor import Surveyor
 from agents.mapping.team_map import TeamMap
 from agents.mind import Part
-from agents.mission import Mission
 from agents.peer.person_senses import PersonSenses
 from agents.policies.roadmap import Roadmap
 from agents.sensing.ranging import Ranger
-from agents.sensing.sighted_set import AgentSight
 from agents.situation.advice.advisor import Advisor
 from agents.situation.situation_reports import SituationReports
-from agents.steering.driver_seat import DriverSeat
+from agents.steering.driver_seat import DriverSeat, WatchedPerson
 from agents.steering.held_ground import HeldGround
 from agents.steering.node_dropper import NodeDropper
 from agents.steering.steered_robot import SteeredRobot
@@ -35,8 +34,8 @@ from agents.team.data_routes import DataRoutes
 from agents.team.latest_reports import LatestReports
 from agents.team.link_meter import LinkMeter
 from agents.team.link_watch import LinkWatch
-from agents.team.routers import known_routers
 from agents.team.standing_orders import StandingOrders
+from agents.team.surroundings import Surroundings
 from agents.team.team_links import TeamLinks
 from agents.team.topology import TeamTree
 from agents.tracking.attendance import Attendance
@@ -47,17 +46,18 @@ from protocol.messages import GroundReport, Instruction, Point
 
 if TYPE_CHECKING:
     from agents.thesis.stages.robot import Robot
+    from agents.thesis.stages.robot_factory import StagedRobots
 
 
 class VoterParts(NamedTuple):
-    """The parts of one voter's mind."""
+    """The components of one voter's mind."""
 
     parts: list[Part]
     """In the order in which they handle events: whom it obeys, what it knows, body, tree, leading, advice."""
     rangers: dict[str, Ranger]
-    """For each person who does not announce, the one among them that takes ranges."""
+    """For each person who does not announce, the component that takes ranges."""
     meter: LinkMeter
-    """The one that measures its links."""
+    """The component that measures its links."""
     reports: LatestReports
 
 
@@ -69,169 +69,180 @@ class VoterFactory:
     """
 
     def __init__(self, roadmap: Roadmap) -> None:
-        self.roadmap = roadmap
-        self.planners = Planners(roadmap)
-        self.atlas = Atlas(self.planners)
-        if roadmap.mission.motion == "stages":
-            from agents.thesis.stages.certificate_judge import certificate_judge, certified_precedences
+        self.atlas = Atlas(roadmap)
 
-            self.judge = certificate_judge(roadmap.mission, roadmap.world)
-            self._precedences = certified_precedences(roadmap.mission, roadmap.world)
+    @cached_property
+    def staged_robots(self) -> StagedRobots:
+        """Builds the robots of the thesis, which drive in stages."""
+        from agents.thesis.stages.robot_factory import StagedRobots
 
-    @property
-    def sight(self) -> AgentSight:
-        """Where the agent's disc can be on the plan, and from where one sees it; for the shared estimate."""
-        return self.atlas.plan.agent_sight
+        return StagedRobots(self.atlas.roadmap)
 
-    def compose(self, mission: Mission, allegiance: Allegiance, incarnation: int, now_s: float) -> VoterParts:
-        """The parts of the voter whose allegiance this is.
+    def compose(self, briefing: Briefing, allegiance: Allegiance, incarnation: int, now_s: float) -> VoterParts:
+        """The components of the voter whose allegiance this is.
 
         Args:
-            mission: that of the roadmap, but for seed, duration, epoch, endpoints and where the bodies are by now.
+            briefing: that of the roadmap, but for the seed and where the bodies are by now.
             allegiance: names the voter.
             incarnation: of its process.
             now_s: the present time by its clock.
         """
-        name, plan, steers = allegiance.name, self.atlas.plan, mission.motion == "steering"
-        links, traits = plan.nominal_links, mission.person_traits
-        starts = {
-            one.name: one.start if traits[one.name].announces and mission.is_relayed else None
-            for one in mission.persons
+        voter = _Voter(self, briefing, allegiance, incarnation, now_s)
+        parts = [*voter.knowing, *voter.moving(), *voter.leading()]
+        rangers = {person: one.ranger for person, one in voter.senses.items() if one.ranger is not None}
+        return VoterParts(parts, rangers, voter.meter, voter.reports)
+
+
+class _Voter:
+    """One voter while it is composed: first what it knows, then its body, then what it does as the leader."""
+
+    def __init__(
+        self, factory: VoterFactory, briefing: Briefing, allegiance: Allegiance, incarnation: int, now_s: float
+    ) -> None:
+        self.factory, self.briefing, self.allegiance, self.now_s = factory, briefing, allegiance, now_s
+        team, radio, name = briefing.team, briefing.radio, allegiance.name
+        self.steers = briefing.planning.motion == "steering"
+        starts = {one.name: one.start if one.announces and radio.is_relayed else None for one in team.persons.values()}
+        self.orders = orders = StandingOrders(allegiance)
+        self.reports = reports = LatestReports(allegiance, team.first_person.name, crew=starts)
+        self.team_map = TeamMap(factory.atlas, allegiance, reports)
+        self.senses = senses = {
+            person: PersonSenses(briefing, one, name, self.tables, reports, incarnation, now_s, orders.is_calm)
+            for person, one in team.persons.items()
         }
-        orders, reports = StandingOrders(allegiance), LatestReports(allegiance, mission.tracked_agent.name, crew=starts)
-        team_map, planners = TeamMap(self.atlas, allegiance, reports), PresentPlanners(self.planners)
-        senses = {
-            person: PersonSenses(mission.for_person(person), name, plan, reports, incarnation, now_s, orders.is_calm)
-            for person in traits
-        }
-        team_map.users += [one.use_map for one in senses.values()]
-        estimates = {person: one.estimate for person, one in senses.items() if one.estimate is not None}
-
-        def instructions() -> Sequence[Instruction]:
-            return () if orders.latest is None else orders.latest.instructions
-
-        def is_led(time_s: float) -> bool:
-            return allegiance.obeyed(time_s) is not None
-
-        def needs_sight() -> bool:
-            if not estimates:
-                return mission.ranging.needs_sight
-            return not any(estimate.radios.through_walls for estimate in estimates.values())
-
-        def position_of(other: str) -> Point | None:
-            state = robot.state if robot is not None and other == name else reports.state(other)
-            return None if state is None else state.position
-
-        attendance = Attendance(
-            mission,
-            {person: one.source for person, one in senses.items()},
-            {person: one.heard_s for person, one in senses.items()},
-            instructions,
-        )
-        for person, estimate in estimates.items() if mission.crew else ():
-            estimate.is_wanted = partial(attendance.may_be_near, person)
-        meter = LinkMeter(mission, name, needs_sight)
-        team_links = TeamLinks(name, meter)
-        routes = DataRoutes(mission, name, team_links, lambda: () if orders.latest is None else orders.latest.edges)
-        knowing: list[Part] = [
-            allegiance,
-            orders,
-            reports,
-            *([team_map] if steers else []),
-            *(part for one in senses.values() for part in one.parts),
-        ]
-        knowing += [*([attendance] if mission.crew else []), meter, team_links, routes]
-        link_watch = LinkWatch([entry.name for entry in mission.roster], reports.neighbours, team_links.between)
-        map_maker = MapMaker(mission, self.atlas, team_map, allegiance, position_of, link_watch, [*estimates.values()])
-        held = None
-        if steers:
-            held = HeldGround(name, incarnation, lambda: allegiance.followed, is_restarted=allegiance.is_restarted)
-            knowing.append(held)
-        robot: Robot | SteeredRobot | None = None
-        body: Robot | SteeredRobot | BaseStation
-        if mission.entry(name).role == "robot":
-            own = mission.for_robot(name)
-            watched = {
-                person: one.watched(is_led, partial(attendance.may_be_near, person)) for person, one in senses.items()
-            }
-            if held is None:
-                from agents.thesis.stages import right_of_way
-                from agents.thesis.stages import robot as staged
-
-                gives_way = right_of_way.RightOfWay(
-                    own, plan.steered_floor(name), watched[mission.tracked_agent.name].hazards
-                )
-                robot = staged.Robot(
-                    own, name, self.judge, self._precedences, allegiance, orders, reports, gives_way, now_s
-                )
-            else:
-                needs_scans = own.steers_by_walls or (own.scanner and not has_plan(plan.world.free))
-                seat = DriverSeat(
-                    mission, name, lambda: team_map.tables, held, watched, needs_scans=needs_scans,
-                    measure=lambda model, at_s: link_watch.measure(model, known_routers(mission, orders.latest), at_s),
-                )  # fmt: skip
-                robot = SteeredRobot(own, name, seat, allegiance, orders, lambda: team_map.revision, now_s)
-                first, *others = senses.values()
-                bodies = first.known_bodies([one.known_bodies([]) for one in others])
-                surveyor = Surveyor(own, name, plan, bodies, seat.scans, robot, partial(map_maker.observe, name))
-                knowing.append(surveyor)
-                team_map.users.append(surveyor.use_map)
-            body = robot
-            knowing += [NodeDropper(name, orders)] if mission.nodes else []
-            for tracker in (one.tracker for one in senses.values() if isinstance(one.tracker, RangedTracker)):
-                tracker.sightings.watch(robot)
-        else:
-            body = BaseStation(mission, links, orders, reports, now_s, lambda: own_ground())
-
-        def own_ground() -> GroundReport | None:
-            if isinstance(robot, SteeredRobot):
-                return None if robot.said is None else robot.said.ground
-            return None if held is None else held.acknowledge()
-
-        tree = TeamTree(mission, self.roadmap.links, allegiance, orders, reports, robot, estimates)
-        negotiating: list[Part] = [tree]
-        auctioneer = None
-        if mission.topology == "auction":
-            from agents.thesis.auction import Auctioneer
-
-            auctioneer = Auctioneer(allegiance, planners, mission.base_station.name)
-            negotiating.append(auctioneer)
-        trackers = {person: one.tracker for person, one in senses.items()}
-        crew = CrewTracker(mission, trackers, attendance) if mission.crew else trackers[mission.tracked_agent.name]
-        requests = RequestMaker(mission, plan.world, crew, link_watch)
-        batteries = BatteryWatch(mission, name)
-        relief = ReliefDesk(
-            mission, allegiance, orders, batteries, position_of, lambda: planners.planners.roadmap, links.sight.rooms
-        )
-        leadership = Leadership(
-            mission, allegiance, tree, orders, reports, requests, planners, auctioneer, robot, now_s, relief, held
-        )
-        situation = SituationReports(
-            mission, links, allegiance, orders, reports, {person: one.in_view for person, one in senses.items()},
-            leadership, robot, link_watch, now_s, team_links, attendance.is_inside,
+        self.estimates = {person: one.estimate for person, one in senses.items() if one.estimate is not None}
+        sources, heard_s = {one: senses[one].source for one in senses}, {one: senses[one].heard_s for one in senses}
+        self.attendance = Attendance(team.persons, sources, heard_s, self.instructions)
+        for person, estimate in self.estimates.items():
+            estimate.is_wanted = partial(self.attendance.may_be_near, person)
+        self.meter = LinkMeter(team, briefing.ranging, name, self.needs_sight)
+        self.team_links = TeamLinks(name, self.meter)
+        self.link_watch = LinkWatch([*team.starts], reports.neighbours, self.team_links.between)
+        routes = DataRoutes(
+            team, radio, briefing.channels, name, self.team_links,
+            lambda: () if orders.latest is None else orders.latest.edges,
         )  # fmt: skip
-        advisors = {
-            person: Advisor(
-                one.mission, links, allegiance, orders, reports, one.tracker, plan.breaks[person], robot,
-                partial(situation.holds, person), partial(attendance.is_inside, person),
+        self.map_maker = MapMaker(
+            team, briefing.ranging, factory.atlas, self.team_map, allegiance, self.position_of, self.link_watch,
+            [*self.estimates.values()],
+        )  # fmt: skip
+        self.robot: Robot | SteeredRobot | None = None
+        self.held: HeldGround | None = None
+        self.knowing: list[Part] = [allegiance, orders, reports, *([self.team_map] if self.steers else [])]
+        self.knowing += [part for one in senses.values() for part in one.parts]
+        self.knowing += [self.attendance, self.meter, self.team_links, routes]
+        if self.steers:
+            self.held = HeldGround(name, incarnation, lambda: allegiance.followed, is_restarted=allegiance.is_restarted)
+            self.knowing.append(self.held)
+
+    def tables(self) -> MapTables:
+        """The tables of the present map. Every component reads the map through this method."""
+        return self.team_map.tables
+
+    def instructions(self) -> Sequence[Instruction]:
+        return () if self.orders.latest is None else self.orders.latest.instructions
+
+    def needs_sight(self) -> bool:
+        if not self.estimates:
+            return self.briefing.ranging.needs_sight
+        return not any(estimate.radios.through_walls for estimate in self.estimates.values())
+
+    def position_of(self, other: str) -> Point | None:
+        own = self.robot if other == self.allegiance.name else None
+        state = self.reports.state(other) if own is None else own.state
+        return None if state is None else state.position
+
+    def own_ground(self) -> GroundReport | None:
+        if isinstance(self.robot, SteeredRobot):
+            return None if self.robot.said is None else self.robot.said.ground
+        return None if self.held is None else self.held.acknowledge()
+
+    def moving(self) -> list[Part]:
+        """The components of the voter's body."""
+        briefing, team, name = self.briefing, self.briefing.team, self.allegiance.name
+        if name == team.base:
+            base = BaseStation(
+                team, briefing.rates, briefing.radio, lambda: self.tables().nominal_links,
+                lambda: self.team_map.revision, self.orders, self.reports, self.now_s, self.own_ground,
+            )  # fmt: skip
+            return [base]
+        watched = {
+            person: one.watched(
+                lambda at_s: self.allegiance.obeyed(at_s) is not None, partial(self.attendance.may_be_near, person)
             )
-            for person, one in senses.items()
-        }  # fmt: skip
+            for person, one in self.senses.items()
+        }
+        parts: list[Part] = []
+        if self.held is None:
+            floor, hazards = self.tables().steered_floor(name), watched[team.first_person.name].hazards
+            self.robot = self.factory.staged_robots.build(
+                briefing, self.allegiance, self.orders, self.reports, floor, hazards, self.now_s
+            )
+        else:
+            self.robot, surveyor = self._steered_robot(self.held, watched)
+            parts.append(surveyor)
+        for tracker in (one.tracker for one in self.senses.values() if isinstance(one.tracker, RangedTracker)):
+            tracker.sightings.watch(self.robot)
+        return [*parts, *([NodeDropper(name, self.orders)] if team.nodes_per_robot else []), self.robot]
 
-        def show_leading(tables: MapTables) -> None:
-            planners.planners = tables.planners
-            requests.use_map(tables.world)
-            tree.use_map(tables.roadmap.links)
-            for person, advisor in advisors.items():
-                advisor.use_map(tables.nominal_links, tables.breaks[person])
-            situation.use_map(tables.nominal_links, tables.alarming)
-            if isinstance(body, BaseStation):
-                body.use_map(tables.nominal_links, tables.corrections.revision)
+    def _steered_robot(self, held: HeldGround, watched: dict[str, WatchedPerson]) -> tuple[SteeredRobot, Surveyor]:
+        briefing, name, orders = self.briefing, self.allegiance.name, self.orders
+        team, rates, radio, own = briefing.team, briefing.rates, briefing.radio, briefing.team.robots[name]
+        seat = DriverSeat(
+            briefing, name, self.tables, held, watched,
+            needs_scans=own.steers_by_walls or (own.scanner and not has_plan(self.tables().world.free)),
+            measure=lambda links, at_s: self.link_watch.measure(links, radio.known_routers(orders.latest), at_s),
+        )  # fmt: skip
+        robot = SteeredRobot(
+            own, rates, name, seat, self.allegiance, orders, lambda: self.team_map.revision, self.now_s
+        )
+        bodies = KnownBodies(team, rates, radio, name, self.reports, [one.located for one in self.senses.values()])
+        return robot, Surveyor(own, self.tables, bodies, seat.scans, robot, partial(self.map_maker.observe, name))
 
-        team_map.users.append(show_leading)
-        calls = [MaydayRelay(mission, instructions, leadership.note_mayday)] if mission.crew and robot is None else []
-        leading: list[Part] = [map_maker, batteries, relief] if steers else []
-        leading += [*calls, leadership, situation, *advisors.values()]
-        leading += [] if held is None else [GroundDesk(mission, allegiance, orders, held, own_ground)]
-        rangers = {person: one.ranger for person, one in senses.items() if one.ranger is not None}
-        return VoterParts([*knowing, body, *negotiating, *leading], rangers, meter, reports)
+    def leading(self) -> list[Part]:
+        """The components that agree on the tree, and those that work while this voter leads."""
+        briefing, allegiance, orders, reports = self.briefing, self.allegiance, self.orders, self.reports
+        team, radio, name, tables = briefing.team, briefing.radio, allegiance.name, self.tables
+        surroundings = Surroundings(
+            team, radio, lambda: tables().roadmap.links, name, orders, reports, self.robot, self.estimates,
+            steers=self.steers,
+        )  # fmt: skip
+        tree, auctioneer = TeamTree(team, allegiance, orders, reports, surroundings), None
+        parts: list[Part] = [tree]
+        if briefing.planning.topology == "auction":
+            from agents.thesis.auction import Auctioneer, PresentLots
+
+            auctioneer = Auctioneer(allegiance, PresentLots(lambda: tables().planner), team.base)
+            parts.append(auctioneer)
+        crew = CrewTracker(team.persons, {person: one.tracker for person, one in self.senses.items()}, self.attendance)
+        requests = RequestMaker(team, radio, lambda: tables().world, crew, self.link_watch)
+        batteries, rooms = BatteryWatch(team.robots, name), tables().nominal_links.sight.rooms
+        relief = ReliefDesk(team, allegiance, orders, batteries, self.position_of, lambda: tables().roadmap, rooms)
+        leadership = Leadership(
+            briefing, allegiance, tree, orders, reports, requests, lambda: tables().planner, auctioneer, self.robot,
+            self.now_s, relief, self.held,
+        )  # fmt: skip
+        parts += [self.map_maker, batteries, relief] if self.steers else []
+        if name == team.base:
+            parts.append(MaydayRelay(team.named_persons, self.instructions, leadership.note_mayday))
+        parts += [leadership, *self._telling(leadership)]
+        if self.held is not None:
+            parts.append(GroundDesk(team, briefing.rates, allegiance, orders, self.held, self.own_ground))
+        return parts
+
+    def _telling(self, leadership: Leadership) -> list[Part]:
+        """The components that tell the operator and the persons how the mission stands."""
+        team, radio, attendance = self.briefing.team, self.briefing.radio, self.attendance
+        situation = SituationReports(
+            team, self.briefing.rates, radio, self.tables, self.allegiance, self.orders, self.reports,
+            {person: one.in_view for person, one in self.senses.items()}, leadership, self.robot, self.link_watch,
+            self.now_s, self.team_links, attendance.is_inside,
+        )  # fmt: skip
+        advisors = (
+            Advisor(
+                team, one.person, radio, self.tables, self.allegiance, self.orders, self.reports, one.tracker,
+                self.robot, partial(situation.holds, person), partial(attendance.is_inside, person),
+            )
+            for person, one in self.senses.items()
+        )  # fmt: skip
+        return [situation, *advisors]

@@ -3,7 +3,7 @@
 Start with :mod:`agents.policies.policy`. What a policy of somebody else's needs can be imported from here.
 """
 
-from agents.policies.policy import Policy, Posts, Situation
+from agents.policies.policy import Abilities, Policy, Posts, Situation
 from agents.policies.site import Site
 
-__all__ = ["Policy", "Posts", "Site", "Situation"]
+__all__ = ["Abilities", "Policy", "Posts", "Site", "Situation"]

@@ -16,11 +16,11 @@ from planning.paths.polyline import tail
 
 def expect_whereabouts(roadmap: Roadmap, request: PlanRequest) -> Whereabouts:
     """Where the target may be at the onset of the request, and where it may go from there."""
-    target, mission = request.target, roadmap.mission
+    target, team = request.target, roadmap.team
     if target.is_meeting_place:  # no link to the person can be promised
         found = replace(announce(target.announced_path), announced=False)
     elif target.announced_path:
-        found = announce(tail(target.announced_path, request.lead_s * mission.agent_speed_m_s))
+        found = announce(tail(target.announced_path, request.lead_s * team.person_speed_m_s))
     else:
         region, positions, search_map = target.region, request.onset.places, request.memory.search_map
         if region is not None and search_map is None:
@@ -31,4 +31,4 @@ def expect_whereabouts(roadmap: Roadmap, request: PlanRequest) -> Whereabouts:
             region = roadmap.reachable_ways.likely(region, ranging, silent)
         ways = roadmap.reachable_ways
         found = ways.whereabouts(region, target.drift_m_s, request.lead_s, search_map, request.time_s)
-    return found.moved(partial(pulled_inside, roadmap.links.sight)) if mission.margin_m else found
+    return found.moved(partial(pulled_inside, roadmap.links.sight)) if team.envelope.margin_m else found

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import TypeAlias
 
-from agents.mission import Mission
+from agents.briefing import Team
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.wider_placements import widen
 from planning.world.door_radii import SAME_M
@@ -30,14 +30,14 @@ Fleet: TypeAlias = Mapping[str, RobotKind]
 """Name of each robot → its kind."""
 
 
-def alike(mission: Mission, graph: PlacementGraph) -> Fleet:
-    """The robots of a mission as if each were the largest and the slowest, on a graph that is made for that size."""
-    kind = RobotKind(mission.least_speed_m_s, mission.clear_radius_m, mission.braking_s, graph)
-    return dict.fromkeys((robot.name for robot in mission.robots), kind)
+def alike(team: Team, graph: PlacementGraph) -> Fleet:
+    """The robots of a team as if each were the largest and the slowest, on a graph that is made for that size."""
+    kind = RobotKind(team.least_robot_speed_m_s, team.envelope.clear_radius_m, team.envelope.braking_s, graph)
+    return dict.fromkeys(team.robots, kind)
 
 
-def each_its_own(mission: Mission, graph: PlacementGraph, world: World) -> Fleet:
-    """The robots of a mission as they are, given the graph of the smallest on the map of the team's lines of sight.
+def each_its_own(team: Team, graph: PlacementGraph, world: World) -> Fleet:
+    """The robots of a team as they are, given the graph of the smallest on the map of the team's lines of sight.
 
     Raises:
         NothingLeft: a robot has no room near the base station.
@@ -45,13 +45,12 @@ def each_its_own(mission: Mission, graph: PlacementGraph, world: World) -> Fleet
 
     @cache
     def graph_for(clear_radius_m: float) -> PlacementGraph:
-        more_m = clear_radius_m - mission.margin_m - graph.radius_m
+        more_m = clear_radius_m - team.envelope.margin_m - graph.radius_m
         if more_m <= SAME_M:
             return graph
-        return widen(graph, more_m, mission.base_station.start, world.lanes(mission.door_radii, clear_radius_m))
+        return widen(graph, more_m, team.base_position, world.lanes(team.door_radii, clear_radius_m))
 
-    views = {robot.name: mission.for_robot(robot.name) for robot in mission.robots}
     return {
-        name: RobotKind(own.robot_speed_m_s, own.clear_radius_m, own.braking_s, graph_for(own.clear_radius_m))
-        for name, own in views.items()
+        name: RobotKind(own.speed_m_s, own.clear_radius_m, own.braking_s, graph_for(own.clear_radius_m))
+        for name, own in team.robots.items()
     }

@@ -6,9 +6,9 @@ import difflib
 import inspect
 from typing import Final
 
-from agents.mission import FORESIGHT, Mission, PolicyChoice
-from agents.plug_ins import Socket, UnfitPlugIn
-from agents.policies.policy import Policy
+from agents.briefing import PlanningChoices
+from agents.plug_ins import FORESIGHT, PolicyChoice, Socket, UnfitPlugIn
+from agents.policies.policy import Abilities, Policy
 from agents.policies.site import Site
 
 SOCKET: Final = Socket(
@@ -18,19 +18,33 @@ SOCKET: Final = Socket(
 )
 
 
-OWN_POLICY: Final = "agents.policies.foresight.foresight:Foresight"
+DEFAULT: Final = "agents.policies.foresight.foresight:Foresight"
 """The class that the name ``foresight`` stands for."""
 
 WHOLE_DEPLOYMENTS: Final = "agents.thesis.deployments.policy:WholeDeployments"
 """The reference policy for the thesis' cells, searches and auction."""
 
 
-def policy_of(mission: Mission) -> PolicyChoice:
-    """The policy that a mission names, or the reference policy if it asks for one of the thesis' methods."""
-    if mission.policy is not None:
-        return mission.policy
-    asks_for_reference = (mission.placements, mission.search, mission.topology) != ("points", "chain", "optimum")
-    return PolicyChoice(policy=WHOLE_DEPLOYMENTS if asks_for_reference else OWN_POLICY)
+def policy_of(planning: PlanningChoices) -> PolicyChoice:
+    """The policy that a mission names; else the default, or the reference policy for one of the thesis' methods."""
+    if planning.policy is not None:
+        return planning.policy
+    asks_for_reference = (planning.placements, planning.search, planning.topology) != ("points", "chain", "optimum")
+    return PolicyChoice(policy=WHOLE_DEPLOYMENTS if asks_for_reference else DEFAULT)
+
+
+def abilities_of(planning: PlanningChoices) -> Abilities:
+    """What the mission's policy says that it does itself. One that cannot be loaded fails when it is built."""
+    try:
+        return stated_abilities(check_policy(policy_of(planning)))
+    except UnfitPlugIn:
+        return Abilities()
+
+
+def stated_abilities(policy: type[Policy]) -> Abilities:
+    """The class attribute ``abilities`` of a policy, or the defaults."""
+    stated = getattr(policy, "abilities", None)
+    return stated if isinstance(stated, Abilities) else Abilities()
 
 
 def check_policy(choice: PolicyChoice) -> type[Policy]:

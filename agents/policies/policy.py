@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 from agents.policies.request import PlanRequest
 from agents.policies.whereabouts import Whereabouts
+from agents.tracking.constants import SEARCH
 from planning.arrays import Floats
 from protocol.messages import Plan, Point
 
@@ -116,6 +117,23 @@ class PlannedPosts(Posts):
         return cls(
             relays, spares, plan=plan, short_moves=short_moves, costs=costs or {}, memory=memory, attended=attended
         )
+
+
+@dataclass(frozen=True, kw_only=True)
+class Abilities:
+    """What a policy does itself. A policy states that in a class attribute ``abilities``; the defaults fit any."""
+
+    crews: bool = False
+    """Whether it plans for several persons: it reads ``request.targets``, and returns a plan with branches."""
+    fleets: bool = False
+    """Whether it gives each robot goals from that robot's own graph, ``site.roadmap.fleet``. Otherwise all robots are
+    planned as the largest and the slowest."""
+    batteries: bool = False
+    """Whether it brings the robots of ``request.homeward`` home. Otherwise the leader sends them there."""
+    is_steady: bool = False
+    """Whether its answer changes only when persons or robots move. Then the leader asks less often."""
+    pursues_s: float = SEARCH.leave_s
+    """For how long it follows the track of a person whom nobody ranges, before all robots search."""
 
 
 class Policy(Protocol):

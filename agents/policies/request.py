@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
-from agents.mission import RobotTraits
+from agents.briefing import RobotTraits
 from agents.policies.onset import Onset
 from agents.tracking.search_map import SearchMap
 from agents.tracking.target import Target
@@ -24,13 +24,13 @@ class PlanMemory:
     """What one plan hands on to the next. A new leader begins with an empty memory."""
 
     search_map: SearchMap | None = None
-    """What the team knows from silence; None while the person is ranged, or announces a path."""
+    """The entry of ``search_maps`` for a policy that plans for one person."""
     of_policy: object = None
     """What the policy returned last time, such as an itinerary."""
     notes: dict[Any, Any] = field(default_factory=dict)
     """The dictionary that a policy may write to (:attr:`agents.policies.policy.Situation.notes`)."""
     search_maps: Mapping[str, SearchMap] = field(default_factory=dict)
-    """The search map of each person of a crew who has one."""
+    """Person → what the team knows from silence. A person who is ranged, or announces a path, has no entry."""
 
     @property
     def on_another_map(self) -> PlanMemory:

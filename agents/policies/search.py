@@ -1,4 +1,4 @@
-"""The plan of a team that looks for a person whom nobody ranges. Any policy may fall back on it."""
+"""The plan of a team that looks for its only person, whom nobody ranges. Any policy may fall back on it."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from msgspec import structs
 
 from agents.policies.policy import Situation
 from agents.policies.roadmap import Roadmap
-from protocol.messages import ChainReason, Placement, Plan
+from protocol.messages import Branch, ChainReason, Placement, Plan
 
 
 def plan_search(roadmap: Roadmap, situation: Situation, *, keeps_relays: bool) -> Plan:
@@ -18,14 +18,14 @@ def plan_search(roadmap: Roadmap, situation: Situation, *, keeps_relays: bool) -
         keeps_relays: whether the relays stay, because the person has probably just gone round a corner. If all robots
             are relays, the last one looks: from its position the person is out of sight.
     """
-    request, robots, base = situation.plan_request, situation.robots, roadmap.mission.base_station
+    request, robots, team = situation.plan_request, situation.robots, roadmap.team
     search_map, previous = request.memory.search_map, situation.previous
     assert search_map is not None
     chain = Plan(placements=(), edges=(), cost=0.0, relays_needed=0)
     if keeps_relays and previous is not None and len(situation.relays) == len(previous.relays):
         chain = previous
     relays = chain.relays[: len(robots) - 1]
-    end = relays[-1].robot if relays else base.name
+    end = relays[-1].robot if relays else team.base
     edges = chain.edges[: 1 + next((row for row, edge in enumerate(chain.edges) if edge[1] == end), -1)]
     routers = tuple(router for router in chain.routers if any(router.name in edge for edge in edges))
     staying = {relay.robot: relay.position for relay in relays}
@@ -34,7 +34,7 @@ def plan_search(roadmap: Roadmap, situation: Situation, *, keeps_relays: bool) -
         {name: position for name, position in robots.items() if name not in staying},
         {} if previous is None else {one.robot: one.position for one in previous.placements},
         [*situation.obstacles, *staying.values()],
-        [base.start, *staying.values(), *(router.position for router in routers)] if keeps_relays else [],
+        [team.base_position, *staying.values(), *(router.position for router in routers)] if keeps_relays else [],
     )
     looking = tuple(Placement(robot=name, position=goal, spare=True) for name, goal in goals.items())
     return structs.replace(
@@ -44,4 +44,5 @@ def plan_search(roadmap: Roadmap, situation: Situation, *, keeps_relays: bool) -
         routers=routers,
         second=(),
         why=ChainReason(agent=situation.agent, searches=True),
+        branches=tuple(Branch(agent=name, state="sought", robots=tuple(robots)) for name in team.named_persons),
     )

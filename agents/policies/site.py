@@ -50,19 +50,19 @@ class Site:
     @classmethod
     def of(cls, roadmap: Roadmap) -> Site:
         """The site of a mission."""
-        mission = roadmap.mission
+        team = roadmap.team
         return cls(
             roadmap.links.sight,
-            mission.base_station.start,
+            team.base_position,
             roadmap,
-            robot_speed_m_s=mission.least_speed_m_s,
-            agent_speed_m_s=mission.agent_speed_m_s,
+            robot_speed_m_s=team.least_robot_speed_m_s,
+            agent_speed_m_s=team.person_speed_m_s,
             apart_m=roadmap.apart_m,
         )
 
     @property
     def roadmap(self) -> Roadmap:
-        """The mission, its world, and all tables derived from them. Raises ValueError for a site made by hand."""
+        """The team, its world, and all tables derived from them. Raises ValueError for a site made by hand."""
         if not isinstance(self._source, Roadmap):
             raise ValueError("this policy needs the site of a mission: build it with Site.of")
         return self._source
@@ -133,7 +133,7 @@ class Site:
         if not isinstance(self._source, Roadmap):
             return False
         world = self._source.world
-        return (world.is_revised or self._source.mission.scanner) and bool(world.possible.contains([place])[0])
+        return (world.is_revised or self._source.team.envelope.scanner) and bool(world.possible.contains([place])[0])
 
     def inside(self, place: ArrayLike) -> Point:
         """The nearest place where a robot can stand."""

@@ -26,6 +26,9 @@ TEAM: Final[Color] = (0.2, 0.5, 1.0)
 AGENT: Final[Color] = (1.0, 0.4, 0.1)
 
 
+_LABELS: Final = {"agent": "person"}
+
+
 class MissionMarkers:
     """Collects what a team says, and draws it.
 
@@ -72,7 +75,9 @@ class MissionMarkers:
             ends = [(bodies[end][0], SEES[link.sees]) for link in links for end in link.ends]
             markers.append(self._marker("chain", LINES, ends, 0.08))
         markers.append(self._marker("team", SPHERES, bodies.values(), 2.0 * self._radius_m))
-        markers += [self._name(number, peer, bodies[peer][0]) for number, peer in enumerate(sorted(bodies))]
+        markers += [
+            self._name(number, _LABELS.get(peer, peer), bodies[peer][0]) for number, peer in enumerate(sorted(bodies))
+        ]
         return message("visualization_msgs/MarkerArray", markers=markers)
 
     def _marker(self, space: str, kind: int, points: Iterable[tuple[Point, Color]], size_m: float) -> dict[str, Any]:

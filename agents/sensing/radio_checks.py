@@ -11,8 +11,8 @@ from __future__ import annotations
 import math
 from collections.abc import Callable
 
-from agents.mission import Mission
-from agents.mission_links import planned_reach_m
+from agents.briefing import Ranging, Team
+from agents.radio import Radio
 from estimation.measurements.learned_bounds import Check
 from planning.environment import Environment
 from protocol.messages import Point, State
@@ -22,28 +22,28 @@ class RadioChecks:
     """Checks the radio of one peer.
 
     Args:
-        mission: roster, and what is known of the radios.
+        team: says who has a ranging radio.
+        ranging: what is known of these radios.
+        radio: says how far they reach.
         name: of this peer.
-        environment: the map as drawn.
+        floor: returns the present map.
         state_of: the last report of a peer; None if it is absent.
     """
 
     def __init__(
-        self, mission: Mission, name: str, environment: Environment, state_of: Callable[[str], State | None]
+        self,
+        team: Team,
+        ranging: Ranging,
+        radio: Radio,
+        name: str,
+        floor: Callable[[], Environment],
+        state_of: Callable[[str], State | None],
     ) -> None:
-        self._ranging, self._name = mission.ranging, name
-        self._environment, self._state_of = environment, state_of
-        self._reach_m = planned_reach_m(mission)
-        self._others = [
-            peer
-            for peer in mission.voters.voters
-            if peer != name and (peer == mission.base_station.name or mission.for_robot(peer).ranges)
-        ]
+        self._ranging, self._name = ranging, name
+        self._floor, self._state_of = floor, state_of
+        self._reach_m = radio.planned_reach_m
+        self._others = [peer for peer in team.voters.voters if peer != name and team.traits_of(peer).ranges]
         self._turn = 0
-
-    def use_map(self, environment: Environment) -> None:
-        """Go by another revision of the map."""
-        self._environment = environment
 
     def next_member(self) -> tuple[str, Point] | None:
         """Name and position of the team member whose turn it is to be ranged; None if none stands."""
@@ -65,8 +65,8 @@ class RadioChecks:
         place = self._place(other)
         if place is None:
             return None
-        hidden = not self._environment.line_of_sight(anchor, place)
-        unwalled = self._environment.unwalled
+        floor = self._floor()
+        hidden, unwalled = not floor.line_of_sight(anchor, place), floor.unwalled
         if hidden and unwalled is not None and unwalled.line_of_sight(anchor, place):
             return None
         if range_m is None:  # it tells that walls stop the radio, unless the distance or an unknown wall may be why
@@ -74,7 +74,7 @@ class RadioChecks:
             return (
                 Check(0.0, distance_m, hidden=True, answered=False) if hidden and distance_m <= self._reach_m else None
             )
-        read_m, _ = self._ranging.corrected(self._name, range_m, 0.0, to_agent=False)
+        read_m, _ = self._ranging.corrected(self._name, range_m, 0.0)
         return Check(read_m, math.dist(anchor, place), hidden)
 
     def _place(self, other: str) -> Point | None:

@@ -7,11 +7,11 @@ time that no clock shows yet, or a number higher than a process can have counted
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from functools import lru_cache
 from typing import Final
 
-from agents.mission import Mission
+from agents.briefing import Ranging
 from agents.sensing.radio_message import checks_of, checks_to_wire, radios_of, radios_to_wire
 from agents.sensing.sighted_set import AgentSight, SightedSet
 from agents.sensing.sighting import SightedState, Sighting
@@ -90,15 +90,16 @@ class Vetting:
     """Converts others' messages, and rejects those that cannot be true.
 
     Args:
-        mission: roster, rates, and the greatest difference of clocks.
+        voters: the names of the peers that measure.
+        ranging: has the rate, and the greatest difference of clocks.
         sight: of the map.
     """
 
-    def __init__(self, mission: Mission, sight: AgentSight) -> None:
+    def __init__(self, voters: Collection[str], ranging: Ranging, sight: AgentSight) -> None:
         self._sight = sight
-        self._voters = frozenset(entry.name for entry in mission.roster if entry.role != "tracked_agent")
-        self._rate_hz = mission.ranging.rate_hz
-        self._clock_bound_s = mission.ranging.clock_bound_s
+        self._voters = frozenset(voters)
+        self._rate_hz = ranging.rate_hz
+        self._clock_bound_s = ranging.clock_bound_s
         self._box = sight.environment.bounds
         x0, y0, x1, y1 = self._box
         self._across_m = math.hypot(x1 - x0, y1 - y0)

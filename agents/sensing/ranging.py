@@ -1,8 +1,8 @@
 """Two-way ranging over the bus, in place of a radio: a peer's :class:`Ranger` asks, the agent answers.
 
 The asker sends its place. If no wall is between and the radio reaches so far, the agent's process answers with the
-distance, whose error is bounded; else it does not answer. It reveals nothing else about its place. :class:`Transponder`
-is the answering part of the agent's mind.
+distance, whose error is bounded; else it does not answer. It reveals nothing else about its place.
+:mod:`agents.simulated.transponder` is the component that answers.
 
 *Both may move* while a question and its answer travel. The range refers to the place that the asker sent, wherever it
 is by now. The agent measures at some moment between question and answer. So when the answer arrives, the agent has
@@ -25,17 +25,14 @@ from __future__ import annotations
 
 import math
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator
-from random import Random
+from collections.abc import Iterable
 from typing import TYPE_CHECKING, Final
 
-from agents.mission import Mission
+from agents.briefing import Person, Ranging, RobotTraits
 from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Event, Heard, Publish, Ranged, Woken
 from agents.sensing.shared_estimate import MOST_CHECKS, SharedEstimate
 from estimation.measurements.learned_bounds import Check
-from planning.environment import Environment
-from planning.radio.reach import nominal_reach_m
 from protocol.messages import Point, RangeReply, RangeRequest
 
 if TYPE_CHECKING:
@@ -56,7 +53,9 @@ class Ranger:
     """Asks for the agent's distance, and adds the answers to the shared estimate.
 
     Args:
-        mission: rates, and the agent's name and speed.
+        robot: the traits of this peer.
+        person: whom it ranges.
+        ranging: has the rate, and the known errors.
         name: of this peer.
         estimate: receives the ranges.
         checks: compares ranges to team members with their distances; None: nobody does.
@@ -65,22 +64,26 @@ class Ranger:
     hears = frozenset({"range_reply"})
 
     def __init__(
-        self, mission: Mission, name: str, estimate: SharedEstimate, checks: RadioChecks | None = None
+        self,
+        robot: RobotTraits,
+        person: Person,
+        ranging: Ranging,
+        name: str,
+        estimate: SharedEstimate,
+        checks: RadioChecks | None = None,
     ) -> None:
         self._name = name
-        self._ranging, self._checks = mission.ranging, checks
+        self._ranging, self._checks = ranging, checks
         self._simulated: deque[Check] = deque(maxlen=MOST_CHECKS)
         self._real: deque[Check] = deque(maxlen=MOST_CHECKS)
         """Apart from the others: who has a radio of its own learns nothing from the built-in one."""
-        self._agent = mission.tracked_agent.name
-        self._speed_m_s = mission.agent_speed_m_s
-        self._pose_error_m = mission.pose_error_m
+        self._robot, self._person = robot, person
         self._estimate = estimate
-        period_s = 1.0 / mission.ranging.rate_hz
+        period_s = 1.0 / ranging.rate_hz
         self._asking = Rhythm(period_s, -AHEAD * period_s)
         self._reading: tuple[float | None] | None = None
         """The range that the built-in radio has just read without the bus, if it has tried."""
-        self._is_answered = mission.agent_simulated and (mission.ranges or name == mission.base_station.name)
+        self._is_answered = person.simulated and robot.ranges
         """Whether this peer has the built-in radio, and there is an agent's process that plays it."""
         self._asked = 0
         self._open: dict[str, tuple[float, Point]] = {}
@@ -93,7 +96,7 @@ class Ranger:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Ask when it is time; take the answers to the last questions, and the ranges of this body's own radio."""
         match event:
-            case Ranged(anchor, range_m, _, to) if to and to != self._agent:
+            case Ranged(anchor, range_m, _, to) if to and to != self._person.name:
                 if self._checks is not None and (check := self._checks.judge(to, anchor, range_m)) is not None:
                     self._real.append(check)
             case Ranged(anchor, range_m, bound_m):
@@ -105,9 +108,9 @@ class Ranger:
                 if reading is None:
                     return (self._ask(position, now_s),)
                 if reading[0] is not None:
-                    return self._share(position, reading[0], self._ranging.bound_m, self._simulated, now_s, 0.0)
+                    return self._share(position, reading[0], self._robot.range_bound_m, self._simulated, now_s, 0.0)
             case Heard(address, envelope) if isinstance(envelope.body, RangeReply):
-                if address.speaker == self._agent and envelope.body.asker == self._name:
+                if address.speaker == self._person.name and envelope.body.asker == self._name:
                     return self._take(envelope.body, now_s)
         return ()
 
@@ -132,100 +135,21 @@ class Ranger:
         self._open[correlation] = (now_s, position)
         if len(self._open) > MOST_OPEN:
             del self._open[next(iter(self._open))]
-        return Publish(RangeRequest(position=position, correlation=correlation, agent=self._agent))
+        return Publish(RangeRequest(position=position, correlation=correlation, agent=self._person.name))
 
     def _take(self, reply: RangeReply, now_s: float) -> Iterable[Effect]:
         asked_s, anchor = self._open.pop(reply.correlation, (-math.inf, (0.0, 0.0)))
         round_trip_s = now_s - asked_s
         if not 0.0 <= round_trip_s <= LATE_S:
             return ()
-        bound_m = reply.bound_m + self._speed_m_s * round_trip_s
+        bound_m = reply.bound_m + self._person.speed_m_s * round_trip_s
         return self._share(anchor, reply.range_m, bound_m, self._simulated, now_s, round_trip_s)
 
     def _share(
         self, anchor: Point, range_m: float, bound_m: float, checks: deque[Check], now_s: float, age_s: float
     ) -> Iterable[Effect]:
         """Share a range, and what was learned of its radio since the last one."""
-        range_m, bound_m = self._ranging.corrected(self._name, range_m, bound_m)
+        range_m, bound_m = self._ranging.corrected(self._name, range_m, bound_m, self._person.range_bias_m)
         self._estimate.checked(checks)
         checks.clear()
-        return self._estimate.measured(anchor, range_m, bound_m + self._pose_error_m, now_s, age_s)
-
-
-class Transponder:
-    """Answers questions with the distance that a radio would measure: the agent's, or a team member's in a check.
-
-    Args:
-        mission: bound, noise and faults of the ranges, and the seed of the noise.
-        environment: the true floor. Its walls stop ranges, and its unexplored space does not.
-        owner: whose radio it is; the agent's if empty.
-        asker: the only peer that it answers, so that each has noise of its own; empty if it answers all.
-        sees: says whether nothing is between two positions now; None: the walls of the floor decide.
-    """
-
-    hears = frozenset({"range_request"})
-
-    def __init__(
-        self,
-        mission: Mission,
-        environment: Environment,
-        owner: str = "",
-        *,
-        asker: str = "",
-        sees: Callable[[Point, Point], bool] | None = None,
-    ) -> None:
-        self._ranging = mission.ranging
-        self._sees: Callable[[Point, Point], bool] = sees or (environment.unwalled or environment).line_of_sight
-        self._reach_m = nominal_reach_m(mission.radio)
-        self._agent = mission.tracked_agent.name
-        seed = f"{mission.seed}/{self._agent}" if mission.crew else mission.seed
-        self._noise = Random(f"{seed}/{owner}/ranging" if owner else f"{seed}/ranging{asker}")
-        self._radios = {robot.name: mission.for_robot(robot.name).ranging for robot in mission.robots}
-        """Asker → the errors of its radio."""
-        self._own_bias_m = 0.0 if owner else mission.ranging.simulated.bias_m.get(mission.tracked_agent.name, 0.0)
-        self._waiting: dict[str, RangeRequest] = {}
-        """The last question of each peer, until the next wake-up tells where the body is."""
-
-    @property
-    def next_s(self) -> float:
-        """At once while a question waits."""
-        return -math.inf if self._waiting else math.inf
-
-    def handle(self, event: Event, now_s: float) -> Iterator[Effect]:  # noqa: ARG002 - questions have no age here
-        """Keep questions, and answer them when woken."""
-        match event:
-            case Woken(position):
-                waiting, self._waiting = self._waiting, {}
-                for asker, request in waiting.items():
-                    if self.answers(request.position, position):
-                        yield Publish(self._reply(asker, request, position))
-            case Heard(address, envelope) if isinstance(envelope.body, RangeRequest) and not address.operator:
-                if envelope.body.agent == self._agent:
-                    self._waiting[address.speaker] = envelope.body
-
-    def read_m(self, asker: str, anchor: Point, position: Point) -> float | None:
-        """What the radio of an asker at ``anchor`` reads of one at ``position``, metres; None: it gets no answer."""
-        if not self.answers(anchor, position):
-            return None
-        return self._measure_m(asker, anchor, position)
-
-    def answers(self, anchor: Point, position: Point) -> bool:
-        """Whether a radio at ``anchor`` gets an answer from one at ``position``."""
-        if math.dist(anchor, position) > self._reach_m:
-            return False
-        return self._ranging.simulated.through_walls or self._sees(anchor, position)
-
-    def _reply(self, asker: str, request: RangeRequest, position: Point) -> RangeReply:
-        range_m = self._measure_m(asker, request.position, position)
-        bound_m = self._radios.get(asker, self._ranging).bound_m
-        return RangeReply(asker=asker, correlation=request.correlation, range_m=range_m, bound_m=bound_m)
-
-    def _measure_m(self, asker: str, anchor: Point, position: Point) -> float:
-        faults = self._ranging.simulated
-        error_m = self._radios.get(asker, self._ranging).noise_m * (2.0 * self._noise.random() - 1.0)
-        error_m += faults.bias_m.get(asker, 0.0) + self._own_bias_m
-        if faults.wall_m and not self._sees(anchor, position):
-            error_m += faults.wall_m
-        if faults.outliers and self._noise.random() < faults.outliers:
-            error_m += faults.outlier_m
-        return max(0.0, faults.scale.get(asker, 1.0) * math.dist(anchor, position) + error_m)
+        return self._estimate.measured(anchor, range_m, bound_m + self._robot.pose_error_m, now_s, age_s)

@@ -19,7 +19,7 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.mission import Mission
+from agents.briefing import Person, Ranging, Team
 from agents.records import Estimate, LogLine
 from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Event, Heard, Publish, Record, Woken
@@ -82,10 +82,13 @@ class SharedEstimate:
     """Keeps one peer's copy of the team's ranges, and sends the others what they lack.
 
     Args:
-        mission: roster, rates, speed of the agent, greatest difference of clocks.
+        team: says who measures.
+        person: whose position is estimated.
+        ranging: has the rate, and the greatest difference of clocks.
         name: of this peer.
         incarnation: of its process; each process numbers its ranges from 0.
-        sight: of the map.
+        sight: returns that of the present map.
+        seed: decides whose turn it is to answer.
         begun_s: mission time when its process began. Records are due from then on: processes begin one after the other,
             and each takes some 20 ms to work out the set, so together they would keep one another from their bodies.
         is_calm: tells at a mission time whether messages have lately all arrived.
@@ -95,36 +98,40 @@ class SharedEstimate:
 
     def __init__(
         self,
-        mission: Mission,
+        team: Team,
+        person: Person,
+        ranging: Ranging,
         name: str,
         incarnation: int,
-        sight: AgentSight,
+        sight: Callable[[], AgentSight],
+        *,
+        seed: int,
         begun_s: float = 0.0,
         is_calm: Callable[[float], bool] = lambda _: False,
     ) -> None:
-        self._name, self._speaks_for_all = name, name == mission.base_station.name
-        self.agent = mission.tracked_agent.name
+        self._name, self._speaks_for_all = name, name == team.base
+        self.agent = person.name
         self._reported: set[str] = set()
         self._checks: tuple[Check, ...] = ()
-        self._mission, self._sight, self._vetting = mission, sight, Vetting(mission, sight)
-        self._sights = [sight]
+        voters, first = team.voters.voters, sight()
+        self._present_sight, self._ranging = sight, ranging
+        self._sights, self._vetting = [first], Vetting(voters, ranging, first)
         """The walls that ranges are read with, each from its time on."""
-        voters = [entry.name for entry in mission.roster if entry.role != "tracked_agent"]
         self._ranges: SharedRanges[SightedSet] = SharedRanges(
             name,
             voters,
-            lambda: SightedSet(sight),
-            speed_m_s=mission.agent_speed_m_s,
-            clock_bound_s=mission.ranging.clock_bound_s,
+            lambda: SightedSet(first),
+            speed_m_s=person.speed_m_s,
+            clock_bound_s=ranging.clock_bound_s,
             horizon_s=HORIZON_S,
             take=self._take,
             source=source_of(name, incarnation),
         )
-        self._batches = RangeBatches(self._ranges, 1.0 / mission.ranging.rate_hz, mission.agent_speed_m_s)
-        self._turns = RangeTurns(name, 1.0 / mission.ranging.rate_hz, mission.pose_error_m)
+        self._batches = RangeBatches(self._ranges, 1.0 / ranging.rate_hz, person.speed_m_s)
+        self._turns = RangeTurns(name, 1.0 / ranging.rate_hz, team.envelope.pose_error_m)
         self._voters = frozenset(voters)
         others = [voter for voter in voters if voter != name]
-        self._debts = Debts(others, f"{mission.seed}/{name}/{incarnation}/turns")
+        self._debts = Debts(others, f"{seed}/{name}/{incarnation}/turns")
         share = voters.index(name) / len(voters)
         self._digest = Rhythm(DIGEST_S, DIGEST_S * (share - 1.0))
         self._is_calm, self._digested_s = is_calm, -math.inf
@@ -140,10 +147,10 @@ class SharedEstimate:
         self.newest_s = -math.inf
         """Time of the newest range that it knows."""
         self._said_s = -math.inf
-        self._is_simulated = mission.agent_simulated
-        self._radioless = frozenset(one.name for one in mission.robots if not mission.for_robot(one.name).ranges)
+        self._is_simulated = person.simulated
+        self._radioless = frozenset(robot for robot, traits in team.robots.items() if not traits.ranges)
         self._asks = self._is_simulated and name not in self._radioless
-        self._unseen_s = 2.0 / mission.ranging.rate_hz
+        self._unseen_s = 2.0 / ranging.rate_hz
         self._refused = 0
 
     @property
@@ -164,6 +171,7 @@ class SharedEstimate:
             body = event.envelope.body
             if not isinstance(body, Ranges | RangeDigest | RangeBase) or body.agent != self.agent:
                 return ()
+            self._look_at_walls()
             if isinstance(body, Ranges):
                 self._receive(body, now_s)
             elif isinstance(body, RangeDigest):
@@ -175,6 +183,7 @@ class SharedEstimate:
         return ()
 
     def _work(self, now_s: float) -> Iterator[Effect]:
+        self._look_at_walls()
         self._batches.woke(min(self._batches.next_s, self._recording.next_s if self.recorded else math.inf), now_s)
         self._batches.take(now_s)
         if self._digest.due(now_s) or now_s >= self._asks_s:
@@ -191,11 +200,10 @@ class SharedEstimate:
             yield Record(self._describe(target, now_s))
             yield from self._report_radios()
 
-    def use_walls(self, sight: AgentSight) -> None:
-        """Read the ranges from its time on with fewer walls. The set begins again with the first of them."""
-        if sight.since_s > self._sight.since_s:
-            self._sight, self._vetting = sight, Vetting(self._mission, sight)
-            self._sights = [*self._sights[-3:], sight]
+    def _look_at_walls(self) -> None:
+        """If the map has come to doubt walls, read the ranges from then on without them. The set begins again."""
+        if (sight := self._present_sight()).since_s > self._sights[-1].since_s:
+            self._sights, self._vetting = [*self._sights[-3:], sight], Vetting(self._voters, self._ranging, sight)
 
     def record_from(self, time_s: float) -> None:
         """Record the set then and every :data:`RECORD_S` from then on, in place of when the process began.
@@ -279,7 +287,7 @@ class SharedEstimate:
     def gaps(self, now_s: float) -> tuple[Gap, ...]:
         """What this peer's last two ranges say, one of which may be an outlier; nothing if that is of no use."""
         last = [*self._own][-2:]
-        if len(last) < 2 or not self._sight.pose_error_m or now_s - last[0].time_s > 1.5 * self._unseen_s:
+        if len(last) < 2 or not self._sights[-1].pose_error_m or now_s - last[0].time_s > 1.5 * self._unseen_s:
             return ()  # with exact poses the set tells as much
         radios = self.radios
         return tuple(
@@ -406,7 +414,7 @@ class SharedEstimate:
         owed = self._debts.pay(now_s, MOST_RANGES)
         if BASE in owed and (base := self._ranges.base()) is not None:
             said_base = structs.replace(base_to_wire(base), agent=self.agent)
-            self._sight.remember(said_base, base.state.value)
+            self._sights[-1].remember(said_base, base.state.value)
             yield Publish(said_base)
         if owed:
             held = {(record.peer, record.number): record for record in self._ranges.log}

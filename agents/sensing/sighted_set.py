@@ -21,7 +21,7 @@ import numpy as np
 import shapely
 from numpy.typing import ArrayLike
 
-from agents.mission import RangingModel
+from agents.briefing import Ranging
 from agents.sensing.sighting import AgentMoved, Seen, SightedState, Sighting
 from agents.sensing.target_set import TargetSet, describe
 from agents.sensing.walkable_ground import WalkableGround, outlines, widened
@@ -90,7 +90,7 @@ class AgentSight:
         environment: Environment,
         room: Environment,
         pose_error_m: float = 0.0,
-        ranging: RangingModel = RangingModel(),  # noqa: B008 - never changes
+        ranging: Ranging = Ranging(),  # noqa: B008 - never changes
         speed_m_s: float = 0.0,
         certain: Environment | None = None,
         margin_m: float = 0.0,

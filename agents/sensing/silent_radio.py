@@ -15,17 +15,13 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable
-from functools import partial
-from typing import Final
+from typing import Final, TypeAlias
 
 import shapely
 
-from agents.mission import Mission
-from agents.mission_links import planned_reach_m
+from agents.briefing import Ranging
+from agents.radio import Radio
 from agents.sensing.shared_estimate import SharedEstimate
-from agents.sensing.sighted_set import AgentSight
-from agents.sensing.walls_between import hidden_ground
-from planning.environment import Environment
 from planning.environment.tiles import Tile, tile_around
 from protocol.messages import Point
 
@@ -37,13 +33,18 @@ HIDDEN_M2: Final = 0.01
 first, however much else of that is in sight."""
 
 
+HiddenGround: TypeAlias = Callable[[Point, Tile], shapely.Geometry]
+"""A position and a tile → where in that tile the person may be hidden from the position."""
+
+
 class SilentRadio:
     """The agent's radio, as one robot sees it.
 
     Args:
-        mission: rate of the ranges.
+        ranging: has the rate of ranges.
+        radio: says how far they reach.
         name: of this robot.
-        sight: of the map.
+        hidden: returns what tells the hidden ground on the present map.
         estimate: knows who ranged the agent, and when.
         place_of: where another peer was last; None: unknown.
         is_led: says whether this robot obeys a leader at a time.
@@ -51,24 +52,21 @@ class SilentRadio:
 
     def __init__(
         self,
-        mission: Mission,
+        ranging: Ranging,
+        radio: Radio,
         name: str,
-        sight: AgentSight,
+        hidden: Callable[[], HiddenGround],
         estimate: SharedEstimate,
         place_of: Callable[[str], Point | None],
         is_led: Callable[[float], bool] = lambda _: True,
     ) -> None:
         self._is_led = is_led
         self._name, self._estimate, self._place_of = name, estimate, place_of
-        self._reach_m = planned_reach_m(mission)
-        self._unseen_s = 2.0 / mission.ranging.rate_hz
-        self._judged_s, self._failed = -math.inf, False
-        self._margin_m = mission.sight_margin_m
-        self._hidden: Callable[[Point, Tile], shapely.Geometry] = sight.hidden
-
-    def use_map(self, sight: AgentSight, certain: Environment) -> None:
-        """Go by another revision of the map, whose lines of sight hold in ``certain``. It may explain a silence."""
-        self._hidden, self._judged_s = partial(hidden_ground, sight.room, certain, self._margin_m), -math.inf
+        self._reach_m = radio.planned_reach_m
+        self._unseen_s = 2.0 / ranging.rate_hz
+        self._hidden, self._failed = hidden, False
+        self._judged: tuple[float, HiddenGround] | None = None
+        """The time of the last range, and the map, of the last verdict."""
 
     def has_failed(self, position: Point, now_s: float) -> bool:
         """Whether the radio has failed; judged as soon as all have asked in vain twice.
@@ -84,8 +82,8 @@ class SilentRadio:
             return not self._is_led(now_s) and not self._estimate.sees(now_s)
         if now_s - newest_s > FAILED_S:
             return False
-        if self._judged_s != newest_s:
-            self._judged_s = newest_s
+        if self._judged != (newest_s, self._hidden()):  # another revision of the map may explain the silence
+            self._judged = newest_s, self._hidden()
             self._failed = self._judge(position, newest_s, now_s)
         return self._failed
 
@@ -103,7 +101,7 @@ class SilentRadio:
         """How much of a region is perhaps hidden from all of some places, or beyond their reach."""
         hidden = region
         for place in places:
-            unheard = self._hidden(place, tile_around(region))
+            unheard = self._hidden()(place, tile_around(region))
             if self._reach_m < math.inf:
                 unheard = shapely.union(unheard, shapely.difference(region, shapely.Point(place).buffer(self._reach_m)))
             hidden = shapely.intersection(hidden, unheard)

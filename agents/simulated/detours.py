@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable
 from typing import Final
 
 import shapely
 
 from agents.driver import CLEARANCE_M
-from agents.mission import Mission
 from agents.role import Effect, Event, Heard, Woken
 from agents.simulated.changing_floor import ChangingFloor
 from agents.simulated.person.behaviour import Script
@@ -65,12 +64,12 @@ class Detours:
     The person knows of every change at once. A thing that appears on top of the person counts when they have left it.
 
     Args:
-        mission: the person's radius.
+        radius_m: the person's.
         floor: has the things.
         walker: the person.
         goals: the walker's behaviour.
         now_s: returns the true mission time.
-        crew: returns where the other persons in the building are.
+        passing_on: builds what gets the person past robots, given the floor and where their centre can be on it.
     """
 
     hears = frozenset({"state"})
@@ -78,15 +77,15 @@ class Detours:
 
     def __init__(
         self,
-        mission: Mission,
+        radius_m: float,
         floor: ChangingFloor,
         walker: TrackedAgent,
         goals: ReachableGoals,
         now_s: Callable[[], float],
-        crew: Callable[[], Sequence[Point]] = tuple,
+        passing_on: Callable[[Environment, Environment], Passing],
     ) -> None:
-        self._crew = crew
-        self._mission, self._floor, self._walker, self._goals, self._now_s = mission, floor, walker, goals, now_s
+        self._passing_on = passing_on
+        self._radius_m, self._floor, self._walker, self._goals, self._now_s = radius_m, floor, walker, goals, now_s
         self._minded = frozenset[int]()
         self._robots: dict[str, tuple[State, float]] = {}
 
@@ -109,14 +108,14 @@ class Detours:
     def _on_top(self, present: frozenset[int], position: Point) -> set[int]:
         """The new things that leave the person no room at a position."""
         # Grown walls have corners that reach a little beyond the radius.
-        here, room_m = shapely.Point(position), 1.01 * self._mission.agent_radius_m + CLEARANCE_M
+        here, room_m = shapely.Point(position), 1.01 * self._radius_m + CLEARANCE_M
         return {index for index in present - self._minded if self._floor.shapes[index].distance(here) < room_m}
 
     def _mind(self, things: frozenset[int], position: Point, now_s: float) -> None:
         self._minded = things
         world = World(self._floor.among(things), position, (0, 1))  # as a revision, it stays out of the disk cache
-        space = world.space(self._mission.agent_radius_m, position)
-        passing = Passing(self._mission, self._floor.sight(self._now_s()), space.free, self._crew)
+        space = world.space(self._radius_m, position)
+        passing = self._passing_on(self._floor.sight(self._now_s()), space.free)
         for robot, (state, heard_s) in self._robots.items():
             passing.hear(robot, state, heard_s)
         self._goals.free = space.free

@@ -7,16 +7,15 @@ from copy import copy
 from functools import partial
 from typing import Final
 
-from msgspec import structs
-
+from agents.briefing import Briefing, Person, Team
 from agents.driver import CLEARANCE_M, DiscDriver
 from agents.hardware.differential import DifferentialDriver
 from agents.hardware.localisation import Localisation
 from agents.hardware.simulated_scanner import RAYS, REACH_M, SimulatedScanner
 from agents.hardware.simulator_body import SimulatorBody
 from agents.mind import Part
-from agents.mission import Mission, Replay
-from agents.sensing.ranging import Ranger, Transponder
+from agents.mission import Mission, PersonTraits, Replay, brief
+from agents.sensing.ranging import Ranger
 from agents.simulated.bystanders import Bystander, bystanders_of
 from agents.simulated.changing_floor import ChangingFloor
 from agents.simulated.detours import Detours, ReachableGoals
@@ -33,6 +32,7 @@ from agents.simulated.stage import Stage
 from agents.simulated.teammate_answers import TeammateAnswers
 from agents.simulated.teammate_ranges import TeammateRanges
 from agents.simulated.thing_bumper import ThingBumper
+from agents.simulated.transponder import Transponder
 from agents.simulated.visit import Visit, is_there
 from agents.simulator import SimulatedDisc, SimulatorSetup
 from agents.situation.advice.advice_words import Counsel
@@ -89,7 +89,7 @@ class GroundTruth:
         if self.scenery.simulator is None:
             return None
         robots = {
-            robot.name: SimulatedDisc(robot.start, mission.for_robot(robot.name).robot_radius_m)
+            robot.name: SimulatedDisc(robot.start, mission.build_of(robot.name).robot_radius_m)
             for robot in mission.robots
         }
         people = {
@@ -118,44 +118,40 @@ class GroundTruth:
             person = mission.person_traits[name]
             room = self.room(person.radius_m, entry.start)
             return DiscDriver(entry.start, person.speed_m_s, room, passes=self._bumper(person.radius_m))
-        mission = mission.for_robot(name)
-        seed, localisation = f"{mission.seed}/{name}/{incarnation}", None
-        if mission.pose_noise_m > 0.0 or mission.pose_jump_m > 0.0:
+        build, seed, localisation = mission.build_of(name), f"{mission.seed}/{name}/{incarnation}", None
+        if build.pose_noise_m > 0.0 or build.pose_jump_m > 0.0:
             localisation = Localisation(
-                f"{seed}/pose", noise_m=mission.pose_noise_m, jump_m=mission.pose_jump_m, bound_m=mission.pose_error_m
+                f"{seed}/pose", noise_m=build.pose_noise_m, jump_m=build.pose_jump_m, bound_m=build.pose_error_m
             )
         physics = self._stage.physics
-        cast = partial(self._cast, mission, name) if physics is None else partial(physics.scan, name)
-        scanner = SimulatedScanner(self.floor, f"{seed}/scanner", cast) if mission.scanner else None
+        cast = partial(self._cast, brief(mission), name) if physics is None else partial(physics.scan, name)
+        scanner = SimulatedScanner(self.floor, f"{seed}/scanner", cast) if build.scanner else None
         if physics is not None:
-            body = SimulatorBody(entry.start, mission.robot_speed_m_s, None, localisation, scanner=scanner)
+            body = SimulatorBody(entry.start, build.robot_speed_m_s, None, localisation, scanner=scanner)
             return physics.adopt(name, body)
-        kind = DifferentialDriver if mission.body == "differential" else DiscDriver
-        room = self.room(mission.robot_radius_m, entry.start)
+        kind = DifferentialDriver if build.body == "differential" else DiscDriver
+        room = self.room(build.robot_radius_m, entry.start)
         return kind(
-            entry.start, mission.robot_speed_m_s, room, localisation, slip=mission.slip, seed=f"{seed}/slip",
-            scanner=scanner, passes=self._bumper(mission.robot_radius_m),
+            entry.start, build.robot_speed_m_s, room, localisation, slip=build.slip, seed=f"{seed}/slip",
+            scanner=scanner, passes=self._bumper(build.robot_radius_m),
         )  # fmt: skip
 
     def _bumper(self, radius_m: float) -> ThingBumper | None:
         return ThingBumper(self.changing, max(radius_m - CLEARANCE_M, CLEARANCE_M)) if self.scenery.things else None
 
-    def _cast(self, mission: Mission, name: str, origin: Point, first_rad: float, now_s: float) -> Floats:
+    def _cast(self, briefing: Briefing, name: str, origin: Point, first_rad: float, now_s: float) -> Floats:
         """The true ranges of a robot's scanner. The base station takes no room."""
-        bodies = [
-            (one.name, mission.fleet.get(one.name, mission).robot_radius_m)
-            for one in mission.robots
-            if one.name != name
-        ]
-        bodies += [(person, one.radius_m) for person, one in mission.person_traits.items() if one.simulated]
-        discs = [
-            (*place, radius_m) for body, radius_m in bodies if (place := self._place_of(mission, body)) is not None
-        ]
-        discs += [(*bystander.place(now_s), BYSTANDER_RADIUS_M) for bystander in self.bystanders(mission.seed)]
+        team = briefing.team
+        bodies = [(robot, one.radius_m) for robot, one in team.robots.items() if robot != name]
+        bodies += [(person, one.radius_m) for person, one in team.persons.items() if one.simulated]
+        discs = [(*place, radius_m) for body, radius_m in bodies if (place := self._place_of(team, body)) is not None]
+        discs += [(*bystander.place(now_s), BYSTANDER_RADIUS_M) for bystander in self.bystanders(briefing.seed)]
         return cast_rays(origin, first_rad, RAYS, REACH_M, self.changing.walls(now_s), discs)
 
-    def _transponder(self, mission: Mission, owner: str = "", *, asker: str = "") -> Transponder:
-        return Transponder(mission, self.floor, owner, asker=asker, sees=self._sees if self.scenery else None)
+    def transponder(self, mission: Mission, person: str, owner: str = "", *, asker: str = "") -> Transponder:
+        """A simulated radio that answers on the true floor; the arguments are those of its class."""
+        sees = self._sees if self.scenery else None
+        return Transponder(mission, self.floor, owner, asker=asker, sees=sees, person=person)
 
     def _sees(self, one: Point, other: Point) -> bool:
         if self._stage.physics is not None:
@@ -164,84 +160,70 @@ class GroundTruth:
         return (floor.unwalled or floor).line_of_sight(one, other)
 
     def person(
-        self,
-        mission: Mission,
-        now_s: float,
-        advised: Callable[[], Counsel] | None = None,
-        *,
-        is_first: bool = True,
-        name: str = "",
+        self, mission: Mission, name: str, now_s: float, advised: Callable[[], Counsel], *, is_first: bool = True
     ) -> list[Part]:
-        """The parts of a simulated person's mind: walking, talking, and answering ranges unless the person announces.
+        """The components of a simulated person: walking, talking, and answering ranges unless the person announces.
 
         Args:
-            mission: how the person behaves.
+            mission: says how the person behaves.
+            name: of the person.
             now_s: the present time.
             advised: returns what the person's device says.
             is_first: whether no process has played the person before.
-            name: of the person, in a crew.
         """
-        own = mission.for_person(name) if mission.crew else mission
+        briefing, person = brief(mission), mission.person_traits[name]
         walking: list[Part]
-        heeding = Heeding(advised) if own.heeds and advised is not None else None
-        if isinstance(own.behaviour, Replay):
-            walking = [ReplayedAgent(own, own.behaviour, now_s, heeding)]
+        heeding = Heeding(advised) if person.heeds else None
+        if isinstance(person.behaviour, Replay):
+            walking = [ReplayedAgent(person, briefing.rates, person.behaviour, now_s, heeding)]
         else:
-            walking = self._walker(mission, own, now_s, heeding)
-        talker: list[Part] = [Remarks(own.says, 0.0 if is_first else now_s)] if own.says else []
-        radio: list[Part] = [] if own.announces else [self._transponder(own)]
-        if not mission.crew:
-            return [*walking, *talker, *radio]
-        others = [entry.name for entry in (*mission.robots, *mission.persons) if entry.name != name]
-        return [Visit(mission, name, walking, radio, partial(self._places_of, mission, others)), *talker]
+            walking = self._walker(briefing, name, person, now_s, heeding)
+        talker: list[Part] = [Remarks(person.says, 0.0 if is_first else now_s)] if person.says else []
+        radio: list[Part] = [] if person.announces else [self.transponder(mission, name)]
+        team = briefing.team
+        others = partial(self._places_of, team, [other for other in (*team.robots, *team.persons) if other != name])
+        return [Visit(team, briefing.rates, name, walking, radio, others), *talker]
 
-    def _walker(self, mission: Mission, own: Mission, now_s: float, heeding: Heeding | None) -> list[Part]:
-        """The parts of a person who chooses the path, given the mission and its view for that person."""
-        names, person = [entry.name for entry in mission.persons], own.tracked_agent
-        # Each person makes other choices; the first makes those of a mission without a crew.
-        own = structs.replace(own, seed=own.seed + SEEDS_APART * names.index(person.name))
-        crew = partial(self._places_of, mission, [name for name in names if name != person.name])
-        space, place_of = self._world.space(own.agent_radius_m, person.start), partial(self._place_of, mission)
-        passing = Passing(own, self.floor, space.free, crew)
+    def _walker(
+        self, briefing: Briefing, name: str, person: PersonTraits, now_s: float, heeding: Heeding | None
+    ) -> list[Part]:
+        """The components of a person who chooses the path."""
+        team, rates = briefing.team, briefing.rates
+        seed = briefing.seed + SEEDS_APART * [*team.persons].index(name)
+        crew = partial(self._places_of, team, [other for other in team.persons if other != name])
+        space, place_of = self._world.space(person.radius_m, team.starts[name]), partial(self._place_of, team)
+        passing_on = partial(Passing, person, team, crew=crew)
+        passing = passing_on(self.floor, space.free)
+        start = partial(begin, person.behaviour, seed, space.free, space.geodesics, self.floor, place_of=place_of)
+        walker_with = partial(TrackedAgent, person, rates, seed, space.free, space.geodesics)
         if not self.scenery.things:
-            routine = begin(own, space.free, space.geodesics, self.floor, passing.team, place_of)
-            return [TrackedAgent(own, space.free, space.geodesics, routine, passing, now_s, heeding)]
-        routine = begin(own, space.free, space.geodesics, self.floor, lambda: detours.team(), place_of)
-        goals = ReachableGoals(routine, space.free)
-        walker = TrackedAgent(own, space.free, space.geodesics, goals, passing, now_s, heeding)
-        detours: Detours = Detours(own, self.changing, walker, goals, self._stage.now_s, crew)
+            return [walker_with(start(passing.team), passing, now_s, heeding)]
+        goals = ReachableGoals(start(lambda: detours.team()), space.free)
+        walker = walker_with(goals, passing, now_s, heeding)
+        detours: Detours = Detours(person.radius_m, self.changing, walker, goals, self._stage.now_s, passing_on)
         return [detours, walker]
 
-    def _place_of(self, mission: Mission, name: str) -> Point | None:
+    def _place_of(self, team: Team, name: str) -> Point | None:
         """Where a body truly is; None if that is not known here, or it is that of a person outside the building."""
-        place = self._stage.place_of(name)
-        is_outside = (
-            place is not None and name in mission.crew and not is_there(mission, name, place, self._stage.now_s())
-        )
-        return None if is_outside else place
+        place, person = self._stage.place_of(name), team.persons.get(name)
+        return place if place is None or person is None or is_there(person, place, self._stage.now_s()) else None
 
-    def _places_of(self, mission: Mission, names: Sequence[str]) -> list[Point]:
-        return [place for name in names if (place := self._place_of(mission, name)) is not None]
+    def _places_of(self, team: Team, names: Sequence[str]) -> list[Point]:
+        return [place for name in names if (place := self._place_of(team, name)) is not None]
 
     def teammate_answers(
         self, mission: Mission, name: str, meter: LinkMeter, state_of: Callable[[str], State | None]
     ) -> Part:
-        """The part that tells a voter's meter which team members answer its radio."""
-        return TeammateAnswers(mission, name, self._transponder(mission, name), meter, state_of)
+        """The component that tells a voter's meter which team members answer its radio."""
+        briefing = brief(mission)
+        return TeammateAnswers(
+            briefing.team, briefing.ranging, name, self.transponder(mission, "", name), meter, state_of
+        )
 
-    def radio(self, mission: Mission, name: str, ranger: Ranger) -> list[Part]:
-        """The parts that play a voter's ranging radio. They have to come just before the ranger.
-
-        Of a crew, ``mission`` is the view for the ranger's person.
-        """
-        person = mission.tracked_agent.name
+    def radio(self, mission: Mission, name: str, person: Person, ranger: Ranger) -> list[Part]:
+        """The components that play a voter's ranges to a person. They have to come just before the ranger."""
+        answering = self.transponder(mission, person.name, asker=name)
         return [
-            TeammateRanges(ranger, self._transponder(mission, name), name),
-            PersonRanges(
-                ranger,
-                self._transponder(mission, asker=name),
-                name,
-                person,
-                lambda place: is_there(mission, person, place, self._stage.now_s()),
-            ),
+            TeammateRanges(ranger, self.transponder(mission, person.name, name), name),
+            PersonRanges(ranger, answering, name, person.name, lambda at: is_there(person, at, self._stage.now_s())),
         ]

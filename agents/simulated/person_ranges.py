@@ -7,7 +7,8 @@ from collections.abc import Callable, Iterable
 
 from agents.rhythm import EARLY_S
 from agents.role import Effect, Event, Woken
-from agents.sensing.ranging import Ranger, Transponder
+from agents.sensing.ranging import Ranger
+from agents.simulated.transponder import Transponder
 from protocol.keys import AGENT
 from protocol.messages import Point
 

@@ -5,10 +5,11 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterable
 
-from agents.mission import Mission
+from agents.briefing import Ranging, Team
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Woken
-from agents.sensing.ranging import AHEAD, Transponder
+from agents.sensing.ranging import AHEAD
+from agents.simulated.transponder import Transponder
 from agents.team.link_meter import LinkMeter
 from protocol.messages import State
 
@@ -17,7 +18,8 @@ class TeammateAnswers:
     """Ranges all team members once a period, on the true floor. Only who has answered reaches the meter.
 
     Args:
-        mission: the roster, and the rate of ranges.
+        team: names the voters.
+        ranging: has the rate of ranges.
         name: of this peer.
         radio: answers as a team member's radio would.
         meter: of this peer's links.
@@ -28,11 +30,17 @@ class TeammateAnswers:
     next_s = math.inf
 
     def __init__(
-        self, mission: Mission, name: str, radio: Transponder, meter: LinkMeter, state_of: Callable[[str], State | None]
+        self,
+        team: Team,
+        ranging: Ranging,
+        name: str,
+        radio: Transponder,
+        meter: LinkMeter,
+        state_of: Callable[[str], State | None],
     ) -> None:
-        self._others = [voter for voter in mission.voters.voters if voter != name]
+        self._others = [voter for voter in team.voters.voters if voter != name]
         self._radio, self._meter, self._state_of = radio, meter, state_of
-        period_s = 1.0 / mission.ranging.rate_hz
+        period_s = 1.0 / ranging.rate_hz
         self._asking = Rhythm(period_s, -AHEAD * period_s)  # when the ranger wakes the mind anyway
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:

@@ -6,7 +6,8 @@ import math
 from collections.abc import Iterable
 
 from agents.role import Effect, Event, Woken
-from agents.sensing.ranging import Ranger, Transponder
+from agents.sensing.ranging import Ranger
+from agents.simulated.transponder import Transponder
 
 
 class TeammateRanges:

@@ -1,4 +1,4 @@
-"""Lets a simulated person of a crew come into the building and leave it, both at their start."""
+"""Lets a simulated person come into the building and leave it, both at their start."""
 
 from __future__ import annotations
 
@@ -6,8 +6,8 @@ import math
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Final
 
+from agents.briefing import Person, Rates, Team
 from agents.mind import Part
-from agents.mission import Mission
 from agents.records import Attended
 from agents.rhythm import Rhythm
 from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
@@ -23,22 +23,18 @@ ROOM_M: Final = 0.3
 LOOK_S: Final = 0.25
 
 
-def is_there(mission: Mission, person: str, position: Point, now_s: float) -> bool:
+def is_there(person: Person, position: Point, now_s: float) -> bool:
     """Whether a simulated person at a position (metres, map frame) has arrived at the building, and not left it."""
-    traits = mission.person_traits[person]
-    has_left = (
-        traits.leaves_s is not None
-        and now_s >= traits.leaves_s
-        and math.dist(position, mission.entry(person).start) <= DOOR_M
-    )
-    return not has_left and (not traits.enters_s or now_s >= traits.enters_s)
+    has_left = person.leaves_s is not None and now_s >= person.leaves_s and math.dist(position, person.start) <= DOOR_M
+    return not has_left and (not person.enters_s or now_s >= person.enters_s)
 
 
 class Visit:
     """Holds the parts of one person's body, and gives them events only while that person is inside.
 
     Args:
-        mission: the whole crew.
+        team: has the persons and the robots.
+        rates: of the heartbeats.
         name: of the person.
         walking: the parts that move the body.
         radio: the parts that answer ranges. They do so at the door, too, so that robots make room there.
@@ -47,15 +43,16 @@ class Visit:
 
     def __init__(
         self,
-        mission: Mission,
+        team: Team,
+        rates: Rates,
         name: str,
         walking: Sequence[Part],
         radio: Sequence[Part],
         others: Callable[[], Sequence[Point]],
     ) -> None:
-        self._mission, self._name, self._walking, self._radio, self._others = mission, name, walking, radio, others
-        self._traits, self._door = mission.crew[name], mission.entry(name).start
-        self._beats = Rhythm(1.0 / mission.heartbeat_hz, 0.0)
+        self._team, self._name, self._walking, self._radio, self._others = team, name, walking, radio, others
+        self._traits, self._door = team.persons[name], team.starts[name]
+        self._beats = Rhythm(1.0 / rates.heartbeat_hz, 0.0)
         self.hears = frozenset({"goal"}).union(*(part.hears for part in (*walking, *radio)))
         self._is_inside, self._is_there, self._looks_s = not self._traits.enters_s, False, -math.inf
 
@@ -79,7 +76,7 @@ class Visit:
             if not self._is_inside and self._beats.due(now_s):  # else the others would warn of a silent peer
                 yield Publish(Heartbeat(role="tracked_agent", mode="waiting"))
         elif isinstance(event, Heard) and isinstance(goal := event.envelope.body, Goal):
-            if (goal.agent or self._mission.tracked_agent.name) != self._name:
+            if (goal.agent or self._team.first_person.name) != self._name:
                 return
             if not self._is_inside:
                 yield Publish(
@@ -92,7 +89,7 @@ class Visit:
                 yield from part.handle(event, now_s)
 
     def _pass_door(self, position: Point, now_s: float) -> Iterable[Effect]:
-        self._is_there, self._looks_s = is_there(self._mission, self._name, position, now_s), now_s + LOOK_S
+        self._is_there, self._looks_s = is_there(self._traits, position, now_s), now_s + LOOK_S
         if self._is_inside and not self._is_there:
             self._is_inside = False
             return Drive((0.0, 0.0)), Record(Attended(inside=False))
@@ -105,5 +102,5 @@ class Visit:
         return ()
 
     def _has_room(self, position: Point) -> bool:
-        apart_m = self._traits.radius_m + max(self._mission.robot_radius_m, self._mission.agent_radius_m) + ROOM_M
+        apart_m = self._traits.radius_m + max(self._team.envelope.radius_m, self._team.person_radius_m) + ROOM_M
         return all(math.dist(position, other) >= apart_m for other in self._others())

@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Final, Protocol
 
 import numpy as np
 
-from agents.mission import Mission
+from agents.briefing import Ranging
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.shared_estimate import SharedEstimate
 from planning.arrays import Bools
-from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from protocol.messages import Point
 
@@ -38,9 +38,6 @@ class AgentInView(Protocol):
     def heard_s(self) -> float:
         """When it was last ranged or heard; -inf: never."""
 
-    def use_map(self, links: LinkModel) -> None:
-        """Go by another revision of the map."""
-
     def region(self, now_s: float) -> AgentRegion | None:
         """Where it may be; None before anything is known. Dear, if only ranges tell."""
 
@@ -58,22 +55,18 @@ class AnnouncedInView:
     """An agent that announces where it is.
 
     Args:
-        links: the link model, or a map in which every line of sight is a link.
+        links: returns the link model on the present map.
         place: where it was when it spoke last.
     """
 
-    def __init__(self, links: Environment | LinkModel, place: AnnouncedPlace) -> None:
-        self._links, self._place = LinkModel.of(links), place
+    def __init__(self, links: Callable[[], LinkModel], place: AnnouncedPlace) -> None:
+        self._links, self._place = links, place
 
     @property
     def heard_s(self) -> float:
         """When it spoke last."""
         known = self._place.latest
         return -math.inf if known is None else known[1]
-
-    def use_map(self, links: LinkModel) -> None:
-        """Go by another revision of the map."""
-        self._links = links
 
     def region(self, now_s: float) -> AgentRegion | None:
         """The place that it has announced."""
@@ -88,7 +81,7 @@ class AnnouncedInView:
         region = self.region(now_s)
         if region is None or region.age_s > SILENT_S:
             return None
-        return self._links.direct(place, region.center)
+        return self._links().direct(place, region.center)
 
     def measured_by(self, peer: str, now_s: float) -> None:
         """Nothing."""
@@ -102,23 +95,19 @@ class RangedInView:
     """An agent of which only ranges tell.
 
     Args:
-        mission: what the radios do.
-        links: the link model, or a map in which every line of sight is a link.
+        ranging: has the rate of ranges.
+        links: returns the link model on the present map.
         estimate: the shared estimate.
     """
 
-    def __init__(self, mission: Mission, links: Environment | LinkModel, estimate: SharedEstimate) -> None:
-        self._links, self._estimate = LinkModel.of(links), estimate
-        self._silent_s = 2.5 / mission.ranging.rate_hz
+    def __init__(self, ranging: Ranging, links: Callable[[], LinkModel], estimate: SharedEstimate) -> None:
+        self._links, self._estimate = links, estimate
+        self._silent_s = 2.5 / ranging.rate_hz
 
     @property
     def heard_s(self) -> float:
         """Time of the newest range."""
         return self._estimate.newest_s
-
-    def use_map(self, links: LinkModel) -> None:
-        """Go by another revision of the map."""
-        self._links = links
 
     def region(self, now_s: float) -> AgentRegion | None:
         """The feasible set."""
@@ -134,7 +123,7 @@ class RangedInView:
         target = self._estimate.target(now_s)
         if target is None:
             return None
-        seen: Bools = np.asarray(self._links.direct(place, target.samples))
+        seen: Bools = np.asarray(self._links().direct(place, target.samples))
         return True if seen.all() else None if seen.any() else False
 
     def measured_by(self, peer: str, now_s: float) -> bool | None:

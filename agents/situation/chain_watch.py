@@ -15,7 +15,6 @@ import numpy as np
 from agents.team.link_watch import LinkWatch
 from agents.team.team_links import LinkFinding
 from planning.arrays import Bools
-from planning.environment import Environment
 from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
 from protocol.messages import ChainLink, NamedEdge, Point
@@ -28,7 +27,7 @@ class ChainWatch:
     """Tells whether the chain and each of its links hold, and since when.
 
     Args:
-        links: the link model, or a map in which every line of sight is a link.
+        links: returns the link model on the present map.
         base: name of the base station.
         agent: name of the agent.
         link_watch: knows which links carry nothing, though their ends see each other.
@@ -37,13 +36,13 @@ class ChainWatch:
 
     def __init__(
         self,
-        links: Environment | LinkModel,
+        links: Callable[[], LinkModel],
         base: str,
         agent: str,
         link_watch: LinkWatch,
         measured: Callable[[str, str, float], LinkFinding | None] = lambda *_: None,
     ) -> None:
-        self._link_model, self._base, self._agent = LinkModel.of(links), base, agent
+        self._link_model, self._base, self._agent = links, base, agent
         self._link_watch, self._measured = link_watch, measured
         self.holds: bool | None = None
         """Whether links join the agent to a base station that is heard; None: nobody can tell."""
@@ -59,10 +58,6 @@ class ChainWatch:
         """Routers that pass nothing on."""
         self._since: dict[frozenset[str], tuple[bool | None, float]] = {}
         """Link, or :data:`WHOLE`, → what was last found of it, and since when."""
-
-    def use_map(self, links: LinkModel) -> None:
-        """Go by another revision of the map."""
-        self._link_model = links
 
     def since_s(self, now_s: float) -> float:
         """How long the chain has held, been broken, or been unknown."""
@@ -178,7 +173,7 @@ class ChainWatch:
             return None  # the former is an order of nobody's planner
         if len(members) == 1:
             return sees_agent(members[0], places[members[0]])
-        return self._link_model.direct(places[members[0]], places[members[1]])
+        return self._link_model().direct(places[members[0]], places[members[1]])
 
     def _is_dead(self, ends: NamedEdge, places: Mapping[str, Point], now_s: float) -> bool:
         """Whether a link whose ends see each other carries nothing; False if it is not known where they are."""
@@ -191,7 +186,7 @@ class ChainWatch:
         if self._base not in places:
             return frozenset(), frozenset()
         names = [self._base, *(name for name in places if name != self._base)]
-        linked = self._link_model.matrix([places[name] for name in names])
+        linked = self._link_model().matrix([places[name] for name in names])
         measured, is_heard = np.eye(len(names), dtype=np.bool_), False
         for one, other in combinations(range(len(names)), 2):
             ends = names[one], names[other]

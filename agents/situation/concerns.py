@@ -7,8 +7,8 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from agents.briefing import Rates
 from agents.mapping.areas import shape_of
-from agents.mission import Mission
 from agents.situation.agent_in_view import AgentRegion
 from agents.situation.alarm_book import Concern
 from agents.situation.chain_watch import ChainWatch
@@ -248,7 +248,7 @@ def floor_concerns(left_out: Mapping[str, Point], rooms: Sequence[Room] = ()) ->
     return concerns
 
 
-def voter_concerns(mission: Mission, roster: Roster, there: int, *, led: bool) -> list[Concern]:
+def voter_concerns(rates: Rates, roster: Roster, there: int, *, led: bool) -> list[Concern]:
     """What is wrong with leading, given how many voters of the roster are there."""
     voters, needed = len(roster.voters), roster.majority
     count = f"{there} of {voters} voters are reachable, and a majority is {needed}"
@@ -261,7 +261,7 @@ def voter_concerns(mission: Mission, roster: Roster, there: int, *, led: bool) -
     if not led:
         remedy = (
             "restart the silent peers, or repair the network; the robots hold, and retreat along their paths "
-            f"after {mission.retreat_after_s:g} s"
+            f"after {rates.retreat_after_s:g} s"
         )
         return [Concern("nobody_leads", f"the team has no leader: {count}", remedy)]
     if there == needed < voters:

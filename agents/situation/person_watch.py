@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from agents.mission import Mission
+from agents.briefing import Person, Team
 from agents.situation.agent_in_view import AgentInView, AgentRegion
 from agents.situation.alarm_book import Concern
 from agents.situation.chain_watch import ChainWatch
@@ -31,9 +31,9 @@ class PersonWatch:
     """Follows the contact with one person, and reports on it.
 
     Args:
-        mission: the roster.
-        name: of the person.
-        links: the link model on the map as drawn.
+        team: names the voters.
+        person: whose contact is watched.
+        links: returns the link model on the present map.
         in_view: what this peer can tell of the person.
         link_watch: takes what is measured of links.
         team_links: what the peers measure of their links; None: nothing.
@@ -41,19 +41,19 @@ class PersonWatch:
 
     def __init__(
         self,
-        mission: Mission,
-        name: str,
-        links: LinkModel,
+        team: Team,
+        person: Person,
+        links: Callable[[], LinkModel],
         in_view: AgentInView,
         link_watch: LinkWatch,
         team_links: TeamLinks | None,
     ) -> None:
-        self.name, self._in_view, self._team_links = name, in_view, team_links
-        self._base, self._voters = mission.base_station.name, mission.voters.voters
-        self._rooms = links.sight.rooms
+        self.name, self._in_view, self._team_links = person.name, in_view, team_links
+        self._base, self._voters = team.base, team.voters.voters
+        self._rooms = links().sight.rooms
         """Those of the plan; revisions of the map have none."""
-        self._called = name if mission.crew else PERSON
-        self.chain = ChainWatch(links, self._base, name, link_watch, self._measured)
+        self._called = person.name if person.is_named else PERSON
+        self.chain = ChainWatch(links, self._base, person.name, link_watch, self._measured)
         self._order: DeploymentOrder | None = None
         self._own: DeploymentOrder | None = None
         """The last order, and this person's part of it."""
@@ -61,11 +61,6 @@ class PersonWatch:
         """The person's region when they were last ranged or heard; the region only grows afterwards."""
         self._heard_s = -math.inf
         """When that was."""
-
-    def use_map(self, links: LinkModel) -> None:
-        """Go by another revision of the map."""
-        self.chain.use_map(links)
-        self._in_view.use_map(links)
 
     def look(self, order: DeploymentOrder | None, places: Mapping[str, Point], at: Point | None, now_s: float) -> bool:
         """Look at the chain to the person, as :meth:`ChainWatch.look` does; whether anything has changed."""
@@ -118,13 +113,10 @@ class PersonWatch:
     ) -> Sequence[Concern]:
         """What is wrong with the contact, given it in words, all positions, and those of the robots that stand."""
         last, order, rooms = self._last_place(now_s), self._order, self._rooms
-        if self._called == PERSON or order is None:
-            found = chain_concerns(self.chain, order, self._called, last, places, text, rooms)
-        else:
-            scarce = priority_concerns(order, self.name)
-            is_planned = order.branch(self.name) is not None and not scarce
-            found = chain_concerns(self.chain, self._own if is_planned else None, self.name, last, places, text, rooms)
-            found += scarce
+        scarce = [] if order is None else priority_concerns(order, self.name)
+        is_planned = order is not None and not scarce and (not order.branches or order.branch(self.name) is not None)
+        found = chain_concerns(self.chain, self._own if is_planned else None, self._called, last, places, text, rooms)
+        found += scarce
         if self._called != PERSON:
             found = [self._about_person(one) if one.cause in OF_THE_PERSON else one for one in found]
         return [*found, *way_concerns(standing, order, self._called, last, rooms)]

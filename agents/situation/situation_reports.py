@@ -11,7 +11,8 @@ import math
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final, Protocol
 
-from agents.mission import Mission
+from agents.briefing import Rates, Team
+from agents.radio import Radio
 from agents.records import LogLine
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Publish, Record, Woken
@@ -25,7 +26,6 @@ from agents.situation.standstill import Standstill
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
 from agents.team.link_watch import LinkWatch
-from agents.team.routers import known_routers
 from agents.team.standing_orders import StandingOrders
 from agents.team.surroundings import OwnBody
 from agents.team.team_links import TeamLinks
@@ -69,16 +69,30 @@ class Leading(Protocol):
         """What is wrong with batteries; empty unless it leads."""
 
 
+class ReportedTables(Protocol):
+    """What is used here of the tables of the present map."""
+
+    @property
+    def nominal_links(self) -> LinkModel:
+        """The links that are expected to carry anything."""
+
+    @property
+    def alarming(self) -> Sequence[MapArea]:
+        """The areas whose walls are doubted or seen through."""
+
+
 class SituationReports:
     """Publishes the estimate, the chain and the alarms for programs outside the team.
 
     Args:
-        mission: the roster.
-        links: the link model on the map as drawn.
+        team: who takes part.
+        rates: of the control loop.
+        radio: has the routers.
+        tables: returns those of the present map.
         allegiance: says who leads, and who is there.
         orders: the leader's orders.
         reports: latest reports of the others.
-        agent: what this peer can tell of the agent, or of each person of a crew.
+        in_view: what this peer can tell of each person.
         leading: this peer's own leadership.
         body: its own body, if it is a robot.
         link_watch: takes what is measured of links.
@@ -91,12 +105,14 @@ class SituationReports:
 
     def __init__(
         self,
-        mission: Mission,
-        links: LinkModel,
+        team: Team,
+        rates: Rates,
+        radio: Radio,
+        tables: Callable[[], ReportedTables],
         allegiance: Allegiance,
         orders: StandingOrders,
         reports: LatestReports,
-        agent: AgentInView | Mapping[str, AgentInView],
+        in_view: Mapping[str, AgentInView],
         leading: Leading,
         body: OwnBody | None,
         link_watch: LinkWatch,
@@ -104,19 +120,19 @@ class SituationReports:
         team_links: TeamLinks | None = None,
         is_inside: Callable[[str, float], bool] = lambda *_: True,
     ) -> None:
-        self._mission, self._environment = mission, links.sight
+        self._team, self._rates, self._radio, self._tables = team, rates, radio, tables
+        self._environment = tables().nominal_links.sight
+        """The plan, which has the rooms. Revisions of the map have none."""
         self._allegiance, self._orders, self._reports = allegiance, orders, reports
         self._is_inside, self._leading, self._body = is_inside, leading, body
-        self._base = mission.base_station
-        self._robots, self._voters = tuple(robot.name for robot in mission.robots), mission.voters
+        self._base, self._robots = team.base, tuple(team.robots)
         self._team_links, self._changes = team_links, 0
-        in_view = agent if isinstance(agent, Mapping) else {mission.tracked_agent.name: agent}
         self._watches = {
-            name: PersonWatch(mission, name, links, one, link_watch, team_links) for name, one in in_view.items()
+            name: PersonWatch(team, team.persons[name], lambda: tables().nominal_links, one, link_watch, team_links)
+            for name, one in in_view.items()
         }
         self._inside = list(self._watches.values())
         """Those of the persons who were in the building at the last look."""
-        self._doubted: Sequence[MapArea] = ()
         self._alarm_s = math.inf
         """When the next concern becomes an alarm."""
         self._alarms, self._standstill = AlarmBook(), Standstill()
@@ -126,7 +142,7 @@ class SituationReports:
     @property
     def next_s(self) -> float:
         """At once if a link has come or gone, or when an alarm is due. For all else its body wakes the mind often."""
-        if self._allegiance.term is None and self._allegiance.name != self._base.name:
+        if self._allegiance.term is None and self._allegiance.name != self._base:
             return math.inf
         return self._alarm_s if self._team_links is None or self._team_links.changes == self._changes else -math.inf
 
@@ -134,26 +150,20 @@ class SituationReports:
         """Whether the chain to a person held at the last look; None: unknown."""
         return self._watches[person].chain.holds
 
-    def use_map(self, links: LinkModel, doubted: Sequence[MapArea]) -> None:
-        """Go by another revision of the map, in which these areas have walls that are doubted or seen through."""
-        self._doubted = doubted
-        for watch in self._watches.values():
-            watch.use_map(links)
-
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Look at the chain when that is due, and speak if it is this peer's turn."""
         if not isinstance(event, Woken) or not (self._looking.due(now_s) or now_s >= self.next_s):
             return ()
         self._changes = 0 if self._team_links is None else self._team_links.changes
         effects: list[Effect] = []
-        if not self._begun and self._allegiance.name == self._base.name:
+        if not self._begun and self._allegiance.name == self._base:
             effects.append(Publish(describe_map(self._environment.walkable or self._environment)))
         self._begun = True
-        is_blind = now_s > self._looked_s + max(BLIND_S, 2.0 / self._mission.control_hz)
+        is_blind = now_s > self._looked_s + max(BLIND_S, 2.0 / self._rates.control_hz)
         before, self._inside = self._inside, [one for one in self._watches.values() if self._is_inside(one.name, now_s)]
         self._looked_s, changed = now_s, before != self._inside
         latest, places = self._orders.latest, self._places()
-        everywhere = {**known_routers(self._mission, latest), **places}
+        everywhere = {**self._radio.known_routers(latest), **places}
         for watch in self._inside:
             if is_blind or watch not in before:
                 watch.chain.forget()
@@ -182,18 +192,18 @@ class SituationReports:
 
     def _is_alone(self, now_s: float) -> bool:
         """Whether this is the base station, and nobody has led for a while, or a break has cut the leader off."""
-        if self._allegiance.name != self._base.name:
+        if self._allegiance.name != self._base:
             return False
         followed, broken = self._allegiance.followed, (one.chain for one in self._inside if one.chain.holds is False)
-        if self._mission.is_relayed and followed and any(followed.leader not in chain.joined for chain in broken):
+        if self._radio.is_relayed and followed and any(followed.leader not in chain.joined for chain in broken):
             return True
         return now_s > max(self._allegiance.obeyed_until_s, self._begun_s) + LEADERLESS_S
 
     def _places(self) -> dict[str, Point]:
         """Where the base station and the robots are that are heard."""
-        base = self._base.name
+        base = self._base
         there = base == self._allegiance.name or self._reports.state(base) is not None
-        places = {base: self._base.start} if there else {}
+        places = {base: self._team.base_position} if there else {}
         return places | {robot: state.position for robot, state in self._states().items()}
 
     def _states(self) -> dict[str, State]:
@@ -207,7 +217,7 @@ class SituationReports:
         return states
 
     def _report_chain(self, epoch: int, persons: Sequence[PersonContact], *, led: bool) -> ChainReport:
-        whole = sum_up(persons) if self._mission.crew else persons[0]
+        whole = sum_up(persons) if self._team.named_persons else persons[0]
         return ChainReport(
             epoch=epoch,
             leader=self._allegiance.name if led else None,
@@ -220,7 +230,7 @@ class SituationReports:
             last_place_s=whole.last_place_s,
             last_within_m=whole.last_within_m,
             text=whole.text,
-            persons=tuple(persons) if self._mission.crew else (),
+            persons=tuple(persons) if self._team.named_persons else (),
         )
 
     def _watch_alarms(
@@ -238,7 +248,7 @@ class SituationReports:
         allegiance, name = self._allegiance, self._allegiance.name
         silent = {
             other
-            for other in (self._base.name, *self._robots)
+            for other in (self._base, *self._robots)
             if other != name and allegiance.presence(other) is not Presence.PRESENT
         }
         lost = {robot for robot in self._robots if robot not in silent and robot not in places}
@@ -248,7 +258,7 @@ class SituationReports:
         left = {order.robot for order in instructed if order.what in ("leave", "free")}
         stood = {robot: place for robot, place in stood.items() if robot not in left}
         stuck = self._leading.aside.keys() - {order.robot for order in instructed}
-        everywhere, standing = {**known_routers(self._mission, latest), **places}, self._standstill.look(places, now_s)
+        everywhere, standing = {**self._radio.known_routers(latest), **places}, self._standstill.look(places, now_s)
         concerns = [
             *(
                 one
@@ -256,11 +266,11 @@ class SituationReports:
                 for one in watch.concerns(contacts[watch.name].text, everywhere, standing, now_s)
             ),
             *self._leading.battery_concerns,
-            *wall_concerns(self._doubted, now_s, self._environment.rooms),
+            *wall_concerns(self._tables().alarming, now_s, self._environment.rooms),
             *blocked_concerns(self._states(), self._environment.rooms),
             *floor_concerns(self._leading.left_out, self._environment.rooms),
             *robot_concerns(stood, silent, lost, stuck, self._environment.rooms),
-            *voter_concerns(self._mission, self._voters, 1 + len(self._robots) - len(silent), led=led or not speaks),
+            *voter_concerns(self._rates, self._team.voters, 1 + len(self._robots) - len(silent), led=led or not speaks),
         ]
         raised, ended = self._alarms.note(concerns, now_s)
         if not speaks:

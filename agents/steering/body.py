@@ -7,9 +7,10 @@ from collections import deque
 from dataclasses import dataclass
 from typing import Final, Literal
 
+from agents.briefing import Rates, RobotTraits
 from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
-from agents.mission import Mission
 from planning.steering.rollouts import BodyState, Dynamics, advance
+from planning.world.door_radii import DoorRadii
 from protocol.messages import Point
 
 REVERSE: Final = 0.4
@@ -65,23 +66,25 @@ class SteeredBody:
     """The radius of the ground that it needs around each position of its stopping track."""
 
     @classmethod
-    def of(cls, mission: Mission, wheels: WheelLimits | None = None) -> SteeredBody:
-        """The body in one robot's view of a mission. ``wheels`` is given if its driver takes velocities."""
-        top_m_s, period_s, limits = mission.robot_speed_m_s, 1.0 / mission.control_hz, wheels or BUILT_IN_LIMITS
+    def of(
+        cls, robot: RobotTraits, door_radii: DoorRadii, rates: Rates, wheels: WheelLimits | None = None
+    ) -> SteeredBody:
+        """The body of a robot in a team with these door radii. ``wheels`` is given if its driver takes velocities."""
+        top_m_s, period_s, limits = robot.speed_m_s, 1.0 / rates.control_hz, wheels or BUILT_IN_LIMITS
         takes: Literal["velocities", "paths", "steps"] = "steps"
         gain_m_s2, late_s = math.inf, 0.0
-        if mission.braking_s:
-            brakes_s = max(2.0 * (mission.braking_s - mission.braking_m / top_m_s), 1e-3)
+        if robot.braking_s:
+            brakes_s = max(2.0 * (robot.braking_s - robot.braking_m / top_m_s), 1e-3)
             takes, gain_m_s2 = "velocities" if wheels else "paths", top_m_s / brakes_s
-            late_s = max(mission.braking_s - brakes_s, 0.0)
+            late_s = max(robot.braking_s - brakes_s, 0.0)
         usual_s = USUAL_DELAY * late_s
         if takes == "velocities":
             gain_m_s2, usual_s = min(gain_m_s2, limits.gain_m_s2), limits.latency_s or usual_s
         # A velocity begins at the robot's pose, so only half of the tracking error can build up until it stands.
-        slack_m = 0.5 * mission.tracking_error_m
-        wall_m = mission.clear_radius_m - (min(slack_m, PATH_SLACK_M) if takes == "paths" else slack_m)
-        door_m = mission.door_radii.least_m(mission.clear_radius_m)
-        ground_m = mission.clear_radius_m if takes == "paths" else wall_m
+        slack_m = 0.5 * robot.tracking_error_m
+        wall_m = robot.clear_radius_m - (min(slack_m, PATH_SLACK_M) if takes == "paths" else slack_m)
+        door_m = door_radii.least_m(robot.clear_radius_m)
+        ground_m = robot.clear_radius_m if takes == "paths" else wall_m
         top_m_s, turning_rad_s = (
             limits.within_wheels(top_m_s, 0.0)[0],
             limits.within_wheels(0.0, limits.turning_rad_s)[1],
@@ -96,13 +99,13 @@ class SteeredBody:
             late_s=max(late_s, usual_s),
             usual_s=usual_s,
             lasts_s=(PATH_PERIODS if takes == "paths" else LASTS_PERIODS) * period_s,
-            radius_m=mission.robot_radius_m,
-            pose_error_m=mission.pose_error_m,
-            tracking_m=mission.tracking_error_m,
-            clear_m=mission.clear_radius_m,
+            radius_m=robot.radius_m,
+            pose_error_m=robot.pose_error_m,
+            tracking_m=robot.tracking_error_m,
+            clear_m=robot.clear_radius_m,
             wall_m=wall_m,
-            door_m=min(wall_m, 0.5 * (door_m + mission.robot_radius_m)) if door_m < mission.clear_radius_m else wall_m,
-            ground_m=max(ground_m, mission.robot_radius_m + LEAST_SPARE_M),
+            door_m=min(wall_m, 0.5 * (door_m + robot.radius_m)) if door_m < robot.clear_radius_m else wall_m,
+            ground_m=max(ground_m, robot.radius_m + LEAST_SPARE_M),
         )  # fmt: skip
 
     @property

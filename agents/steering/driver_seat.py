@@ -8,13 +8,14 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Final, NamedTuple, Protocol
 
 import numpy as np
 from msgspec import structs
 
+from agents.briefing import Briefing
 from agents.hardware.wheel_limits import BUILT_IN_LIMITS
-from agents.mission import Mission
 from agents.role import Drive, Woken
 from agents.steering.activity import ActivityWatch
 from agents.steering.body import SteeredBody
@@ -63,7 +64,7 @@ class DriverSeat:
     """Runs one control period of a robot: it takes a snapshot, steers, and reports.
 
     Args:
-        mission: of the whole team.
+        briefing: has the robots' traits, the rates, and the seed of the rollouts.
         name: of this robot.
         tables: returns those of the map in force.
         held: the ground that this robot holds.
@@ -74,7 +75,7 @@ class DriverSeat:
 
     def __init__(
         self,
-        mission: Mission,
+        briefing: Briefing,
         name: str,
         tables: Callable[[], SteeringTables],
         held: HeldGround,
@@ -83,17 +84,22 @@ class DriverSeat:
         needs_scans: bool = False,
         measure: Callable[[LinkModel, float], LinkModel] = lambda links, _: links,
     ) -> None:
-        self._mission, self._name, self._tables, self._held, self._persons = mission, name, tables, held, persons
-        self._own = own = mission.for_robot(name)
-        self._seed = [mission.seed, mission.voters.voters.index(name)]
-        self._pilot, self._wheels = Pilot(SteeredBody.of(own), self._seed), Woken((0.0, 0.0)).wheels
-        others = (robot.name for robot in mission.robots if robot.name != name)
-        self.teammates = Teammates(
-            name, {one: SteeredBody.of(mission.for_robot(one), BUILT_IN_LIMITS).wall_m for one in others}
+        team, rates, own = briefing.team, briefing.rates, briefing.team.robots[name]
+        self._base, self._name, self._tables, self._held, self._persons = (
+            team.base_position,
+            name,
+            tables,
+            held,
+            persons,
         )
+        self._body_with = partial(SteeredBody.of, own, team.door_radii, rates)
+        self._seed = [briefing.seed, team.voters.voters.index(name)]
+        self._pilot, self._wheels = Pilot(self._body_with(None), self._seed), Woken((0.0, 0.0)).wheels
+        bodies = {one: SteeredBody.of(its, team.door_radii, rates, BUILT_IN_LIMITS) for one, its in team.robots.items()}
+        self.teammates = Teammates(name, {one: body.wall_m for one, body in bodies.items() if one != name})
         self.scans = ScanView(needs_scans=needs_scans)
-        self._watch = ActivityWatch(min(own.pose_error_m, own.margin_m), own.robot_speed_m_s)
-        self._trail = RetreatTrail(own)
+        self._watch = ActivityWatch(min(own.pose_error_m, own.margin_m), own.speed_m_s)
+        self._trail = RetreatTrail(rates, briefing.radio)
         self._measure = measure
         self._floors: tuple[SteeredFloor, SteeredFloor] | None = None
         """The floor of the map in force, and the same as measured."""
@@ -111,7 +117,7 @@ class DriverSeat:
             may_retreat: False if an operator has told the robot to hold.
         """
         if woken.wheels != self._wheels:
-            self._pilot, self._wheels = Pilot(SteeredBody.of(self._own, woken.wheels), self._seed), woken.wheels
+            self._pilot, self._wheels = Pilot(self._body_with(woken.wheels), self._seed), woken.wheels
         body, (dx, dy) = self._pilot.body, self.scans.shift
         position = woken.position[0] + dx, woken.position[1] + dy
         task = None if woken.lost else next((one for one in tasks if one.robot == self._name), None)
@@ -122,7 +128,7 @@ class DriverSeat:
                 task, lease_s, retreats = RobotTask(robot=self._name, goal=goal, insists=True), body.lasts_s, True
         snapshot = Snapshot(
             time_s=now_s, position=position, heading_rad=woken.heading_rad, is_bumped=woken.blocked,
-            floor=self._find_floor(now_s), base=self._mission.base_station.start, task=task,
+            floor=self._find_floor(now_s), base=self._base, task=task,
             lease_s=lease_s, ground=self._held.usable,
         )  # fmt: skip
         if task is not None and lease_s > 0.0:

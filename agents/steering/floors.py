@@ -7,8 +7,8 @@ from typing import Final
 
 import numpy as np
 
-from agents.mission import Mission
-from agents.mission_links import planned_links
+from agents.briefing import Team
+from agents.radio import Radio
 from agents.steering.snapshot import SteeredFloor
 from planning.paths.corner_paths import list_corners
 from planning.paths.geodesic import GeodesicMap
@@ -18,14 +18,12 @@ LINK_SPARE_M: Final = 0.1
 """Robots try to keep their links so far from walls. A link that grazes a corner fails with the next change of mind."""
 
 
-def steered_floor(mission: Mission, world: World, routes: GeodesicMap) -> SteeredFloor:
+def steered_floor(team: Team, radio: Radio, world: World, routes: GeodesicMap) -> SteeredFloor:
     """The floor of a robot whose centre has these shortest paths. It takes some milliseconds."""
     walls = (world.drivable or world.free).walls.reshape(-1, 4)
-    spare_m = min(LINK_SPARE_M, 0.6 * mission.clear_radius_m)
-    links, mate_links = (
-        planned_links(mission, world.sight(m)) for m in (spare_m, min(spare_m, mission.sight_margin_m))
-    )
-    person_links = replace(links if mission.announces else links.without_routers, sight=world.likely)
+    spare_m = min(LINK_SPARE_M, 0.6 * team.envelope.clear_radius_m)
+    links, mate_links = (radio.planned_links(world.sight(m)) for m in (spare_m, min(spare_m, radio.margin_m)))
+    person_links = replace(links if team.all_announce else links.without_routers, sight=world.likely)
     _ = links.tables, mate_links.tables, person_links.tables, routes.paths, world.possible.triangles
     capsules = np.column_stack([walls, np.zeros(len(walls))])
     return SteeredFloor(capsules, routes, links, mate_links, person_links, world.possible, list_corners(world.possible))

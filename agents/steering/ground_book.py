@@ -25,7 +25,7 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.mission import Mission
+from agents.briefing import Rates, Team
 from agents.steering.body import SteeredBody
 from agents.steering.snapshot import NO_CAPSULES
 from planning.arrays import Floats
@@ -64,10 +64,12 @@ class GroundNeed(NamedTuple):
         return max(SILENT_S, SILENT_PERIODS * self.period_s)
 
 
-def ground_needs(mission: Mission) -> dict[str, GroundNeed]:
-    """Those of each robot of a mission."""
-    bodies = {robot: SteeredBody.of(mission.for_robot(robot.name)) for robot in mission.robots}
-    return {one.name: GroundNeed(one.start, body.ground_m, body.top_m_s, body.period_s) for one, body in bodies.items()}
+def ground_needs(team: Team, rates: Rates) -> dict[str, GroundNeed]:
+    """What the leader knows of each robot of a team."""
+    bodies = {name: SteeredBody.of(robot, team.door_radii, rates) for name, robot in team.robots.items()}
+    return {
+        name: GroundNeed(team.starts[name], one.ground_m, one.top_m_s, one.period_s) for name, one in bodies.items()
+    }
 
 
 @dataclass(eq=False)

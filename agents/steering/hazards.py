@@ -26,7 +26,7 @@ from typing import Final, Protocol
 import numpy as np
 import shapely
 
-from agents.mission import Mission
+from agents.briefing import Person, Ranging, RobotTraits
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.latest_ranges import read_least
 from agents.sensing.shared_estimate import SharedEstimate
@@ -69,17 +69,28 @@ class HazardFinder:
     """The hazards of one person for one robot.
 
     Args:
-        mission: in the view of that robot and that person.
+        robot: its traits.
+        person: whom it minds.
+        ranging: has the rate of ranges.
         source: knows where the person may be.
         radio: the person's; None if the person announces their position.
+        has_shadows: whether a person who announces may be silent just because nobody is near.
     """
 
-    def __init__(self, mission: Mission, source: SharedEstimate | AnnouncedPlace, radio: PersonRadio | None) -> None:
-        self._source, self._radio, self._has_radio = source, radio, mission.ranges
-        self._touch_m, self._pose_error_m = mission.robot_radius_m + mission.agent_radius_m, mission.pose_error_m
-        self._speed_m_s, self._period_s = mission.agent_speed_m_s, 1.0 / mission.ranging.rate_hz
-        self._has_shadows = mission.is_relayed
-        """Whether a person who announces may be silent just because nobody is near."""
+    def __init__(
+        self,
+        robot: RobotTraits,
+        person: Person,
+        ranging: Ranging,
+        source: SharedEstimate | AnnouncedPlace,
+        radio: PersonRadio | None,
+        *,
+        has_shadows: bool,
+    ) -> None:
+        self._source, self._radio, self._has_radio = source, radio, robot.ranges
+        self._touch_m, self._pose_error_m = robot.radius_m + person.radius_m, robot.pose_error_m
+        self._speed_m_s, self._period_s = person.speed_m_s, 1.0 / ranging.rate_hz
+        self._has_shadows = has_shadows
         self._outlined: tuple[WalkedRegion, Floats] | None = None
         self._ranged_s = self._left_s = -math.inf
         """The time of this robot's last range, and the same if the person was walking away then."""

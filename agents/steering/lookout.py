@@ -7,7 +7,7 @@ from typing import Final
 
 import numpy as np
 
-from agents.mission import Mission
+from agents.briefing import Person, Ranging, RobotTraits
 from agents.steering.body import USUAL_DELAY, SteeredBody
 from agents.steering.snapshot import PersonForecast
 from agents.tracking.track import ParticleTrack
@@ -40,19 +40,24 @@ class PersonLookout:
     """Forecasts one person's paths for a robot's next choice of motion.
 
     Args:
-        mission: in the view of one robot and one person.
+        robot: its traits.
+        person: whom it forecasts.
+        ranging: has the rate of ranges.
         tracker: this robot's own, of that person.
     """
 
-    def __init__(self, mission: Mission, tracker: AnnouncedTracker | RangedTracker) -> None:
-        self._mission, self._tracker, self._period_s = mission, tracker, 1.0 / mission.ranging.rate_hz
+    def __init__(
+        self, robot: RobotTraits, person: Person, ranging: Ranging, tracker: AnnouncedTracker | RangedTracker
+    ) -> None:
+        self._person, self._tracker, self._period_s = person, tracker, 1.0 / ranging.rate_hz
+        self._bound_m = robot.range_bound_m
         self._track: ParticleTrack | None = None
         self._paths: Floats | None = None
         """(p, t, 2) at :data:`TIMES_S` after that track, the likeliest first."""
 
     def forecast(self, body: SteeredBody, destinations: GeodesicTable, now_s: float) -> PersonForecast | None:
         """The forecast for a rollout that begins now; None if nothing is known of the person."""
-        mission, tracker, unaware_s, unsure_m = self._mission, self._tracker, body.late_s + body.lasts_s, 0.0
+        person, tracker, unaware_s, unsure_m = self._person, self._tracker, body.late_s + body.lasts_s, 0.0
         begins_s = now_s + USUAL_DELAY * body.late_s
         if isinstance(tracker, AnnouncedTracker):
             if (announced := tracker.motion(now_s)) is None:
@@ -63,14 +68,14 @@ class PersonLookout:
             if track is None:
                 return None
             if track is not self._track or self._paths is None:
-                self._track, self._paths = track, _walk_particles(track, destinations, mission.agent_speed_m_s)
+                self._track, self._paths = track, _walk_particles(track, destinations, person.speed_m_s)
             first = min(max(round((begins_s - track.time_s) / STEP_S), 0), len(TIMES_S) - STEPS - 1)
             paths = self._paths[:, first : first + STEPS + 1]
-            unaware_s, unsure_m = unaware_s + 0.5 * self._period_s, mission.ranging.bound_m
+            unaware_s, unsure_m = unaware_s + 0.5 * self._period_s, self._bound_m
         likely = np.empty((STEPS, 7))
         likely[:, :2], likely[:, 2:4] = paths[0, :-1], np.diff(paths[0], axis=0) / STEP_S
-        likely[:, 4:] = body.radius_m + mission.agent_radius_m + unsure_m, unaware_s, mission.agent_speed_m_s
-        return PersonForecast(paths[:, STEPS_PER_MOMENT::STEPS_PER_MOMENT].copy(), likely, mission.agent_radius_m)
+        likely[:, 4:] = body.radius_m + person.radius_m + unsure_m, unaware_s, person.speed_m_s
+        return PersonForecast(paths[:, STEPS_PER_MOMENT::STEPS_PER_MOMENT].copy(), likely, person.radius_m)
 
 
 def _walk_particles(track: ParticleTrack, destinations: GeodesicTable, speed_m_s: float) -> Floats:

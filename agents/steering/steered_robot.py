@@ -8,7 +8,7 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.mission import Mission
+from agents.briefing import Rates, RobotTraits
 from agents.records import LogLine
 from agents.rhythm import EARLY_S
 from agents.role import Drive, Effect, Event, Heard, Record, Woken
@@ -29,7 +29,8 @@ class SteeredRobot:
     """Connects a robot's steering with its tasks and the team's messages.
 
     Args:
-        mission: in the view of this robot.
+        robot: its traits.
+        rates: of its commands and reports.
         name: of this robot.
         seat: steers it.
         allegiance: knows until when orders are in force.
@@ -42,7 +43,8 @@ class SteeredRobot:
 
     def __init__(
         self,
-        mission: Mission,
+        robot: RobotTraits,
+        rates: Rates,
         name: str,
         seat: DriverSeat,
         allegiance: Allegiance,
@@ -57,8 +59,8 @@ class SteeredRobot:
         self.person_at: Point | None = None
         """Where its last scan shows the person."""
         self._name, self._seat, self._allegiance, self._orders = name, seat, allegiance, orders
-        self._revision, self._report = revision, SelfReport(mission, "robot", mission.robot_radius_m, now_s)
-        self._period_s, self._braking_s = 1.0 / mission.control_hz, mission.braking_s
+        self._revision, self._report = revision, SelfReport(rates, "robot", robot.radius_m, now_s)
+        self._period_s, self._braking_s = 1.0 / rates.control_hz, robot.braking_s
         self._steered_s = self._drove_s = -math.inf
         self._complaint = ""
 

@@ -14,7 +14,8 @@ from typing import Final
 
 import numpy as np
 
-from agents.mission import Mission
+from agents.briefing import Rates
+from agents.radio import Radio
 from agents.steering.snapshot import Teammate
 from planning.arrays import Floats
 from protocol.messages import Point
@@ -40,12 +41,13 @@ class RetreatTrail:
     """The trail of one robot. Positions are metres in the map frame.
 
     Args:
-        mission: in the view of that robot.
+        rates: says when a robot retreats.
+        radio: says whether peers relay.
     """
 
-    def __init__(self, mission: Mission) -> None:
-        self._kept_s = KEPT_S if mission.is_relayed else 0.0
-        self._after_s = mission.retreat_after_s * (SOONER if mission.is_relayed else 1.0)
+    def __init__(self, rates: Rates, radio: Radio) -> None:
+        self._kept_s = KEPT_S if radio.is_relayed else 0.0
+        self._after_s = rates.retreat_after_s * (SOONER if radio.is_relayed else 1.0)
         self._points: deque[tuple[Point, float]] = deque(maxlen=MOST_POINTS)
         """Positions, the latest first, each with the last time at which the robot was there."""
         self._led_s = math.inf

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from itertools import combinations
 
-from agents.mission import Mission
+from agents.briefing import Team
+from agents.radio import Radio
 from agents.records import Carried, MaydaySent
 from agents.role import Effect, Event, Heard
 from agents.team.team_links import TeamLinks
 from protocol.buses.bus import PeerAppeared, PeerVanished
 from protocol.carrying.carrier import Arrival, Carrier, MaydayTaken
+from protocol.carrying.channels import ChannelKind
 from protocol.carrying.routes import KnownLinks
 from protocol.messages import ChainReport, NamedEdge
 
@@ -20,7 +22,9 @@ class DataRoutes:
     """Tells the carrier of users' data which links it can route over.
 
     Args:
-        mission: the roster and the channels.
+        team: names the peers.
+        radio: says whether peers relay.
+        channels: for users' data, besides the built-in ones.
         name: of this peer.
         team_links: what the peers measure.
         planned: returns the links of the plan in force; None: this peer takes no orders, and reads them off ``chain``.
@@ -29,11 +33,18 @@ class DataRoutes:
     next_s = math.inf
 
     def __init__(
-        self, mission: Mission, name: str, team_links: TeamLinks, planned: Callable[[], Iterable[NamedEdge]] | None
+        self,
+        team: Team,
+        radio: Radio,
+        channels: Mapping[str, ChannelKind],
+        name: str,
+        team_links: TeamLinks,
+        planned: Callable[[], Iterable[NamedEdge]] | None,
     ) -> None:
-        self.hears = frozenset({"chain"} if planned is None and mission.is_relayed else ())
-        self._mission, self._name, self._team_links = mission, name, team_links
-        self._peers = frozenset(entry.name for entry in mission.processes)
+        self.hears = frozenset({"chain"} if planned is None and radio.is_relayed else ())
+        self._team, self._name, self._team_links = team, name, team_links
+        self._is_relayed, self._channels = radio.is_relayed, channels
+        self._peers = frozenset(team.peers)
         self._linked = frozenset[str]()
         """The peers whose tokens are there. Replaced whole, so that other threads may read it."""
         self._reported: tuple[NamedEdge, ...] = ()
@@ -51,18 +62,18 @@ class DataRoutes:
 
     def carrier(self, incarnation: int, kept: bytes) -> Carrier:
         """The carrier of a process of this peer, given what the one before has kept."""
-        mission = self._mission
-        to: str | list[str] | None = mission.base_station.name
+        team = self._team
+        to: str | list[str] | None = team.base
         if self._name == to:
-            persons = [person.name for person in mission.persons if person.name in self._peers]
-            to = persons if mission.crew else next(iter(persons), None)
-        is_end = mission.entry(self._name).role != "robot"
-        return Carrier(self._name, incarnation, to, mission.channels, self._links, probes=is_end, kept=kept)
+            persons = [person for person in team.persons if person in self._peers]
+            to = persons if team.named_persons else next(iter(persons), None)
+        is_end = self._name not in team.robots
+        return Carrier(self._name, incarnation, to, self._channels, self._links, probes=is_end, kept=kept)
 
     def _links(self) -> KnownLinks:
         """What is known now. Any thread."""
-        if not self._mission.is_relayed:  # nobody measures links then, and only a fault cuts one
-            robots = {robot.name: dict.fromkeys(self._peers, 1.0) for robot in self._mission.robots}
+        if not self._is_relayed:  # nobody measures links then, and only a fault cuts one
+            robots = {robot: dict.fromkeys(self._peers, 1.0) for robot in self._team.robots}
             return KnownLinks(robots | {self._name: {peer: float(peer in self._linked) for peer in self._peers}})
         return KnownLinks(self._team_links.delivery(), links_between(self._peers, self._planned()))
 

@@ -17,7 +17,7 @@ from collections import deque
 from collections.abc import Callable, Iterable, Mapping
 from typing import Final
 
-from agents.mission import Mission
+from agents.briefing import Ranging, Team
 from agents.role import Effect, Event, Publish, Ranged, Woken
 from protocol.messages import LinkReport, MeasuredLink
 
@@ -43,7 +43,8 @@ class LinkMeter:
     It needs no wake-ups of its own: every body wakes its mind often.
 
     Args:
-        mission: the roster, and the rate of ranges.
+        team: names the peers.
+        ranging: has the rate of ranges.
         name: of this peer.
         needs_sight: says whether walls are known to stop ranges.
         speaks: whether it publishes what it measures. The person's peer does not, so that nobody routes over it.
@@ -52,13 +53,15 @@ class LinkMeter:
     hears = frozenset[str]()
     next_s = math.inf
 
-    def __init__(self, mission: Mission, name: str, needs_sight: Callable[[], bool], *, speaks: bool = True) -> None:
+    def __init__(
+        self, team: Team, ranging: Ranging, name: str, needs_sight: Callable[[], bool], *, speaks: bool = True
+    ) -> None:
         self.links: Mapping[str, MeasuredLink] = {}
         """Other end → what is measured of the link. Replaced whole, so that other threads may read it."""
-        self._peers = tuple(entry.name for entry in mission.processes if entry.name != name)
-        self._persons = frozenset(mission.crew)
+        self._peers = tuple(peer for peer in team.peers if peer != name)
+        self._persons = frozenset(team.persons)
         self._needs_sight, self._speaks = needs_sight, speaks
-        self._period_s = 1.0 / mission.ranging.rate_hz
+        self._period_s = 1.0 / ranging.rate_hz
         self._silent_s = 2.5 * self._period_s
         self._ranged_s: dict[str, deque[float]] = {}
         self._steady: set[str] = set()

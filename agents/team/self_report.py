@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from typing import Final
 
-from agents.mission import Mission
+from agents.briefing import Rates
 from agents.records import Track
 from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Publish, Record
@@ -32,17 +32,17 @@ class SelfReport:
     :data:`CALM_S`. Programs that watch get every report.
 
     Args:
-        mission: the rates.
+        rates: of the reports and the heartbeats.
         role: role of the peer.
         radius_m: radius of its body.
         now_s: when both rhythms begin.
     """
 
-    def __init__(self, mission: Mission, role: RoleName, radius_m: float, now_s: float) -> None:
+    def __init__(self, rates: Rates, role: RoleName, radius_m: float, now_s: float) -> None:
         self._role, self._radius_m = role, radius_m
-        self._control_s = 1.0 / mission.control_hz
+        self._control_s = 1.0 / rates.control_hz
         self._control = Rhythm(self._control_s, now_s)
-        self._heartbeat_s = 1.0 / mission.heartbeat_hz
+        self._heartbeat_s = 1.0 / rates.heartbeat_hz
         self._heartbeat = Rhythm(self._heartbeat_s, now_s)
         self._said_s = -math.inf
         """Time of the last report."""

@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Protocol
 
-from agents.mission import Mission
+from agents.briefing import Team
+from agents.radio import Radio
 from agents.sensing.latest_ranges import LatestRanges
 from agents.sensing.target_set import TargetSet
 from agents.team.latest_reports import LatestReports
 from agents.team.link_sight import Scene, places_on
-from agents.team.routers import known_routers
 from agents.team.standing_orders import StandingOrders
-from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
 from protocol.messages import NewLink, OrderedMotion, Point, State
@@ -48,49 +47,46 @@ class Surroundings:
     """Gathers the positions and motions by which this peer judges links.
 
     Args:
-        mission: the roster.
-        environment: the links that plans rely on, or the map that lines of sight are planned in.
+        team: who takes part.
+        radio: has the routers.
+        links: returns the links that plans rely on, on the present map.
         name: name of this peer.
         orders: the orders that it has taken.
         others: latest reports of the others.
         body: its own body, if it is a robot. The base station stands, and accepts any motion.
-        estimate: the shared estimate of an agent that announces nothing; for a crew, that of each such person.
+        estimates: the shared estimate of each person who announces nothing.
+        steers: whether robots steer themselves. Otherwise they drive in stages.
     """
 
     def __init__(
         self,
-        mission: Mission,
-        environment: Environment | LinkModel,
+        team: Team,
+        radio: Radio,
+        links: Callable[[], LinkModel],
         name: str,
         orders: StandingOrders,
         others: LatestReports,
         body: OwnBody | None,
-        estimate: AgentEstimate | Mapping[str, AgentEstimate] | None,
+        estimates: Mapping[str, AgentEstimate],
+        *,
+        steers: bool,
     ) -> None:
-        self.environment = LinkModel.of(environment)
-        self.agent = mission.tracked_agent.name
-        self._inexact = mission.margin_m > 0.0
-        self._name, self._base = name, mission.base_station
-        self._robots = tuple(robot.name for robot in mission.robots)
-        self._mission = mission
-        self._orders, self._others, self._body = orders, others, body
-        self._estimates = (
-            estimate if isinstance(estimate, Mapping) else {} if estimate is None else {self.agent: estimate}
-        )
+        self._team, self._radio, self._links, self._name, self._steers = team, radio, links, name, steers
+        self._orders, self._others, self._body, self._estimates = orders, others, body, estimates
 
     @property
     def routers(self) -> dict[str, Point]:
         """Where routers stand."""
-        return known_routers(self._mission, self._orders.latest)
+        return self._radio.known_routers(self._orders.latest)
 
     def scene(self, motion: OrderedMotion | None, now_s: float) -> Scene:
         """What to judge links by, for a motion that this peer has accepted or is about to propose."""
-        states = {name: self._others.state(name) for name in self._robots}
+        states = {name: self._others.state(name) for name in self._team.robots}
         if self._body is not None:
             states[self._name] = self._body.state
-        places = {self._base.name: self._base.start, **self.routers}
+        places = {self._team.base: self._team.base_position, **self.routers}
         places |= {name: state.position for name, state in states.items() if state is not None}
-        if self._mission.motion == "stages":
+        if not self._steers:
             return self.among(places, motion, now_s)
         intentions = {name: one.driving.intention for name, one in states.items() if one is not None and one.driving}
         tasks = () if self._orders.latest is None else self._orders.latest.tasks
@@ -99,14 +95,12 @@ class Surroundings:
 
     def among(self, places: Mapping[str, Point], motion: OrderedMotion | None, now_s: float) -> Scene:
         """The same with base station, routers and robots at these positions, metres."""
-        crew = {name: self.may_be(now_s, name) for name in self._mission.crew}
-        return Scene(
-            self.environment, motion, places, self.agent, () if crew else self.may_be(now_s), self.routers, crew
-        )
+        crew = {name: self.may_be(now_s, name) for name in self._team.persons}
+        return Scene(self._links(), motion, places, self._team.first_person.name, (), self.routers, crew)
 
-    def may_be(self, now_s: float, person: str = "") -> Sequence[Point] | None:
-        """Places where the agent or a person may be, now or on the way. None: anywhere; empty: not announced yet."""
-        if (estimate := self._estimates.get(person or self.agent)) is not None:
+    def may_be(self, now_s: float, person: str) -> Sequence[Point] | None:
+        """Where a person may be, now or on their path. None: anywhere; empty: not announced yet."""
+        if (estimate := self._estimates.get(person)) is not None:
             target = estimate.target(now_s)
             return None if target is None else self._in_sight(target.samples)
         way = self._others.agent_way(now_s, person)
@@ -114,9 +108,9 @@ class Surroundings:
 
     def _in_sight(self, places: Sequence[Point]) -> Sequence[Point]:
         """The agent's places, which may be nearer to a wall than sight is planned if bodies are inexact."""
-        if not self._inexact:
+        if not self._team.envelope.margin_m:
             return places
-        return tuple((float(x), float(y)) for x, y in pulled_inside(self.environment.sight, places))
+        return tuple((float(x), float(y)) for x, y in pulled_inside(self._links().sight, places))
 
     def ready_to_judge(self, links: Sequence[NewLink], now_s: float) -> tuple[Scene, tuple[NewLink, ...]]:
         """The links that this peer can judge now, since it has accepted their motion, and what to judge them by."""

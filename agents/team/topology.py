@@ -15,17 +15,15 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final, Literal
 
-from agents.mission import Mission
+from agents.briefing import Team
 from agents.records import LogLine, TopologyChange, TreeAnswer
 from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record, Woken
 from agents.team.allegiance import AT_ONCE_S, Allegiance
 from agents.team.latest_reports import LatestReports as Others
 from agents.team.link_sight import judge_links, stages_in_sight
 from agents.team.standing_orders import StandingOrders
-from agents.team.surroundings import AgentEstimate, OwnBody, Surroundings
+from agents.team.surroundings import Surroundings
 from agents.wording import describe_given_up
-from planning.environment import Environment
-from planning.links.link_model import LinkModel
 from protocol import core
 from protocol.core import Note, Tick, TickAt
 from protocol.election.membership import Presence
@@ -75,34 +73,22 @@ class TeamTree:
     """Takes part in the negotiation of the team's tree, and keeps the tree in force.
 
     Args:
-        mission: the roster.
-        environment: the links that plans rely on, or the map that lines of sight are planned in.
+        team: who takes part.
         allegiance: tells whom this peer obeys, and whether it leads.
         orders: the orders that it has taken.
         others: latest reports of the others.
-        body: its own body, if it is a robot. The base station stands, and accepts any motion.
-        estimate: the shared estimate of an agent that announces nothing; for a crew, that of each such person.
+        surroundings: has the positions and motions by which this peer judges links.
     """
 
     hears = frozenset({"topology", "confirmation", "deployment"})
     """Also ``deployment``: links can be judged as soon as the motion to which they refer is ordered."""
 
     def __init__(
-        self,
-        mission: Mission,
-        environment: Environment | LinkModel,
-        allegiance: Allegiance,
-        orders: StandingOrders,
-        others: Others,
-        body: OwnBody | None = None,
-        estimate: AgentEstimate | Mapping[str, AgentEstimate] | None = None,
+        self, team: Team, allegiance: Allegiance, orders: StandingOrders, others: Others, surroundings: Surroundings
     ) -> None:
         self.held = HeldTree(allegiance.name)
-        self._name = allegiance.name
-        self._voters = (mission.base_station.name, *(robot.name for robot in mission.robots))
-        self._allegiance, self._persons = allegiance, {person.name for person in mission.persons}
-        self._orders, self._others = orders, others
-        self._surroundings = Surroundings(mission, environment, allegiance.name, orders, others, body, estimate)
+        self._name, self._voters, self._persons = allegiance.name, team.voters.voters, set(team.persons)
+        self._allegiance, self._orders, self._others, self._surroundings = allegiance, orders, others, surroundings
         self._negotiation = Negotiation(self._voters)
         self._term: Term | None = None
         """The term of this peer's negotiation; None while it does not lead."""
@@ -139,10 +125,6 @@ class TeamTree:
     def busy(self) -> bool:
         """Whether this leader prepares a proposal, or has an open one."""
         return self._wish is not None or self._negotiation.proposal is not None
-
-    def use_map(self, links: LinkModel) -> None:
-        """Judge links on another revision of the map."""
-        self._surroundings.environment = links
 
     @property
     def base_answers(self) -> bool:

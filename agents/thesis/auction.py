@@ -16,10 +16,11 @@ cent of the time when messages are lost.
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Final, Protocol
 
+from agents.leading.planner.team_planner import TeamPlanner
 from agents.policies.request import PlanRequest
 from agents.records import LogLine
 from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record
@@ -59,6 +60,27 @@ class _Held:
     bids: dict[str, tuple[Offer, ...]] = field(default_factory=dict)
     closes_s: float = math.inf
     again_s: float = math.inf
+
+
+class PresentLots:
+    """Makes lots and bids on the present map.
+
+    Args:
+        planner: returns the team planner of that map.
+    """
+
+    def __init__(self, planner: Callable[[], TeamPlanner]) -> None:
+        self._planner = planner
+
+    def auction_lot(self, request: PlanRequest) -> AuctionLot:
+        """What to auction before the leader plans for the same request."""
+        planner = self._planner()
+        told = planner.situation_of(request)
+        return planner.roadmap.deployments.auction_lot(told.whereabouts, told.robots, told.previous, told.obstacles)
+
+    def bid(self, auction_lot: AuctionLot, bidder: str) -> tuple[Offer, ...]:
+        """The offers of one bidder."""
+        return self._planner().roadmap.deployments.bid(auction_lot, bidder)
 
 
 class Auctioneer:

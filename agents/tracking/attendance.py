@@ -1,4 +1,4 @@
-"""Who of a crew is in the building, as one voter believes it.
+"""Which persons are in the building, as one voter believes it.
 
 A person with ``enters_s`` counts from that time on, or as soon as somebody hears them. A person has left when an
 instruction says so. The leader gives that itself for a person with ``leaves_s`` who falls silent at their start after
@@ -11,7 +11,7 @@ import math
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final
 
-from agents.mission import Mission
+from agents.briefing import Person
 from agents.role import Effect, Event, Woken
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.shared_estimate import SharedEstimate
@@ -29,10 +29,10 @@ NEAR_S: Final = 3.0
 
 
 class Attendance:
-    """Tells which persons of a crew are in the building.
+    """Tells which persons are in the building.
 
     Args:
-        mission: the persons and their times.
+        persons: by name.
         sources: person → what this voter knows of their position.
         heard_s: person → returns when they were last ranged or heard; -inf: never.
         instructions: returns the operators' instructions that stand.
@@ -43,14 +43,13 @@ class Attendance:
 
     def __init__(
         self,
-        mission: Mission,
+        persons: Mapping[str, Person],
         sources: Mapping[str, SharedEstimate | AnnouncedPlace],
         heard_s: Mapping[str, Callable[[], float]],
         instructions: Callable[[], Sequence[Instruction]],
     ) -> None:
-        self._mission, self._sources, self._heard_s, self._instructions = mission, sources, heard_s, instructions
-        self._traits = mission.person_traits
-        self._leaves_s = {name: one.leaves_s for name, one in self._traits.items() if one.leaves_s is not None}
+        self._persons, self._sources, self._heard_s, self._instructions = persons, sources, heard_s, instructions
+        self._leaves_s = {name: one.leaves_s for name, one in persons.items() if one.leaves_s is not None}
         self._at_door: set[str] = set()
         """The persons who were at their start when they were last heard."""
 
@@ -61,7 +60,7 @@ class Attendance:
                 self._at_door.discard(name)  # so that an operator can take the instruction back
             elif now_s >= leaves_s and now_s < self._heard_s[name]() + HEARD_S:
                 known = self._sources[name].where(now_s)
-                circle, door = None if known is None else known[0].circle, self._mission.entry(name).start
+                circle, door = None if known is None else known[0].circle, self._persons[name].start
                 is_there = circle is not None and math.dist(circle[0], door) + circle[1] <= AT_THE_DOOR_M
                 self._at_door = self._at_door | {name} if is_there else self._at_door - {name}
         return ()
@@ -70,7 +69,7 @@ class Attendance:
         """Whether the team has to keep contact with a person."""
         if self._has_left(person):
             return False
-        enters_s = self._traits[person].enters_s
+        enters_s = self._persons[person].enters_s
         return not enters_s or now_s >= enters_s or self._heard_s[person]() > -math.inf
 
     def _has_left(self, person: str) -> bool:

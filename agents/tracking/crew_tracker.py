@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from agents.mission import Mission
+from agents.briefing import Person
 from agents.tracking.attendance import Attendance
 from agents.tracking.target import Glance, Target
 from agents.tracking.tracker import AnnouncedTracker, RangedTracker
 from protocol.messages import Instruction
 
 
-def rank_persons(mission: Mission, instructions: Sequence[Instruction]) -> list[str]:
+def rank_persons(persons: Mapping[str, Person], instructions: Sequence[Instruction]) -> list[str]:
     """The persons by falling priority.
 
     First come those who have called for help, the earliest call first; then those whom an operator prefers, the latest
@@ -20,25 +20,26 @@ def rank_persons(mission: Mission, instructions: Sequence[Instruction]) -> list[
     """
     calling = [one.agent for one in instructions if one.what == "mayday"]
     preferred = [one.agent for one in reversed(instructions) if one.what == "prefer"]
-    others = sorted(mission.crew, key=lambda name: -mission.crew[name].priority)
-    return [
-        name for name in dict.fromkeys((*calling, *preferred, *others)) if name is not None and name in mission.crew
-    ]
+    others = sorted(persons, key=lambda name: -persons[name].priority)
+    return [name for name in dict.fromkeys((*calling, *preferred, *others)) if name is not None and name in persons]
 
 
 class CrewTracker:
     """Collects the targets of all persons in the building, by falling priority.
 
     Args:
-        mission: has the crew.
+        persons: by name.
         trackers: person → what follows them.
         attendance: says who is inside.
     """
 
     def __init__(
-        self, mission: Mission, trackers: Mapping[str, AnnouncedTracker | RangedTracker], attendance: Attendance
+        self,
+        persons: Mapping[str, Person],
+        trackers: Mapping[str, AnnouncedTracker | RangedTracker],
+        attendance: Attendance,
     ) -> None:
-        self._mission, self._trackers, self.attendance = mission, trackers, attendance
+        self._persons, self._trackers, self.attendance = persons, trackers, attendance
 
     def goal(self) -> object:
         """A value that changes when anybody announces another goal."""
@@ -52,10 +53,11 @@ class CrewTracker:
         return known[0]._replace(others=tuple(known[1:])) if known and len(known) == len(glances) else None
 
     def targets(self, instructions: Sequence[Instruction], now_s: float) -> tuple[Target, ...]:
-        """The persons inside of whom anything is known. Without any, the team waits at the first person's start."""
-        ranked = rank_persons(self._mission, instructions)
+        """The known persons inside. If nobody is inside, the team waits at the first person's start."""
+        ranked = rank_persons(self._persons, instructions)
         urgent = {one.agent for one in instructions if one.what in ("mayday", "prefer")}
-        found = (self._trackers[name].target(now_s) for name in ranked if self.attendance.is_inside(name, now_s))
-        targets = tuple(replace(one, is_urgent=one.name in urgent) for one in found if one is not None)
-        door = self._mission.entry(ranked[0]).start
-        return targets or (Target(name=ranked[0], announced_path=(door,), is_meeting_place=True),)
+        inside = [name for name in ranked if self.attendance.is_inside(name, now_s)]
+        if not inside:
+            return (Target(name=ranked[0], announced_path=(self._persons[ranked[0]].start,), is_meeting_place=True),)
+        found = (self._trackers[name].target(now_s) for name in inside)
+        return tuple(replace(one, is_urgent=one.name in urgent) for one in found if one is not None)

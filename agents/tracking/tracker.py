@@ -9,11 +9,11 @@ from __future__ import annotations
 import math
 from collections import deque
 from collections.abc import Callable, Iterable
-from typing import Final
+from typing import Final, Protocol
 
 import numpy as np
 
-from agents.mission import Mission
+from agents.briefing import Person, PlanningChoices, Ranging, Team
 from agents.role import Compute, Effect, Event, Heard, JobDone, Woken
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.target_set import TargetSet
@@ -26,7 +26,6 @@ from agents.tracking.standing import WINDOW_S, StandingWatch
 from agents.tracking.target import Glance, Target
 from agents.tracking.track import ParticleTrack
 from planning.arrays import Floats
-from planning.environment import Environment
 from planning.world.world import World
 from protocol.messages import Point, State
 
@@ -43,25 +42,37 @@ STANDBY_S: Final = 2.4
 """A peer whose track is this old does not plan, and follows the middle of the set instead."""
 
 
+class TrackingTables(Protocol):
+    """What is used here of the tables of the present map."""
+
+    @property
+    def world(self) -> World:
+        """The floor as the team believes it to be."""
+
+    def particle_filter(self, person: str) -> ParticleFilter:
+        """The filter for a person's track. It may take long to build, so a job calls this."""
+
+
 class AnnouncedTracker:
     """Follows a person who announces position and path.
 
     Args:
-        mission: names the person.
+        person: the name.
         reports: the latest reports, with the person's intent.
+        chains: how many separate chains the person should have.
     """
 
-    def __init__(self, mission: Mission, reports: LatestReports) -> None:
-        self._mission, self._reports, self._agent = mission, reports, mission.tracked_agent.name
+    def __init__(self, person: str, reports: LatestReports, chains: int) -> None:
+        self._person, self._reports, self._chains = person, reports, chains
 
     def goal(self) -> object:
         """A value that changes when the person announces another goal, and when they are first heard."""
-        intent = self._reports.intent(self._agent)
+        intent = self._reports.intent(self._person)
         return None if intent is None else (intent.goal,)
 
     def glance(self, now_s: float) -> Glance | None:  # noqa: ARG002 - an intent that is too old is not given out
         """The announced position; None while the person is not heard."""
-        intent = self._reports.intent(self._agent)
+        intent = self._reports.intent(self._person)
         return None if intent is None else Glance(intent.position)
 
     def target(self, now_s: float) -> Target | None:
@@ -70,11 +81,11 @@ class AnnouncedTracker:
         The team goes on making the chain to a person who is not heard any more. So a part of the team that hears
         neither the person nor the base station does not stand there for good.
         """
-        path, mission = self._reports.agent_way(now_s, self._agent), self._mission
+        path = self._reports.agent_way(now_s, self._person)
         if not path:
             return None
-        is_heard = self._reports.intent(self._agent) is not None
-        return Target(name=self._agent, announced_path=path, is_heard=is_heard, chains=mission.redundancy)
+        is_heard = self._reports.intent(self._person) is not None
+        return Target(name=self._person, announced_path=path, is_heard=is_heard, chains=self._chains)
 
     def latest(self, now_s: float) -> Target | None:
         """The same as :meth:`target`."""
@@ -82,7 +93,7 @@ class AnnouncedTracker:
 
     def motion(self, now_s: float) -> tuple[tuple[Point, ...], float] | None:
         """The rest of the announced path, and the speed on it in m/s; None if nothing is known."""
-        path, intent = self._reports.agent_way(now_s, self._agent), self._reports.intent(self._agent)
+        path, intent = self._reports.agent_way(now_s, self._person), self._reports.intent(self._person)
         return (path, 0.0 if intent is None else math.hypot(*intent.velocity)) if path else None
 
 
@@ -90,33 +101,39 @@ class RangedTracker:
     """Follows a person who only answers ranging.
 
     Args:
-        mission: names the person and the peers.
+        team: names the peers.
+        person: whom it follows.
+        ranging: has the rate of ranges.
         name: of this peer.
         reports: tell where the other peers are.
         estimate: the shared feasible set, and its ranges.
-        particle_filter: returns the filter for the team's map. It may take long, so a job calls it.
+        tables: returns those of the present map.
+        planning: says how many chains the person should have, and whether robots can take posts beside them.
     """
 
     next_s = math.inf
 
     def __init__(
         self,
-        mission: Mission,
+        team: Team,
+        person: Person,
+        ranging: Ranging,
         name: str,
         reports: LatestReports,
         estimate: SharedEstimate,
-        particle_filter: Callable[[], ParticleFilter],
+        tables: Callable[[], TrackingTables],
+        planning: PlanningChoices,
     ) -> None:
-        self._mission, self._name, self._reports, self._estimate = mission, name, reports, estimate
-        self._build_filter: Callable[[], ParticleFilter] | None = particle_filter
-        """None as soon as the job has begun."""
-        self.hears = frozenset({"state"} if mission.scanner or mission.drivers else ())
-        self._job = f"{PREPARING} {mission.tracked_agent.name}" if mission.crew else PREPARING
-        self.sightings = Sightings(mission.agent_speed_m_s, self._may_be_at if mission.crew else lambda *_: True)
-        self._outdated: Callable[[], ParticleFilter] | None = None
-        """Builds the filter of a later revision. Only a peer that plans needs it."""
-        self._explored: Environment | None = None
-        """Where the person is expected to walk, if the floor borders on unexplored space."""
+        self._person, self._name, self._reports, self._estimate = person, name, reports, estimate
+        self._voters, self._chains = team.voters.voters, planning.redundancy
+        self._finds_standing = planning.motion == "steering"
+        self.hears = frozenset({"state"} if team.envelope.scanner or team.envelope.has_driver else ())
+        self._job = f"{PREPARING} {person.name}"
+        # If there is only one person, the body that a scanner reports can be nobody else.
+        self.sightings = Sightings(person.speed_m_s, self._may_be_at if len(team.persons) > 1 else lambda *_: True)
+        self._tables, self._wanted = tables, tables()
+        self._built: TrackingTables | None = None
+        """The tables whose filter was last built. Only a peer that advances the track wants that of a later map."""
         self._is_building = False
         self._filter: ParticleFilter | None = None
         self._position: Point | None = None
@@ -124,15 +141,15 @@ class RangedTracker:
         """The latest track; None before the first range."""
         self._standby: TargetSet | None = None
         """The set in whose middle the track is; None while the filter makes the track."""
-        self._standing = StandingWatch(1.0 / mission.ranging.rate_hz)
+        self._standing = StandingWatch(1.0 / ranging.rate_hz)
         self._middles: deque[tuple[float, Point]] = deque()
         """Time and middle of the sets within the last :data:`DRIFT_OVER_S`, and of the one before; oldest first."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note where this peer is, and follow the recorded set if no plan has advanced the track lately."""
-        if self._build_filter is not None and not self._is_building:
-            build, self._build_filter, self._is_building = self._build_filter, None, True
-            return (Compute(self._job, build),)
+        if self._wanted is not self._built and not self._is_building:
+            self._built, self._is_building = self._wanted, True
+            return (Compute(self._job, self._wanted.particle_filter, (self._person.name,)),)
         if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):
             self.sightings.note(event.envelope.sender, state.person_at, now_s)
         elif isinstance(event, JobDone) and event.job == self._job:
@@ -145,10 +162,6 @@ class RangedTracker:
                 self._stand_by(region)
         return ()
 
-    def use_map(self, world: World, particle_filter: Callable[[], ParticleFilter]) -> None:
-        """Follow the person on another revision of the map, as soon as a job has built this filter."""
-        self._outdated, self._explored = particle_filter, world.guessed
-
     def goal(self) -> None:
         """Nothing: the person announces no goal."""
 
@@ -160,24 +173,23 @@ class RangedTracker:
 
     def target(self, now_s: float) -> Target:
         """The person now. Before the first range the target has neither region nor track."""
-        mission, estimate = self._mission, self._estimate
-        region = self._update(now_s)
+        estimate, region = self._estimate, self._update(now_s)
         return Target(
-            name=mission.tracked_agent.name,
+            name=self._person.name,
             region=region,
             drift_m_s=self._drift_m_s(),
             track=None if region is None or self._standby is not None else self.track,
             standing=self._find_standing(now_s),
             ranged_by=estimate.seen_by(now_s),
             without_radio=estimate.deaf,
-            chains=mission.redundancy,
+            chains=self._chains,
         )
 
     def latest(self, now_s: float) -> Target | None:
         """The person with the latest track, at no cost; None before the first range."""
         if self.track is None:
             return None
-        return Target(name=self._mission.tracked_agent.name, track=self.track, ranged_by=self._estimate.seen_by(now_s))
+        return Target(name=self._person.name, track=self.track, ranged_by=self._estimate.seen_by(now_s))
 
     def fresh_track(self, time_s: float) -> ParticleTrack | None:
         """The filter's track at a recent time, or a later one; None before the first range."""
@@ -187,24 +199,24 @@ class RangedTracker:
 
     def _update(self, now_s: float) -> TargetSet | None:
         """Advance the track to the present set, and return that set."""
-        self._build_filter, self._outdated = self._outdated or self._build_filter, None
-        estimate = self._estimate
+        self._wanted = self._tables()
+        estimate, explored = self._estimate, self._wanted.world.guessed
         region = estimate.target(now_s)
-        if region is not None and self._explored is not None and (shape := estimate.state_at(now_s).region) is not None:
-            region = explored_part(region, shape, self._explored, estimate.latest(now_s))
+        if region is not None and explored is not None and (shape := estimate.state_at(now_s).region) is not None:
+            region = explored_part(region, shape, explored, estimate.latest(now_s))
         if region is not None:
             self._advance(region)
         return region
 
     def _find_standing(self, now_s: float) -> Floats | None:
-        if self.track is None or self._standby is not None or self._mission.motion != "steering":
+        if self.track is None or self._standby is not None or not self._finds_standing:
             return None
         return self._standing.find(self.track.places, self._estimate.latest(now_s, WINDOW_S).ranges, now_s)
 
     def _may_be_at(self, position: Point, now_s: float) -> bool:
         """Whether a body that a scanner shows may be this person."""
         known = self._estimate.where(now_s)
-        walked_m = 0.0 if known is None else self._mission.agent_speed_m_s * (now_s - known[1])
+        walked_m = 0.0 if known is None else self._person.speed_m_s * (now_s - known[1])
         return known is not None and known[0].is_near(BESIDE_M + walked_m, position)
 
     def _stand_by(self, region: TargetSet) -> None:
@@ -223,7 +235,7 @@ class RangedTracker:
                 self._follow(self._filter.on_floor(seen), region)
                 return
         excused = estimate.seen_by(time_s) | estimate.deaf
-        asking = [name for name in self._mission.voters.voters if name not in excused]
+        asking = [name for name in self._voters if name not in excused]
         silent = [position for name in asking if (position := self._position_of(name)) is not None]
         before = self.track if self._standby is None else self._filter.begin(self._standby)
         self._standby = None

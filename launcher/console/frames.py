@@ -255,7 +255,7 @@ def describe_mission(mission: Mission) -> dict[str, Any]:
     told = {field: msgspec.to_builtins(getattr(mission, field)) for field in SHOWN}
     told["roster"] = [{key: entry[key] for key in ("name", "role", "start")} for entry in told["roster"]]
     told["routers"] = mission.routers
-    told["radii_m"] = {robot.name: mission.for_robot(robot.name).robot_radius_m for robot in mission.robots}
+    told["radii_m"] = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
     peers = {entry.name for entry in mission.processes}
     told["crew"] = {
         name: {"speed_m_s": one.speed_m_s, "simulated": one.simulated, "has_peer": name in peers}

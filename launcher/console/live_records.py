@@ -31,7 +31,7 @@ class LiveRecords:
 
     def __init__(self, mission: Mission) -> None:
         self._mission, self._persons = mission, mission.person_traits
-        self._radii_m = {entry.name: mission.for_robot(entry.name).robot_radius_m for entry in mission.roster}
+        self._radii_m = {entry.name: mission.build_of(entry.name).robot_radius_m for entry in mission.roster}
         self._radii_m |= {name: traits.radius_m for name, traits in self._persons.items()}
         self._places: dict[str, Point] = {}
         self._finished: dict[str, int] = {}

@@ -29,13 +29,14 @@ class AdviceSource:
     """A :class:`~launcher.console.source.Source` that shows nothing else of the team, and takes no orders.
 
     Args:
-        mission: the team's, as this person sees it (:meth:`~agents.mission.Mission.for_person`).
+        mission: the team's.
+        name: of the person.
         now_s: mission time.
         identity: opens the link in a team that has keys.
     """
 
-    def __init__(self, mission: Mission, now_s: Callable[[], float], identity: Identity | None) -> None:
-        person = mission.tracked_agent
+    def __init__(self, mission: Mission, name: str, now_s: Callable[[], float], identity: Identity | None) -> None:
+        person = mission.entry(name)
         self._person, self._epoch_unix_s, self._now_s = person.name, mission.epoch_unix_s, now_s
         self._feed, self._told_s = Feed([person.name]), -math.inf
         self._inbox: Inbox[None] = Inbox()

@@ -81,7 +81,7 @@ def serve_phone(
     mission = folder.read_mission()
     clock = MissionClock(folder.path, mission.epoch_unix_s)
     protection = PhoneDoor(folder, mission.team, person, door.host).protection(door)
-    source = AdviceSource(mission.for_person(person), clock.now_s, identity_of(mission, person, clock.unix_s))
+    source = AdviceSource(mission, person, clock.now_s, identity_of(mission, person, clock.unix_s))
     serve_until_told(
         source, door, listener, protection=protection, enough=enough, farewell="Sightline has ended on your radio.",
         talk=source.talk, folders=FOLDERS,

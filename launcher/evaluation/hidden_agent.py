@@ -48,8 +48,7 @@ def hide_agent(ready: Preparation, seed: int) -> tuple[Mission, float]:
         lanes = World(ready.true_floor, base).lanes(mission.door_radii, mission.clear_radius_m)
         drives = CompiledMap(ready.true_floor, radius_m=mission.clear_radius_m, containing=base, lanes=lanes).geodesics
     away_s = max(
-        drives.length(drives.nearest(robot.start), drives.nearest(start))
-        / mission.for_robot(robot.name).robot_speed_m_s
+        drives.length(drives.nearest(robot.start), drives.nearest(start)) / mission.build_of(robot.name).robot_speed_m_s
         for robot, start in product(mission.robots, starts.values())
     )
     return structs.replace(mission, roster=roster), away_s

@@ -14,9 +14,8 @@ import msgspec
 import numpy as np
 from msgspec import structs
 
-from agents.mission import FORESIGHT, PolicyChoice
-from agents.plug_ins import UnfitPlugIn
-from agents.policies.loading import check_policy
+from agents.plug_ins import FORESIGHT, PolicyChoice, UnfitPlugIn
+from agents.policies.loading import check_policy, stated_abilities
 from agents.policies.roadmap import Roadmap
 from launcher.evaluation.head_start import share_at_most
 from launcher.evaluation.hidden_agent import hide_agent
@@ -122,7 +121,7 @@ class Cell:
         is_plain = not named_persons(trace.persons) and mission.battery_s is None
         least = max(kept, self.hindsight.share(trace, from_s)) if is_plain else kept
         most = 1.0
-        if all(mission.for_robot(name).clear_radius_m == mission.clear_radius_m for name in mission.fleet):
+        if all(mission.build_of(name).clear_radius_m == mission.clear_radius_m for name in mission.fleet):
             floor, drives = self.preparation.true_floor, self.hindsight.graph.geodesics
             for name, person in trace.persons.items():
                 if person.is_inside(np.array([from_s, trace.duration_s])).all():
@@ -159,7 +158,7 @@ def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration
     ready.casting.team_planner()  # built here, to be shared
     roadmap = ready.casting.roadmap
     if ready.casting.true_floor is not None:  # who knows everything knows the floor, too
-        roadmap = Roadmap(ready.mission, World(ready.true_floor, roadmap.world.anchor))
+        roadmap = Roadmap(roadmap.briefing, World(ready.true_floor, roadmap.world.anchor))
     slowest_m_s = min(one.robots.speed_m_s for one in scenario.by_robot.values())
     hindsight = Hindsight(roadmap.graph, slowest_m_s, roadmap.links.max_length_m)
     return Cell(floor, walk, policy, size, duration_s, ready, hindsight)
@@ -171,11 +170,17 @@ def check_policies(floor: Floor, policies: Sequence[str]) -> None:
     Raises:
         ScenarioFault: one sentence.
     """
-    if floor.scenario.agents and (policy := next((one for one in policies if one != FORESIGHT), None)) is not None:
-        raise ScenarioFault(
-            f"--policies '{policy}' plans for one person, and [agents] in {floor.file} names a crew; give --policies "
-            f"{FORESIGHT}, or a scenario with one person as [agent]"
-        )
+    for policy in policies if floor.scenario.agents else ():
+        choice = PolicyChoice(policy=policy, folder=str(floor.file.parent.absolute()))
+        try:
+            is_able = policy == FORESIGHT or stated_abilities(check_policy(choice)).crews
+        except UnfitPlugIn as problem:
+            raise ScenarioFault(f"--policies '{policy}' {problem}") from problem
+        if not is_able:
+            raise ScenarioFault(
+                f"--policies '{policy}' plans for one person, and [agents] in {floor.file} names a crew; give "
+                f"--policies {FORESIGHT}, or a scenario with one person as [agent]"
+            )
 
 
 def _walking(person: Agent, walk: Walk, robots_m_s: float) -> Agent:

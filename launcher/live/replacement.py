@@ -60,7 +60,7 @@ class Replacements:
         if name not in {robot.name for robot in mission.robots}:
             raise ScenarioFault(f"{AT} {text_of(at)} is for robots, and {name} is not a robot; leave it out")
         radii_m = {person: traits.radius_m for person, traits in mission.person_traits.items()}
-        radii_m |= {robot.name: mission.for_robot(robot.name).clear_radius_m for robot in mission.robots}
+        radii_m |= {robot.name: mission.build_of(robot.name).clear_radius_m for robot in mission.robots}
         base = mission.base_station.start
         self._ground.check_walk("robots.radius_m", {AT: at}, radii_m[name], base, "base.position", mission.door_radii)
         for entry in (*mission.persons, *mission.robots):

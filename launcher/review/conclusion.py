@@ -10,8 +10,7 @@ from tempfile import TemporaryDirectory
 
 from msgspec import json, structs
 
-from agents.mission import Mission
-from agents.mission_links import needs_referee
+from agents.mission import Mission, needs_referee
 from agents.peer.floor_files import load_floors, load_scenery
 from agents.peer.recording.recorder import REFEREE, RerunRecorder
 from launcher.review.radio_hops import record_hops

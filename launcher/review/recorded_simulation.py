@@ -6,7 +6,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from agents.mission_links import needs_referee
+from agents.mission import needs_referee
 from launcher.review.radio_hops import record_hops
 from launcher.review.referee import record_verdicts
 

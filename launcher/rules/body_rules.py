@@ -27,7 +27,7 @@ class BodyRules:
     def __init__(self, mission: Mission, team: SimulatedTeam) -> None:
         self._team = team
         self._robots = [team.peers[robot.name] for robot in mission.robots]
-        self._radii_m = {robot.name: mission.for_robot(robot.name).robot_radius_m for robot in mission.robots}
+        self._radii_m = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
         self._places: dict[str, Point] = {}
         """When that was looked at last."""
         team.time.call_at(LOOK_S, self._look)

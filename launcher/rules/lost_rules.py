@@ -31,7 +31,7 @@ class LostRules:
     def __init__(self, mission: Mission, peers: dict[str, SimulatedPeer]) -> None:
         self._robots = {robot.name: robot.start for robot in mission.robots}
         self._peers = peers
-        self._off_m = {name: max(OFF_M, mission.for_robot(name).margin_m) for name in self._robots}
+        self._off_m = {name: max(OFF_M, mission.build_of(name).margin_m) for name in self._robots}
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
         """Judge each order that lets anybody drive."""

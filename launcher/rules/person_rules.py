@@ -6,7 +6,8 @@ import math
 from itertools import product
 from typing import Final
 
-from agents.mission import Mission
+from agents.briefing import Person
+from agents.mission import Mission, brief
 from agents.simulated.visit import is_there
 from launcher.rules.body_rules import LOOK_S, ROUNDING_M
 from launcher.rules.violation import BrokenRule
@@ -17,9 +18,9 @@ NEARING_M_S: Final = 0.05
 """A robot that nears a person more slowly stands."""
 
 
-def is_inside(mission: Mission, team: SimulatedTeam, person: str) -> bool:
+def is_inside(team: SimulatedTeam, person: Person) -> bool:
     """Whether a simulated person truly is in the building now."""
-    return is_there(mission, person, team.peers[person].place, team.time.now_s)
+    return is_there(person, team.peers[person.name].place, team.time.now_s)
 
 
 class PersonRules:
@@ -31,9 +32,9 @@ class PersonRules:
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam) -> None:
-        self._mission, self._team = mission, team
+        self._mission, self._team, self._persons = mission, team, brief(mission).team.persons
         self._touch_m = {
-            (robot.name, person): mission.for_robot(robot.name).robot_radius_m + traits.radius_m - ROUNDING_M
+            (robot.name, person): mission.build_of(robot.name).robot_radius_m + traits.radius_m - ROUNDING_M
             for robot, (person, traits) in product(mission.robots, mission.person_traits.items())
         }
         self._before: dict[str, Point] = {}
@@ -44,7 +45,7 @@ class PersonRules:
         mission, team = self._mission, self._team
         names = [
             *(robot.name for robot in mission.robots),
-            *(p for p in mission.person_traits if is_inside(mission, team, p)),
+            *(name for name, person in self._persons.items() if is_inside(team, person)),
         ]
         before, now = self._before, {name: team.peers[name].place for name in names}
         for (robot, person), touch_m in self._touch_m.items():

@@ -6,7 +6,7 @@ from typing import Final
 
 import shapely
 
-from agents.mission import Mission
+from agents.mission import Mission, brief
 from agents.sensing.shared_estimate import SharedEstimate
 from launcher.rules.person_rules import is_inside
 from launcher.rules.violation import BrokenRule
@@ -46,7 +46,7 @@ class SetRules:
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam) -> None:
-        self._mission, self._team = mission, team
+        self._team, self._persons = team, brief(mission).team.persons
         self._estimates: dict[str, tuple[object, dict[str, SharedEstimate]]] = {}
         """By peer: its present role, and the estimates in that."""
         self._newest_s: dict[tuple[str, str], float] = {}
@@ -81,7 +81,7 @@ class SetRules:
 
     def _judge(self, peer: SimulatedPeer, person: str, estimate: SharedEstimate) -> None:
         x, y = self._team.peers[person].place
-        if is_inside(self._mission, self._team, person) and not may_be_at(estimate, (x, y), peer.now_s):
+        if is_inside(self._team, self._persons[person]) and not may_be_at(estimate, (x, y), peer.now_s):
             who = f"{person} at " if is_named(person) else ""
             raise BrokenRule(
                 "the person is inside every estimate", f"{who}({x:.1f}, {y:.1f}) is outside that of {peer.name}"

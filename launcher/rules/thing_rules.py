@@ -27,7 +27,7 @@ class ThingRules:
 
     def __init__(self, mission: Mission, team: SimulatedTeam, floor: ChangingFloor) -> None:
         self._team, self._floor = team, floor
-        self._radii_m = {robot.name: mission.for_robot(robot.name).robot_radius_m for robot in mission.robots}
+        self._radii_m = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
         self._robots = [team.peers[robot.name] for robot in mission.robots]
         self._clear: set[tuple[str, int]] = set()
         """The pairs of a robot and a thing that were apart at the last look."""

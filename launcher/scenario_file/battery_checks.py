@@ -12,7 +12,7 @@ from agents.mission import Mission
 
 def check_batteries(mission: Mission) -> Iterator[str]:
     """One sentence for each kind of mistake."""
-    builds = {robot.name: mission.for_robot(robot.name) for robot in mission.robots}
+    builds = {robot.name: mission.build_of(robot.name) for robot in mission.robots}
     if any(own.charge < 1.0 and own.battery_s is None for own in builds.values()):
         yield "charge is given for a robot without battery_s, which drives for ever: add battery_s"
     too_small = {

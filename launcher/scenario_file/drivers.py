@@ -9,11 +9,11 @@ from pathlib import Path
 from msgspec import json
 
 from agents.hardware.loading import NEEDED, RANGES, can_range, check, follows_clock, load, range_targets
-from agents.mission import FORESIGHT, DriverChoice, Mission, PolicyChoice
-from agents.plug_ins import UnfitPlugIn
+from agents.mission import Mission
+from agents.plug_ins import FORESIGHT, DriverChoice, PolicyChoice, UnfitPlugIn
 from agents.policies.blame import FailedPolicy, locate
-from agents.policies.loading import check_policy
-from agents.policies.policy_planner import UnfitPosts
+from agents.policies.checked_posts import UnfitPosts
+from agents.policies.loading import check_policy, stated_abilities
 from launcher.scenario_file.robot_tables import drivers_of
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
 from protocol.keys import AGENT
@@ -78,9 +78,14 @@ def checked_policy(file: Path, scenario: Scenario) -> PolicyChoice | None:
         return None
     choice = PolicyChoice(policy=named, folder=str(file.parent.absolute()))
     try:
-        check_policy(choice)
+        abilities = stated_abilities(check_policy(choice))
     except UnfitPlugIn as problem:
         raise ScenarioFault(f"{file}: planning.policy '{named}' {problem}") from problem
+    if scenario.agents and not abilities.crews:
+        raise ScenarioFault(
+            f"{file}: planning.policy is '{named}', which plans for one person, and [agents] names a crew; remove "
+            "planning.policy, or give one person as [agent]"
+        )
     return choice
 
 

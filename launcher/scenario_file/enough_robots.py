@@ -6,8 +6,7 @@ import math
 from pathlib import Path
 from typing import Final
 
-from agents.mission import Mission
-from agents.mission_links import planned_reach_m
+from agents.mission import Mission, brief
 from agents.policies.roadmap import Roadmap
 from launcher.scenario_file.ground import named
 from launcher.scenario_file.scenario import Scenario, ScenarioFault
@@ -23,7 +22,7 @@ LEAST_RADII: Final = 4.0
 def check_reach(file: Path, mission: Mission) -> None:
     """Raise if links are too short for any chain of these robots."""
     least_m = LEAST_RADII * mission.clear_radius_m
-    if planned_reach_m(mission) < least_m:
+    if brief(mission).radio.planned_reach_m < least_m:
         raise ScenarioFault(
             f"{file}: {_describe_reach(mission)}, and these robots need {least_m:.1f} m to move at the ends of a "
             f"link; {_longer(mission)}"
@@ -31,7 +30,7 @@ def check_reach(file: Path, mission: Mission) -> None:
 
 
 def check_robots_suffice(
-    file: Path, scenario: Scenario, roadmap: Roadmap, *, explores: bool = False
+    file: Path, scenario: Scenario, mission: Mission, roadmap: Roadmap, *, explores: bool = False
 ) -> tuple[str, ...]:
     """Return a warning if some places need more robots than there are.
 
@@ -41,9 +40,9 @@ def check_robots_suffice(
         ScenarioFault: the person's start or a goal does.
         ValueError: the map cannot be planned on.
     """
-    count, mission = scenario.robot_count, roadmap.mission
+    count = scenario.robot_count
     most_relays, there_are = count * (1 + scenario.robots.nodes), f"there {'is' if count == 1 else 'are'} {count}"
-    is_limited = planned_reach_m(mission) < math.inf
+    is_limited = brief(mission).radio.planned_reach_m < math.inf
     at_reach, or_longer = (f" ({_describe_reach(mission)})", f", {_longer(mission)}") if is_limited else ("", "")
     places: dict[str, Point] = {}
     for table, person in scenario.person_tables.items():
@@ -93,7 +92,7 @@ def _is_by_key(mission: Mission) -> bool:
 
 def _describe_reach(mission: Mission) -> str:
     source = f"radio.max_link_m = {mission.radio.max_link_m:g}" if _is_by_key(mission) else "this radio"
-    return f"with {source} links are planned up to {planned_reach_m(mission):.1f} m"
+    return f"with {source} links are planned up to {brief(mission).radio.planned_reach_m:.1f} m"
 
 
 def _longer(mission: Mission) -> str:

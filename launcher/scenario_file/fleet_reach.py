@@ -5,7 +5,8 @@ from __future__ import annotations
 import math
 from typing import TYPE_CHECKING, Final
 
-from agents.policies.loading import OWN_POLICY, policy_of
+from agents.mission import brief
+from agents.policies.loading import abilities_of
 from launcher.wording import counted
 from planning.environment.narrow_doors import NarrowDoor, find_reach
 from planning.world.door_radii import OUTLINE_M
@@ -24,7 +25,7 @@ def describe_reach(preparation: Preparation) -> list[str]:
         return []
     sizes: dict[tuple[float, float], list[str]] = {}
     for robot in mission.robots:
-        own = mission.for_robot(robot.name)
+        own = mission.build_of(robot.name)
         sizes.setdefault((own.robot_radius_m, own.margin_m), []).append(robot.name)
     base, radii = mission.base_station.start, mission.door_radii
     lines, person_m = [], min(person.radius_m for person in mission.person_traits.values())
@@ -40,7 +41,7 @@ def describe_reach(preparation: Preparation) -> list[str]:
         lines += [f"  {_describe_door(door, radius_m, margin_m, door_m)}" for door in doors[:MOST_DOORS]]
         if len(doors) > MOST_DOORS:
             lines.append(f"  The floor has {counted(len(doors) - MOST_DOORS, 'more such door')}.")
-    if len(sizes) > 1 and policy_of(mission).policy != OWN_POLICY:
+    if len(sizes) > 1 and not abilities_of(brief(mission).planning).fleets:
         lines.append("This scenario's policy plans every robot as if it were the largest.")
     return lines
 

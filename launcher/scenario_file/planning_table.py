@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import Meta
 
-from agents.mission import FORESIGHT
+from agents.plug_ins import FORESIGHT
 from launcher.scenario_file.robot_tables import Metres
 
 

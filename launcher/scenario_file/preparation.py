@@ -14,12 +14,10 @@ from msgspec import structs
 from agents.mission import (
     Accompanying,
     Behaviour,
-    DriverChoice,
     Evading,
     Mission,
     OnDemand,
     PersonTraits,
-    PolicyChoice,
     RangingModel,
     Replay,
     RobotBuild,
@@ -28,10 +26,12 @@ from agents.mission import (
     SimulatedFaults,
     Touring,
     Wandering,
+    brief,
 )
 from agents.peer.composition import Casting
+from agents.plug_ins import DriverChoice, PolicyChoice
 from agents.policies import constants
-from agents.policies.loading import OWN_POLICY, policy_of
+from agents.policies.loading import DEFAULT, policy_of
 from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
@@ -139,7 +139,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     if mission.placements == "cells":
         _check_cells(file, mission, casting.certain_sight)
     try:
-        warnings = check_robots_suffice(file, scenario, casting.roadmap, explores=explores(scenario, ground))
+        warnings = check_robots_suffice(file, scenario, mission, casting.roadmap, explores=explores(scenario, ground))
     except TooManyCells as problem:
         raise ScenarioFault(f"{file}: map: {problem}") from problem
     except UnfitSpacing as problem:
@@ -179,7 +179,7 @@ def kernel_parts(mission: Mission) -> list[str]:
     return parts_for(
         mission.placements,
         announces=mission.announces,
-        own_policy=policy_of(mission).policy == OWN_POLICY,
+        own_policy=policy_of(brief(mission).planning).policy == DEFAULT,
         scans=mission.scanner or bool(mission.drivers),
         crew=bool(mission.crew),
     )
@@ -210,7 +210,7 @@ def rehearse_planning(mission: Mission, casting: Casting) -> str:
         world=roadmap.world,
         links=roadmap.links,
         targets=tuple(targets),
-        robots={robot.name: mission.for_robot(robot.name).robot_traits for robot in mission.robots},
+        robots=brief(mission).team.robots,
         onset=Onset(0, 0, 0, places),
     )
     return casting.team_planner().plan(request).failure
@@ -294,7 +294,7 @@ def count_relays(scenario: Scenario, environment: Environment) -> int:
     mission = make_mission(
         structs.replace(scenario, radio=structs.replace(scenario.radio, routers=())), (), None, {}, None
     )
-    return Roadmap(mission, World(environment, scenario.base.position)).most_relays_needed()
+    return Roadmap(brief(mission), World(environment, scenario.base.position)).most_relays_needed()
 
 
 def _fleet_of(scenario: Scenario) -> dict[str, RobotBuild]:

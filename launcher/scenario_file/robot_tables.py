@@ -8,10 +8,10 @@ from typing import Annotated, Any, Literal
 import msgspec
 from msgspec import Meta
 
+from agents.briefing import CHARGE_S, MATCHED_M
 from agents.hardware.profiles import PROFILES, ROS_2_DRIVER, ROS_LATENCY_S
 from agents.hardware.profiles import ProfileName as ProfileName
 from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, OFF_M
-from agents.mission import CHARGE_S, MATCHED_M
 from launcher.wording import counted
 from planning.world.door_radii import DOOR_MARGIN_M
 from protocol.messages import Point

@@ -19,7 +19,8 @@ from msgspec import Meta
 
 import maps
 from agents.hardware.wheel_limits import OFF_M
-from agents.mission import FORESIGHT, GeographicAnchor, Remark, margin_of
+from agents.mission import GeographicAnchor, Remark, margin_of
+from agents.plug_ins import FORESIGHT
 from launcher.scenario_file.channels_table import misdeclared
 from launcher.scenario_file.fault_timetable import Duration, Fault, FaultyTimetable, timetable_of
 from launcher.scenario_file.network_table import Network, misplaced
@@ -459,7 +460,7 @@ def _miscrewed(scenario: Scenario) -> str:
     planning = scenario.planning
     if not scenario.agents:
         return ""
-    usual = {"policy": FORESIGHT, "placements": "points", "search": "chain", "topology": "optimum"}
+    usual = {"placements": "points", "search": "chain", "topology": "optimum"}
     for key, value in usual.items():
         if getattr(planning, key) != value:
             return (

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import shapely
 
-from agents.mission import Mission, Replay
+from agents.mission import Mission, PersonTraits, Replay
 from agents.plug_ins import UnfitPlugIn
 from agents.simulated.ground_truth import GroundTruth
 from agents.simulated.physics import SimulatorFault
@@ -45,7 +45,7 @@ def check_scenery(file: Path, mission: Mission, truth: GroundTruth) -> None:
         place = f"{file}: world.things[{index}]"
         if shapely.intersection(shape, floor.bare.polygon).area == 0.0:
             raise ScenarioFault(f"{place} at {text_of(thing.outline[0])} is inside a wall or off the map; move it")
-        crossings = (_crossed(mission.for_person(person.name), thing, shape) for person in mission.persons)
+        crossings = (_crossed(name, person, thing, shape) for name, person in mission.person_traits.items())
         if fault := _covered(mission, thing, shape) or next(filter(None, crossings), ""):
             raise ScenarioFault(f"{place} {fault}")
     try:
@@ -85,7 +85,7 @@ def _covered(mission: Mission, thing: Thing, shape: shapely.Polygon) -> str:
         for name, person in mission.person_traits.items():
             discs.append((f"{table_of(name)}.start", mission.entry(name).start, person.radius_m))
         discs += [
-            (f"the start of {robot.name}", robot.start, mission.for_robot(robot.name).robot_radius_m)
+            (f"the start of {robot.name}", robot.start, mission.build_of(robot.name).robot_radius_m)
             for robot in mission.robots
         ]
     for name, position, radius_m in discs:
@@ -94,16 +94,16 @@ def _covered(mission: Mission, thing: Thing, shape: shapely.Polygon) -> str:
     return ""
 
 
-def _crossed(mission: Mission, thing: Thing, shape: shapely.Polygon) -> str:
+def _crossed(name: str, person: PersonTraits, thing: Thing, shape: shapely.Polygon) -> str:
     """Say when a recorded track, which cannot go round a thing, runs into it; empty if it does not."""
-    if not isinstance(mission.behaviour, Replay):
+    if not isinstance(person.behaviour, Replay):
         return ""
     from_s, until_s = thing.span_s
-    steps = [(a, b) for a, b in pairwise(mission.behaviour.track) if b[0] > from_s and a[0] < until_s]
+    steps = [(a, b) for a, b in pairwise(person.behaviour.track) if b[0] > from_s and a[0] < until_s]
     if not steps:
         return ""
-    meets = shapely.dwithin(shape, shapely.linestrings([(a[1:], b[1:]) for a, b in steps]), mission.agent_radius_m)
+    meets = shapely.dwithin(shape, shapely.linestrings([(a[1:], b[1:]) for a, b in steps]), person.radius_m)
     if not meets.any():
         return ""
-    table = table_of(mission.tracked_agent.name)
+    table = table_of(name)
     return f"is in the way of {table}.track at {steps[meets.argmax()][0][0]:.1f} s; move it, or change its times"

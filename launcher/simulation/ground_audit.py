@@ -33,12 +33,12 @@ class GroundAudit:
     def __init__(
         self, mission: Mission, time: VirtualTime, peers: Mapping[str, SimulatedPeer], *, has_pushes: bool
     ) -> None:
-        views = {robot.name: mission.for_robot(robot.name) for robot in mission.robots}
-        self.ledger = GroundLedger({name: (own.robot_radius_m, own.pose_error_m) for name, own in views.items()})
-        self._time, self._robots = time, {name: peers[name] for name in views}
-        self._pushed_after_s = {name: own.braking_s for name, own in views.items() if has_pushes}
+        builds = {robot.name: mission.build_of(robot.name) for robot in mission.robots}
+        self.ledger = GroundLedger({name: (own.robot_radius_m, own.pose_error_m) for name, own in builds.items()})
+        self._time, self._robots = time, {name: peers[name] for name in builds}
+        self._pushed_after_s = {name: own.braking_s for name, own in builds.items() if has_pushes}
         """A robot that moves so long after its last command has run out is being pushed."""
-        self._jumps_m = {name: JUMP_S * own.robot_speed_m_s + own.pose_error_m for name, own in views.items()}
+        self._jumps_m = {name: JUMP_S * own.robot_speed_m_s + own.pose_error_m for name, own in builds.items()}
         self._seen = {robot.name: robot.start for robot in mission.robots}
         for robot in mission.robots:
             self.ledger.put(robot.name, robot.start)

@@ -10,6 +10,7 @@ import numpy as np
 import shapely
 from msgspec import structs
 
+from agents.mission import brief
 from agents.policies.roadmap import Roadmap
 from launcher.scenario_file.enough_robots import check_reach
 from launcher.scenario_file.preparation import make_mission
@@ -76,7 +77,7 @@ class ChainReach:
         """(n, 2) float, metres, map frame."""
         if truth is not None and scenario.map is not None and not explores(scenario, ground):
             world = World(ground.environment, scenario.base.position)
-        relays = Roadmap(mission, world).relays_needed(self.spots)
+        relays = Roadmap(brief(mission), world).relays_needed(self.spots)
         self.robots: Ints = np.where(relays == NO_CHAIN, NO_CHAIN, -(-relays // (1 + scenario.robots.nodes)))
         """(n,) int: the robots that a chain to each spot needs; ``NO_CHAIN`` if none reaches it."""
         self._persons = sum(not person.stays_with for person in scenario.persons.values())

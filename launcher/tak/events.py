@@ -50,7 +50,7 @@ def describe_status(
     ``calling`` names the persons whose mayday stands.
     """
     places = {peer.name: peer.position for peer in status.peers if peer.up and peer.position is not None}
-    errors_m = {robot.name: mission.for_robot(robot.name).pose_error_m for robot in mission.robots}
+    errors_m = {robot.name: mission.build_of(robot.name).pose_error_m for robot in mission.robots}
     labels = {name: name_of(mission, name) for name in places}
     for person in status.persons:
         if person.state == "outside":

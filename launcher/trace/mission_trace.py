@@ -228,7 +228,7 @@ class MissionTrace:
 def _radius_and_speed(mission: Mission, name: str) -> tuple[float, float]:
     if (person := mission.person_traits.get(name)) is not None:
         return person.radius_m, person.speed_m_s
-    own = mission.for_robot(name)
+    own = mission.build_of(name)
     return own.robot_radius_m, own.robot_speed_m_s
 
 

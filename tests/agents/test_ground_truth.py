@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.mission import Scripted
+from agents.mission import Scripted, SimulatedFaults
 from agents.peer.composition import Casting
 from agents.simulated.person_ranges import PersonRanges
 from agents.simulated.scenery import Scenery, Thing
@@ -58,6 +58,27 @@ def test_no_part_of_a_voters_mind_can_reach_the_true_floor(announces):
         believers = [part for part in parts if not isinstance(part, TeammateRanges | PersonRanges)]
         assert not reaches(believers, SCREENED) and not reaches(believers, scenery.things[0])
     assert reaches(team.peers["agent"].role, SCREENED), "the search would find it"
+
+
+@pytest.mark.parametrize("motion", ["steering", "stages"])
+def test_no_part_of_a_voters_mind_can_reach_what_only_a_simulation_knows(motion):
+    faults, script = SimulatedFaults(wall_m=0.5), Scripted(goals=((8.0, 8.0),))
+    ranging = structs.replace(MISSION.ranging, simulated=faults)
+    mission = structs.replace(MISSION, announces=False, behaviour=script, ranging=ranging, motion=motion)
+    casting = Casting(mission, MAP)
+    for name in mission.voters.voters:
+        parts = casting.cast(name)[0].parts
+        believers = [part for part in parts if not type(part).__module__.startswith("agents.simulated")]
+        assert reaches(parts, faults), "the simulated radio has them"
+        assert not reaches(believers, faults) and not reaches(believers, script)
+
+
+def test_no_component_of_a_peer_imports_the_mission():
+    """The shell of a process reads the mission, and the thesis' classes take one from programs."""
+    rooms = ("hardware", "leading", "mapping", "policies", "sensing", "situation", "steering", "team", "tracking")
+    files = sources(*(f"agents/{room}" for room in rooms))
+    users = {file for file in files for _, name, _ in imports(file) if name.startswith("agents.mission")}
+    assert users == {"agents/hardware/simulated_battery.py"}
 
 
 @pytest.mark.long

@@ -15,12 +15,11 @@ from types import SimpleNamespace
 import numpy as np
 
 from agents.mind import Mind
-from agents.mission import Mission
+from agents.mission import Mission, brief
 from agents.peer.composition import Casting
 from agents.peer.person_senses import PersonSenses
 from agents.policies.request import PlanMemory, PlanRequest
 from agents.role import Drive, Heard, JobDone, Publish, Woken
-from agents.sensing.ranging import Transponder
 from agents.steering.driver_seat import DriverSeat
 from agents.steering.ground_book import GroundBook, ground_needs
 from agents.steering.held_ground import HeldGround
@@ -67,7 +66,7 @@ class Tour:
     def touches(self) -> list[str]:
         """A sentence for each robot that has driven into a person or a teammate."""
         mission, found = self.mission, []
-        radii_m = {one.name: mission.for_robot(one.name).robot_radius_m for one in mission.robots}
+        radii_m = {one.name: mission.build_of(one.name).robot_radius_m for one in mission.robots}
         others = radii_m | {name: one.radius_m for name, one in mission.person_traits.items()}
         for robot, other in ((robot, other) for robot in radii_m for other in others if other != robot):
             arms = self.places[other] - self.places[robot]
@@ -90,6 +89,8 @@ class _Loop:
     """The bodies and minds of one quick tour."""
 
     def __init__(self, mission: Mission, casting: Casting) -> None:
+        self.briefing = brief(mission)
+        team = self.briefing.team
         self.mission, self.now_s, self.base = mission, 0.0, mission.base_station.name
         self.casting = casting = casting.recast(mission).staged(
             lambda: self.now_s, lambda name: self.bodies[name].place
@@ -97,28 +98,27 @@ class _Loop:
         self.tables, self.term = casting.voters.atlas.plan, Term(epoch=1, leader=self.base, incarnation=0)
         self.bodies = {entry.name: casting.truth.body(mission, entry.name, 0) for entry in mission.roster}
         self.voters, self.persons = mission.voters.voters, [one.name for one in mission.persons]
-        self.walkers = {name: Mind(casting.truth.person(mission, 0.0, name=name)) for name in self.persons}
+        self.walkers = {name: Mind(casting.truth.person(mission, name, 0.0, lambda: "go")) for name in self.persons}
         self.heard = LatestReports(
             SimpleNamespace(name=self.base, is_there=lambda *_: True), self.persons[0], crew=dict.fromkeys(self.persons)
         )
         self.senses = {
             (voter, name): PersonSenses(
-                mission.for_person(name), voter, self.tables, self.heard, 0, 0.0, lambda _: True
+                self.briefing, team.persons[name], voter, lambda: self.tables, self.heard, 0, 0.0, lambda _: True
             )
             for voter in self.voters
             for name in self.persons
         }
         self.radios = {
-            (voter, name): Transponder(mission.for_person(name), casting.truth.floor, asker=voter)
-            for voter, name in self.senses
+            (voter, name): casting.truth.transponder(mission, name, asker=voter) for voter, name in self.senses
         }
         self.held = {voter: HeldGround(voter, 0, lambda: self.term) for voter in self.voters}
         self.seats = {robot.name: self._seat(robot.name) for robot in mission.robots}
         authority = Authority(epoch=1, leader=self.base, sequence=0)
-        self.book = GroundBook(authority, ground_needs(mission), mission.voters, 0.0)
+        self.book = GroundBook(authority, ground_needs(team, self.briefing.rates), mission.voters, 0.0)
         self.request = PlanRequest(
             world=self.tables.world, links=casting.roadmap.links, targets=(), onset=Onset(0, 0, 0, {}),
-            robots={name: mission.for_robot(name).robot_traits for name in self.seats}, memory=PlanMemory(),
+            robots=team.robots, memory=PlanMemory(),
         )  # fmt: skip
         self.groups: dict[str, int] = {}
         self.led_s, self.tasks = dict.fromkeys(self.seats, 0.0), dict.fromkeys(self.seats, ())
@@ -128,16 +128,16 @@ class _Loop:
         for tracker in (self.senses[self.base, name].tracker for name in self.persons):
             if isinstance(tracker, RangedTracker):
                 (job,) = tracker.handle(Woken(mission.base_station.start), 0.0)
-                tracker.handle(JobDone(job.job, job.function(), 0.0), 0.0)
+                tracker.handle(JobDone(job.job, job.function(*job.arguments), 0.0), 0.0)
                 tracker.handle(Woken(mission.base_station.start), 0.0)
 
     def _seat(self, robot: str) -> DriverSeat:
         watched = {}
         for name in self.persons:
             own = self.senses[robot, name].watched(partial(self._is_led, robot), lambda _: True)
-            view = self.mission.for_person(name).for_robot(robot)
-            watched[name] = own._replace(lookout=PersonLookout(view, self.senses[self.base, name].tracker))
-        return DriverSeat(self.mission, robot, lambda: self.tables, self.held[robot], watched)
+            view = self.briefing.team.robots[robot], self.briefing.team.persons[name], self.briefing.ranging
+            watched[name] = own._replace(lookout=PersonLookout(*view, self.senses[self.base, name].tracker))
+        return DriverSeat(self.briefing, robot, lambda: self.tables, self.held[robot], watched)
 
     def _is_led(self, robot: str, now_s: float) -> bool:
         return now_s < self.led_s[robot] + LEASE_S

@@ -176,9 +176,10 @@ class LightCasting(Casting):
     def __init__(self, mission: Mission, *, walls: bool = False) -> None:
         super().__init__(mission, OpenRoom(draw_walls(mission.seed)) if walls else ROOM)
         vars(self.roadmap.world)["_spaces"] = _SPACES
-        self.voters.judge = _approve
-        self.voters.planners = LightPlanner(mission, RADIUS_M if walls else BERTH_M)
-        self.voters.atlas.plan.particle_filter = lambda: None  # this planner reads no track
+        if mission.as_run().motion == "stages":
+            self.voters.staged_robots.judge = _approve
+        self.voters.atlas.plan.planner = LightPlanner(mission, RADIUS_M if walls else BERTH_M)
+        self.voters.atlas.plan.particle_filter = lambda _: None  # this planner reads no track
 
     def cast(self, name: str, **settings: Any) -> tuple[Role, DiscDriver]:
         """Role and body of a peer."""

@@ -20,8 +20,8 @@ from msgspec import structs
 
 from agents.driver import Pose
 from agents.hardware.loading import build
-from agents.mission import DriverChoice
 from agents.peer.team_identity import identity_of
+from agents.plug_ins import DriverChoice
 from launcher.hosts.guest_book import GuestBook
 from launcher.hosts.host_messages import HostReport, HostWord, PeerThere, meeting_key
 from launcher.hosts.meeting import Meeting

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Final, NamedTuple
 
+from agents.briefing import RobotTraits
 from agents.driver import Battery
-from agents.mission import Mission
 from agents.records import Charge
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Heard, Publish, Record, Woken
@@ -28,18 +28,18 @@ class BatteryWatch:
     """A part of every voter, so that a new leader knows all batteries at once.
 
     Args:
-        mission: the robots, and the figures of their batteries.
+        robots: by name, with the figures of their batteries.
         name: of this voter.
     """
 
     hears = frozenset({"battery"})
     next_s = math.inf
 
-    def __init__(self, mission: Mission, name: str) -> None:
+    def __init__(self, robots: Mapping[str, RobotTraits], name: str) -> None:
         self.heard: dict[str, HeardBattery] = {}
         """By the robot's name."""
-        self._name, self._robots = name, frozenset(robot.name for robot in mission.robots)
-        self._own = mission.for_robot(name) if name in self._robots else None
+        self._name, self._robots = name, robots
+        self._own = robots.get(name)
         self._rhythm = Rhythm(REPORT_S, 0.0)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
@@ -55,7 +55,7 @@ class BatteryWatch:
         return ()
 
 
-def _report(battery: Battery, own: Mission) -> BatteryReport:
+def _report(battery: Battery, own: RobotTraits) -> BatteryReport:
     """What the driver says, completed by the scenario's figures if that gives ``battery_s``."""
     endurance_s, full_in_s = battery.endurance_s, None
     if own.battery_s is not None:

@@ -38,7 +38,7 @@ class HomeSurvey(NamedTuple):
 def survey(roadmap: Roadmap, robots: Mapping[str, Point]) -> HomeSurvey:
     """Survey the way home for robots at these positions; metres, map frame."""
     geodesics = roadmap.graph.geodesics
-    base = geodesics.nearest(roadmap.mission.base_station.start)
+    base = geodesics.nearest(roadmap.team.base_position)
     inside = np.reshape([geodesics.nearest(position) for position in robots.values()], (-1, 2))
     lengths_m = zip(robots, geodesics.lengths(base, inside).tolist(), strict=True)
     return HomeSurvey({name: one for name, one in lengths_m if math.isfinite(one)}, *_survey_map(roadmap))
@@ -54,7 +54,7 @@ def charging_positions(roadmap: Roadmap) -> tuple[Point, ...]:
 
     Robots have room to stand at all of them at once. There is one for each robot, if the floor has so many.
     """
-    graph, geodesics, base = roadmap.graph, roadmap.graph.geodesics, roadmap.mission.base_station.start
+    graph, geodesics, base = roadmap.graph, roadmap.graph.geodesics, roadmap.team.base_position
     steps = np.arange(-NEAR_M, NEAR_M + 0.5 * PITCH_M, PITCH_M)
     grid = np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2)
     grid = grid[np.hypot(*grid.T) <= NEAR_M] + base
@@ -69,7 +69,7 @@ def charging_positions(roadmap: Roadmap) -> tuple[Point, ...]:
         near += np.exp(-np.linalg.norm(grid[:, None] - points, axis=2).min(axis=1) / roadmap.apart_m)
     chosen: list[Point] = []
     for x, y in grid[np.argsort(near, kind="stable")].round(3).tolist():
-        if len(chosen) < len(roadmap.mission.robots) and all(
+        if len(chosen) < len(roadmap.team.robots) and all(
             math.dist((x, y), other) >= roadmap.apart_m + PITCH_M for other in (base, *chosen)
         ):
             chosen.append((x, y))

@@ -11,13 +11,12 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final, Literal
 
+from agents.briefing import Team
 from agents.leading.batteries import battery_words as words
 from agents.leading.batteries.battery_watch import BatteryWatch, HeardBattery
 from agents.leading.batteries.chargers import NEAR_M, HomeSurvey, survey
 from agents.leading.batteries.reserve import Reserve
 from agents.leading.batteries.rota import AWAY, Roll, Rota
-from agents.mission import Mission
-from agents.policies.loading import OWN_POLICY, policy_of
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.records import LogLine
@@ -55,7 +54,7 @@ class ReliefDesk:
     """A part of every voter, idle unless the voter leads and a robot has said its charge.
 
     Args:
-        mission: the robots, and the policy.
+        team: has the robots.
         allegiance: says whether this peer leads.
         orders: has the standing plan, and the operators' instructions.
         batteries: what each robot has last said.
@@ -69,7 +68,7 @@ class ReliefDesk:
 
     def __init__(
         self,
-        mission: Mission,
+        team: Team,
         allegiance: Allegiance,
         orders: StandingOrders,
         batteries: BatteryWatch,
@@ -79,10 +78,8 @@ class ReliefDesk:
     ) -> None:
         self.concerns: list[Concern] = []
         """What is wrong with batteries; empty unless this peer leads."""
-        self._mission, self._allegiance, self._orders, self._heard = mission, allegiance, orders, batteries.heard
+        self._team, self._allegiance, self._orders, self._heard = team, allegiance, orders, batteries.heard
         self._position_of, self._roadmap, self._rooms = position_of, roadmap, rooms
-        self._builds = {robot.name: mission.for_robot(robot.name) for robot in mission.robots}
-        self._has_own_policy = policy_of(mission).policy == OWN_POLICY
         self._rhythm, self._is_surveying = Rhythm(ROLL_S, 0.0), False
         self._term: Term | None = None
         self._rota = Rota({})
@@ -107,7 +104,7 @@ class ReliefDesk:
         if isinstance(event, Heard) and isinstance(report := event.envelope.body, ReliefReport):
             if term is None and report.epoch >= self._epoch:
                 self._epoch = report.epoch
-                self._duties = {one.robot: one for one in report.robots if one.robot in self._builds}
+                self._duties = {one.robot: one for one in report.robots if one.robot in self._team.robots}
         elif isinstance(event, JobDone) and event.job == SURVEYING:
             self._is_surveying = False
             if term is not None and not event.failure:
@@ -120,14 +117,14 @@ class ReliefDesk:
     def direct(self, request: PlanRequest) -> PlanRequest:
         """The request with the robots that are to charge.
 
-        The default planner weighs their way home against the chain. Other policies and searches know nothing of
-        batteries, so these robots are sent as an operator would send them. So is a robot that is overdue. Only
+        A policy may weigh their way home against the chain. If it does not, and during a search, these robots
+        are sent as an operator would send them. So is a robot that is overdue. Only
         that one insists: the others are ``homeward`` too, and wait until the new relays are at their posts.
         """
         if not any(one.place for one in self._duties.values()):
             return request
         why = None if request.previous is None else request.previous.why
-        weighs = self._has_own_policy and not (why is not None and why.searches)
+        weighs = self._roadmap().abilities.batteries and not (why is not None and why.searches)
         homeward, sent = {}, dict(request.sent)
         for name, one in self._duties.items():
             if one.place is None:
@@ -139,7 +136,7 @@ class ReliefDesk:
         return replace(request, homeward=homeward, sent=sent, must_arrive=bool(self._rota.overdue))
 
     def _positions(self) -> dict[str, Point]:
-        return {name: position for name in self._builds if (position := self._position_of(name)) is not None}
+        return {name: position for name in self._team.robots if (position := self._position_of(name)) is not None}
 
     def _call_roll(self, found: HomeSurvey, term: Term, now_s: float) -> Iterator[Effect]:
         positions, order = self._positions(), self._orders.latest
@@ -147,7 +144,7 @@ class ReliefDesk:
         held = {one.robot for one in instructions if one.what in ("hold", "leave", "free")}
         heard = {name: self._heard[name] for name in positions if name in self._heard}
         empty = {name for name, (report, _) in heard.items() if report.charge == 0.0 and not report.charging}
-        homes_s = {name: length_m / self._builds[name].robot_speed_m_s for name, length_m in found.lengths_m.items()}
+        homes_s = {name: length_m / self._team.robots[name].speed_m_s for name, length_m in found.lengths_m.items()}
         reserves = {name: self._reserve(name, heard[name], homes_s.get(name, 0.0), now_s) for name in heard}
         sent = {one.robot for one in instructions if one.robot and one.place}
         posts = order.relays_needed if order is not None and order.decision else len(positions)
@@ -196,7 +193,7 @@ class ReliefDesk:
 
     def _reserve(self, name: str, heard: HeardBattery, home_s: float, now_s: float) -> Reserve:
         """A robot that has not said its charge lately is taken to have driven since."""
-        (report, heard_s), build = heard, self._builds[name]
+        (report, heard_s), build = heard, self._team.robots[name]
         endurance_s, battery_s = report.charge * ASSUMED_S, ASSUMED_S
         if report.endurance_s is not None:
             endurance_s = report.endurance_s
@@ -209,7 +206,7 @@ class ReliefDesk:
         if self._heard[name].report.charging:
             return True
         if known is not None and known.duty == "charging":  # it may be making way for somebody
-            return math.dist(position, self._mission.base_station.start) <= NEAR_M + THERE_M
+            return math.dist(position, self._team.base_position) <= NEAR_M + THERE_M
         return known is not None and known.place is not None and math.dist(position, known.place) <= THERE_M
 
     def _choose_places(
@@ -218,13 +215,13 @@ class ReliefDesk:
         """A charging position for each robot that is away. A robot keeps the one that it has."""
         away = [name for name, duty in self._rota.duties.items() if duty in AWAY]
         places = {name: place for name in away if name in before and (place := before[name].place) in spots}
-        apart_m = 2.0 * self._mission.clear_radius_m
+        apart_m = 2.0 * self._team.envelope.clear_radius_m
         for name in away:
             if name not in places:
                 others = [position for other, position in positions.items() if other != name]
                 free = [spot for spot in spots if spot not in places.values()]
                 clear = [spot for spot in free if all(math.dist(spot, other) >= apart_m for other in others)]
-                places[name] = (clear or free or [self._mission.entry(name).start])[0]
+                places[name] = (clear or free or [self._team.starts[name]])[0]
         return places
 
     def _find_unplugged(self, now_s: float) -> list[str]:
@@ -241,7 +238,8 @@ class ReliefDesk:
         reports = [self._heard[name].report for name in roll.reserves]
         outlook: Literal["for_good", "limited", "unknown"] = "unknown"
         lasts_s = None
-        if all(one.full_in_s is not None for one in reports) and self._mission.drivers.keys().isdisjoint(untold):
+        is_untold = any(self._team.robots[name].has_driver for name in untold)
+        if all(one.full_in_s is not None for one in reports) and not is_untold:
             found_s = self._rota.lasts_s(roll)
             outlook, lasts_s = ("for_good", None) if found_s == math.inf else ("limited", round(found_s, 1))
         return ReliefReport(

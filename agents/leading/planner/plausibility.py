@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Callable, Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple, TypeAlias
 
 import numpy as np
 from msgspec import structs
 
+from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
+from planning.arrays import Floats
 from planning.placements.placement_graph import PlacementGraph
 from protocol.messages import Plan, Point
 
-if TYPE_CHECKING:
-    from agents.thesis.stages.motion_planner import MotionPlanner
+ComingClear: TypeAlias = Callable[[Onset, Mapping[str, Floats]], tuple[Onset, dict[str, Point]]]
+"""An onset, and where lost robots may be → an onset at which no robot touches anything, and the robots left out."""
 
 
 class PlausibleRequest(NamedTuple):
@@ -34,12 +37,12 @@ def nearest_free(graph: PlacementGraph, position: Point) -> Point | None:
     return (x, y) if math.dist((x, y), position) <= graph.radius_m else None
 
 
-def make_plausible(request: PlanRequest, roadmap: Roadmap, motions: MotionPlanner | None) -> PlausibleRequest:
+def make_plausible(request: PlanRequest, roadmap: Roadmap, clear: ComingClear | None = None) -> PlausibleRequest:
     """The request without robots, goals and routers in walls.
 
-    ``motions`` is given for robots that drive in stages. It adds the moves that bring touching robots clear.
+    ``clear`` is given for robots that drive in stages. It adds the moves that bring touching robots clear.
     """
-    graph, fleet, base = roadmap.graph, roadmap.fleet, roadmap.mission.base_station.name
+    graph, fleet, base = roadmap.graph, roadmap.fleet, roadmap.team.base
 
     def graph_of(name: str) -> PlacementGraph:
         return fleet[name].graph if name in fleet else graph
@@ -51,7 +54,7 @@ def make_plausible(request: PlanRequest, roadmap: Roadmap, motions: MotionPlanne
         if inside is None:
             left_out[name] = position
         else:
-            positions[name] = position if motions is not None and request.onset.kept is None else inside
+            positions[name] = position if clear is not None and request.onset.kept is None else inside
     lost = {}
     for name, path in {**request.lost, **{name: np.array([at]) for name, at in left_out.items()}}.items():
         # What a revision has at a robot's position may be that very robot, so it needs its room all the same.
@@ -62,8 +65,8 @@ def make_plausible(request: PlanRequest, roadmap: Roadmap, motions: MotionPlanne
         ):
             lost[name] = np.array(free)
     onset, hemmed_in = replace(request.onset, places=positions), dict[str, Point]()
-    if motions is not None:
-        onset, hemmed_in = motions.clear(onset, lost)
+    if clear is not None:
+        onset, hemmed_in = clear(onset, lost)
     lost |= {name: np.array([position]) for name, position in hemmed_in.items()}
     links = request.links
     if routers := links.routers:

@@ -1,29 +1,28 @@
 """The leader's planning job: where every robot should stand, and how it gets there.
 
-The job runs beside the control loop. It asks the mission's policy for goals, whichever policy that is. Only a person
-who has been lost for long is not the policy's: then all robots search. The goals become the robots' tasks
-(:mod:`agents.leading.planner.tasks`), or a certified motion in stages (:mod:`agents.thesis.stages.motion_planner`).
+The job runs beside the control loop. It asks the mission's policy for goals, whichever policy that is. The policy
+is not asked if the team's only person has been lost for long: then all robots search. The goals become the robots'
+tasks (:mod:`agents.leading.planner.tasks`).
 """
 
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
-from functools import partial
-from typing import TYPE_CHECKING
+from functools import cached_property, partial
+from typing import Final
 
 import numpy as np
 import shapely
 from msgspec import structs
 
-from agents.leading.planner.constants import MOTION
-from agents.leading.planner.plausibility import make_plausible, nearest_free
+from agents.leading.planner.plausibility import PlausibleRequest, make_plausible, nearest_free
 from agents.leading.planner.result import PlanResult, last_relay, with_sent_robots
 from agents.leading.planner.tasks import make_tasks
+from agents.policies.checked_posts import ask_policy
 from agents.policies.expectation import expect_whereabouts
 from agents.policies.loading import build_policy, policy_of
-from agents.policies.policy import PlannedPosts, Situation
-from agents.policies.policy_planner import PolicyPlanner
+from agents.policies.policy import PlannedPosts, Policy, Situation
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.policies.site import Site
@@ -33,54 +32,59 @@ from agents.tracking.target import Target
 from agents.wording import describe_place
 from planning.arrays import Floats
 from planning.paths.reach_in_sight import time_in_sight
-from protocol.messages import Offer, Plan, Point
+from protocol.messages import Plan, Point
 
-if TYPE_CHECKING:
-    from agents.thesis.deployments.auction_lot import AuctionLot
+LONGEST_SIGHT_S: Final = 60.0
+"""Longest time in sight that the leader reports."""
+
+
+def planner_for(roadmap: Roadmap) -> TeamPlanner:
+    """The planner of one world, for the mission's kind of motion."""
+    if roadmap.briefing.planning.motion == "stages":
+        from agents.thesis.stages.staged_plan import StagedPlanner
+
+        return StagedPlanner(roadmap)
+    return TeamPlanner(roadmap)
 
 
 class TeamPlanner:
-    """Answers plan requests for one world and one kind of robots. Every result is a function of the request alone.
+    """Answers the plan requests for one world. Every result is a function of the request alone.
+
+    Its methods take long at first, so jobs call them. They raise ValueError if the map cannot be planned on, and
+    building the policy may raise anything.
 
     Args:
         roadmap: the tables of that world.
-
-    Raises:
-        ValueError: the map cannot be planned on. Building the policy may raise anything.
     """
 
     def __init__(self, roadmap: Roadmap) -> None:
-        self._roadmap, self._mission, self._site = roadmap, roadmap.mission, Site.of(roadmap)
-        self._base, self._motions = roadmap.mission.base_station.name, None
-        if roadmap.mission.motion == "stages":
-            from agents.thesis.stages.certificate_judge import certificate_judge
-            from agents.thesis.stages.motion_planner import MotionPlanner
+        self.roadmap, self._team = roadmap, roadmap.team
 
-            judge = certificate_judge(roadmap.mission, roadmap.world)
-            self._motions = MotionPlanner(roadmap.mission, roadmap.links.sight, roadmap.graph, judge)
-        policy = build_policy(policy_of(roadmap.mission), self._site)
-        self._policy, self._pursues_s = PolicyPlanner(policy, self._site), getattr(policy, "pursues_s", SEARCH.leave_s)
-        if not roadmap.mission.announces:
-            _ = roadmap.search_maps  # built now, so that the plan after the person is lost does not come late
+    @cached_property
+    def _site(self) -> Site:
+        return Site.of(self.roadmap)
+
+    @cached_property
+    def _policy(self) -> Policy:
+        policy = build_policy(policy_of(self.roadmap.briefing.planning), self._site)
+        if not self._team.all_announce:
+            _ = self.roadmap.search_maps  # built now, so that the plan after a person is lost does not come late
+        return policy
+
+    def prepare(self) -> None:
+        """Build or load all that planning needs."""
+        _ = self._policy
 
     def plan(self, request: PlanRequest) -> PlanResult:
-        """A plan, with the robots' tasks or with a motion for the moment at which they can begin a new one.
+        """A plan, with the robots' tasks.
 
-        The plan leaves out robots that claim to be where no robot can be, and those that touch something and have no
-        room to come clear. The result names them.
+        The plan leaves out robots that claim to be where no robot can be. The result names them.
         """
-        request, left_out, hemmed_in = make_plausible(request, self._roadmap, self._motions)
+        request, left_out, hemmed_in = self._make_plausible(request)
         situation, sent = self._situate(self._look(request))
         posts = self._ask(situation)
-        plan = _without_last_link(posts.plan, situation.plan_request)
-        if self._motions is not None:
-            from agents.thesis.stages.staged_plan import plan_stages
-
-            result = plan_stages(self._motions, self._site.base, situation, plan, sent, posts.short_moves)
-        else:
-            result = self._give_tasks(situation.plan_request, with_sent_robots(plan, sent), sent, posts.attended)
         return replace(
-            result,
+            self._move(situation, _without_last_link(posts.plan, situation.plan_request), sent, posts),
             left_out=left_out,
             hemmed_in=hemmed_in,
             costs=posts.costs,
@@ -90,73 +94,66 @@ class TeamPlanner:
             memory=replace(situation.plan_request.memory, of_policy=posts.memory),
         )
 
-    def auction_lot(self, request: PlanRequest) -> AuctionLot:
-        """What to auction before :meth:`plan` gets the same request."""
-        situation, _ = self._situate(self._look(make_plausible(request, self._roadmap, self._motions).request))
-        asked = situation.whereabouts, situation.robots, situation.previous, situation.obstacles
-        return self._roadmap.deployments.auction_lot(*asked)
-
-    def bid(self, auction_lot: AuctionLot, bidder: str) -> tuple[Offer, ...]:
-        """The offers of one bidder in an auction."""
-        return self._roadmap.deployments.bid(auction_lot, bidder)
+    def situation_of(self, request: PlanRequest) -> Situation:
+        """What :meth:`plan` would tell the policy."""
+        return self._situate(self._look(self._make_plausible(request).request))[0]
 
     def object_to(self, place: Point, robot: str | None) -> str:
         """Why a robot cannot be sent to a position, or no robot if none is named; empty if it can."""
-        if nearest_free(self._roadmap.graph, place) is None:
+        if nearest_free(self.roadmap.graph, place) is None:
             return f"no robot can reach {describe_place(place)}: it is inside a wall, or no path leads there"
-        if robot is not None and nearest_free(self._roadmap.fleet[robot].graph, place) is None:
+        if robot is not None and nearest_free(self.roadmap.fleet[robot].graph, place) is None:
             return f"{robot} is too wide to reach {describe_place(place)}: send a smaller robot"
         return ""
+
+    def _make_plausible(self, request: PlanRequest) -> PlausibleRequest:
+        return make_plausible(request, self.roadmap)
 
     def _look(self, request: PlanRequest) -> PlanRequest:
         """The request with what the team knows from the silence of its peers, which are where they will be."""
         memory = request.memory
-        if not self._mission.crew:
-            return replace(
-                request, memory=replace(memory, search_map=self._search(request, request.target, memory.search_map))
-            )
-        maps = {one.name: self._search(request, one, memory.search_maps.get(one.name)) for one in request.targets}
-        return replace(request, memory=replace(memory, search_maps={name: one for name, one in maps.items() if one}))
+        maps = {
+            one.name: found
+            for one in request.targets
+            if (found := self._search(request, one, memory.search_maps.get(one.name, memory.search_map)))
+        }
+        only = maps.get(self._team.first_person.name) if len(self._team.persons) == 1 else None
+        return replace(request, memory=replace(memory, search_map=only, search_maps=maps))
 
     def _search(self, request: PlanRequest, target: Target, known: SearchMap | None) -> SearchMap | None:
         if target.announced_path:
             return None
         eyes = [position for name, position in request.onset.places.items() if name not in target.without_radio]
-        return self._roadmap.search_maps.update(known, target.region, np.reshape(eyes, (-1, 2)), request.time_s)
+        return self.roadmap.search_maps.update(known, target.region, np.reshape(eyes, (-1, 2)), request.time_s)
 
     def _situate(self, request: PlanRequest) -> tuple[Situation, dict[str, Point]]:
         """What the policy is told, and the goals of the robots that operators have sent somewhere."""
-        fleet, positions = self._roadmap.fleet, request.onset.places
+        fleet, positions = self.roadmap.fleet, request.onset.places
         asked = {
             name: nearest_free(fleet[name].graph, goal)
             for name, goal in request.sent.items()
             if name in positions and name in fleet
         }
         sent = {name: goal for name, goal in asked.items() if goal is not None}
-        robots = {name: position for name, position in positions.items() if name not in {self._base, *sent}}
+        robots = {name: position for name, position in positions.items() if name not in {self._team.base, *sent}}
         obstacles = [*sent.values(), *((x, y) for path in request.lost.values() for x, y in path.tolist())]
-        whereabouts = partial(expect_whereabouts, self._roadmap, request)
+        whereabouts = partial(expect_whereabouts, self.roadmap, request)
         return Situation(whereabouts, robots, request.previous, obstacles, request.memory.notes, request), sent
 
     def _ask(self, situation: Situation) -> PlannedPosts:
-        """The posts of the policy, or of a search if the person has been missed for too long."""
-        request = situation.plan_request
-        if self._mission.crew:  # the others have to be held meanwhile, so the planner itself searches
-            return self._policy.plan(situation)
-        patience_s = SEARCH.leave_s if request.target.track is None else self._pursues_s
-        if self._mission.leave_chain_to_find and situation.robots and request.lost_for_s >= patience_s:
-            return self._site.search(situation, keeps_relays=False)
-        return self._policy.plan(situation)
+        """The posts of the policy, or of a search if the only person has been missed for too long."""
+        request, may_leave = situation.plan_request, self.roadmap.briefing.planning.leave_chain_to_find
+        if may_leave and situation.robots and len(self._team.persons) == 1:
+            patience_s = SEARCH.leave_s if request.target.track is None else self.roadmap.abilities.pursues_s
+            if request.lost_for_s >= patience_s:
+                return self._site.search(situation, keeps_relays=False)
+        return ask_policy(self._policy, self._site, situation)
 
-    def _give_tasks(
-        self, request: PlanRequest, plan: Plan, sent: Mapping[str, Point], attended: Collection[str]
-    ) -> PlanResult:
-        """The plan with the tasks of robots that steer themselves, and the paths that they will probably take."""
-        fleet, speeds_m_s = (
-            self._roadmap.fleet,
-            {name: one.speed_m_s for name, one in self._mission.person_traits.items()},
-        )
-        tasks, paths = make_tasks(plan, request, fleet, speeds_m_s, sent, attended), {}
+    def _move(self, situation: Situation, plan: Plan, sent: Mapping[str, Point], posts: PlannedPosts) -> PlanResult:
+        """The plan with the robots' tasks, and the paths that they will probably take."""
+        request, plan, fleet = situation.plan_request, with_sent_robots(plan, sent), self.roadmap.fleet
+        speeds_m_s = {name: one.speed_m_s for name, one in self._team.persons.items()}
+        tasks, paths = make_tasks(plan, request, fleet, speeds_m_s, sent, posts.attended), {}
         for task in tasks:
             geodesics = fleet[task.robot].graph.geodesics
             path = geodesics.path(geodesics.nearest(request.onset.places[task.robot]), geodesics.nearest(task.goal))
@@ -165,14 +162,14 @@ class TeamPlanner:
 
     def _time_in_sight(self, plan: Plan, request: PlanRequest, target: Target) -> float:
         """How long after the onset the end of the chain keeps seeing the person, who may go anywhere from now on."""
-        speed_m_s = self._mission.agent_speed_m_s
+        speed_m_s = self._team.person_speed_m_s
         possible = np.array(target.announced_path[:1]) if target.region is None else _hull(target.region.samples)
         if not len(possible):
             return 0.0
-        watcher, gone_m = request.onset.places[last_relay(plan) or self._base], request.lead_s * speed_m_s
+        watcher, gone_m = request.onset.places[last_relay(plan) or self._team.base], request.lead_s * speed_m_s
         in_reach_m = request.links.max_length_m - float(np.hypot(*(possible - watcher).T).max()) - gone_m
         in_sight_s = time_in_sight(request.links.sight, watcher, possible, speed_m_s, gone_m)
-        return min(MOTION.in_sight_s, in_sight_s, max(in_reach_m, 0.0) / speed_m_s)
+        return min(LONGEST_SIGHT_S, in_sight_s, max(in_reach_m, 0.0) / speed_m_s)
 
 
 def _without_last_link(plan: Plan, request: PlanRequest) -> Plan:

@@ -54,8 +54,7 @@ import numpy as np
 import rerun as rr
 from numpy.typing import NDArray
 
-from agents.mission import Mission
-from agents.mission_links import needs_referee
+from agents.mission import Mission, needs_referee
 from agents.peer.recording.map_picture import draw_map
 from agents.peer.recording.recorder_columns import (
     Columns,
@@ -305,12 +304,13 @@ class RerunRecorder:
         home = f"world/peers/{peer}"
         colour = self._colours.get(peer, ROLE_COLOURS[track.role])
         if before is None:
+            label = "person" if track.role == "tracked_agent" and peer not in self._crew else peer
             self._static(f"{home}/trail", rr.LineStrips2D.from_fields(colors=faded(colour, 0x70), radii=-1.0))
             self._static(f"{home}/path", rr.LineStrips2D.from_fields(colors=colour, radii=-0.5))
             self._static(f"{home}/target", rr.Ellipses2D.from_fields(colors=faded(colour, 0xA0), line_radii=-0.5))
             self._static(
                 f"{home}/body",
-                rr.Points2D.from_fields(colors=colour, radii=-4.0, labels=peer, show_labels=True, draw_order=30.0),
+                rr.Points2D.from_fields(colors=colour, radii=-4.0, labels=label, show_labels=True, draw_order=30.0),
                 rr.Ellipses2D.from_fields(colors=colour, line_radii=-0.75),
                 rr.Arrows2D.from_fields(colors=colour, radii=-1.0),
             )

@@ -143,7 +143,9 @@ class ChainReader:
 
 
 def join_chains(chains: Sequence[Plan], branches: Sequence[Branch], relays_needed: int) -> Plan:
-    """The plan of a crew from that of each person, by falling priority. All have the same goals."""
+    """The whole plan from that of each person, by falling priority. All have the same goals."""
+    if len(chains) == 1:  # only a single chain has a cost in metres, and a bound on it
+        return structs.replace(chains[0], branches=tuple(branches))
     edges = tuple(dict.fromkeys(edge for chain in chains for edge in chain.edges))
     relays = {one.robot: one for chain in chains for one in chain.relays}
     spares = (one for one in chains[0].placements if one.robot not in relays)

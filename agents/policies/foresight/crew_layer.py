@@ -1,4 +1,4 @@
-"""The planner's upper layer for a crew: who walks with whom, where to search, and which robots serve whom."""
+"""The planner's upper layer: who walks with whom, where to search, and which robots serve whom."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Final
 
 import numpy as np
 
-from agents.policies.foresight.branches import Allotment, BranchDemand, Brancher
+from agents.policies.foresight.branches import Allotment, BranchDemand, Brancher, BranchState
 from agents.policies.foresight.moves import RobotMoves
 from agents.policies.foresight.scene_maker import Expected
 from agents.policies.roadmap import Roadmap
@@ -43,7 +43,7 @@ KEEPS: Final = 3.0
 
 @dataclass(frozen=True, eq=False)
 class CrewMemory:
-    """What one plan for a crew hands on to the next."""
+    """What one plan hands on to the next."""
 
     allotment: Allotment | None = None
     allotted_s: float = -math.inf
@@ -103,6 +103,10 @@ def allot_robots(
         parties: who walks with whom.
         before: the last allotment.
     """
+    if len(crew) == 1:  # there is nothing to share out
+        name = crew[0].target.name
+        state: BranchState = "sought" if crew[0].is_sought else "kept"
+        return Allotment({name: tuple(moves)}, {name: state}, crew[0].relays_needed or 0)
     network = crew[0].network
     # The tree needs no finer stops than the placements, and those where the base station and the robots are.
     rows = np.array([0, *(1 + robot.row for robot in moves.values()), *range(-placements, 0)])

@@ -1,7 +1,8 @@
 """Sightline's own policy: a receding-horizon planner that gives each robot a move of a few metres twice a second.
 
-It forecasts where the person may walk, lets each robot take its cheapest move
-(:mod:`agents.policies.foresight.choice`), and reads the chain off the goals (:mod:`agents.policies.foresight.chain`).
+It forecasts where each person may walk, gives the robots to the persons (:mod:`agents.policies.foresight.branches`),
+lets each robot take its cheapest move (:mod:`agents.policies.foresight.choice`), and reads the tree off the goals
+(:mod:`agents.policies.foresight.chain`).
 Features are no special cases here:
 
 ==================  ==========================================================================
@@ -14,77 +15,99 @@ far person          goals that make no chain yet; they are ordered all the same
 too few robots      the aim is the farthest stop towards the person that the robots can reach
 unexplored space    a cost term
 person who stands   a cost term that draws robots to posts with good angles
-crew                a scene for each person, whose costs the robots of that branch pay
+several persons     a scene for each person, whose costs the robots of that branch pay
 large floor         the fine lattice exists only around the robots
 ==================  ==========================================================================
 """
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Final
 
 import numpy as np
 
-from agents.policies.foresight.chain import ChainReader
+from agents.policies.foresight.branches import Allotment
+from agents.policies.foresight.chain import ChainReader, join_chains
+from agents.policies.foresight.constants import FORESIGHT_COSTS
+from agents.policies.foresight.crew_layer import ALLOTS_S, CrewMemory, allot_robots, choose_hideout, find_parties
 from agents.policies.foresight.lineup import line_up
-from agents.policies.foresight.scene_maker import DURING, SceneMaker, goals_of, keep
-from agents.policies.foresight.tree_planner import TreePlanner
-from agents.policies.policy import PlannedPosts, Situation
+from agents.policies.foresight.moves import Lineup, RobotMoves
+from agents.policies.foresight.scene import MoveScene
+from agents.policies.foresight.scene_maker import DURING, Expected, SceneMaker, goals_of, keep
+from agents.policies.policy import Abilities, PlannedPosts, Situation
 from agents.policies.request import PlanRequest
 from agents.policies.site import Site
 from agents.tracking.constants import SEARCH
+from agents.tracking.forecast import PathForecast
 from planning.environment.certain_sight import pulled_inside
-from protocol.messages import Branch, ChainReason, Plan
+from protocol.messages import Branch, ChainReason, Plan, Point
+
+WEIGHTS: Final = {"at_risk": FORESIGHT_COSTS.at_risk, "given_up": FORESIGHT_COSTS.given_up}
+"""The state of a person for whom the robots are too few → how much that person's costs count."""
+
+FIRST_RANGE_S: Final = 1.0
+"""A person who has just come in is not reported as sought before the first range has had so long to arrive."""
 
 
 class Foresight:
     """Plans the next moves of a team on one site. Every answer is a function of its arguments alone."""
 
-    pursues_s: Final = SEARCH.pursued_s
-    """For so long it follows the track of a person whom nobody ranges, before the team searches."""
+    abilities: Final = Abilities(crews=True, fleets=True, batteries=True, is_steady=True, pursues_s=SEARCH.pursued_s)
 
     def __init__(self, site: Site) -> None:
-        self._site, self._roadmap = site, site.roadmap
-        self._mission, self._scenes = site.roadmap.mission, SceneMaker(site)
-        self._trees = TreePlanner(site, self._scenes, self.pursues_s)
+        self._site, self._roadmap, self._team, self._scenes = site, site.roadmap, site.roadmap.team, SceneMaker(site)
 
     def plan(self, situation: Situation) -> PlannedPosts:
-        """The next goal of each robot, the chain or the tree that they make there, and the costs of their moves."""
-        request, maker = situation.plan_request, self._scenes
-        if not situation.robots:
+        """The next goal of each robot, the tree that the robots make there, and the costs of their moves."""
+        request, maker, names = situation.plan_request, self._scenes, list(situation.robots)
+        if not names:
             return PlannedPosts.of(self._plan_without_robots(request))
-        if self._mission.crew:
-            return self._trees.plan(situation)
-        target = request.target
-        if target.position is None or request.lost_for_s >= self.pursues_s:
+        if len(self._team.persons) == 1 and self._is_sought(request):  # nobody else has to be kept meanwhile
             return self._site.search(situation, keeps_relays=True)
-        forecast, team = maker.forecast(target), line_up(situation, request, maker.model.lead_s)
-        moves, stops = maker.model.list_moves(team, forecast.during(slice(DURING)))
-        (person,) = maker.expect(request, stops, [forecast], len(moves))
-        serving = [name for name in situation.robots if name not in request.homeward]
-        scene = maker.stage(situation, team, moves, person, serving, 1.0)
-        chosen = maker.choose([scene], situation, {target.name: request.memory.of_policy})
+        memory = request.memory.of_policy if isinstance(request.memory.of_policy, CrewMemory) else CrewMemory()
+        views = [request.for_target(target) for target in request.targets]
+        hideouts = self._choose_hideouts(situation, views, memory)
+        forecasts = {one.name: maker.forecast(one, hideouts.get(one.name)) for one in request.targets}
+        lineups = _line_up(situation, views, maker.model.lead_s)
+        located = [one for name, one in forecasts.items() if name not in hideouts] or [*forecasts.values()]
+        moves, stops = maker.model.list_moves(
+            lineups[0], PathForecast.of_all([one.during(slice(DURING)) for one in located])
+        )
+        expected = maker.expect(request, stops, [*forecasts.values()], len(moves))
+        crew = [one._replace(is_sought=one.target.name in hideouts) for one in expected]
+        memory = self._allot(request, crew, dict(zip(names, moves, strict=True)), replace(memory, hideouts=hideouts))
+        allotment, scenes = memory.allotment, []
+        assert allotment is not None
+        for name, person, team in zip(forecasts, crew, lineups, strict=True):
+            weight = WEIGHTS.get(allotment.states[name], 1.0) / len(memory.parties[name])
+            scenes.append(maker.stage(situation, team, moves, person, allotment.robots[name], weight))
+        chosen = maker.choose(scenes, situation, memory.kept)
+        successors = {names[move.chosen_by]: name for name, move in chosen.items() if move.chosen_by is not None}
+        allotment = allotment.renamed(successors)
+        kept = {one.target.name: keep(one, chosen) for one in scenes}
         return PlannedPosts.of(
-            ChainReader(scene, request, self._mission.base_station.name, goals_of(chosen)).plan(person.relays_needed),
+            self._read_tree(request, crew, scenes, allotment, goals_of(chosen)),
             short_moves=True,
             costs={name: move.costs for name, move in chosen.items()},
-            memory=keep(scene, chosen),
-            attended=[target.name] if scene.ranging_posts else [],
+            memory=replace(memory, allotment=allotment, kept=kept),
+            attended=[one.target.name for one in scenes if one.ranging_posts],
         )
 
     def _plan_without_robots(self, request: PlanRequest) -> Plan:
         """The base station alone, with its link to each person to whom that may hold."""
-        base, edges, needs = self._mission.base_station, [], {}
+        base, edges, needs = self._team.base, [], {}
         for target in request.targets:
             possible = target.announced_path[:1] if target.region is None else target.region.samples
             inside = pulled_inside(request.links.sight, possible)
-            holds = not possible or np.any(request.links.direct(base.start, inside))
+            holds = not possible or np.any(request.links.direct(self._team.base_position, inside))
             needs[target.name] = 0 if holds else max(int(self._roadmap.relays_needed(inside[:1])[0]), 0)
-            edges += [(base.name, target.name)] if holds else []
+            edges += [(base, target.name)] if holds else []
         branches = (
             Branch(agent=name, state="given_up" if needed else "kept", relays_needed=needed)
             for name, needed in needs.items()
-            if self._mission.crew
+            if name in self._team.named_persons
         )
         return Plan(
             placements=(),
@@ -94,3 +117,77 @@ class Foresight:
             why=ChainReason(agent=request.targets[0].position),
             branches=tuple(branches),
         )
+
+    def _read_tree(
+        self,
+        request: PlanRequest,
+        crew: Sequence[Expected],
+        scenes: Sequence[MoveScene],
+        allotment: Allotment,
+        goals: Mapping[str, Point],
+    ) -> Plan:
+        """The plan with these goals. The chain of each person may branch off from those of higher priority."""
+        chains: list[Plan] = []
+        branches = []
+        for person, scene in zip(crew, scenes, strict=True):
+            name, needed = person.target.name, person.relays_needed
+            robots = allotment.robots[name]
+            scene.rows = [row for row, robot in enumerate(goals) if robot in robots]  # after the exchanges of goals
+            reader = ChainReader(scene, request, self._team.base, goals)
+            chains.append(
+                reader.plan(needed, [edge for one in chains for edge in one.edges], is_sought=person.is_sought)
+            )
+            state = allotment.states[name]
+            if state == "sought" and request.for_target(person.target).lost_for_s < FIRST_RANGE_S:
+                state = "kept"
+            branches.append(Branch(agent=name, state=state, robots=robots, relays_needed=needed or 0))
+        named = [one for one in branches if one.agent in self._team.named_persons]
+        return join_chains(chains, named, allotment.relays_needed)
+
+    def _is_sought(self, view: PlanRequest) -> bool:
+        """Whether the one person of a request has never been ranged, or not for long."""
+        return view.target.position is None or view.lost_for_s >= self.abilities.pursues_s
+
+    def _choose_hideouts(
+        self, situation: Situation, views: Sequence[PlanRequest], memory: CrewMemory
+    ) -> dict[str, Point]:
+        """Where to look for each person who has not been ranged for long."""
+        hideouts, allotted = {}, {} if memory.allotment is None else memory.allotment.robots
+        for view in views:
+            name, search_map = view.target.name, view.memory.search_map
+            if search_map is not None and self._is_sought(view):
+                start = self._team.starts[name]
+                is_unseen = not view.links.linked([*view.onset.places.values()], [start]).any()
+                if view.target.position is None and view.lost_for_s < self.abilities.pursues_s and is_unseen:
+                    hideouts[name] = start  # a person who was never ranged is most likely still there
+                    continue
+                own = [at for robot, at in situation.robots.items() if robot in allotted.get(name, ())]
+                robots = np.array(own or [*situation.robots.values()])
+                hideouts[name] = choose_hideout(
+                    self._roadmap, search_map, view.time_s, robots, memory.hideouts.get(name)
+                )
+        return hideouts
+
+    def _allot(
+        self, request: PlanRequest, crew: Sequence[Expected], moves: Mapping[str, RobotMoves], memory: CrewMemory
+    ) -> CrewMemory:
+        """The memory with the present parties, and with new branches if these are due."""
+        parties = find_parties(crew, self._roadmap.destinations.geodesics, memory.parties)
+        serving = {name: robot for name, robot in moves.items() if name not in request.homeward}
+        facts = [*parties.items()], [*serving], [*memory.hideouts]
+        if facts == memory.allotted_for and request.time_s < memory.allotted_s + ALLOTS_S:
+            return memory
+        model = self._scenes.model
+        allotment = allot_robots(crew, serving, len(model.graph), model.forecast_times_s, parties, memory.allotment)
+        return replace(memory, allotment=allotment, allotted_s=request.time_s, allotted_for=facts, parties=parties)
+
+
+def _line_up(situation: Situation, views: Sequence[PlanRequest], lead_s: float) -> list[Lineup]:
+    """The lineup for each person, given the request for each. It has that person's own relays."""
+    names, lineups = list(situation.robots), [line_up(situation, view, lead_s) for view in views]
+    obstacles = np.unique(np.concatenate([one.obstacles for one in lineups]), axis=0)
+    chains = (() if view.previous is None else view.previous.relays for view in views)
+    return [
+        replace(own, relays=[names.index(one.robot) for one in chain if one.robot in names], obstacles=obstacles)
+        for own, chain in zip(lineups, chains, strict=True)
+    ]

@@ -1,4 +1,4 @@
-"""Sets up the scenes of one plan, for one person or a crew, and lets the robots choose in them."""
+"""Sets up the scenes of one plan, one for each person, and lets the robots choose in them."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.mission import Mission
+from agents.briefing import Ranging, Rates, Team
 from agents.policies.foresight.choice import ChosenMove, choose_moves
 from agents.policies.foresight.constants import FORESIGHT_COSTS
 from agents.policies.foresight.itinerary import Itinerary, ItineraryMaker
@@ -53,15 +53,16 @@ class SceneMaker:
     """
 
     def __init__(self, site: Site) -> None:
-        mission = self._mission = site.roadmap.mission
+        briefing = site.roadmap.briefing
+        self._team, self._radio = briefing.team, briefing.radio
         self._forecaster = lru_cache(partial(Forecaster, site.roadmap.destinations))
         self.model = MoveModel(
             site.roadmap.graph,
             site.base,
-            speed_m_s=mission.robot_speed_m_s,
+            speed_m_s=self._team.envelope.speed_m_s,
             apart_m=site.apart_m,
-            braking_s=mission.braking_s,
-            waits_m=_keeps_off_m(mission),
+            braking_s=self._team.envelope.braking_s,
+            waits_m=_keeps_off_m(self._team, briefing.rates, briefing.ranging),
             fleet=site.roadmap.fleet,
         )
         self._itinerary_maker = lru_cache(KEPT_MODELS)(self._build_itinerary_maker)
@@ -76,7 +77,7 @@ class SceneMaker:
         weight: float,
     ) -> MoveScene:
         """The scene of one person, whom these robots serve."""
-        request, mission, aim = situation.plan_request, self._mission, person.forecast
+        request, radio, aim = situation.plan_request, self._radio, person.forecast
         if robots and person.relays_needed is not None and person.relays_needed > len(robots):
             here = pulled_inside(request.links.sight, aim.during(slice(1)).middle)[0]
             aim = PathForecast.standing_at(person.network.farthest_towards(here, len(robots)), aim.places.shape[1])
@@ -90,8 +91,8 @@ class SceneMaker:
             target_speed_m_s=self._speed_m_s(person.target),
             person=person.forecast.during(slice(1, DURING)),
             aim=aim,
-            radio=mission.radio if mission.weights == "radio" or mission.radio.model == "path-loss" else None,
-            frontier=request.world.frontier if mission.scanner else request.world.frontier[:0],
+            radio=radio.model if radio.weighs_links or radio.model.model == "path-loss" else None,
+            frontier=request.world.frontier if self._team.envelope.scanner else request.world.frontier[:0],
             standing_routers=frozenset(router.name for router in routers),
             rows=[row for row, name in enumerate(situation.robots) if name in robots],
             weight=weight,
@@ -150,8 +151,7 @@ class SceneMaker:
         return crew
 
     def _speed_m_s(self, target: Target) -> float:
-        mission = self._mission
-        return mission.crew[target.name].speed_m_s if mission.crew else mission.agent_speed_m_s
+        return self._team.persons[target.name].speed_m_s
 
     def _build_itinerary_maker(self, links: LinkModel, target_links: LinkModel, speed_m_s: float) -> ItineraryMaker:
         return ItineraryMaker(self.model, links, target_links, speed_m_s)
@@ -177,8 +177,8 @@ def _links_to(target: Target, links: LinkModel, floor: Environment) -> LinkModel
     return replace(links if target.announced_path else links.without_routers, sight=floor)
 
 
-def _keeps_off_m(mission: Mission) -> float:
+def _keeps_off_m(team: Team, rates: Rates, ranging: Ranging) -> float:
     """About how near to the person a robot has to wait (:mod:`agents.steering.hazards`), between centres."""
-    unnoticed_s = 2.0 / mission.control_hz + (0.0 if mission.announces else 1.0 / mission.ranging.rate_hz)
-    touching_m = mission.clear_radius_m + mission.agent_radius_m
-    return touching_m + mission.agent_speed_m_s * unnoticed_s + FORESIGHT_COSTS.unsure_m
+    unnoticed_s = 2.0 / rates.control_hz + (0.0 if team.all_announce else 1.0 / ranging.rate_hz)
+    touching_m = team.envelope.clear_radius_m + team.person_radius_m
+    return touching_m + team.person_speed_m_s * unnoticed_s + FORESIGHT_COSTS.unsure_m

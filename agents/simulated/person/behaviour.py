@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from agents.mission import Accompanying, Evading, Mission, Scripted, Touring, Wandering
+from agents.mission import Accompanying, Behaviour, Evading, Scripted, Touring, Wandering
 from agents.simulated.person.company import Company
 from agents.simulated.person.evasion import Evasion
 from agents.simulated.person.routine import Routine
@@ -42,30 +42,32 @@ class Exploration(Routine):
 
 
 def begin(
-    mission: Mission,
+    behaviour: Behaviour,
+    seed: int,
     free: Environment,
     geodesics: GeodesicMap | None = None,
     environment: Environment | None = None,
     team: Callable[[], Sequence[Point]] = tuple,
     place_of: Callable[[str], Point | None] = lambda _: None,
 ) -> Routine:
-    """Start the mission's behaviour.
+    """Start a person's behaviour.
 
     Args:
-        mission: names it.
+        behaviour: as the mission names it.
+        seed: decides on the person's choices.
         free: where the agent's centre can be.
         geodesics: shortest paths there, if they have been found.
         environment: the map as drawn, if it is not ``free``.
         team: returns where base station and robots are.
         place_of: returns where another person of the crew is; None: not in the building.
     """
-    match mission.behaviour:
+    match behaviour:
         case Scripted(goals=goals):
             return Script(goals)
         case Wandering(around_corner_share=share):
-            return Exploration(Wanderer(free, mission.seed, share))
+            return Exploration(Wanderer(free, seed, share))
         case Touring():
-            return Tour(geodesics or GeodesicMap(free), mission.seed)
+            return Tour(geodesics or GeodesicMap(free), seed)
         case Accompanying(person=other):
             return Company(geodesics or GeodesicMap(free), lambda: place_of(other))
         case Evading():

@@ -16,8 +16,9 @@ from typing import Final
 import numpy as np
 import shapely
 
+from agents.briefing import Team
 from agents.hardware.path_follower import STANDING, Leg, PathFollower, distance_off
-from agents.mission import Mission
+from agents.mission import PersonTraits
 from planning.environment import Environment
 from planning.environment.polygon_validation import InvalidEnvironment
 from planning.paths.carving import carve
@@ -52,20 +53,26 @@ class Passing:
     """Steers the agent past robots.
 
     Args:
-        mission: radii and manners.
+        person: has the radius and the manners.
+        team: has the robots' size, and the position of the base station.
         environment: the map as drawn; walls hide robots.
         free: where the centre of the agent can be.
         crew: returns where the other persons in the building are. It walks round them as it does round robots.
     """
 
     def __init__(
-        self, mission: Mission, environment: Environment, free: Environment, crew: Callable[[], Sequence[Point]] = tuple
+        self,
+        person: PersonTraits,
+        team: Team,
+        environment: Environment,
+        free: Environment,
+        crew: Callable[[], Sequence[Point]] = tuple,
     ) -> None:
         self._crew, self._persons = crew, list[Point]()
-        self._beside_m = 2.0 * mission.agent_radius_m
+        self._beside_m = 2.0 * person.radius_m
         self._environment, self._free = environment, free
-        self._touch_m = mission.robot_radius_m + mission.agent_radius_m
-        self._manners, self._base = mission.manners, mission.base_station.start
+        self._touch_m = team.envelope.radius_m + person.radius_m
+        self._manners, self._base = person.manners, team.base_position
         self._robots: dict[str, tuple[State, float]] = {}
         """The last report of each robot, and when it came."""
         self._look_s = -math.inf

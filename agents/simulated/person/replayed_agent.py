@@ -11,9 +11,10 @@ from collections.abc import Sequence
 from itertools import pairwise
 from typing import Final
 
+from agents.briefing import Rates
 from agents.driver import patience_s
 from agents.hardware.path_follower import ARRIVED_M, distance_off
-from agents.mission import Mission, Replay
+from agents.mission import PersonTraits, Replay
 from agents.role import Drive, Effect, Event, Heard, Publish, Woken
 from agents.simulated.person.heeding import Heeding
 from agents.team.self_report import SelfReport
@@ -27,7 +28,8 @@ class ReplayedAgent:
     """The agent's body while it replays a track. Operators cannot send it anywhere.
 
     Args:
-        mission: rates, speed, and whether the agent announces.
+        person: has the speed, and says whether the person announces.
+        rates: of the reports.
         replay: the track.
         now_s: the present time by its clock.
         heeding: follows the advice; None: it ignores that.
@@ -35,11 +37,13 @@ class ReplayedAgent:
 
     hears = frozenset({"goal"})
 
-    def __init__(self, mission: Mission, replay: Replay, now_s: float = 0.0, heeding: Heeding | None = None) -> None:
+    def __init__(
+        self, person: PersonTraits, rates: Rates, replay: Replay, now_s: float = 0.0, heeding: Heeding | None = None
+    ) -> None:
         self._track, self._next = replay.track, -1
-        self._speed_m_s, self._announces = mission.agent_speed_m_s, mission.announces
-        self._patience_s = patience_s(mission.control_hz)
-        self._report = SelfReport(mission, "tracked_agent", mission.agent_radius_m, now_s)
+        self._speed_m_s, self._announces = person.speed_m_s, person.announces
+        self._patience_s = patience_s(rates.control_hz)
+        self._report = SelfReport(rates, "tracked_agent", person.radius_m, now_s)
         self._arrives_s = -math.inf
         self._heeding, self._pace, self._walked_s, self._late_s = heeding, 1.0, now_s, 0.0
         """The pace since the last step, the time of that step, and the time by which advice has put the track off."""

@@ -19,9 +19,10 @@ import math
 from collections.abc import Sequence
 from typing import Final, Literal
 
+from agents.briefing import Rates
 from agents.driver import patience_s
 from agents.hardware.path_follower import STANDING, Leg, PathFollower, Routes, Unreachable
-from agents.mission import Accompanying, Mission, OnDemand, Replay
+from agents.mission import Accompanying, OnDemand, PersonTraits, Replay
 from agents.records import Hindered, LogLine
 from agents.rhythm import EARLY_S
 from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
@@ -56,7 +57,9 @@ class TrackedAgent:
     """Walks from goal to goal. An operator's goal interrupts the behaviour, which resumes afterwards.
 
     Args:
-        mission: rates, speed, radius, rests and manners, and whether it announces.
+        person: has speed, radius, rests and manners, and says whether the person announces.
+        rates: of the reports.
+        seed: decides on the whims.
         free: where its centre can be: the map inflated by its radius.
         routes: geodesics of ``free``.
         routine: source of its own goals.
@@ -69,7 +72,9 @@ class TrackedAgent:
 
     def __init__(
         self,
-        mission: Mission,
+        person: PersonTraits,
+        rates: Rates,
+        seed: int,
         free: Environment,
         routes: Routes,
         routine: Routine,
@@ -77,13 +82,13 @@ class TrackedAgent:
         now_s: float = 0.0,
         heeding: Heeding | None = None,
     ) -> None:
-        self._mission = mission
-        self._announces = mission.announces
-        self._report = SelfReport(mission, "tracked_agent", mission.agent_radius_m, now_s)
+        self._person, self._seed = person, seed
+        self._announces = person.announces
+        self._report = SelfReport(rates, "tracked_agent", person.radius_m, now_s)
         self._free = free
         self._routine, self._passing = routine, passing
         self._follower = self._follow(routes)
-        behaviour = mission.behaviour
+        behaviour = person.behaviour
         self._pause_s, self._idle_until_s = (
             (0.0, 0.0) if isinstance(behaviour, OnDemand | Replay) else (behaviour.pause_s, behaviour.start_after_s)
         )
@@ -95,7 +100,7 @@ class TrackedAgent:
         self._postponed: Point | None = None
         """The operator's goal that it goes on to after it has stepped aside."""
         self._answers: dict[tuple[str, str], GoalReply] = {}
-        self._patience_s = patience_s(mission.control_hz)
+        self._patience_s = patience_s(rates.control_hz)
         self._mode: Mode = "waiting"
         self._thinks_s = -math.inf
         """When it may ask its behaviour for another goal."""
@@ -103,10 +108,10 @@ class TrackedAgent:
         self._leg_ends_s = math.inf
         self._logs: list[Effect] = []
         self._heeding = heeding
-        self._trail = WayCome(routes, mission.agent_speed_m_s)
+        self._trail = WayCome(routes, person.speed_m_s)
         self._held_s = math.inf
         """Since when advice has kept it from its goal."""
-        self._whims = Whims(mission.manners, mission.seed)
+        self._whims = Whims(person.manners, self._seed)
         self._turned_from: Point | None = None
         """The goal that it goes on to after it has walked back on a whim."""
         self._waits = False
@@ -145,15 +150,15 @@ class TrackedAgent:
         goal = self._follower.target
         self._free, self._passing = free, passing
         self._follower = self._follow(routes)
-        self._trail = WayCome(routes, self._mission.agent_speed_m_s)
+        self._trail = WayCome(routes, self._person.speed_m_s)
         if self._mode == "moving" and goal is not None:
             self._go(position, goal, now_s)
 
     def _follow(self, routes: Routes) -> PathFollower:
-        mission = self._mission
-        if mission.manners.strays_m:
-            routes = Straying(routes, self._free, mission.manners.strays_m, mission.seed)
-        return PathFollower(routes, mission.agent_speed_m_s)
+        person = self._person
+        if person.manners.strays_m:
+            routes = Straying(routes, self._free, person.manners.strays_m, self._seed)
+        return PathFollower(routes, person.speed_m_s)
 
     def _answer(self, operator: str, goal: Goal) -> Sequence[Effect]:
         asked = (operator, goal.correlation)
@@ -167,7 +172,7 @@ class TrackedAgent:
             self._ordered = goal.goal
         else:
             reason = (
-                f"the goal {where} is outside the map or closer than {self._mission.agent_radius_m:.2f} m "
+                f"the goal {where} is outside the map or closer than {self._person.radius_m:.2f} m "
                 "to a wall: choose a point in free space"
             )
             reply = GoalReply(correlation=goal.correlation, accepted=False, reason=reason)

@@ -14,7 +14,8 @@ from typing import Final, Protocol
 
 import numpy as np
 
-from agents.mission import Mission
+from agents.briefing import Person, Team
+from agents.radio import Radio
 from agents.rhythm import Rhythm
 from agents.role import Compute, Effect, Event, JobDone, Publish, Woken
 from agents.situation.advice.advice_words import (
@@ -35,7 +36,6 @@ from agents.situation.advice.lost_place import LostPlace
 from agents.situation.advice.pace_choice import ChosenPace, choose_pace, choose_return
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
-from agents.team.routers import known_routers
 from agents.team.standing_orders import StandingOrders
 from agents.team.surroundings import OwnBody
 from agents.tracking.target import Target
@@ -84,19 +84,32 @@ class LatestTarget(Protocol):
         """The person as last worked out; None if neither a track nor a path is known."""
 
 
+class AdviceTables(Protocol):
+    """What is used here of the tables of the present map."""
+
+    @property
+    def nominal_links(self) -> LinkModel:
+        """The links that are expected to carry anything."""
+
+    @property
+    def breaks(self) -> Mapping[str, BreaksAhead]:
+        """What foresees breaks of the chain, for each person."""
+
+
 class Advisor:
     """Decides on the advice for one person while this peer leads.
 
     It needs no wake-ups of its own: every body wakes its mind often.
 
     Args:
-        mission: roster and speeds; of a crew, the view for one person.
-        links: the link model on the map as drawn.
+        team: has the robots and their speed.
+        person: who is advised.
+        radio: has the routers.
+        tables: returns those of the present map.
         allegiance: says whether this peer leads.
         orders: the order in force.
         reports: latest reports of the others.
         tracker: follows the person.
-        breaks: foresees breaks.
         body: this peer's own body, if it is a robot.
         holds: says whether the chain holds; None: unknown.
         is_inside: says whether the person is in the building at a time.
@@ -107,21 +120,27 @@ class Advisor:
 
     def __init__(
         self,
-        mission: Mission,
-        links: LinkModel,
+        team: Team,
+        person: Person,
+        radio: Radio,
+        tables: Callable[[], AdviceTables],
         allegiance: Allegiance,
         orders: StandingOrders,
         reports: LatestReports,
         tracker: LatestTarget,
-        breaks: BreaksAhead,
         body: OwnBody | None,
         holds: Callable[[], bool | None],
         is_inside: Callable[[float], bool] = lambda _: True,
     ) -> None:
-        self._agent, self._is_inside = mission.tracked_agent.name, is_inside
-        self._job = f"{ADVISING} {self._agent}" if mission.crew else ADVISING
-        self._mission, self._links, self._allegiance, self._orders = mission, links, allegiance, orders
-        self._reports, self._tracker, self._breaks, self._body, self._holds = reports, tracker, breaks, body, holds
+        self._team, self._person, self._radio, self._job = team, person, radio, f"{ADVISING} {person.name}"
+        self._tables, self._links, self._allegiance, self._orders = tables, tables().nominal_links, allegiance, orders
+        self._reports, self._tracker, self._body, self._holds, self._is_inside = (
+            reports,
+            tracker,
+            body,
+            holds,
+            is_inside,
+        )
         self._looking, self._given = Rhythm(LOOK_S, 0.0), GivenAdvice()
         self._asked: AdviceRequest | None = None
         """What the job under way was given."""
@@ -133,9 +152,9 @@ class Advisor:
         """The person's direction when they last walked. They still want to go there when an advice has stopped them."""
         self._lost = LostPlace()
 
-    def use_map(self, links: LinkModel, breaks: BreaksAhead) -> None:
-        """Go by another revision of the map."""
-        self._links, self._breaks = links, breaks
+    @property
+    def _breaks(self) -> BreaksAhead:
+        return self._tables().breaks[self._person.name]
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Have the advice chosen when that is due, and give it when that is done."""
@@ -148,10 +167,10 @@ class Advisor:
         return ()
 
     def _look(self, now_s: float) -> Iterable[Effect]:
-        base, person = self._mission.base_station, self._tracker.latest(now_s)
-        if person is None or (self._allegiance.name != base.name and self._reports.state(base.name) is None):
+        base, person = self._team.base, self._tracker.latest(now_s)
+        if person is None or (self._allegiance.name != base and self._reports.state(base) is None):
             return ()  # the person's device then says to wait, and why
-        members, pace = [MemberCourse((base.start,)), *self._courses(now_s)], self._measure_pace(person)
+        members, pace = [MemberCourse((self._team.base_position,)), *self._courses(now_s)], self._measure_pace(person)
         if any(member.speed_m_s for member in members):
             self._moved_s = now_s
         self._is_calm = pace < CRAWLS and now_s > self._moved_s + IDLE_S and self._given.counsel == "go"
@@ -170,7 +189,7 @@ class Advisor:
 
     def _courses(self, now_s: float) -> list[MemberCourse]:
         """How the robots move: as they intend to. In stages they stop and go, so their mean speed of late counts."""
-        states = {robot.name: state for robot in self._mission.robots if (state := self._state_of(robot.name))}
+        states = {robot: state for robot in self._team.robots if (state := self._state_of(robot))}
         self._seen.append((now_s, states))
         (before_s, before), courses = self._seen[0], []
         for name, state in states.items():
@@ -179,7 +198,7 @@ class Advisor:
                 path, speed_m_s = _follow_intention(state, state.driving)
             elif name in before and 0.0 < now_s - before_s < CALM_S:
                 speed_m_s = math.dist(state.position, before[name].position) / (now_s - before_s)
-            drives = len(path) > 1 and speed_m_s > CRAWLS * self._mission.robot_speed_m_s
+            drives = len(path) > 1 and speed_m_s > CRAWLS * self._team.envelope.speed_m_s
             courses.append(MemberCourse(path, speed_m_s) if drives else MemberCourse((state.position,)))
         return courses
 
@@ -189,9 +208,9 @@ class Advisor:
 
     def _measure_pace(self, person: Target) -> float:
         """The share of their speed at which the person is seen to walk. Notes their course."""
-        speed_m_s = self._mission.agent_speed_m_s
+        speed_m_s = self._person.speed_m_s
         if person.track is None:
-            intent = self._reports.intent(self._agent)
+            intent = self._reports.intent(self._person.name)
             return 0.0 if intent is None else math.hypot(*intent.velocity) / speed_m_s
         x, y = person.track.velocities.mean(axis=0).tolist()
         if (measured_m_s := math.hypot(x, y)) >= WALKS * speed_m_s and self._holds():
@@ -199,7 +218,7 @@ class Advisor:
         return measured_m_s / speed_m_s
 
     def _request(self, person: Target, pace: float, members: list[MemberCourse], now_s: float) -> AdviceRequest:
-        given, speed_m_s, track, walked_m = self._given, self._mission.agent_speed_m_s, person.track, 0.0
+        given, speed_m_s, track, walked_m = self._given, self._person.speed_m_s, person.track, 0.0
         lately = given.mean_pace(now_s - SETTLED_S, now_s)
         if track is not None and now_s > track.time_s + 0.01:
             advised = given.mean_pace(track.time_s - REACTS_S, now_s - REACTS_S)
@@ -208,11 +227,12 @@ class Advisor:
             velocities = np.tile(speed_m_s * np.array(self._course), (len(track.places), 1))
             person = replace(person, track=replace(track, velocities=velocities))
         ignores = pace >= STRIDES and lately <= PACES["slow"] and now_s > given.since_s + SETTLED_S
-        links, routers = self._links, tuple(known_routers(self._mission, self._orders.latest).items())
-        self._links = links if routers == links.routers else replace(links, routers=routers)
+        links, routers = self._tables().nominal_links, tuple(self._radio.known_routers(self._orders.latest).items())
+        if self._links.sight is not links.sight or self._links.routers != routers:  # else its tables are kept
+            self._links = links if routers == links.routers else replace(links, routers=routers)
         return AdviceRequest(
             person=person, walked_m=walked_m, pace=1.0 if ignores else given.mean_pace(now_s - REACTS_S, now_s),
-            reacts_s=REACTS_S + LAG_S, robot_speed_m_s=self._mission.robot_speed_m_s, members=members,
+            reacts_s=REACTS_S + LAG_S, robot_speed_m_s=self._team.envelope.speed_m_s, members=members,
             links=self._links,
         )  # fmt: skip
 
@@ -227,7 +247,7 @@ class Advisor:
             has_spare = order is None or any(one.spare for one in order.placements)
             can_follow = can_follow and (has_spare or self._breaks.is_at_frontier(request.position))
             counsel, is_risky = "slow" if can_follow else "wait", True
-        branch = None if self._orders.latest is None else self._orders.latest.branch(self._agent)
+        branch = None if self._orders.latest is None else self._orders.latest.branch(self._person.name)
         scarce = None if branch is None else _SCARCE.get(branch.state)
         if scarce is not None:
             counsel = max(counsel, scarce[0], key=BY_STRICTNESS.index)
@@ -247,14 +267,20 @@ class Advisor:
         way = chosen.way[:64] if counsel == "back" else ()
         valid_for_s = 2.4 * CALM_S if self._is_calm else 4.4 * LOOK_S  # some may be lost
         advice = Advice(
-            epoch=term.epoch, what=counsel, for_s=for_s, way=way, valid_for_s=valid_for_s, text=text, agent=self._agent
+            epoch=term.epoch,
+            what=counsel,
+            for_s=for_s,
+            way=way,
+            valid_for_s=valid_for_s,
+            text=text,
+            agent=self._person.name,
         )
         return (Publish(advice),)
 
     def _order(self) -> DeploymentOrder | None:
         """The person's part of the last order."""
         order = self._orders.latest
-        return None if order is None else order.for_person(self._agent)
+        return None if order is None else order.for_person(self._person.name)
 
     def _can_follow(self) -> bool:
         """Whether the team has robots enough, and no operator holds them."""

@@ -14,6 +14,7 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
+from agents.briefing import Person
 from agents.policies.roadmap import Roadmap
 from agents.tracking.forecast import Forecaster
 from agents.tracking.target import Target
@@ -82,19 +83,19 @@ class BreaksAhead:
     Its answers depend on their arguments alone, so that jobs can ask for them.
 
     Args:
-        roadmap: the person's paths, and the speeds.
-        person: of a crew; empty: the one agent.
+        roadmap: has the persons' shortest paths.
+        person: who is advised.
     """
 
-    def __init__(self, roadmap: Roadmap, person: str = "") -> None:
-        self._roadmap, self._mission = roadmap, roadmap.mission.for_person(person) if person else roadmap.mission
+    def __init__(self, roadmap: Roadmap, person: Person) -> None:
+        self._roadmap, self._person = roadmap, person
 
     def expect_s(self, request: AdviceRequest, strides: Sequence[Stride], head_start_s: float = 0.0) -> list[float]:
         """The expected seconds without contact for each stride, if the robots drive for some time before.
 
         Complexity: O(t k (k + s p)) lines of sight, for t moments, k members, s strides and p paths.
         """
-        speed_m_s, links, reacts_s = self._mission.agent_speed_m_s, request.links, request.reacts_s
+        speed_m_s, links, reacts_s = self._person.speed_m_s, request.links, request.reacts_s
         before_s = request.pace * np.minimum(MOMENTS_S, reacts_s)
         after_s = np.array([one.pace * np.clip(MOMENTS_S - reacts_s, 0.0, one.for_s) for one in strides])
         steps = np.rint((request.walked_m + speed_m_s * (before_s + after_s)) / STEP_M).astype(np.int64)
@@ -118,18 +119,17 @@ class BreaksAhead:
 
     def way_back(self, start: Point, end: Point) -> tuple[Point, ...]:
         """The person's shortest path between the free positions that are nearest to these."""
-        mission = self._mission
-        geodesics = self._roadmap.world.space(mission.agent_radius_m, mission.tracked_agent.start).geodesics
+        geodesics = self._roadmap.world.space(self._person.radius_m, self._person.start).geodesics
         path = geodesics.path(geodesics.nearest(start), geodesics.nearest(end))
         return tuple((x, y) for x, y in path.round(2).tolist())
 
     @cached_property
     def _forecaster(self) -> Forecaster:
-        return Forecaster(self._roadmap.destinations, self._mission.agent_speed_m_s)
+        return Forecaster(self._roadmap.destinations, self._person.speed_m_s)
 
     def _paths(self, person: Target, along_m: Floats) -> tuple[Floats, Floats]:
         """The positions (p, m, 2) at m distances along each likely path, and the chances (p,) of the paths."""
         if person.track is None:
             return walk(np.array(person.announced_path), along_m)[None], np.ones(1)
-        forecast = self._forecaster.of_track(person.track, along_m / self._mission.agent_speed_m_s)
+        forecast = self._forecaster.of_track(person.track, along_m / self._person.speed_m_s)
         return forecast.places, forecast.chances

@@ -11,7 +11,7 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.mission import Mission
+from agents.briefing import Person, Rates, Team
 from agents.records import Advised
 from agents.role import Effect, Event, Heard, Publish, Record
 from agents.situation.advice.advice_words import GIVEN_UP, INTERRUPTED, NEEDED_ELSEWHERE, NO_BASE, OUT_OF_CONTACT, UNLED
@@ -37,20 +37,22 @@ class Device:
     """Shows the person the leader's advice, or its own when none arrives.
 
     Args:
-        mission: the rates, and whether the person is simulated; of a crew, the view for this person.
+        team: names the voters.
+        person: who carries the device.
+        rates: say how often the voters are heard.
         now_s: the present time.
     """
 
     hears = frozenset({"advice", "state", "heartbeat"})
 
-    def __init__(self, mission: Mission, now_s: float) -> None:
+    def __init__(self, team: Team, person: Person, rates: Rates, now_s: float) -> None:
         self.advice = _UNLED
         """What the person should do now."""
-        self._silent_s = max(SILENT_S, 1.4 / max(mission.control_hz, mission.heartbeat_hz))
-        self._beats = not mission.agent_simulated
+        self._silent_s = max(SILENT_S, 1.4 / max(rates.control_hz, rates.heartbeat_hz))
+        self._beats = not person.simulated
         """Whether it shows that this peer is alive. A simulated person does so itself."""
-        self._name, self._voters = mission.tracked_agent.name, frozenset(mission.voters.voters)
-        self._base, self._base_s = mission.base_station.name, now_s
+        self._name, self._voters = person.name, frozenset(team.voters.voters)
+        self._base, self._base_s = team.base, now_s
         """The base station, and when it was last heard."""
         self._given: Advice | None = None
         self._void_s, self._heard_s, self._tells_s = -math.inf, now_s, now_s

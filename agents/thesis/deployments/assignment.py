@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 
 import numpy as np
 
-from agents.policies import constants
+from agents.thesis.deployments.constants import SPARES
 from planning.paths.geodesic import GeodesicMap
 from planning.trees.deployment import identify_robots
 from protocol.messages import Point
@@ -29,7 +29,7 @@ def assign(
 
     Complexity: O(k n²) for k robots and n places, and a search for each robot.
     """
-    chosen = constants.DEPLOYMENTS.spares
+    chosen = SPARES
     names = list(robots)
     costs = np.zeros((len(names), len(places)))
     for row, name in enumerate(names):

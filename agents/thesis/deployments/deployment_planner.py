@@ -64,9 +64,6 @@ REPLACED_M: Final = 0.3
 KEPT_PLANNERS: Final = 4
 """Planners for other routers that are kept."""
 
-MOST_TO_PLAN_ON: Final = constants.DEPLOYMENTS.chain.most_cells
-"""Cells of a map that can be planned on, at most."""
-
 
 class DeploymentPlanner:
     """Plans deployments between a fixed base station and one agent.
@@ -99,7 +96,7 @@ class DeploymentPlanner:
 
     Raises:
         NoChain: the base station is outside the map.
-        TooManyCells: the map has more cells than :data:`MOST_TO_PLAN_ON`.
+        TooManyCells: the map has more cells than the constants allow.
         UnfitSpacing: ``spacing_m`` is no positive distance, or gives too many points.
         ValueError: the map has no room for such robots around the base station.
     """
@@ -144,7 +141,7 @@ class DeploymentPlanner:
         """Says which positions are linked without a router."""
         self.graph = limit_links(self.graph, self.links)
         self._geodesics = self.graph.geodesics
-        apart_m = 2 * (robot_radius_m + margin_m) + constants.DEPLOYMENTS.spares.apart_m
+        apart_m = 2 * (robot_radius_m + margin_m) + constants.DEPLOYMENTS.apart_m
         self._range = partial(
             RangingPlaces, self.links, self._geodesics, apart_m=apart_m, agent_speed_m_s=agent_speed_m_s,
             bound_m=range_bound_m, joined=spares_joined,

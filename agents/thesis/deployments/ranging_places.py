@@ -18,8 +18,8 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from agents.policies import constants
 from agents.policies.whereabouts import Whereabouts
+from agents.thesis.deployments.constants import RANGING
 from estimation.exact_sets.predicted_shares import predict_shares
 from planning.arrays import Bools, Floats
 from planning.links.link_model import LinkModel
@@ -55,7 +55,7 @@ class RangingPlaces:
         joined: bool = False,
         routers: Sequence[Point] = (),
     ) -> None:
-        self._constants = chosen = constants.DEPLOYMENTS.ranging
+        self._constants = chosen = RANGING
         self._links, self._geodesics, self._apart_m = LinkModel.of(environment), geodesics, apart_m
         self._joined, self._routers = joined, routers
         self._ahead_m, self._bound_m = chosen.ahead_s * agent_speed_m_s, bound_m

@@ -6,8 +6,8 @@ from collections.abc import Mapping, Sequence
 
 import numpy as np
 
-from agents.policies import constants
 from agents.policies.whereabouts import Whereabouts
+from agents.thesis.deployments.constants import ROLLOUT
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.links.chain_holds import chain_holds
@@ -37,7 +37,7 @@ class Prospect:
         *,
         routers_see: bool,
     ) -> None:
-        self._constants = constants.DEPLOYMENTS.rollout
+        self._constants = ROLLOUT
         self._environment = environment
         self._routers, self._blind = routers, 0 if routers_see else len(routers)
         step_s = self._constants.step_s
@@ -111,7 +111,7 @@ class Rollout:
         alone: bool = False,
     ) -> None:
         self._alone = alone
-        self._constants = constants.DEPLOYMENTS.rollout
+        self._constants = ROLLOUT
         self._prospect = Prospect(environment, agent, agent_speed_m_s, routers, routers_see=routers_see)
         self._geodesics, self._base, self._robots = geodesics, base, robots
         self._driven_m = self._prospect.times_s * robot_speed_m_s

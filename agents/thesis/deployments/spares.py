@@ -19,9 +19,10 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
-from agents.policies import constants
+from agents.policies.constants import DEPLOYMENTS
 from agents.policies.whereabouts import Whereabouts
 from agents.thesis.deployments.assignment import assign
+from agents.thesis.deployments.constants import SPARES
 from planning.arrays import Floats
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length, walk
@@ -55,12 +56,12 @@ class Waiting:
         most_relays: int,
         speed_ratio: float,
     ) -> None:
-        chosen = constants.DEPLOYMENTS.spares
+        chosen = SPARES
         self._geodesics, self._ranging_places = geodesics, ranging_places
         self._refuges, self._most_relays = refuges, most_relays
         self.pitch_m = max(2 * robot_radius_m + chosen.stand_off_m, 0.5 * chosen.growth_m * (speed_ratio - 1.0))
         """Distance between one robot of the queue and the next, and between the first and the agent."""
-        self.apart_m = 2 * robot_radius_m + chosen.apart_m
+        self.apart_m = 2 * robot_radius_m + DEPLOYMENTS.apart_m
         """Least distance between the places of two robots."""
 
     def places(
@@ -93,7 +94,7 @@ class Waiting:
         late = [
             name
             for rank, name in enumerate(order[:needed])
-            if away_m[name] > max(constants.DEPLOYMENTS.spares.near_m, 2 * rank * self.pitch_m)
+            if away_m[name] > max(SPARES.near_m, 2 * rank * self.pitch_m)
         ]
         joined = dict(
             zip(order, self._ranging_places.are_joined([wishes[name] for name in order], relays), strict=True)

@@ -14,8 +14,9 @@ from collections.abc import Callable
 from functools import lru_cache
 from typing import TypeAlias
 
-from agents.mission import Mission
-from agents.mission_links import planned_reach_m
+from agents.briefing import Briefing, Team
+from agents.mission import Mission, brief
+from agents.radio import Radio
 from agents.team.motion_message import InvalidMotion, to_schedule
 from agents.thesis.stages.team_progress import Precedences
 from agents.wording import describe_place
@@ -36,26 +37,27 @@ REMEMBERED = 64
 """Verdicts that are cached: all robots of a simulation ask about the same motions."""
 
 
-def certificate_judge(mission: Mission, environment: Environment | World) -> Judge:
+def certificate_judge(mission: Mission | Briefing, environment: Environment | World) -> Judge:
     """The judge of a team's motions.
 
     Args:
         mission: roster, radius and speed of the robots.
         environment: the map as drawn, or a revision of it.
     """
-    world = _world_of(mission, environment)
-    sight, slack_m = world.sight(mission.sight_margin_m), SCANNED_SLACK_M * (mission.scanner and world.is_revised)
-    if not all(one.scanner for one in mission.fleet.values()):
+    briefing = brief(mission)
+    team, radio, world = briefing.team, briefing.radio, _world_of(briefing.team, environment)
+    sight, slack_m = world.sight(radio.margin_m), SCANNED_SLACK_M * (team.envelope.scanner and world.is_revised)
+    if not all(one.scanner for one in team.robots.values()):
         slack_m = 0.0
-    door_radii_m = _door_radii_m(mission, world)
+    door_radii_m = _door_radii_m(team, world)
 
     @lru_cache(REMEMBERED)
     def judge(motion: OrderedMotion) -> str:
         for way in motion.ways:
-            if fault := _find_fault(mission, way):
+            if fault := _find_fault(team, radio, way):
                 return fault
-        if mission.base_station.name not in {way.member for way in motion.ways}:
-            return f"{mission.base_station.name} is not in the motion"
+        if team.base not in {way.member for way in motion.ways}:
+            return f"{team.base} is not in the motion"
         asks_nothing = motion.connection == "none" or (motion.connection == "joined" and len(motion.joined) < 2)
         try:
             certificate = certify(
@@ -65,7 +67,7 @@ def certificate_judge(mission: Mission, environment: Environment | World) -> Jud
                 ends=motion.joined if motion.connection == "joined" and not asks_nothing else None,
                 sight=sight,
                 touching=True,
-                max_link_m=planned_reach_m(mission),
+                max_link_m=radio.planned_reach_m,
                 wall_slack_m=[
                     max(slack_m, way.radius_m - door_radii_m.get(way.member, way.radius_m)) for way in motion.ways
                 ],
@@ -75,61 +77,61 @@ def certificate_judge(mission: Mission, environment: Environment | World) -> Jud
         # A lost robot is where it is, whatever a revision has put there.
         lost = {way.member for way in motion.ways if world.is_revised and not way.scheduled and way.radius_m > 0.0}
         # A person may walk where only wheels must not go.
-        exempt = lost | {person.name for person in mission.persons if world.drivable is not None}
+        exempt = lost | {person for person in team.persons if world.drivable is not None}
         faults = (one.text for one in certificate.violations if not (one.kind == "wall" and exempt >= {*one.members}))
         return next(faults, "")
 
     return judge
 
 
-def certified_precedences(mission: Mission, environment: Environment | World) -> Precedences:
+def certified_precedences(mission: Mission | Briefing, environment: Environment | World) -> Precedences:
     """Who has to wait for whom in the team's certified motions.
 
     Args:
         mission: roster and exactness of the robots.
         environment: the map as drawn, or a revision of it.
     """
-    sight = _world_of(mission, environment).sight(mission.sight_margin_m)
+    briefing = brief(mission)
+    radio = briefing.radio
+    sight = _world_of(briefing.team, environment).sight(radio.margin_m)
 
     @lru_cache(REMEMBERED)
     def precedence(motion: OrderedMotion) -> Precedence:
         joined = {"team": tuple(way.member for way in motion.ways), "joined": motion.joined, "none": ()}
-        return Precedence(to_schedule(motion), sight, joined[motion.connection], planned_reach_m(mission))
+        return Precedence(to_schedule(motion), sight, joined[motion.connection], radio.planned_reach_m)
 
     return precedence
 
 
-def _door_radii_m(mission: Mission, world: World) -> dict[str, float]:
+def _door_radii_m(team: Team, world: World) -> dict[str, float]:
     """How near to walls the path of each robot may lead, since it crawls there; empty without door margins."""
-    radii = (world.found and mission.door_radii.scanned) or mission.door_radii
-    robots = mission.robots if radii.sizes else ()
-    return {robot.name: radii.least_m(mission.for_robot(robot.name).clear_radius_m) for robot in robots}
+    radii = (world.found and team.door_radii.scanned) or team.door_radii
+    return {name: radii.least_m(one.clear_radius_m) for name, one in team.robots.items() if radii.sizes}
 
 
-def _world_of(mission: Mission, environment: Environment | World) -> World:
-    return environment if isinstance(environment, World) else World(environment, mission.base_station.start)
+def _world_of(team: Team, environment: Environment | World) -> World:
+    return environment if isinstance(environment, World) else World(environment, team.base_position)
 
 
-def _find_fault(mission: Mission, way: MemberWay) -> str:
+def _find_fault(team: Team, radio: Radio, way: MemberWay) -> str:
     """How the way of one member contradicts the mission; empty if it does not."""
-    router = mission.routers.get(way.member)
+    router = radio.routers.get(way.member)
     if router is not None:
         if way.scheduled or any(place != router for place in way.waypoints):
             return f"{way.member} stands at {describe_place(router)}, but the motion puts it elsewhere"
         return ""
-    entry = next((entry for entry in mission.roster if entry.name == way.member), None)
-    if entry is None:  # a lost robot may be on several pieces of its way, each with a name of its own
+    if way.member not in team.starts:  # a lost robot may be on several pieces of its way, each with a name of its own
         return f"{way.member} is not on the roster" if way.scheduled else ""
-    if entry.role == "tracked_agent":
+    if way.member in team.persons:
         return f"{way.member} is the person, who takes no orders and cannot be scheduled" if way.scheduled else ""
-    if entry.role == "base_station":  # it takes no room, whatever radius the motion gives it
-        if any(place != entry.start for place in way.waypoints):
-            return f"{way.member} stands at {describe_place(entry.start)}, but the motion puts it elsewhere"
+    if way.member == team.base:  # it takes no room, whatever radius the motion gives it
+        if any(place != team.base_position for place in way.waypoints):
+            return f"{way.member} stands at {describe_place(team.base_position)}, but the motion puts it elsewhere"
         return ""
-    own = mission.for_robot(way.member)
+    own = team.robots[way.member]
     if way.radius_m < own.clear_radius_m:
         return f"{way.member} has a radius of {way.radius_m:g} m, less than the mission's {own.clear_radius_m:g} m"
     # A lost robot stands somewhere on its path, so its speed means nothing.
-    if way.scheduled and way.speed_m_s > own.robot_speed_m_s:
-        return f"{way.member} cannot drive at {way.speed_m_s:g} m/s: its limit is {own.robot_speed_m_s:g} m/s"
+    if way.scheduled and way.speed_m_s > own.speed_m_s:
+        return f"{way.member} cannot drive at {way.speed_m_s:g} m/s: its limit is {own.speed_m_s:g} m/s"
     return ""

@@ -12,7 +12,7 @@ from dataclasses import replace
 
 import numpy as np
 
-from agents.mission import Mission
+from agents.briefing import Team
 from agents.team.motion_message import to_motion
 from agents.thesis.stages.certificate_judge import Judge
 from agents.thesis.stages.movement_authority import Onset
@@ -24,50 +24,46 @@ from protocol.messages import OrderedMotion, Point
 
 
 def clear_onset(
-    mission: Mission, geodesics: GeodesicMap, judge: Judge, onset: Onset, lost: Mapping[str, Floats]
+    team: Team, geodesics: GeodesicMap, judge: Judge, onset: Onset, lost: Mapping[str, Floats]
 ) -> tuple[Onset, dict[str, Point]]:
     """The onset after the moves that clear the robots, and those without room, with their places.
 
     Args:
-        mission: names the base station, and says how large and fast the robots are.
+        team: names the base station, and has the robots' size and speed.
         geodesics: has the space of their centres.
         judge: certifies the moves; if it refuses them, who should move has no room.
         onset: where everybody stands.
         lost: lost robot → places where it may be, (m, 2) float, metres.
     """
-    robots = [name for name in onset.places if name != mission.base_station.name]
+    robots = [name for name in onset.places if name != team.base]
     if not robots or onset.kept is not None:
         return onset, {}
     starts = np.array([onset.places[name] for name in robots])
-    clearing = come_clear(geodesics, starts, mission.clear_radius_m, list(lost.values()))
+    clearing = come_clear(geodesics, starts, team.envelope.clear_radius_m, list(lost.values()))
     hemmed_in = {robots[row]: onset.places[robots[row]] for row in clearing.hemmed_in}
     ends = {name: (float(x), float(y)) for name, (x, y) in zip(robots, clearing.places, strict=True)}
     places = {name: ends.get(name, place) for name, place in onset.places.items() if name not in hemmed_in}
     kept = None
     if clearing.moves:
-        kept = _order(mission, onset, places, dict(zip(robots, clearing.pieces(starts), strict=True)))
+        kept = _order(team, onset, places, dict(zip(robots, clearing.pieces(starts), strict=True)))
         if judge(kept):
             refused = {robots[row]: onset.places[robots[row]] for row in clearing.moves}
             others = {name: place for name, place in onset.places.items() if name not in refused}
             obstacles = {name: np.array([place]) for name, place in refused.items()}
-            onset, hemmed_in = clear_onset(
-                mission, geodesics, judge, replace(onset, places=others), {**lost, **obstacles}
-            )
+            onset, hemmed_in = clear_onset(team, geodesics, judge, replace(onset, places=others), {**lost, **obstacles})
             return onset, refused | hemmed_in
     return replace(onset, places=places, kept=kept), hemmed_in
 
 
-def _order(
-    mission: Mission, onset: Onset, members: Collection[str], pieces: Mapping[str, list[Floats]]
-) -> OrderedMotion:
+def _order(team: Team, onset: Onset, members: Collection[str], pieces: Mapping[str, list[Floats]]) -> OrderedMotion:
     """The moves of the robots as a motion, in which the base station stands."""
-    base = mission.base_station.name
+    base = team.base
     stands = [np.array([onset.places[base]])] * len(next(iter(pieces.values())))
     schedule = assemble(
         list(members),
         [pieces.get(name, stands) for name in members],
-        [0.0 if name == base else mission.clear_radius_m for name in members],
-        mission.least_speed_m_s,
+        [0.0 if name == base else team.envelope.clear_radius_m for name in members],
+        team.least_robot_speed_m_s,
     )
     first = onset.first_stage
     return to_motion(

@@ -13,7 +13,7 @@ from typing import Final
 
 import numpy as np
 
-from agents.mission import Mission
+from agents.briefing import Team
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
 from agents.thesis.stages.lost_robots import NOBODY, LostWay
@@ -33,15 +33,15 @@ class EarlierPlans:
     Made when a term begins, before the new leader's first order.
 
     Args:
-        mission: says where robots start, and how fast they are.
+        team: has the robots' starts and their speed.
         reports: latest reports of the others.
         orders: taken before the term.
         now_s: when the term begins.
     """
 
-    def __init__(self, mission: Mission, reports: LatestReports, orders: StandingOrders, now_s: float) -> None:
-        self._starts = {robot.name: robot.start for robot in mission.robots}
-        self._speed_m_s, self._braking_s = FASTER * mission.robot_speed_m_s, mission.braking_s
+    def __init__(self, team: Team, reports: LatestReports, orders: StandingOrders, now_s: float) -> None:
+        self._starts = {robot: team.starts[robot] for robot in team.robots}
+        self._speed_m_s, self._braking_s = FASTER * team.envelope.speed_m_s, team.envelope.braking_s
         self._reports, self._orders, self._began_s = reports, orders, now_s
         self._motions = dict(orders.motions)
 

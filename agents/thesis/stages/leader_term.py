@@ -13,21 +13,29 @@ from typing import Final, Literal
 
 from msgspec import structs
 
-from agents.leading.operator_desk import HOLD
+from agents.briefing import Briefing
+from agents.leading.operator_desk import HOLD, OperatorDesk
 from agents.leading.orders import is_decision
 from agents.leading.planner.result import PlanResult
+from agents.leading.request_maker import RequestMaker
 from agents.leading.term_of_office import PACE_S, TermOfOffice
+from agents.mission import Mission, brief
 from agents.policies.request import PlanRequest
 from agents.records import Advance, Ordered
 from agents.rhythm import EARLY_S
 from agents.role import JobDone, Publish, Record
+from agents.team.allegiance import Allegiance
+from agents.team.latest_reports import LatestReports
+from agents.team.standing_orders import StandingOrders
+from agents.team.surroundings import OwnBody
+from agents.team.topology import TeamTree
 from agents.thesis.stages.dispatcher import Dispatcher
 from agents.thesis.stages.earlier_plans import EarlierPlans
 from agents.thesis.stages.lost_robots import LostRobots
 from agents.thesis.stages.roll_call import RollCall
 from agents.thesis.stages.setbacks import Setbacks
 from agents.wording import describe_hemmed_in
-from protocol.messages import OrderedMotion, Plan, Point
+from protocol.messages import OrderedMotion, Plan, Point, Term
 
 AGAIN_S: Final = 0.2
 """Time between two repetitions of an order while some robots have not answered it."""
@@ -36,13 +44,30 @@ AGAIN_S: Final = 0.2
 class LeaderTerm(TermOfOffice):
     """The term of a leader that releases the stages of certified motions. It takes the arguments of its base."""
 
-    def _begin(self, now_s: float) -> None:
-        mission, base = self._mission, self._mission.base_station
-        robots = [robot.name for robot in mission.robots]
-        self._voters, self._majority = frozenset(mission.voters.voters), mission.voters.majority
-        earlier = EarlierPlans(mission, self._reports, self._standing, now_s)
-        lost = LostRobots(robots, earlier, mission.clear_radius_m, mission.braking_s, now_s)
-        self._dispatcher = Dispatcher(base.name, base.start, lost, self.term.epoch, mission.braking_s)
+    def __init__(
+        self,
+        mission: Mission | Briefing,
+        term: Term,
+        allegiance: Allegiance,
+        tree: TeamTree,
+        orders: StandingOrders,
+        reports: LatestReports,
+        requests: RequestMaker,
+        body: OwnBody | None,
+        desk: OperatorDesk,
+        *,
+        now_s: float,
+        complete_by_s: float,
+    ) -> None:
+        super().__init__(
+            brief(mission), term, allegiance, tree, orders, reports, requests, body, desk, now_s=now_s,
+            complete_by_s=complete_by_s,
+        )  # fmt: skip
+        team, robots, robot = self._team, [*self._team.robots], self._team.envelope
+        self._voters, self._majority = frozenset(team.voters.voters), team.voters.majority
+        earlier = EarlierPlans(team, self._reports, self._standing, now_s)
+        lost = LostRobots(robots, earlier, robot.clear_radius_m, robot.braking_s, now_s)
+        self._dispatcher = Dispatcher(team.base, team.base_position, lost, self.term.epoch, robot.braking_s)
         self._roll = RollCall(robots, self._allegiance.name, self._reports, self._body, self._dispatcher)
         self._order = structs.replace(self._order, motion=None)
         self._proposed: tuple[int, int] | None = None
@@ -203,8 +228,7 @@ class LeaderTerm(TermOfOffice):
         placements = () if self._plan is None else self._plan.placements
         goals = {placement.robot: placement.position for placement in placements}
         places = {robot: goals.get(robot, state.position) for robot, state in self._roll.states.items()}
-        base = self._mission.base_station
-        return self._tree.serves({base.name: base.start, **self._nodes.routers, **places}, now_s)
+        return self._tree.serves({self._team.base: self._team.base_position, **self._nodes.routers, **places}, now_s)
 
     def _may_propose(self, result: PlanResult, now_s: float) -> bool:
         urgent = result.short_moves or self._stands or not self._serves(now_s)
@@ -220,7 +244,7 @@ class LeaderTerm(TermOfOffice):
             self._dispatcher.permit(True)
             self._setbacks.forget(pending.plan.edges)
         elif pending.base_answers and not self._tree.base_answers:
-            self._effects += self._tree.withdraw((self._mission.base_station.name,), now_s)
+            self._effects += self._tree.withdraw((self._team.base,), now_s)
             self._urgent = True
         elif self._proposed != _revision(self._dispatcher.motion) or not self._tree.busy:
             self._effects += self._tree.withdraw((), now_s)

@@ -30,15 +30,15 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 import numpy as np
 from msgspec import structs
 
-from agents.leading.planner.constants import MOTION
-from agents.mission import Mission
-from agents.mission_links import planned_links
+from agents.briefing import Briefing
+from agents.mission import Mission, brief
 from agents.policies.fleet import Fleet, alike
 from agents.policies.whereabouts import Whereabouts
 from agents.team.motion_level import joined_members
 from agents.team.motion_message import put_off, to_motion
 from agents.thesis.deployments.rollout import Haste, Prospect
 from agents.thesis.stages.clear_onset import clear_onset
+from agents.thesis.stages.constants import MOTION
 from agents.thesis.stages.movement_authority import Onset
 from planning.arrays import Floats
 from planning.environment.connectivity import component_labels
@@ -111,25 +111,27 @@ class MotionPlanner:
 
     def __init__(
         self,
-        mission: Mission,
+        mission: Mission | Briefing,
         environment: Environment,
         placements: PlacementGraph,
         judge: Judge,
         map_revision: MapRevision = (0, 0),
         fleet: Fleet | None = None,
     ) -> None:
-        self.fleet = fleet or alike(mission, placements)
-        self._speed_m_s = mission.least_speed_m_s
-        self._mission, self._links = mission, planned_links(mission, environment)
-        self._lag_s = MOTION.lag * mission.braking_s
-        self._stage_s = max(MOTION.stage_s, mission.braking_s)
+        briefing = brief(mission)
+        self._team, self._robot, self._radio = briefing.team, briefing.team.envelope, briefing.radio
+        self.fleet = fleet or alike(self._team, placements)
+        self._speed_m_s = self._team.least_robot_speed_m_s
+        self._links = self._radio.planned_links(environment)
+        self._lag_s = MOTION.lag * self._robot.braking_s
+        self._stage_s = max(MOTION.stage_s, self._robot.braking_s)
         self._placements, self._judge, self._map_revision = placements, judge, map_revision
         self.geodesics = placements.geodesics
-        self.base, self.agent = mission.base_station.name, mission.tracked_agent.name
+        self.base, self.agent = self._team.base, self._team.first_person.name
 
     def clear(self, onset: Onset, lost: Mapping[str, Floats]) -> tuple[Onset, dict[str, Point]]:
         """The onset with all robots clear of each other and of walls, and those that have no room for that."""
-        return clear_onset(self._mission, self.geodesics, self._judge, onset, lost)
+        return clear_onset(self._team, self.geodesics, self._judge, onset, lost)
 
     def find_late(self, onset: Onset) -> dict[str, int]:
         """Robots that have more released stages to drive than others, and how many."""
@@ -179,11 +181,11 @@ class MotionPlanner:
         apart = searches and parted_s == 0.0
         prospect: Haste | Prospect
         if hasty or agent is None:
-            prospect = Haste([onset.places[self.base], *options[0].goals.values()], self._mission.robot_speed_m_s)
+            prospect = Haste([onset.places[self.base], *options[0].goals.values()], self._robot.speed_m_s)
         else:
             prospect = Prospect(
-                links, agent, self._mission.agent_speed_m_s,
-                np.reshape([*links.working_routers.values()], (-1, 2)), routers_see=self._mission.announces,
+                links, agent, self._team.person_speed_m_s,
+                np.reshape([*links.working_routers.values()], (-1, 2)), routers_see=self._team.all_announce,
             )  # fmt: skip
         ways = [self._geodesics_of(onset, option) for option in options]
         driven_s = np.maximum(prospect.times_s - self._lag_s, 0.0)
@@ -229,13 +231,13 @@ class MotionPlanner:
         effort: int,
     ) -> TeamMotion:
         """The motion to an option's goals in which these members stay in one network."""
-        mission, radius_m = self._mission, self._mission.clear_radius_m
+        radius_m = self._robot.clear_radius_m
         standing = _standing_alone(lost, 2.0 * radius_m)
         starts = {self.base: onset.places[self.base], **{name: onset.places[name] for name in option.goals}, **standing}
         goals = {name: _goal(option, name, place) for name, place in starts.items()}
         unscheduled = {name: np.array([place]) for name, place in links.working_routers.items()}
         if agent is not None and self.agent in joined:
-            unscheduled[self.agent] = head(agent.ways[0], MOTION.foresight_s * mission.agent_speed_m_s)
+            unscheduled[self.agent] = head(agent.ways[0], MOTION.foresight_s * self._team.person_speed_m_s)
         return plan_motion(
             links,
             list(starts.values()),
@@ -255,7 +257,7 @@ class MotionPlanner:
 
     def _may_lose_each_other(self, onset: Onset, links: LinkModel) -> bool:
         """Whether radio ends at walls, and the team is one network now."""
-        if self._mission.radio.model == "ideal":
+        if not self._radio.ends_at_walls:
             return False
         sees = links.matrix([*onset.places.values(), *links.working_routers.values()])
         return len(set(component_labels(sees)[: len(onset.places)])) == 1
@@ -277,7 +279,7 @@ class MotionPlanner:
     def _count_conflicts(self, ways: Mapping[str, Floats]) -> int:
         """Number of ordered pairs of robots that conflict on these ways: one stands in the way, or they must pass."""
         own = [way for name, way in ways.items() if name != self.base]
-        apart_m = 2.0 * self._mission.clear_radius_m
+        apart_m = 2.0 * self._robot.clear_radius_m
         starts, goals = (
             np.array([distances(way, [one[end] for one in own]) for way in own]) < apart_m for end in (0, -1)
         )
@@ -290,7 +292,7 @@ class MotionPlanner:
         schedule = shorten(found.schedule, self._stage_s, MOTION.growth)
         new = to_motion(schedule, plan=0, revision=0, first_stage=0, released=-1, connection="none")
         stages = len(new.ways[0].stages)
-        standing = (_standing_somewhere(name, way, self._mission.clear_radius_m, stages) for name, way in lost.items())
+        standing = (_standing_somewhere(name, way, self._robot.clear_radius_m, stages) for name, way in lost.items())
         planned = (way for way in new.ways if way.member not in lost)
         new = structs.replace(new, ways=(*planned, *standing), map_revision=self._map_revision)
         continued = onset.continued(new)

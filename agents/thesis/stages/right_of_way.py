@@ -12,9 +12,9 @@ from dataclasses import replace
 
 import numpy as np
 
+from agents.briefing import Rates
 from agents.driver import patience_s
 from agents.hardware.path_follower import STANDING, Leg, slowed
-from agents.mission import Mission
 from agents.steering.body import SteeredBody
 from agents.steering.hazards import HazardFinder
 from agents.steering.snapshot import SteeredFloor
@@ -26,14 +26,15 @@ class RightOfWay:
     """Slows one robot down for one person.
 
     Args:
-        mission: says how the robot brakes, and how often it decides.
+        body: of this robot.
+        rates: of its commands.
         floor: has the corners round which the person may come.
         hazards: finds from where the person may come.
     """
 
-    def __init__(self, mission: Mission, floor: SteeredFloor, hazards: HazardFinder) -> None:
-        self._floor, self._hazards, self._body = floor, hazards, SteeredBody.of(mission)
-        self._unhindered = replace(self._body, lasts_s=patience_s(mission.control_hz))
+    def __init__(self, body: SteeredBody, rates: Rates, floor: SteeredFloor, hazards: HazardFinder) -> None:
+        self._floor, self._hazards, self._body = floor, hazards, body
+        self._unhindered = replace(self._body, lasts_s=patience_s(rates.control_hz))
         """The body while the person is far away: it then obeys each command for longer."""
         self._told: list[tuple[float, float]] = []
         """The speeds that the body may still have some of, each with the time until which it was told."""

@@ -22,9 +22,10 @@ from typing import Final, Literal, Protocol
 
 from msgspec import structs
 
+from agents.briefing import Briefing
 from agents.driver import patience_s
 from agents.hardware.path_follower import STANDING, Leg
-from agents.mission import Mission
+from agents.mission import Mission, brief
 from agents.records import LogLine
 from agents.rhythm import EARLY_S
 from agents.role import Compute, Effect, Event, Heard, JobDone, Record, Woken
@@ -92,7 +93,7 @@ class Robot:
 
     def __init__(
         self,
-        mission: Mission,
+        mission: Mission | Briefing,
         name: str,
         judge: Judge,
         precedences: Precedences,
@@ -104,6 +105,8 @@ class Robot:
         scan_guard: None = None,  # noqa: ARG002 - programs pass it
         door_pace: None = None,  # noqa: ARG002
     ) -> None:
+        briefing = brief(mission)
+        team, rates, own = briefing.team, briefing.rates, briefing.team.robots[name]
         self.state: State | None = None
         """Its present state, as last reported or ready to be."""
         self.person_at: Point | None = None
@@ -111,23 +114,23 @@ class Robot:
         self._name, self._judge, self._right_of_way = name, judge, right_of_way
         self._allegiance, self._standing, self._others = allegiance, orders, others
         self._map_revision: MapRevision = (0, 0)
-        self._starts = {robot.name: robot.start for robot in mission.robots if robot.name != name}
-        tolerance = BodyTolerance.of(mission)
-        start = mission.entry(name).start
-        self._follower = StageFollower(name, mission.robot_speed_m_s, tolerance, start, precedences)
-        self._way_back = WayBack(name, judge, mission.robot_speed_m_s, tolerance)
-        self._patience_s = patience_s(mission.control_hz)
-        self._apart_m = 2.0 * mission.clear_radius_m
+        self._starts = {robot: team.starts[robot] for robot in team.robots if robot != name}
+        tolerance = BodyTolerance.of(own)
+        start = team.starts[name]
+        self._follower = StageFollower(name, own.speed_m_s, tolerance, start, precedences)
+        self._way_back = WayBack(name, judge, own.speed_m_s, tolerance)
+        self._patience_s = patience_s(rates.control_hz)
+        self._apart_m = 2.0 * own.clear_radius_m
         # A robot that drives reports at each control period, and one report may be missing.
-        self._unheard_m = mission.robot_speed_m_s * (self._patience_s + 2.0 / mission.control_hz) + mission.braking_m
+        self._unheard_m = own.speed_m_s * (self._patience_s + 2.0 / rates.control_hz) + own.braking_m
         """How far a teammate can have got since its last report."""
-        self._inertia = Inertia(mission.braking_s, tolerance)
-        self._retreat_after_s = mission.retreat_after_s
-        silence_s = max(SILENCE_S, SILENT_STATES / mission.control_hz)
-        self._retreat_terms = Terms((mission.base_station.name,), silence_s, others.behind)
+        self._inertia = Inertia(own.braking_s, tolerance)
+        self._retreat_after_s = rates.retreat_after_s
+        silence_s = max(SILENCE_S, SILENT_STATES / rates.control_hz)
+        self._retreat_terms = Terms((team.base,), silence_s, others.behind)
         self._does = ""
         """What it did in its retreat when that was logged last."""
-        self._report = SelfReport(mission, "robot", mission.robot_radius_m, now_s)
+        self._report = SelfReport(rates, "robot", own.radius_m, now_s)
         self._wake_s = now_s
         self._mode: Mode = "waiting"
         self._obeys = False

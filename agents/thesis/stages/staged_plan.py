@@ -3,17 +3,44 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from functools import cached_property
 
+from agents.leading.planner.plausibility import PlausibleRequest, make_plausible
 from agents.leading.planner.result import PlanResult, last_relay, with_sent_robots
-from agents.policies.policy import Situation
+from agents.leading.planner.team_planner import TeamPlanner
+from agents.policies.policy import PlannedPosts, Situation
 from agents.policies.request import PlanRequest
+from agents.thesis.stages.certificate_judge import certificate_judge
 from agents.thesis.stages.exchange import exchange_goals, rename_robots
 from agents.thesis.stages.motion_planner import MotionPlanner, Option
 from planning.links.link_model import LinkModel
 from protocol.messages import Plan, Point
 
 
-def plan_stages(
+class StagedPlanner(TeamPlanner):
+    """A team planner whose result has a certified motion in place of tasks.
+
+    It also leaves out robots that touch something and have no room to come clear.
+    """
+
+    @cached_property
+    def _motions(self) -> MotionPlanner:
+        roadmap = self.roadmap
+        judge = certificate_judge(roadmap.briefing, roadmap.world)
+        return MotionPlanner(roadmap.briefing, roadmap.links.sight, roadmap.graph, judge)
+
+    def prepare(self) -> None:
+        """Build or load all that planning needs."""
+        _ = self._motions, self._policy
+
+    def _make_plausible(self, request: PlanRequest) -> PlausibleRequest:
+        return make_plausible(request, self.roadmap, self._motions.clear)
+
+    def _move(self, situation: Situation, plan: Plan, sent: Mapping[str, Point], posts: PlannedPosts) -> PlanResult:
+        return _plan_stages(self._motions, self._site.base, situation, plan, sent, posts.short_moves)
+
+
+def _plan_stages(
     motions: MotionPlanner, base: Point, situation: Situation, plan: Plan, sent: Mapping[str, Point], short_moves: bool
 ) -> PlanResult:
     """The plan with the motion to it. Robots may exchange their goals for the sake of that motion."""

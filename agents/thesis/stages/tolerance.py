@@ -16,8 +16,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from agents.briefing import RobotTraits
 from agents.hardware.path_follower import ASTRAY_M, PASSED_M
-from agents.mission import Mission
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,9 +32,9 @@ class BodyTolerance:
     """How far a body gets at most before it stands."""
 
     @classmethod
-    def of(cls, mission: Mission) -> BodyTolerance:
+    def of(cls, robot: RobotTraits) -> BodyTolerance:
         """The tolerance of a mission's robots."""
-        return cls(mission.pose_error_m, mission.tracking_error_m, mission.braking_m)
+        return cls(robot.pose_error_m, robot.tracking_error_m, robot.braking_m)
 
     @property
     def exact(self) -> bool:

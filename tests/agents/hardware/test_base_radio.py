@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from agents.driver import Ranged
 from agents.hardware.base_radio import BaseRadio
+from agents.mission import brief
 from tests.missions import make_mission
 
 
@@ -27,7 +28,7 @@ class Radio:
 
 def test_a_radio_that_fails_takes_nothing_along_and_is_named_once() -> None:
     mission = make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)])
-    radio = BaseRadio(mission, "base", Radio)
+    radio = BaseRadio(brief(mission), "base", Radio)
     radio.live_virtually()
     heard, said = {}, []
     for second in range(8):
@@ -49,7 +50,7 @@ def test_a_radio_that_cannot_be_built_is_tried_again() -> None:
             raise problem
         return Radio()
 
-    radio = BaseRadio(mission, "base", build)
+    radio = BaseRadio(brief(mission), "base", build)
     radio.live_virtually()
     said = []
     for second in (0.0, 2.0, 4.0, 6.0):

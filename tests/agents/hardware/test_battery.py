@@ -9,6 +9,7 @@ import pytest
 from agents.driver import Battery
 from agents.hardware.guarded import GuardedDriver
 from agents.hardware.simulated_battery import SimulatedBattery
+from agents.mission import brief
 from agents.ros2.battery_state import battery_of
 from agents.ros2.messages import message
 from agents.simulated.body_places import BodyPlaces
@@ -41,7 +42,7 @@ def says(*answers):
     """A guarded driver that gives these answers, and then none."""
     driver, left = BadDriver("robot1"), list(answers)
     driver.battery = lambda: left.pop(0) if left else None
-    body = GuardedDriver(make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)]), "robot1", lambda: driver)
+    body = GuardedDriver(brief(make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)])), "robot1", lambda: driver)
     body.live_virtually()
     return body
 

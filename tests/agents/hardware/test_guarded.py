@@ -8,11 +8,11 @@ import threading
 import pytest
 from msgspec import structs
 
-from agents.driver import FallibleDriver, Pose, Ranged
+from agents.driver import Driver, FallibleDriver, Pose, Ranged
 from agents.hardware import guarded
 from agents.hardware.checked_answers import RangeCheckpoint, checked_pose
 from agents.hardware.guarded import GuardedDriver
-from agents.mission import Mission
+from agents.mission import Mission, brief
 from agents.records import Mishap
 from tests.agents.hardware import bad_drivers
 from tests.agents.hardware.bad_drivers import BadDriver
@@ -41,7 +41,7 @@ def virtual(mission: Mission, *arguments: object) -> tuple[GuardedDriver, list[B
         built.append(BadDriver("robot1", *arguments))
         return built[0]
 
-    body = GuardedDriver(mission, "robot1", build)
+    body = GuardedDriver(brief(mission), "robot1", build)
     body.live_virtually()
     return body, built
 
@@ -122,7 +122,7 @@ def test_a_driver_may_wait_for_its_first_messages(mission: Mission, problem: typ
                 raise problem("nothing has arrived")
             return Pose(1.0, 2.0)
 
-    body = GuardedDriver(mission, "robot1", lambda: Listening("robot1", ""))
+    body = GuardedDriver(brief(mission), "robot1", lambda: Listening("robot1", ""))
     body.live_virtually()
     said = watch(body, 4.0)
     assert body.lost
@@ -139,7 +139,7 @@ def test_a_driver_that_cannot_be_built_is_tried_again(mission: Mission) -> None:
         builds.append(1)
         return BadDriver("robot1", "__init__" if len(builds) < 3 else "")
 
-    body = GuardedDriver(mission, "robot1", build)
+    body = GuardedDriver(brief(mission), "robot1", build)
     body.live_virtually()
     (_, first), (_, second) = watch(body, 3.9)
     assert first.text == "driver of robot1: __init__() raised OSError: no such port"
@@ -168,11 +168,11 @@ def test_no_more_ranges_pass_than_the_mission_allows(mission: Mission) -> None:
                 Ranged(self.place, 3.0, 0.1, "base"),
             ]
 
-    body = GuardedDriver(mission, "robot1", lambda: Chatterbox("robot1"))
+    body = GuardedDriver(brief(mission), "robot1", lambda: Chatterbox("robot1"))
     body.live_virtually()
     assert not watch(body, 10.0)
     ranges = body.ranges()
-    to_agent = [ranged for ranged in ranges if not ranged.to]
+    to_agent = [ranged for ranged in ranges if ranged.to == "agent"]
     assert mission.ranging.rate_hz * 10.0 - 1 <= len(to_agent) <= mission.ranging.rate_hz * 10.0 + 2
     assert len(ranges) - len(to_agent) == 101
     # what the agent may have walked since the last look is allowed for
@@ -197,7 +197,7 @@ def test_a_driver_that_hangs_holds_up_nobody(mission: Mission, monkeypatch: pyte
     back = threading.Event()
     monkeypatch.setattr(bad_drivers, "FOREVER", back)
     driver = BadDriver("robot1", "hang", 1.0, 2.0)
-    body = GuardedDriver(structs.replace(mission, control_hz=10.0), "robot1", lambda: driver)
+    body = GuardedDriver(brief(structs.replace(mission, control_hz=10.0)), "robot1", lambda: driver)
     mishaps = watch(body, 0.9)
     assert not mishaps
     while body.lost:  # on a busy machine the first look may come late
@@ -230,8 +230,35 @@ def test_in_virtual_time_a_driver_that_hangs_is_given_up(mission: Mission, monke
 def test_in_a_crew_each_range_names_its_person_and_grows_by_that_persons_speed(mission: Mission) -> None:
     (traits,) = mission.person_traits.values()
     crew = {"anna": structs.replace(traits, speed_m_s=1.0), "ben": structs.replace(traits, speed_m_s=2.0)}
-    checkpoint = RangeCheckpoint(structs.replace(mission, crew=crew), "robot1")
+    roster = (
+        mission.base_station,
+        *(structs.replace(mission.tracked_agent, name=name) for name in crew),
+        *mission.robots,
+    )
+    checkpoint = RangeCheckpoint(
+        brief(structs.replace(mission, crew=crew, roster=roster)).team, mission.ranging, "robot1"
+    )
     checkpoint.check([], (1.0, 2.0), 0.0)
     taken, wrong = checkpoint.check([Ranged((1.0, 2.0), 3.0, 0.25, to) for to in ("anna", "ben", "")], (1.0, 2.0), 0.5)
     assert [(one.to, one.bound_m) for one in taken] == [("anna", 0.75), ("ben", 1.25)]
     assert "name the person in `to`: anna, ben" in wrong
+
+
+@pytest.mark.parametrize(("robot", "is_lost"), [("robot1", True), ("robot2", False)])
+def test_in_a_mixed_fleet_a_pose_is_judged_by_that_robots_own_bound(mission: Mission, robot, is_lost) -> None:
+    class Unsure(Driver):
+        def drive(self, way, speed_m_s, valid_for_s) -> None:
+            pass
+
+        def stop(self) -> None:
+            pass
+
+        def pose(self) -> Pose:
+            return Pose(*mission.entry(robot).start, error_m=0.3)
+
+    exact = structs.replace(mission.build_of("robot1"), pose_error_m=0.1)
+    fleet = mission.with_fleet({"robot1": exact, "robot2": structs.replace(exact, pose_error_m=0.5)})
+    body = GuardedDriver(brief(fleet), robot, Unsure)
+    body.live_virtually()
+    watch(body, 2.0)
+    assert body.lost == is_lost

@@ -9,8 +9,7 @@ from pathlib import Path
 import pytest
 
 from agents.hardware.loading import build, check, follows_clock
-from agents.mission import DriverChoice
-from agents.plug_ins import UnfitPlugIn
+from agents.plug_ins import DriverChoice, UnfitPlugIn
 from tests.agents.hardware.bad_drivers import BadDriver
 from tests.places import ROOT
 

@@ -10,7 +10,8 @@ import pytest
 from agents.driver import Battery, Pose, Scan
 from agents.hardware.guarded import GuardedDriver
 from agents.hardware.localising_turn import TURNS_S
-from agents.mission import DriverChoice
+from agents.mission import brief
+from agents.plug_ins import DriverChoice
 from tests.agents.hardware.bad_drivers import BadDriver
 from tests.launcher.simulation.test_operator_orders import Trial
 from tests.missions import make_mission
@@ -60,7 +61,7 @@ class Peer:
         mission = make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)], pose_error_m=0.25, scanner=scanner)
         self.driver, self.now_s, self.log = Unsure("robot1"), 0.0, ""
         vars(self.driver).update(state)
-        self.body = GuardedDriver(mission, "robot1", lambda: self.driver)
+        self.body = GuardedDriver(brief(mission), "robot1", lambda: self.driver)
         self.body.live_virtually()
 
     def run(self, for_s: float) -> None:

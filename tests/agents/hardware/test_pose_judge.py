@@ -11,6 +11,7 @@ from agents.driver import Pose
 from agents.hardware.guarded import GuardedDriver
 from agents.hardware.pose_judge import PoseJudge
 from agents.hardware.scanned import Scanned
+from agents.mission import brief
 from agents.ros2 import laser
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
@@ -47,7 +48,7 @@ class Peer:
             return self.driver
 
         mission = make_mission((0.5, 0.5), (1.0, 0.5), [start], pose_error_m=allowed_m, scanner=True)
-        self.body, self.now_s, self.said, self.scans = GuardedDriver(mission, "robot1", build, plan), 0.0, "", []
+        self.body, self.now_s, self.said, self.scans = GuardedDriver(brief(mission), "robot1", build, plan), 0.0, "", []
         self.body.live_virtually()
         self.worst_m = 0.0
         """The greatest true error while the robot did not count as lost."""

@@ -6,6 +6,7 @@ import pytest
 
 from agents.driver import Driver, Pose, VelocityDriver, WheelLimits
 from agents.hardware.guarded import GuardedDriver
+from agents.mission import brief
 from tests.agents.hardware.test_guarded import watch
 from tests.missions import make_mission
 
@@ -39,7 +40,7 @@ class Wheeled(WithoutWheels):
 
 
 def guarded(driver):
-    body = GuardedDriver(make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)]), "robot1", lambda: driver)
+    body = GuardedDriver(brief(make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)])), "robot1", lambda: driver)
     body.live_virtually()
     return body
 

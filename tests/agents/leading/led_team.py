@@ -7,18 +7,20 @@ from typing import Any
 
 from msgspec import structs
 
-from agents.leading.leadership import PLANNING, PREPARING, Leadership
+from agents.former_classes import BaseStation, Leadership
+from agents.leading.leadership import PLANNING, PREPARING
 from agents.leading.planner.result import PlanResult
 from agents.leading.request_maker import RequestMaker
 from agents.mind import Mind
-from agents.mission import Mission
+from agents.mission import Mission, brief
 from agents.policies.request import PlanRequest
 from agents.records import Connectivity, Decision
 from agents.role import Compute, Effect, Heard, JobDone
-from agents.team.base_station import BaseStation
 from agents.team.latest_reports import LatestReports
 from agents.team.link_watch import LinkWatch
 from agents.thesis.stages.motion_planner import Option, PlannedMotion
+from agents.tracking.attendance import Attendance
+from agents.tracking.crew_tracker import CrewTracker
 from agents.tracking.tracker import AnnouncedTracker
 from planning.environment import Environment
 from planning.world.world import World
@@ -155,18 +157,16 @@ class Team(Life):
         self.allegiance.term = Term(epoch=1, leader="base", incarnation=0)
         collection = LatestReports(self.allegiance, "agent")
         body = BaseStation(mission, corner, self.orders, collection, 0.0)
+        told, world = brief(mission), World(corner, START)
+        trackers = {"agent": AnnouncedTracker("agent", collection, mission.redundancy)}
+        crew = CrewTracker(told.team.persons, trackers, Attendance(told.team.persons, {}, {}, tuple))
         leadership = Leadership(
             mission,
             self.allegiance,
             self.tree,
             self.orders,
             collection,
-            RequestMaker(
-                mission,
-                World(corner, START),
-                AnnouncedTracker(mission, collection),
-                LinkWatch((), collection.neighbours),
-            ),
+            RequestMaker(told.team, told.radio, lambda: world, crew, LinkWatch((), collection.neighbours)),
             self.oracle,
             None,
             None,

@@ -5,13 +5,11 @@ from __future__ import annotations
 from functools import reduce
 
 import pytest
-from msgspec import structs
 
 from agents.leading.operator_desk import instruct
 from agents.mission import OnDemand, PersonTraits
 from agents.tracking.crew_tracker import rank_persons
 from protocol.messages import Instruction
-from tests.missions import make_mission
 
 CREW = {
     name: PersonTraits(behaviour=OnDemand(), radius_m=0.2, speed_m_s=1.0, priority=priority)
@@ -39,5 +37,4 @@ def orders(text):
 def test_orders_stand_until_they_are_taken_back_and_rank_the_persons(given, standing, ranked):
     instructions = reduce(instruct, orders(given), ())
     assert instructions == orders(standing)
-    mission = structs.replace(make_mission((0, 0), (1, 0), [(2, 0)]), crew=CREW)
-    assert rank_persons(mission, instructions) == ranked.split()
+    assert rank_persons(CREW, instructions) == ranked.split()

@@ -8,7 +8,8 @@ import shapely
 
 from agents.driver import DiscDriver
 from agents.hardware.scanned import Scanned
-from agents.mission import PolicyChoice, RangingModel, SimulatedFaults
+from agents.mission import RangingModel, SimulatedFaults
+from agents.plug_ins import PolicyChoice
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from planning.world.start_floor import start_floor
@@ -173,7 +174,7 @@ def test_scanners_find_a_door_that_the_plan_lacks_before_the_person_takes_it():
 @pytest.mark.long
 def test_furniture_does_not_shrink_where_the_person_may_be():
     team = in_ring(box(*DOOR), box(4.0, 0.1, 4.8, 0.7), person=(4.5, 1.3), announces=False).until(3.0)
-    sight = team.tables().agent_sight
+    sight = team.tables().sight_of("agent")
     assert team.shape("obstacle").area > 0.2 and sight.environment is RING
     assert sight.room.contains([(6.03, 1.0), (4.4, 0.4)]).all()
 

@@ -12,13 +12,12 @@ import pytest
 from msgspec import structs
 
 import maps
-from agents.mission import PolicyChoice
 from agents.peer.composition import Casting
-from agents.plug_ins import UnfitPlugIn
+from agents.plug_ins import PolicyChoice, UnfitPlugIn
 from agents.policies import Posts, Site, Situation
+from agents.policies.checked_posts import UnfitPosts, ask_policy
 from agents.policies.convoy import Convoy
 from agents.policies.loading import check_policy
-from agents.policies.policy_planner import PolicyPlanner, UnfitPosts
 from agents.policies.whereabouts import announce
 from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 from agents.thesis.policy import ThesisPolicy
@@ -53,8 +52,7 @@ class Dictated:
 
 
 def plan(policy: object, agent: Point, robots: dict[str, Point] = ROBOTS, before: Plan | None = None) -> Plan:
-    planner = PolicyPlanner(policy, site())  # type: ignore[arg-type]
-    return planner.plan(Situation(announce([agent]), robots, before)).plan
+    return ask_policy(policy, site(), Situation(announce([agent]), robots, before)).plan
 
 
 @pytest.mark.parametrize("policy", [Convoy, ThesisPolicy])

@@ -7,10 +7,10 @@ import math
 import numpy as np
 import pytest
 
-from agents.policies.constants import DEPLOYMENTS
 from agents.policies.reachable_ways import ReachableWays
 from agents.policies.whereabouts import Whereabouts
 from agents.sensing.target_set import TargetSet
+from agents.thesis.deployments.constants import RANGING
 from agents.thesis.deployments.ranging_places import RangingPlaces
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
@@ -18,7 +18,7 @@ from protocol.messages import Point
 
 FIELD = Environment([(0, 0), (20, 0), (20, 12), (0, 12)], name="field")
 BOUND_M = 0.2
-CHOSEN = DEPLOYMENTS.ranging
+CHOSEN = RANGING
 APART_M = 0.5
 FREE = GeodesicMap(FIELD.inflated(0.2))
 RANGING_PLACES = RangingPlaces(FIELD, FREE, apart_m=APART_M, agent_speed_m_s=0.9, bound_m=BOUND_M)

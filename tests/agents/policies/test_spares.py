@@ -9,8 +9,8 @@ from itertools import combinations
 import numpy as np
 import pytest
 
-from agents.policies.constants import DEPLOYMENTS
 from agents.policies.whereabouts import Whereabouts, announce
+from agents.thesis.deployments.constants import SPARES
 from agents.thesis.deployments.ranging_places import RangingPlaces
 from agents.thesis.deployments.spares import Waiting
 from planning.environment import Environment
@@ -78,7 +78,7 @@ def test_one_goes_along_with_an_agent_that_announces_nothing(corner: Environment
     agent = replace(at(AGENT), announced=False)
     places = make_waiting(corner, 1.0, most_relays=len(CHAIN) - 1).places(agent, CHAIN, spares, {})
     assert places["far"] == spares["far"]
-    assert math.dist(places["near"], AGENT) < DEPLOYMENTS.spares.near_m
+    assert math.dist(places["near"], AGENT) < SPARES.near_m
 
 
 def test_where_radio_ends_at_walls_spares_wait_in_sight_of_the_chain(corner: Environment) -> None:
@@ -109,11 +109,9 @@ def test_spares_follow_in_time_and_drive_no_farther_than_the_agent(speed_ratio: 
         spares = places
         away_m = sorted(math.dist(place, (x, y)) for place in spares.values())
         for rank, behind_m in enumerate(away_m):
-            made_up_m = rank * DEPLOYMENTS.spares.growth_m * (speed_ratio - 1.0)
-            queue_m = (
-                2 * rank * (2 * RADIUS_M + DEPLOYMENTS.spares.stand_off_m) + waiting.apart_m
-            )  # places may be taken
-            assert behind_m <= max(DEPLOYMENTS.spares.near_m, made_up_m, queue_m) + 1e-6
+            made_up_m = rank * SPARES.growth_m * (speed_ratio - 1.0)
+            queue_m = 2 * rank * (2 * RADIUS_M + SPARES.stand_off_m) + waiting.apart_m  # places may be taken
+            assert behind_m <= max(SPARES.near_m, made_up_m, queue_m) + 1e-6
     # A hop to a place beside the way is a little longer than the way.
     assert max(driven_m.values()) < 1.2 * length(way)
 

@@ -40,7 +40,7 @@ def test_the_chain_joins_those_whose_places_are_known() -> None:
     assert [color.r for color in drawn["chain", 0].colors[1:3]] == [SEES[True][0], SEES[None][0]]
     sides = [(point.x, point.y) for point in drawn["estimate", 0].points]
     assert sides == [region[0], region[1], region[1], region[2], region[2], region[0]]
-    assert {marker.text for (space, _), marker in drawn.items() if space == "names"} == {"agent", "base", "robot1"}
+    assert {marker.text for (space, _), marker in drawn.items() if space == "names"} == {"person", "base", "robot1"}
     assert all(marker.header.frame_id == "map" and marker.lifetime.sec == 1 for marker in drawn.values())
 
     late = {marker.ns: marker for marker in markers.draw(2.5).markers}

@@ -7,8 +7,7 @@ from typing import Any
 import pytest
 
 from agents.hardware.loading import check
-from agents.mission import DriverChoice
-from agents.plug_ins import UnfitPlugIn
+from agents.plug_ins import DriverChoice, UnfitPlugIn
 from agents.ros2.ros2_driver import Ros2Driver
 
 ROUTER = {"zenoh_router": "tcp/127.0.0.1:7447"}

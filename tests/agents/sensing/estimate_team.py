@@ -10,15 +10,15 @@ from types import SimpleNamespace
 from msgspec import structs
 
 from agents.driver import DiscDriver
+from agents.former_classes import Ranger, SharedEstimate
 from agents.mind import Mind
 from agents.mission import Mission, OnDemand, RangingModel, RosterEntry
 from agents.records import AnyRecord, Estimate
 from agents.rhythm import Rhythm
 from agents.role import Drive, Effect, Event, Role, Woken
 from agents.sensing.range_batches import BREATH_S
-from agents.sensing.ranging import Ranger, Transponder
-from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
+from agents.simulated.transponder import Transponder
 from launcher.rules.set_rules import may_be_at
 from launcher.scenario_file.fault_timetable import Fault, Timetable
 from launcher.simulation import SimulatedTeam

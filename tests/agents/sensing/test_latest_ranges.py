@@ -3,15 +3,16 @@
 import pytest
 from msgspec import structs
 
+from agents.former_classes import SharedEstimate
 from agents.hardware.path_follower import Leg
-from agents.sensing.shared_estimate import SharedEstimate
+from agents.mission import brief
 from agents.sensing.sighted_set import AgentSight
-from agents.steering.hazards import HazardFinder
 from agents.thesis.stages.right_of_way import RightOfWay
 from estimation.measurements.learned_bounds import LATE_M
 from planning.environment import Environment
 from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, CORNER, make_mission, settle
 from tests.agents.thesis.stages.floors import floor_of
+from tests.missions import hazard_finder, steered_body
 
 
 @pytest.mark.parametrize(("needs_sight", "least_m"), [(True, 1.9), (False, 1.9 - LATE_M)])
@@ -36,7 +37,10 @@ def test_neither_an_outlier_nor_a_late_answer_lets_a_robot_drive_into_the_agent(
     sight = AgentSight(hall, hall.inflated(AGENT_RADIUS_M), 0.15, mission.ranging, 1.0)
     for start_m in (5.0, 5.15, 5.3, 5.45):
         estimate, x, agent_x, speed_m_s, asked = SharedEstimate(mission, "base", 0, sight), 2.0, start_m, 0.0, []
-        rule, wrong_m = RightOfWay(mission, floor_of(hall), HazardFinder(mission, estimate, None)), outlier_m
+        rule, wrong_m = (
+            RightOfWay(steered_body(mission), brief(mission).rates, floor_of(hall), hazard_finder(mission, estimate)),
+            outlier_m,
+        )
         for step in range(80):
             now_s, is_near = 0.05 * step, agent_x - x < 1.3
             if step % 5 == 0:

@@ -11,13 +11,13 @@ import numpy as np
 import pytest
 
 from agents.driver import Ranged
-from agents.mission import RangingModel
+from agents.former_classes import Ranger, SharedEstimate
+from agents.mission import RangingModel, brief
 from agents.role import Heard, Publish, Woken
 from agents.sensing.radio_checks import RadioChecks
 from agents.sensing.radio_message import checks_of, checks_to_wire, radios_of, radios_to_wire
-from agents.sensing.ranging import Ranger, Transponder
-from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight, SightedSet
+from agents.simulated.transponder import Transponder
 from estimation.exact_sets.tight_set import TightSet
 from estimation.measurements.common_error import CommonError, Correction, Middle
 from estimation.measurements.learned_bounds import AnchoredRange, Check, LearnedBounds
@@ -44,6 +44,11 @@ bound_m = 0.3
 """
 
 
+def checks_on(mission, floor, state_of):
+    told = brief(mission)
+    return RadioChecks(told.team, told.ranging, told.radio, "robot1", lambda: floor, state_of)
+
+
 def state_of(robot: str) -> State | None:
     """Base station and second robot stand, the third one drives, and nobody else is there."""
     places: dict[str, tuple[Point, Point]] = {
@@ -57,7 +62,7 @@ def state_of(robot: str) -> State | None:
 
 def test_checks_are_ranges_to_those_that_stand_in_sight() -> None:
     mission = make_mission(1)
-    checks = RadioChecks(mission, "robot1", CORNER, state_of)
+    checks = checks_on(mission, CORNER, state_of)
     place = (8.0, 1.0)  # sees the base station, and not round the corner
     radio, members = Transponder(mission, CORNER, "robot1"), [checks.next_member() for _ in range(20)]
     measured = [checks.judge(other, place, radio.read_m("robot1", place, there)) for other, there in members]
@@ -78,10 +83,10 @@ def test_ranges_through_unexplored_space_are_no_checks_and_the_radio_answers_thr
     middle = [(2.0, 2.0), (2.0, 7.0), (6.0, 7.0), (6.0, 2.0)]
     scanned = Environment(hall, [middle], unwalled=Environment(hall))
     mission = make_mission(1)
-    checks = RadioChecks(mission, "robot1", scanned, state_of)
+    checks = checks_on(mission, scanned, state_of)
     assert checks.judge("base", (8.0, 6.0), 8.6) is None
     assert checks.judge("base", (8.0, 1.0), 7.1) == Check(7.1, 7.0)
-    hidden = RadioChecks(mission, "robot1", Environment(hall, [middle]), state_of).judge("base", (8.0, 6.0), 8.6)
+    hidden = checks_on(mission, Environment(hall, [middle]), state_of).judge("base", (8.0, 6.0), 8.6)
     assert hidden is not None and hidden.hidden, "without unexplored space the middle is a wall"
     for environment, answers in ((scanned, 1), (Environment(hall, [middle]), 0)):
         radio = Transponder(mission, environment)
@@ -129,7 +134,7 @@ def test_robots_that_pass_the_mirror_image_of_the_agent_learn_no_bias_of_an_hone
 def test_a_body_with_a_radio_of_its_own_is_judged_by_that_one() -> None:
     mission = make_mission(1)
     estimate = SharedEstimate(mission, "robot1", 0, LightCasting(mission).sight)
-    part = Ranger(mission, "robot1", estimate, RadioChecks(mission, "robot1", CORNER, state_of))
+    part = Ranger(mission, "robot1", estimate, checks_on(mission, CORNER, state_of))
     list(part.handle(Woken((8.0, 1.0)), 1.0))
     assert not list(part.handle(Ranged((8.0, 1.0), 7.3, 0.2, "base"), 1.1))
     (shared,) = part.handle(Ranged((8.0, 1.0), 5.0, 0.2), 1.2)

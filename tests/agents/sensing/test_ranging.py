@@ -11,12 +11,13 @@ from hypothesis import strategies as st
 from msgspec import structs
 
 from agents.driver import DiscDriver, Ranged
+from agents.former_classes import Ranger, SharedEstimate
 from agents.mind import Mind
-from agents.mission import SimulatedFaults
+from agents.mission import SimulatedFaults, brief
 from agents.peer.shell import PeerShell
 from agents.role import Effect, Heard, Publish, Woken
-from agents.sensing.ranging import LATE_S, MOST_OPEN, Ranger, Transponder
-from agents.sensing.shared_estimate import SharedEstimate
+from agents.sensing.ranging import LATE_S, MOST_OPEN
+from agents.simulated.transponder import Transponder
 from protocol.keys import Address
 from protocol.messages import AnyBody, Envelope, Point, RangeReply, RangeRequest, Ranges, decode, kind_of
 from tests.agents.sensing.estimate_team import CORNER, LightCasting, make_mission
@@ -124,8 +125,9 @@ def test_a_known_bias_and_scale_are_taken_out_of_ranges() -> None:
     assert abs(read_m - 6.0) <= bound_m + 1e-12
     assert ranging.corrected("base", 6.1, 0.2) == (6.1, 0.2)
     of_agent = structs.replace(ranging, bias_m={"robot1": 0.5, "agent": 0.25})
-    assert of_agent.corrected("base", 6.25, 0.2) == (6.0, 0.2)
-    assert of_agent.corrected("base", 6.25, 0.2, to_agent=False) == (6.25, 0.2), "the agent's radio is in no check"
+    person = brief(structs.replace(MISSION, ranging=of_agent)).team.first_person
+    assert of_agent.corrected("base", 6.25, 0.2, person.range_bias_m) == (6.0, 0.2)
+    assert of_agent.corrected("base", 6.25, 0.2) == (6.25, 0.2), "the agent's radio is in no check"
 
 
 @pytest.mark.parametrize("round_trip_s", [0.0, 0.004, 0.1, 0.29])

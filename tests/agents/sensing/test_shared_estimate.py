@@ -5,10 +5,11 @@ from __future__ import annotations
 import pytest
 from msgspec import structs
 
+from agents.former_classes import SharedEstimate
 from agents.role import Heard, Publish, Woken
 from agents.sensing import shared_estimate
 from agents.sensing.range_message import MOST_RANGES, MOST_SOURCES
-from agents.sensing.shared_estimate import REPEATED, SharedEstimate
+from agents.sensing.shared_estimate import REPEATED
 from launcher.rules.set_rules import may_be_at
 from launcher.scenario_file.fault_timetable import Clock, Cut, Delay, Duplicate, Fault, Kill, Loss, Partition, Pause
 from protocol.keys import Address

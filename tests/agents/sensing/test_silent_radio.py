@@ -8,7 +8,8 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.sensing.shared_estimate import SharedEstimate
+from agents.former_classes import SharedEstimate
+from agents.mission import brief
 from agents.sensing.sighted_set import AgentSight
 from agents.sensing.silent_radio import FAILED_S, SilentRadio
 from planning.environment.visible_region import visible_region
@@ -31,7 +32,10 @@ def ranged_at(
     for step in range(13):
         list(estimate.measured(BASE, math.dist(BASE, agent), 0.1, 0.25 * step))
         settle(estimate, 0.25 * step)
-    return estimate, SilentRadio(mission, "robot1", sight, estimate, lambda _: seen_from)
+    told = brief(mission)
+    return estimate, SilentRadio(
+        told.ranging, told.radio, "robot1", lambda: sight.hidden, estimate, lambda _: seen_from
+    )
 
 
 @pytest.mark.parametrize("simulated", [True, False])

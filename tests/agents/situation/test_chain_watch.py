@@ -8,6 +8,7 @@ from agents.situation.concerns import chain_concerns
 from agents.situation.situation_words import describe_chain
 from agents.team.link_watch import LinkWatch
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from protocol.messages import Authority, DeploymentOrder, Placement, Point, Warrant
 
 HALL = Environment([(0, 0), (20, 0), (20, 4), (0, 4)], name="hall")
@@ -19,7 +20,7 @@ AGENT = (17.0, 1.0)
 def watch(hears: dict[str, frozenset[str]], places: dict[str, Point]) -> ChainWatch:
     """The agent hides from the base station."""
     names = ("base", "robot1", "robot2", "agent")
-    chain = ChainWatch(HALL, "base", "agent", LinkWatch(names, hears.get))
+    chain = ChainWatch(lambda: LinkModel(HALL), "base", "agent", LinkWatch(names, hears.get))
     for look in range(16):
         chain.look(EDGES, places, lambda name, _: name != "base", 0.25 * look, AGENT)
     return chain

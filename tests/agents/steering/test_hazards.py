@@ -9,39 +9,38 @@ import shapely
 
 from agents.sensing.latest_ranges import read_receding
 from agents.sensing.shared_estimate import SharedEstimate
-from agents.steering.body import SteeredBody
-from agents.steering.hazards import HazardFinder
 from estimation.measurements.learned_bounds import LearnedBounds
 from estimation.measurements.range_log import TimedRange
 from launcher.scenario_file.preparation import prepare
 from planning.environment import Environment
 from planning.paths.corner_paths import list_corners
 from tests.campaigns.manoeuvres import write_manoeuvre
+from tests.missions import hazard_finder, steered_body
 
 
 @pytest.mark.parametrize("bound_m", [0.1, 0.3, 1.2])
 @pytest.mark.parametrize("last_m", [0.4, 1.0, 1.6])
 def test_a_person_who_walks_at_a_robot_is_no_nearer_than_its_hazards(tmp_path, bound_m, last_m):
     """With a wide bound the robot stands within the feasible set, whose outline is then all far away."""
-    mission = prepare(write_manoeuvre("corner", 2.0, 0.0, tmp_path), lambda _: None).mission.for_robot("robot1")
+    mission = prepare(write_manoeuvre("corner", 2.0, 0.0, tmp_path), lambda _: None).mission
     own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), last_m + 1.3 * 0.25 * (2 - k), bound_m) for k in range(3)]
     ring = shapely.Point(0, 0).buffer(last_m + bound_m) - shapely.Point(0, 0).buffer(last_m - bound_m)
     radios = LearnedBounds(bound_m)
     estimate = SimpleNamespace(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
     estimate.where = lambda _: (SimpleNamespace(shape=ring, is_near=lambda *_: True), 0.5)
-    hazards = HazardFinder(mission, estimate, None).find((0.0, 0.0), SteeredBody.of(mission), None, 0.5)
+    hazards = hazard_finder(mission, estimate).find((0.0, 0.0), steered_body(mission), None, 0.5)
     assert np.hypot(*hazards[:, :2].T).min() <= last_m
     assert hazards[:, 4].max() == pytest.approx(-1.3)
 
 
 def test_a_robot_that_has_seen_the_person_leave_from_afar_does_not_creep_up_to_the_corner(tmp_path):
     ready = prepare(write_manoeuvre("corner", 2.0, 0.0, tmp_path), lambda _: None)
-    mission, radios = ready.mission.for_robot("robot1"), LearnedBounds(0.1)
+    mission, radios = ready.mission, LearnedBounds(0.1)
     own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), 4.0 + 1.3 * 0.25 * k, 0.1) for k in range(3)]
     estimate = Mock(SharedEstimate, own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
     room = Environment([(-1, -1), (6, -1), (6, 6), (4, 6), (4, 1), (-1, 1)])
-    floor, body = SimpleNamespace(possible=room, corners=list_corners(room)), SteeredBody.of(mission)
-    finder, behind = HazardFinder(mission, estimate, None), shapely.box(4.0, 1.0, 6.0, 6.0)
+    floor, body = SimpleNamespace(possible=room, corners=list_corners(room)), steered_body(mission)
+    finder, behind = hazard_finder(mission, estimate), shapely.box(4.0, 1.0, 6.0, 6.0)
     estimate.where = lambda _: (SimpleNamespace(shape=behind, is_near=lambda _, at: at[0] > 2.0), 0.5)
     assert finder.find((0.0, 0.0), body, floor, 0.5) is None
     assert (finder.find((2.5, 0.0), body, floor, 2.2)[:, 5] == 0.0).all(), "the person is taken to stand there"

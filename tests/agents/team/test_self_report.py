@@ -9,6 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from msgspec import structs
 
+from agents.mission import brief
 from agents.role import Publish
 from agents.team.self_report import SelfReport
 from protocol.messages import AnyBody, Heartbeat, State
@@ -22,7 +23,9 @@ def said(
     control_hz: float, heartbeat_hz: float, *, silent: bool, urgent_s: float = -1.0
 ) -> list[tuple[float, AnyBody]]:
     """What is said in ten seconds, and when; ``urgent_s``: when there is more to say than the rhythm asks for."""
-    report = SelfReport(structs.replace(mission(), control_hz=control_hz, heartbeat_hz=heartbeat_hz), "robot", 0.2, 0.0)
+    report = SelfReport(
+        brief(structs.replace(mission(), control_hz=control_hz, heartbeat_hz=heartbeat_hz)).rates, "robot", 0.2, 0.0
+    )
     words: list[tuple[float, AnyBody]] = []
     now_s = 0.0
     while now_s <= 10.0:

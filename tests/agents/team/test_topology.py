@@ -7,13 +7,14 @@ from typing import Any
 import pytest
 from msgspec import structs
 
+from agents.former_classes import TeamTree
 from agents.leading.orders import first_order
 from agents.mission import Mission
 from agents.records import LogLine, TopologyChange
 from agents.role import Compute, Heard, JobDone, Publish, Record, Woken
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
-from agents.team.topology import FORESEEING, JUDGING, TeamTree
+from agents.team.topology import FORESEEING, JUDGING
 from planning.environment import Environment
 from protocol.election.membership import Presence
 from protocol.keys import Address

@@ -8,9 +8,9 @@ from dataclasses import replace
 from typing import Any
 
 from agents.mission import RangingModel
-from agents.sensing.ranging import Transponder
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import SightedSet
+from agents.simulated.transponder import Transponder
 from estimation.measurements.shared_ranges import SharedRanges
 from tests.faults.mutants.registry import Patch, mutant
 

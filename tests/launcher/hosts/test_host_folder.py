@@ -11,7 +11,7 @@ import msgspec
 import pytest
 
 from agents.hardware.loading import load
-from agents.mission import DriverChoice, PolicyChoice
+from agents.plug_ins import DriverChoice, PolicyChoice
 from agents.policies.loading import check_policy
 from launcher.hosts.host_folder import (
     check_keys,

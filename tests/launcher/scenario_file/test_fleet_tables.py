@@ -3,6 +3,7 @@
 import pytest
 from msgspec import structs
 
+from agents.mission import brief
 from agents.thesis.stages.certificate_judge import certificate_judge
 from launcher.scenario_file.fleet_reach import describe_reach
 from launcher.scenario_file.preparation import prepare
@@ -44,12 +45,12 @@ def mixed(tmp_path_factory):
 
 def test_each_robot_has_its_own_values_and_the_mission_has_bounds_for_all(mixed):
     mission = mixed.mission
-    views = [mission.for_robot(f"robot{number}") for number in (1, 2, 3)]
-    assert [(own.robot_speed_m_s, own.clear_radius_m, own.ranges, own.ranging.bound_m) for own in views] == [
+    team = brief(mission).team
+    assert [(own.speed_m_s, own.clear_radius_m, own.ranges, own.range_bound_m) for own in team.robots.values()] == [
         (1.5, 0.2, True, 0.2), (0.4, 0.5, False, 0.2), (1.5, 0.45, True, 0.5),
     ]  # fmt: skip
     assert (mission.robot_speed_m_s, mission.robot_radius_m, mission.margin_m) == (1.5, 0.5, 0.25)
-    assert views[0].sight_margin_m == 0.25 and views[0].for_robot("base") == mission
+    assert (team.envelope.speed_m_s, team.envelope.clear_radius_m) == (1.5, 0.75)
 
 
 def test_check_blames_the_radius_of_one_robot_and_the_margin_of_another(mixed):

@@ -8,7 +8,8 @@ import pytest
 from msgspec import structs
 from typer.testing import CliRunner
 
-from agents.mission import DriverChoice, Mission
+from agents.mission import Mission
+from agents.plug_ins import DriverChoice
 from launcher.cli import app
 from launcher.commands.doctor import check_scenario
 from launcher.scenario_file.keys import with_keys

@@ -78,9 +78,20 @@ def test_a_stored_run_keeps_the_speed_with_which_it_ran(tmp_path):
         (f'{ANNA}stays_with = "ben"\n{BEN}stays_with = "anna"\n', "leads in a circle"),
         (f"{ANNA}enters_s = 5\nleaves_s = 5\n", "make leaves_s later"),
         ("[agent]\nstart = [4, 10]\npriority = 1\n", "for the persons of a crew"),
-        (f'{ANNA}{BEN}[planning]\npolicy = "convoy"\n', "plans for one person"),
     ],
 )
 def test_a_fault_is_one_sentence_with_place_and_remedy(tmp_path, text, says):
     with pytest.raises(ScenarioFault, match=says):
         read(tmp_path, text)
+
+
+def test_a_policy_plans_for_a_crew_only_if_it_says_that_it_can(tmp_path):
+    file = tmp_path / "crew.toml"
+    file.write_text(f'{HEAD}{ANNA}{BEN}[planning]\npolicy = "convoy"\n')
+    with pytest.raises(ScenarioFault, match="plans for one person"):
+        prepare(file, lambda _: None)
+    (tmp_path / "heir.py").write_text(
+        "from agents.policies.foresight.foresight import Foresight\nclass Heir(Foresight):\n    pass\n"
+    )
+    file.write_text(f'{HEAD}{ANNA}{BEN}[planning]\npolicy = "heir:Heir"\n')
+    assert prepare(file, lambda _: None).casting.roadmap.abilities.crews

@@ -11,7 +11,7 @@ import numpy as np
 import pytest
 from typer.testing import CliRunner
 
-from agents.leading.planner import planners
+from agents.leading.planner import team_planner
 from agents.peer.composition import Casting
 from agents.policies import roadmap
 from launcher.cli import app
@@ -41,11 +41,11 @@ def test_missions_of_several_seeds_share_one_check_and_all_that_it_builds(monkey
     count(scenario, "timetable_of")
     count(preparation, "checked")
     count(Casting, "__init__")
-    count(planners, "_build")
+    count(team_planner, "build_policy")
     count(roadmap, "spread")
     done = CliRunner().invoke(app, ["simulate", "room1", "--duration", "1", "--seeds", "3"])
     assert done.exit_code == 0, done.output
-    assert calls == dict.fromkeys(["timetable_of", "checked", "__init__", "_build", "spread"], 1)
+    assert calls == dict.fromkeys(["timetable_of", "checked", "__init__", "build_policy", "spread"], 1)
 
 
 @pytest.mark.long

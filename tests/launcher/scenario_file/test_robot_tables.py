@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from msgspec import structs
 
-from agents.mission import DriverChoice
+from agents.plug_ins import DriverChoice
 from launcher.scenario_file.drivers import check_virtual, checked_drivers
 from launcher.scenario_file.robot_tables import braking
 from launcher.scenario_file.scenario import ScenarioFault, read_scenario

@@ -7,8 +7,8 @@ from functools import cache
 import numpy as np
 from msgspec import structs
 
-from agents.mission import DriverChoice
 from agents.peer.composition import Casting
+from agents.plug_ins import DriverChoice
 from launcher.review.referee import judge
 from launcher.review.report import measure
 from launcher.scenario_file.preparation import Preparation, prepare

@@ -10,8 +10,9 @@ import pytest
 import shapely
 
 from agents.driver import ClockedDriver, Pose, Ranged
-from agents.mission import DriverChoice, RangingModel, Replay
+from agents.mission import RangingModel, Replay
 from agents.peer.composition import Casting
+from agents.plug_ins import DriverChoice
 from launcher.simulation import simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel

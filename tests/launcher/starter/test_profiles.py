@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from agents.mission import brief
 from agents.policies.roadmap import Roadmap
 from launcher.scenario_file.ground import Ground
 from launcher.scenario_file.preparation import make_mission, prepare
@@ -31,7 +32,7 @@ def test_a_robots_keys_go_before_its_profile_and_that_before_the_teams() -> None
         '[robots.robot3]\nprofile = "turtlebot4"\nspeed_m_s = 0.46\n'
     )
     mission = make_mission(scenario, ((1.0, 1.0), (2.0, 1.0), (3.0, 1.0)), None, {}, None)
-    robots = [mission.for_robot(f"robot{number}") for number in (1, 2, 3)]
+    robots = [mission.build_of(f"robot{number}") for number in (1, 2, 3)]
     sizes = [(one.robot_radius_m, one.robot_speed_m_s) for one in robots]
     assert sizes == [
         (0.334, 1.2),
@@ -73,7 +74,7 @@ def test_robots_pass_the_doors_that_the_manual_names_and_no_narrower_ones() -> N
             assert scenario.door_width_m == pytest.approx(door_m, abs=0.005)
             mission = make_mission(scenario, ((2.0, -1.0), (3.0, -1.0), (4.0, -1.0)), None, {}, None)
             for more_m in (-0.01, 0.01):
-                free = Roadmap(mission, World(offices(door_m + more_m, rooms=1), (1.0, -1.0))).graph.free
+                free = Roadmap(brief(mission), World(offices(door_m + more_m, rooms=1), (1.0, -1.0))).graph.free
                 assert free.contains([(3.0, 3.0)])[0] == (more_m > 0.0)
 
 

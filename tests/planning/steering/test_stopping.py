@@ -8,7 +8,7 @@ import shapely
 
 from agents.hardware.differential import DifferentialDriver
 from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, TICK_S
-from agents.steering.body import CommandLog, SteeredBody
+from agents.steering.body import CommandLog
 from planning.steering.rollouts import PERSON_M_S2
 from planning.steering.stopping import (
     POINTS,
@@ -21,9 +21,9 @@ from planning.steering.stopping import (
     stop_on_wheels,
 )
 from tests.agents.mapping.mapped_team import WHEELS
-from tests.missions import make_mission
+from tests.missions import make_mission, steered_body
 
-BODY = SteeredBody.of(make_mission((0, 0), (1, 0), [(2, 0)], **WHEELS), DifferentialDriver.wheel_limits)
+BODY = steered_body(make_mission((0, 0), (1, 0), [(2, 0)], **WHEELS), DifferentialDriver.wheel_limits)
 
 
 def places_until(driver, from_s, until_s):

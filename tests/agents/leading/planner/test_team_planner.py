@@ -7,8 +7,10 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.mission import PolicyChoice
+from agents.leading.planner.team_planner import planner_for
 from agents.peer.composition import Casting
+from agents.plug_ins import PolicyChoice
+from agents.policies.roadmap import Roadmap
 from agents.sensing.target_set import TargetSet
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
@@ -32,7 +34,7 @@ def team(request):
 
 
 def plan(team, onset, *target, **fields):
-    return team.voters.planners.plan(make_request(team, onset, *target, **fields))
+    return team.team_planner().plan(make_request(team, onset, *target, **fields))
 
 
 def test_what_leads_to_the_goals_is_not_planned_again(team):
@@ -116,22 +118,15 @@ def test_goals_keep_apart_from_each_other_and_from_the_lost(team):
             assert np.hypot(one[0] - other[0], one[1] - other[1]) > 0.4
 
 
-def test_a_request_with_another_world_is_planned_on_that_one(team):
+def test_the_planner_of_a_revised_world_plans_on_that_one(team):
     """The room above has got a wall with a door at its right, so that only positions there see into it."""
     outline = [(0, 0), (20, 0), (20, 4), (12, 4), (12, 12), (8, 12), (8, 4.2), (11, 4.2), (11, 4), (0, 4)]
     world = World(Environment(outline), BASE, revision=(1, 1))
     request = make_request(team, stand(BASE, robot1=(10.0, 1.0)), ROOM, links={"sight": world.free})
-    result = team.voters.planners.plan(replace(request, world=world))
+    result = planner_for(Roadmap(team.roadmap.briefing, world)).plan(replace(request, world=world))
     (relay,) = result.plan.relays
     assert result.plan.serves and world.free.line_of_sight(relay.position, ROOM[0])
     assert not world.free.line_of_sight((10.0, 1.0), ROOM[0])
-
-
-def test_a_request_with_a_slower_robot_gets_a_motion_that_it_can_drive(team):
-    request = make_request(team, stand(BASE, robot1=(7.0, 1.0)), ROOM)
-    slow = structs.replace(request.robots["robot1"], speed_m_s=0.25)
-    motion = team.voters.planners.plan(replace(request, robots={**request.robots, "robot1": slow})).motion.motion
-    assert [way.speed_m_s for way in motion.ways if way.member == "robot1"] == [0.25]
 
 
 def test_the_own_planner_stands_behind_the_same_seam_as_any_policy():

@@ -7,11 +7,11 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.mission import Scripted
+from agents.mission import Scripted, brief
 from agents.peer.composition import Casting
 from agents.policies.foresight import cost_terms
 from agents.policies.foresight.cost_term import CostTerm
-from agents.policies.loading import OWN_POLICY, policy_of
+from agents.policies.loading import DEFAULT, policy_of
 from agents.thesis.stages.movement_authority import Onset
 from agents.tracking.tracker import RangedTracker
 from launcher.review.report import measure
@@ -46,8 +46,8 @@ def test_all_features_together_keep_the_chain_with_the_same_planner(announces):
 
 @pytest.mark.parametrize("asked", [{"search": "exact"}, {"placements": "cells"}, {"topology": "auction"}])
 def test_only_a_method_of_the_thesis_selects_another_policy(asked):
-    assert policy_of(structs.replace(MISSION, **EVERYTHING)).policy == OWN_POLICY
-    assert policy_of(structs.replace(MISSION, **asked)).policy != OWN_POLICY
+    assert policy_of(brief(structs.replace(MISSION, **EVERYTHING)).planning).policy == DEFAULT
+    assert policy_of(brief(structs.replace(MISSION, **asked)).planning).policy != DEFAULT
 
 
 def tunnel_walk(robots, announces, **radio):

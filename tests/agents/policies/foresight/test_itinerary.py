@@ -10,6 +10,7 @@ from msgspec import structs
 
 from agents.peer.composition import Casting
 from agents.policies.foresight.constants import ITINERARY
+from agents.policies.foresight.crew_layer import CrewMemory
 from agents.policies.request import PlanMemory
 from agents.thesis.stages.movement_authority import Onset
 from planning.paths.polyline import tail, walk
@@ -33,7 +34,9 @@ def casting():
 
 def ask(way, robots=ROBOTS, before=None):
     onset = Onset(0, 0, 0, {"base": BASE, **robots})
-    return make_request(casting(), onset, map(tuple, way.tolist()), memory=PlanMemory(of_policy=before))
+    return make_request(
+        casting(), onset, map(tuple, way.tolist()), memory=PlanMemory(of_policy=CrewMemory(kept={"agent": before}))
+    )
 
 
 def planner():
@@ -47,7 +50,7 @@ def count_breaks(itinerary, way):
 
 
 def test_robots_can_drive_their_itinerary_and_it_keeps_the_chain_round_a_block():
-    itinerary = planner().plan(ask(WAY)).memory.of_policy
+    itinerary = planner().plan(ask(WAY)).memory.of_policy.kept["agent"]
     assert itinerary.left_s == pytest.approx(32.0 - LEAD_S)
     assert sorted(map(tuple, itinerary.ways[:, 0].tolist())) == sorted(ROBOTS.values())
     assert RING.contains(itinerary.ways.reshape(-1, 2)).all()
@@ -59,26 +62,29 @@ def test_robots_can_drive_their_itinerary_and_it_keeps_the_chain_round_a_block()
 
 
 def test_the_next_plan_goes_on_from_it_whichever_robot_is_where_and_leaves_it_as_it_was():
-    first = planner().plan(ask(WAY)).memory.of_policy
+    first = planner().plan(ask(WAY)).memory.of_policy.kept["agent"]
     kept, way = first.ways.copy(), tail(WAY, 10 * STEP_S)
     robots = dict(zip(ROBOTS, map(tuple, first.ways[::-1, 10].tolist()), strict=True))
-    second = planner().plan(ask(way, robots, first)).memory.of_policy
+    second = planner().plan(ask(way, robots, first)).memory.of_policy.kept["agent"]
     assert np.array_equal(first.ways, kept)
     assert second.left_s == pytest.approx(first.left_s - 10 * STEP_S)
     assert count_breaks(second, way) == 0
 
 
 def test_one_for_another_way_or_another_team_is_dropped():
-    fresh = planner().plan(ask(WAY)).memory.of_policy
+    fresh = planner().plan(ask(WAY)).memory.of_policy.kept["agent"]
     for other in (ask(WAY[:3]), ask(np.array([WAY[0], (1.0, 1.0), WAY[-1]])), ask(WAY, {"robot1": ROBOTS["robot1"]})):
-        question = ask(WAY, before=planner().plan(other).memory.of_policy)
-        assert np.array_equal(planner().plan(question).memory.of_policy.ways, fresh.ways)
+        question = ask(WAY, before=planner().plan(other).memory.of_policy.kept["agent"])
+        assert np.array_equal(planner().plan(question).memory.of_policy.kept["agent"].ways, fresh.ways)
 
 
 def test_there_is_none_for_an_agent_that_stands_nor_for_robots_that_are_twice_as_fast():
-    assert planner().plan(ask(WAY[:1])).memory.of_policy is None
+    assert planner().plan(ask(WAY[:1])).memory.of_policy.kept["agent"] is None
     assert (
-        Casting(structs.replace(MISSION, robot_speed_m_s=2.0), RING).team_planner().plan(ask(WAY)).memory.of_policy
+        Casting(structs.replace(MISSION, robot_speed_m_s=2.0), RING)
+        .team_planner()
+        .plan(ask(WAY))
+        .memory.of_policy.kept["agent"]
         is None
     )
 
@@ -97,13 +103,13 @@ def test_it_keeps_robots_from_moves_that_cost_the_chain_later_unless_plans_come_
             before = replace(first, left_s=first.left_s + passed_s)
             yield planner().plan(ask(WAY, robots, before))
 
-    firsts = [planner().plan(ask(WAY, robots)).memory.of_policy for robots in situations()]
+    firsts = [planner().plan(ask(WAY, robots)).memory.of_policy.kept["agent"] for robots in situations()]
     heeded, rare = list(plan_all(0.0)), list(plan_all(1.5))
     monkeypatch.setattr("agents.policies.foresight.itinerary.ITINERARY", replace(ITINERARY, broken=0.0))
     unheeded = list(plan_all(0.0))
     assert [one.plan for one in rare] == [one.plan for one in unheeded]
     with_it, without = (
-        sum(count_breaks(one.memory.of_policy, WAY) for one in answers) for answers in (heeded, unheeded)
+        sum(count_breaks(one.memory.of_policy.kept["agent"], WAY) for one in answers) for answers in (heeded, unheeded)
     )
     assert with_it < without
 
@@ -111,6 +117,6 @@ def test_it_keeps_robots_from_moves_that_cost_the_chain_later_unless_plans_come_
 @pytest.mark.parametrize("places", [[(5.0, 1.3), (1.3, 8.0), (1.3, 4.0)], [(3.0, 1.3), (1.3, 6.0), (4.0, 11.3)]])
 def test_robots_that_begin_anew_together_find_what_none_finds_alone(monkeypatch, places):
     question = ask(WAY, dict(zip(ROBOTS, places, strict=True)))
-    assert count_breaks(planner().plan(question).memory.of_policy, WAY) == 0
+    assert count_breaks(planner().plan(question).memory.of_policy.kept["agent"], WAY) == 0
     monkeypatch.setattr("agents.policies.foresight.itinerary.ITINERARY", replace(ITINERARY, tries=0))
-    assert count_breaks(planner().plan(question).memory.of_policy, WAY) > 5
+    assert count_breaks(planner().plan(question).memory.of_policy.kept["agent"], WAY) > 5

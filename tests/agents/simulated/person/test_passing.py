@@ -14,14 +14,13 @@ from agents.mind import Mind
 from agents.mission import Behaviour, OnDemand, Scripted
 from agents.role import Heard
 from agents.simulated.person.behaviour import begin
-from agents.simulated.person.passing import Passing
-from agents.simulated.person.tracked_agent import TrackedAgent
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from protocol.keys import Address
 from protocol.messages import Envelope, Goal, Point, State
 from tests.agents.conftest import make_mission
 from tests.agents.life import Life
+from tests.missions import passing_of, walker_of
 
 APART_M = 0.4
 """Two bodies in touch."""
@@ -35,8 +34,8 @@ class Walk:
     def __init__(self, ground: Environment, behaviour: Behaviour, **changes: object) -> None:
         mission = structs.replace(make_mission(), behaviour=behaviour, **changes)
         free = ground.inflated(mission.agent_radius_m, containing=START)
-        passing = Passing(mission, ground, free)
-        agent = TrackedAgent(mission, free, GeodesicMap(free), begin(mission, free), passing)
+        passing = passing_of(mission, ground, free)
+        agent = walker_of(mission, free, GeodesicMap(free), begin(mission.behaviour, mission.seed, free), passing)
         self.life = Life(Mind([agent]), START, mission.agent_speed_m_s)
         self.places: list[Point] = []
 
@@ -87,7 +86,7 @@ def test_knows_nothing_of_robots_behind_a_wall() -> None:
         [(0.0, 0.0), (10.0, 0.0), (10.0, 5.0), (0.0, 5.0)], [[(2.0, 1.3), (8.0, 1.3), (8.0, 1.35), (2.0, 1.35)]]
     )
     free = ground.inflated(0.2, containing=START)
-    passing = Passing(make_mission(), ground, free)
+    passing = passing_of(make_mission(), ground, free)
     for robot, place in (("robot1", (5.0, 1.6)), ("robot2", (5.0, 0.6)), ("robot3", (9.0, 1.0))):
         passing.hear(robot, State(position=place, velocity=(0.0, 0.0), mode="arrived"), 0.0)
     assert passing._seen((5.0, 1.0), 0.0) == [(5.0, 0.6)]
@@ -119,7 +118,7 @@ def test_steps_aside_away_from_a_robot_in_a_door_and_not_through_it() -> None:
          (3.6, 2.1), (3.6, 2.0), (0.0, 2.0)]
     )  # fmt: skip
     robots = {"robot1": (4.0, 2.0), "robot2": (4.0, 0.4), "robot3": (2.6, 1.0), "robot4": (5.4, 1.0)}
-    passing, here = Passing(make_mission(), rooms, rooms.inflated(0.2)), (4.0, 1.55)
+    passing, here = passing_of(make_mission(), rooms, rooms.inflated(0.2)), (4.0, 1.55)
     for robot, place in robots.items():
         passing.hear(robot, State(position=place, velocity=(0.0, 0.0), mode="arrived"), 0.0)
     passing._waits_since_s = 0.0

@@ -6,10 +6,9 @@ from itertools import pairwise
 
 import numpy as np
 import pytest
-from msgspec import structs
 
 from agents.mind import Mind
-from agents.mission import Replay
+from agents.mission import Replay, brief
 from agents.simulated.person.replayed_agent import ReplayedAgent
 from protocol.messages import GoalReply, Intent
 from tests.agents.conftest import make_mission
@@ -22,7 +21,7 @@ TRACK = ((2.0, 1.0, 1.0), (4.0, 1.8, 1.0), (4.35, 1.8, 1.1), (6.0, 1.8, 1.1), (8
 def life_of(track: tuple[tuple[float, float, float], ...], begins_at: int = 0) -> Life:
     mission = make_mission()
     assert mission.agent_speed_m_s == 0.5
-    agent = ReplayedAgent(structs.replace(mission, behaviour=Replay(track=track)), Replay(track=track))
+    agent = ReplayedAgent(mission.person_traits["agent"], brief(mission).rates, Replay(track=track))
     return Life(Mind([agent]), track[begins_at][1:], mission.agent_speed_m_s)
 
 

@@ -13,15 +13,14 @@ from agents.mission import Behaviour, Evading, Touring, Wandering
 from agents.role import Heard
 from agents.simulated.person.behaviour import begin
 from agents.simulated.person.evasion import PITCH_M, Evasion
-from agents.simulated.person.passing import Passing
 from agents.simulated.person.tour import FAR, Tour
-from agents.simulated.person.tracked_agent import TrackedAgent
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from protocol.keys import Address
 from protocol.messages import Envelope, Point, State
 from tests.agents.conftest import make_mission
 from tests.agents.life import Life
+from tests.missions import passing_of, walker_of
 
 
 @pytest.fixture(scope="module")
@@ -39,9 +38,9 @@ class Walk:
     def __init__(self, floor: Environment, behaviour: Behaviour, eyes: list[Point], seed: int, start: Point) -> None:
         mission = structs.replace(make_mission(), behaviour=behaviour, agent_speed_m_s=1.0, seed=seed)
         free = floor.inflated(mission.agent_radius_m, containing=start)
-        geodesics, passing = GeodesicMap(free), Passing(mission, floor, free)
-        routine = begin(mission, free, geodesics, floor, passing.team)
-        life = Life(Mind([TrackedAgent(mission, free, geodesics, routine, passing)]), start, mission.agent_speed_m_s)
+        geodesics, passing = GeodesicMap(free), passing_of(mission, floor, free)
+        routine = begin(mission.behaviour, mission.seed, free, geodesics, floor, passing.team)
+        life = Life(Mind([walker_of(mission, free, geodesics, routine, passing)]), start, mission.agent_speed_m_s)
         places = []
         for step in range(600):
             for number, place in enumerate(eyes):

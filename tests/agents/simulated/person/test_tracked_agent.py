@@ -8,14 +8,14 @@ from agents.mission import Behaviour, Mission, OnDemand, Scripted, Wandering
 from agents.records import Track
 from agents.role import Heard
 from agents.simulated.person.behaviour import begin
-from agents.simulated.person.passing import Passing
-from agents.simulated.person.tracked_agent import REMEMBERED_GOALS, TrackedAgent
+from agents.simulated.person.tracked_agent import REMEMBERED_GOALS
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from protocol.keys import Address
 from protocol.messages import Envelope, Goal, GoalReply, Heartbeat, Intent, Point
 from tests.agents.conftest import make_mission
 from tests.agents.life import Life
+from tests.missions import passing_of, walker_of
 
 START = (1.0, 1.0)
 
@@ -23,8 +23,8 @@ START = (1.0, 1.0)
 def walk(corner: Environment, behaviour: Behaviour) -> Life:
     mission: Mission = structs.replace(make_mission(), behaviour=behaviour)
     free = corner.inflated(mission.agent_radius_m, containing=START)
-    passing = Passing(mission, corner, free)
-    agent = TrackedAgent(mission, free, GeodesicMap(free), begin(mission, free), passing)
+    passing = passing_of(mission, corner, free)
+    agent = walker_of(mission, free, GeodesicMap(free), begin(mission.behaviour, mission.seed, free), passing)
     return Life(Mind([agent]), START, mission.agent_speed_m_s)
 
 

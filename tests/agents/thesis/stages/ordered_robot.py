@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from agents.mind import Mind
-from agents.mission import Mission
+from agents.mission import Mission, brief
 from agents.records import Track
 from agents.role import Heard, JobDone
 from agents.sensing.announced_place import AnnouncedPlace
-from agents.steering.hazards import HazardFinder
 from agents.team.latest_reports import LatestReports
 from agents.thesis.stages.certificate_judge import certified_precedences
 from agents.thesis.stages.right_of_way import RightOfWay
@@ -30,6 +29,7 @@ from protocol.messages import (
 from tests.agents.life import Life
 from tests.agents.sworn import sworn
 from tests.agents.thesis.stages.floors import floor_of
+from tests.missions import hazard_finder, steered_body
 
 BAD = (9.0, 9.0)
 """A place that the judge of these tests lets nobody go to."""
@@ -118,7 +118,7 @@ def make_robot(mission: Mission, agent: Point = (-45.0, -45.0)) -> Mind:
     place = AnnouncedPlace("agent")
     place.handle(intend(agent), 0.0)
     reports = LatestReports(allegiance, mission.tracked_agent.name)
-    right_of_way = RightOfWay(mission, FLOOR, HazardFinder(mission, place, None))
+    right_of_way = RightOfWay(steered_body(mission), brief(mission).rates, FLOOR, hazard_finder(mission, place))
     precedences = certified_precedences(mission, HALL)
     robot = Robot(mission, "robot1", judge, precedences, allegiance, orders, reports, right_of_way, 0.0)
     return Mind([orders, place, robot])

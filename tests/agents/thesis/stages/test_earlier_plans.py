@@ -11,7 +11,7 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.mission import Mission
+from agents.mission import Mission, brief
 from agents.role import Heard
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
@@ -110,7 +110,7 @@ def test_it_is_on_the_way_that_is_kept_clear(seed: int, mission: Mission) -> Non
     given_s = said_s - chance.uniform(0.0, 0.8)
     latest = order(true, revision=int(revised), first_stage=chance.randint(0, finished))
     orders: Any = Orders(latest, given_s)
-    kept = EarlierPlans(mission, heard(robot1=state, robot2=witness), orders, began_s).way("robot1").ahead
+    kept = EarlierPlans(brief(mission).team, heard(robot1=state, robot2=witness), orders, began_s).way("robot1").ahead
     time_s = said_s
     while time_s < began_s:
         assert distance(kept, walk(true, np.array([driven_m]))) < 1e-6
@@ -124,7 +124,7 @@ def test_a_plan_that_it_has_not_said_to_follow_may_have_begun(mission: Mission) 
     way: list[Point] = [(1.0, 1.0), (2.0, 1.0), (3.0, 1.0)]
     state = State(position=(1.0, 1.0), velocity=(0.0, 0.0), mode="holding")
     orders: Any = Orders(order(way, revision=0, first_stage=0), 4.0)
-    kept = EarlierPlans(mission, heard(robot1=state), orders, 5.0).way("robot1").ahead
+    kept = EarlierPlans(brief(mission).team, heard(robot1=state), orders, 5.0).way("robot1").ahead
     reach_m = mission.robot_speed_m_s
     assert distance(kept, (1.0, 1.0)) == 0.0
     assert reach_m <= length(kept) <= 1.06 * reach_m
@@ -139,7 +139,7 @@ def test_a_later_order_to_hold_does_not_undo_that(mission: Mission) -> None:
     for given in (motion, structs.replace(motion, motion=None)):
         assert orders.give(given, 4.0) == ""
     state = State(position=(1.0, 1.0), velocity=(0.0, 0.0), mode="holding")
-    kept = EarlierPlans(mission, heard(robot1=state), orders, 5.0).way("robot1").ahead
+    kept = EarlierPlans(brief(mission).team, heard(robot1=state), orders, 5.0).way("robot1").ahead
     assert distance(kept, (1.0 + mission.robot_speed_m_s, 1.0)) < 1e-6
 
 
@@ -149,14 +149,14 @@ def test_without_any_mark_nothing_is_known_of_how_far_it_got(mission: Mission) -
     state = State(position=way[0], velocity=(1.0, 0.0), mode="moving", path=way, progress=progress)
     orders: Any = Orders(None, -math.inf)
     witness = structs.replace(state, position=(5.0, 5.0))
-    kept = EarlierPlans(mission, heard(robot1=state, robot2=witness), orders, 5.0).way("robot1").ahead
+    kept = EarlierPlans(brief(mission).team, heard(robot1=state, robot2=witness), orders, 5.0).way("robot1").ahead
     assert length(kept) == pytest.approx(8.0)
     assert len(tail(kept, 8.0)) >= 1
 
 
 def test_who_was_never_heard_is_where_it_started(mission: Mission) -> None:
     orders: Any = Orders(None, -math.inf)
-    kept = EarlierPlans(mission, heard(), orders, 0.0).way("robot1").ahead
+    kept = EarlierPlans(brief(mission).team, heard(), orders, 0.0).way("robot1").ahead
     assert kept.tolist() == [list(mission.entry("robot1").start)]
 
 
@@ -166,7 +166,7 @@ def test_a_process_that_has_just_begun_stands_where_the_one_before_ended(mission
     state = State(position=(2.5, 1.0), velocity=(0.0, 0.0), mode="waiting")
     for first_stage in (0, 1):
         orders: Any = Orders(order(way, revision=0, first_stage=first_stage), 4.0)
-        kept = EarlierPlans(mission, heard(robot1=state), orders, 5.0).way("robot1").ahead
+        kept = EarlierPlans(brief(mission).team, heard(robot1=state), orders, 5.0).way("robot1").ahead
         assert np.unique(kept, axis=0).tolist() == [[2.5, 1.0]]
 
 
@@ -179,7 +179,7 @@ def test_who_went_back_may_have_met_a_leader_on_the_way(mission: Mission, told: 
     )  # fmt: skip
     latest = order([(3.0, 0.0), (3.0, 2.0), (3.0, 4.0)], revision=0, first_stage=0) if told else None
     orders: Any = Orders(latest, 0.0)
-    way = EarlierPlans(mission, heard(robot1=state), orders, 60.0).way("robot1").among(NOBODY, 0.4)
+    way = EarlierPlans(brief(mission).team, heard(robot1=state), orders, 60.0).way("robot1").among(NOBODY, 0.4)
     gaps_m = [float(distance(way, np.array([place]))) for place in [(4.0, 0.0), (3.0, 3.0), (2.0, 0.0)]]
     assert gaps_m == pytest.approx([0.0, 0.0 if told else 3.0, 0.0])
 
@@ -192,7 +192,7 @@ def test_it_drives_to_where_a_later_revision_turns_round(mission: Mission) -> No
         progress=Progress(epoch=1, plan=3, revision=0, finished=1),
     )  # fmt: skip
     orders: Any = Orders(order(way, revision=1, first_stage=3), 0.0)
-    kept = EarlierPlans(mission, heard(robot1=state), orders, 60.0).way("robot1").ahead
+    kept = EarlierPlans(brief(mission).team, heard(robot1=state), orders, 60.0).way("robot1").ahead
     assert [place for place, _ in groupby(map(tuple, kept.tolist()))] == [(1.5, 0.0), *way[2:]]
 
 
@@ -204,4 +204,6 @@ def test_what_it_has_not_driven_of_its_old_way_takes_nothing_from_the_new_one(mi
     said = (way[0], (1.0 + 3.0 * step_m, 1.0))
     state = State(position=way[0], velocity=(0.0, 0.0), mode="moving", progress=progress, path=said)
     orders: Any = Orders(order(way, revision=4, first_stage=2), 4.0)
-    assert distance(EarlierPlans(mission, heard(robot1=state), orders, 5.0).way("robot1").ahead, way[4]) < 1e-6
+    assert (
+        distance(EarlierPlans(brief(mission).team, heard(robot1=state), orders, 5.0).way("robot1").ahead, way[4]) < 1e-6
+    )

@@ -10,14 +10,15 @@ from msgspec import structs
 
 from agents.hardware import wheel_limits as limits
 from agents.hardware.path_follower import STANDING, Leg, straight_to
+from agents.mission import brief
 from agents.sensing.announced_place import AnnouncedPlace
-from agents.steering.hazards import HazardFinder
 from agents.thesis.stages.right_of_way import RightOfWay
 from planning.environment import Environment
 from planning.steering.rollouts import PERSON_M_S2
 from tests.agents.conftest import make_mission
 from tests.agents.thesis.stages.floors import floor_of
 from tests.agents.thesis.stages.ordered_robot import HALL, intend
+from tests.missions import hazard_finder, steered_body
 
 APART_M = 0.4
 """Two bodies in touch."""
@@ -30,7 +31,7 @@ def make(person, hall=HALL, **settings):
     """The rule, and what it knows of a person who has said at 0 s that they stand."""
     mission, place = structs.replace(make_mission(), **settings), AnnouncedPlace("agent")
     place.handle(intend(person), 0.0)
-    return RightOfWay(mission, floor_of(hall), HazardFinder(mission, place, None)), place
+    return RightOfWay(steered_body(mission), brief(mission).rates, floor_of(hall), hazard_finder(mission, place)), place
 
 
 @given(st.floats(0.45, 1.5), st.floats(-math.pi, math.pi), st.floats(0.2, 1.0), st.sampled_from([0.0, 0.1, 0.3]))

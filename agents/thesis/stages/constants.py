@@ -36,8 +36,6 @@ class MotionConstants:
     """The same for either if the goals are near, and there will be others in a moment. Chosen."""
     backlog: float = 2.2
     """A robot with more released stages to drive is late. Computed: one that is on time has two."""
-    in_sight_s: float = 60.0
-    """Longest time in sight that the leader reports. Chosen."""
 
 
 MOTION = MotionConstants()

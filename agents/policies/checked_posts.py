@@ -1,4 +1,4 @@
-"""Makes a plan of what a policy answers, after checking it."""
+"""Asks a policy, checks its answer, and makes a plan of it."""
 
 from __future__ import annotations
 
@@ -21,30 +21,25 @@ class UnfitPosts(ValueError):
     """A policy's answer cannot be ordered. The text is a sentence with a remedy."""
 
 
-class PolicyPlanner:
-    """Plans deployments by a policy.
+def ask_policy(policy: Policy, site: Site, situation: Situation) -> PlannedPosts:
+    """A policy's answer, with a plan that gives each robot exactly one position.
 
-    Args:
-        policy: is asked.
-        site: the policy's.
+    Raises:
+        UnfitPosts: the answer has another form, or names a robot that takes no part, a position where none can stand,
+            or a relay that does not see the one before.
+        FailedPolicy: the policy raises an exception.
     """
+    check = _Check(policy, site)
+    posts = check.ask(situation)
+    return posts if isinstance(posts, PlannedPosts) else PlannedPosts.of(check.complete(posts, situation))
 
+
+class _Check:
     def __init__(self, policy: Policy, site: Site) -> None:
         self._policy, self._site = policy, site
         self._who = f"the policy {name_policy(type(policy))}"
 
-    def plan(self, situation: Situation) -> PlannedPosts:
-        """The policy's answer with a plan that gives each robot exactly one place.
-
-        Raises:
-            UnfitPosts: it has another form, or names a robot that takes no part, a place where none can stand, or a
-                relay that does not see the one before.
-            FailedPolicy: the policy raises an exception.
-        """
-        posts = self._ask(situation)
-        return posts if isinstance(posts, PlannedPosts) else PlannedPosts.of(self._complete(posts, situation))
-
-    def _complete(self, posts: Posts, situation: Situation) -> Plan:
+    def complete(self, posts: Posts, situation: Situation) -> Plan:
         """The plan of posts that a policy has given without one."""
         site = self._site
         relays = {name: self._checked(name, place, situation) for name, place in posts.relays.items()}
@@ -73,7 +68,7 @@ class PolicyPlanner:
             why=ChainReason(agent=situation.agent),
         )
 
-    def _ask(self, situation: Situation) -> Posts:
+    def ask(self, situation: Situation) -> Posts:
         """The policy's answer, if it has the right form."""
         try:
             posts: object = self._policy.plan(situation)

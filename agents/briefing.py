@@ -1,0 +1,231 @@
+"""What every peer is told before a mission, as small values. A component takes only the values that it needs.
+
+:func:`agents.mission.brief` makes them from a mission. It leaves out what only a simulation knows: how the persons
+behave, how wheels slip, and how wrong the simulated radios truly are. Positions are metres in the map frame.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from typing import TYPE_CHECKING, Final, Literal
+
+import msgspec
+
+from agents.plug_ins import PolicyChoice
+from planning.world.door_radii import DoorRadii
+from protocol.carrying.channels import ChannelKind
+from protocol.election.roster import Roster
+from protocol.messages import Point, TreeMethod
+
+if TYPE_CHECKING:
+    from agents.radio import Radio
+
+MATCHED_M: Final = 0.1
+"""Greatest error of a pose across the walls nearby, when a scan has been laid onto them."""
+
+CHARGE_S: Final = 1800.0
+"""Time that an empty battery takes to charge, unless the scenario gives it."""
+
+
+class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
+    """What the team knows of one robot."""
+
+    radius_m: float
+    speed_m_s: float
+    pose_error_m: float = 0.0
+    """Greatest distance between the robot's true position and its pose."""
+    tracking_error_m: float = 0.0
+    """Greatest distance between the robot's pose and a path that it follows."""
+    braking_s: float = 0.0
+    """Longest time for which the robot drives on after a command to stand."""
+    braking_m: float = 0.0
+    """Greatest distance that it covers in that time."""
+    fixed_margin_m: float | None = None
+    """The robot's :attr:`margin_m`; None: the sum of both errors."""
+    door_margin_m: float | None = None
+    """The margin towards the jambs of a narrow door; None: the robot needs its whole margin there too."""
+    scanner: bool = False
+    ranges: bool = True
+    """Whether the robot has a ranging radio."""
+    range_bound_m: float = 0.2
+    """Greatest error of its ranges."""
+    battery_s: float | None = None
+    """How long it drives on a full charge; None: the scenario does not say."""
+    charge_s: float = CHARGE_S
+    has_driver: bool = False
+    """Whether a user's driver moves it, and not a built-in body."""
+
+    @property
+    def margin_m(self) -> float:
+        """How far the robot's body may be from its path."""
+        return self.pose_error_m + self.tracking_error_m if self.fixed_margin_m is None else self.fixed_margin_m
+
+    @property
+    def clear_radius_m(self) -> float:
+        """The radius that is kept clear around the robot's position on its path: its own radius and its margin."""
+        return self.radius_m + self.margin_m
+
+    @property
+    def steers_by_walls(self) -> bool:
+        """Whether the robot's margins rely on its scanner to correct its pose."""
+        return self.scanner and (self.pose_error_m > MATCHED_M or self.door_margin_m is not None)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Person:
+    """What the team knows of one person."""
+
+    name: str
+    is_named: bool
+    """Whether the scenario names the person. Only then do orders, plans, reports and recorded paths use the name."""
+    start: Point
+    radius_m: float
+    speed_m_s: float
+    """Greatest speed."""
+    announces: bool
+    """Whether the person announces position and path. Otherwise the team has only ranges."""
+    simulated: bool
+    """Whether a process answers the built-in ranging radios in the person's place."""
+    range_bias_m: float = 0.0
+    """All ranges to this person are known to read so much too long."""
+    priority: int = 0
+    """If the robots are too few, the team keeps the persons with the higher numbers."""
+    enters_s: float = 0.0
+    leaves_s: float | None = None
+    """Mission times at which the person comes in, and sets off to leave."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Team:
+    """Who takes part: the base station, the robots, and a crew of one or more persons."""
+
+    base: str
+    """Name of the base station."""
+    robots: Mapping[str, RobotTraits]
+    persons: Mapping[str, Person]
+    starts: Mapping[str, Point]
+    """Name → start of all of them, in the order of the roster."""
+    peers: tuple[str, ...]
+    """The names of those that are processes. A real person without a device is none."""
+    voters: Roster
+    envelope: RobotTraits
+    """Bounds that hold for every robot: the greatest size, speed, errors and braking. It has what any robot has."""
+    nodes_per_robot: int = 0
+    """How many small routers each robot carries, which it can leave behind."""
+
+    @property
+    def base_position(self) -> Point:
+        """Where the base station stands."""
+        return self.starts[self.base]
+
+    def traits_of(self, voter: str) -> RobotTraits:
+        """The traits of a robot. The base station gets the envelope, and always has a ranging radio."""
+        return self.robots.get(voter) or msgspec.structs.replace(self.envelope, ranges=True)
+
+    @cached_property
+    def least_robot_speed_m_s(self) -> float:
+        """The speed of the slowest robot."""
+        return min((one.speed_m_s for one in self.robots.values()), default=self.envelope.speed_m_s)
+
+    @cached_property
+    def door_radii(self) -> DoorRadii:
+        """How near to walls the robots' paths may lead."""
+        robots = self.robots.values() or [self.envelope]
+        return DoorRadii.of((one.radius_m, one.margin_m, one.door_margin_m) for one in robots)
+
+    @cached_property
+    def first_person(self) -> Person:
+        """The person whom a message means if it names nobody."""
+        return next(iter(self.persons.values()))
+
+    @cached_property
+    def named_persons(self) -> tuple[str, ...]:
+        """The persons whom messages name: all of them, or nobody if the scenario has one person without a name."""
+        return tuple(name for name, one in self.persons.items() if one.is_named)
+
+    @cached_property
+    def person_speed_m_s(self) -> float:
+        """The speed of the fastest person."""
+        return max(one.speed_m_s for one in self.persons.values())
+
+    @cached_property
+    def person_radius_m(self) -> float:
+        """The radius of the largest person."""
+        return max(one.radius_m for one in self.persons.values())
+
+    @cached_property
+    def all_announce(self) -> bool:
+        """Whether every person announces, so that a chain may end at a router, which ranges nobody."""
+        return all(one.announces for one in self.persons.values())
+
+
+@dataclass(frozen=True, kw_only=True)
+class Rates:
+    """How often peers act, and how long they wait."""
+
+    control_hz: float
+    """Rate of the control loops, of the recording's tracks, and of the messages ``state`` and ``intent``."""
+    heartbeat_hz: float
+    planning_period_s: float
+    """Longest time between two checks by the leader whether the deployment still serves."""
+    retreat_after_s: float
+    """After so long without a leader, robots drive back along their paths."""
+
+
+class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """What the team knows of its ranging radios, and how far the peers' clocks can differ."""
+
+    rate_hz: float = 4.0
+    """Rate at which each robot and the base station measure."""
+    bound_m: float = 0.2
+    """Greatest error of a range that peers assume."""
+    clock_bound_s: float = 0.05
+    """Greatest difference between the clocks of any two peers."""
+    through_walls: bool = False
+    """Whether the radio answers through walls, so that an answer proves no sight. The team also finds this out."""
+    needs_sight: bool = False
+    """Whether walls are known to stop it. Else the team allows for ranges through them until it has found that out."""
+    outliers: float = 0.05
+    """Share of ranges that may be wrong by any amount before the team doubts ``bound_m``."""
+    bias_m: dict[str, float] = {}
+    """By peer: its ranges are known to read so much too long. By person: all ranges to that person do, besides."""
+    scale: dict[str, float] = {}
+    """By peer: measured metres per true metre, if known."""
+
+    def corrected(self, peer: str, range_m: float, bound_m: float, more_bias_m: float = 0.0) -> tuple[float, float]:
+        """A peer's range and its bound without the known bias and scale. ``more_bias_m`` is that of the other end."""
+        bias_m, scale = self.bias_m.get(peer, 0.0) + more_bias_m, self.scale.get(peer, 1.0)
+        if (bias_m, scale) == (0.0, 1.0):
+            return range_m, bound_m
+        return max(0.0, (range_m - bias_m) / scale), bound_m / min(1.0, scale)
+
+
+@dataclass(frozen=True, kw_only=True)
+class PlanningChoices:
+    """The scenario's choices for the leader. The fields are those of :class:`agents.mission.Mission`."""
+
+    policy: PolicyChoice | None
+    motion: Literal["steering", "stages"]
+    placements: Literal["cells", "points"]
+    spacing_m: float | None
+    decomposition: Literal["inflection", "aspect"]
+    search: Literal["chain", "exact", "one-edge", "fixed"]
+    topology: TreeMethod
+    redundancy: int
+    leave_chain_to_find: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class Briefing:
+    """All these values. Only factories, the leader and the planning tables need them together."""
+
+    team: Team
+    rates: Rates
+    ranging: Ranging
+    radio: Radio
+    planning: PlanningChoices
+    channels: Mapping[str, ChannelKind]
+    """The channels for users' data besides the built-in ones."""
+    seed: int

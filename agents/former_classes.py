@@ -1,0 +1,167 @@
+"""Components as the former module names offer them (:mod:`maps.former_names`): built from a mission and a fixed map.
+
+Each class here only translates its arguments for the present class of the same name. Sightline itself uses none.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+
+from agents.leading import leadership
+from agents.leading.batteries.relief_desk import ReliefDesk
+from agents.leading.leadership import Planner
+from agents.leading.request_maker import RequestMaker
+from agents.mission import Mission, brief
+from agents.sensing import ranging, shared_estimate
+from agents.sensing.radio_checks import RadioChecks
+from agents.sensing.sighted_set import AgentSight
+from agents.simulated.transponder import Transponder
+from agents.team import base_station, surroundings, topology
+from agents.team.allegiance import Allegiance
+from agents.team.latest_reports import LatestReports
+from agents.team.standing_orders import StandingOrders
+from agents.team.surroundings import AgentEstimate, OwnBody
+from agents.thesis.auction import Auctioneer
+from planning.environment import Environment
+from planning.links.link_model import LinkModel
+from protocol.messages import MapRevision, Point
+
+__all__ = [
+    "AgentEstimate", "BaseStation", "Leadership", "OwnBody", "Planner", "Ranger", "SharedEstimate", "Surroundings",
+    "TeamTree", "Transponder",
+]  # fmt: skip
+
+
+class BaseStation(base_station.BaseStation):
+    """A base station that is told of each new map."""
+
+    def __init__(
+        self,
+        mission: Mission,
+        environment: Environment | LinkModel,
+        orders: StandingOrders,
+        collection: LatestReports,
+        now_s: float,
+    ) -> None:
+        self.use_map(LinkModel.of(environment), (0, 0))
+        told = brief(mission)
+        super().__init__(
+            told.team, told.rates, told.radio, lambda: self._map[0], lambda: self._map[1], orders, collection, now_s
+        )
+
+    def use_map(self, links: LinkModel, revision: MapRevision) -> None:
+        """Go by another revision of the map."""
+        self._map = links, revision
+
+
+class SharedEstimate(shared_estimate.SharedEstimate):
+    """The estimate of a mission's first person, which is told of each new map."""
+
+    def __init__(
+        self,
+        mission: Mission,
+        name: str,
+        incarnation: int,
+        sight: AgentSight,
+        begun_s: float = 0.0,
+        is_calm: Callable[[float], bool] = lambda _: False,
+    ) -> None:
+        self._told, team = sight, brief(mission).team
+        super().__init__(
+            team, team.first_person, mission.ranging, name, incarnation, lambda: self._told, seed=mission.seed,
+            begun_s=begun_s, is_calm=is_calm,
+        )  # fmt: skip
+
+    def use_walls(self, sight: AgentSight) -> None:
+        """Read the ranges from the time of these walls on with them."""
+        self._told = sight
+        self._look_at_walls()
+
+
+class Ranger(ranging.Ranger):
+    """Ranges a mission's first person."""
+
+    def __init__(
+        self, mission: Mission, name: str, estimate: shared_estimate.SharedEstimate, checks: RadioChecks | None = None
+    ) -> None:
+        team = brief(mission).team
+        super().__init__(team.traits_of(name), team.first_person, mission.ranging, name, estimate, checks)
+
+
+class Surroundings(surroundings.Surroundings):
+    """Surroundings on the map in their attribute ``environment``."""
+
+    def __init__(
+        self,
+        mission: Mission,
+        environment: Environment | LinkModel,
+        name: str,
+        orders: StandingOrders,
+        others: LatestReports,
+        body: OwnBody | None,
+        estimate: AgentEstimate | Mapping[str, AgentEstimate] | None,
+    ) -> None:
+        told = brief(mission)
+        self.environment, self.agent = LinkModel.of(environment), told.team.first_person.name
+        estimates = estimate if isinstance(estimate, Mapping) else {} if estimate is None else {self.agent: estimate}
+        super().__init__(
+            told.team, told.radio, lambda: self.environment, name, orders, others, body, estimates,
+            steers=mission.motion == "steering",
+        )  # fmt: skip
+
+    def may_be(self, now_s: float, person: str = "") -> Sequence[Point] | None:
+        """Where a person may be; the first one, if none is named."""
+        return super().may_be(now_s, person or self.agent)
+
+
+class TeamTree(topology.TeamTree):
+    """A team's tree that is told of each new map."""
+
+    def __init__(
+        self,
+        mission: Mission,
+        environment: Environment | LinkModel,
+        allegiance: Allegiance,
+        orders: StandingOrders,
+        others: LatestReports,
+        body: OwnBody | None = None,
+        estimate: AgentEstimate | Mapping[str, AgentEstimate] | None = None,
+    ) -> None:
+        self._around = Surroundings(mission, environment, allegiance.name, orders, others, body, estimate)
+        super().__init__(brief(mission).team, allegiance, orders, others, self._around)
+
+    def use_map(self, links: LinkModel) -> None:
+        """Judge links on another revision of the map."""
+        self._around.environment = links
+
+
+class Leadership(leadership.Leadership):
+    """Leads robots that drive in stages, with one planner for good."""
+
+    def __init__(
+        self,
+        mission: Mission,
+        allegiance: Allegiance,
+        tree: topology.TeamTree,
+        orders: StandingOrders,
+        reports: LatestReports,
+        requests: RequestMaker,
+        planner: Planner,
+        auctioneer: Auctioneer | None,
+        body: OwnBody | None,
+        now_s: float,
+        relief: ReliefDesk | None = None,
+    ) -> None:
+        super().__init__(
+            brief(mission),
+            allegiance,
+            tree,
+            orders,
+            reports,
+            requests,
+            lambda: planner,
+            auctioneer,
+            body,
+            now_s,
+            relief,
+        )

@@ -1,0 +1,50 @@
+"""The team's radio as its peers believe it to be, and the link models that follow from it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cached_property
+
+from planning.environment import Environment
+from planning.links.link_model import LinkModel
+from planning.radio.radio_model import RadioModel
+from planning.radio.reach import nominal_reach_m, reliable_reach_m
+from protocol.messages import DeploymentOrder, Point
+
+
+@dataclass(frozen=True, kw_only=True)
+class Radio:
+    """What the team believes of the radio that carries its messages."""
+
+    model: RadioModel
+    routers: Mapping[str, Point]
+    """Name → position of the relays that are no robots."""
+    is_relayed: bool
+    """Whether peers pass on each other's messages: a radio is modelled, or they run on several hosts."""
+    weighs_links: bool
+    """Whether plans weigh a link by the packets that it loses."""
+    margin_m: float
+    """How far each end of a link may be from where it is planned."""
+
+    @property
+    def ends_at_walls(self) -> bool:
+        """Whether a peer out of all others' sight may be unheard."""
+        return self.model.model != "ideal"
+
+    @cached_property
+    def planned_reach_m(self) -> float:
+        """The greatest length of a planned link. It holds wherever both ends are within their margins."""
+        return max(reliable_reach_m(self.model, weighed=self.weighs_links) - 2.0 * self.margin_m, 0.0)
+
+    def planned_links(self, sight: Environment) -> LinkModel:
+        """The links that plans, motions and trees rely on, on a map whose walls are grown by a margin."""
+        return LinkModel(sight, self.planned_reach_m, tuple(self.routers.items()))
+
+    def nominal_links(self, floor: Environment) -> LinkModel:
+        """The links that are expected to carry anything, on the map as drawn. Reports and estimates go by them."""
+        return LinkModel(floor, nominal_reach_m(self.model), tuple(self.routers.items()))
+
+    def known_routers(self, order: DeploymentOrder | None) -> dict[str, Point]:
+        """The routers, and the nodes that robots have left behind as far as the last order says."""
+        return {**self.routers, **{node.name: node.position for node in (() if order is None else order.nodes)}}

@@ -1,0 +1,95 @@
+"""The simulated ranging radio that answers (:mod:`agents.sensing.ranging`)."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterator
+from functools import cache
+from random import Random
+
+from agents.mission import Mission
+from agents.role import Effect, Event, Heard, Publish, Woken
+from planning.environment import Environment
+from planning.radio.reach import nominal_reach_m
+from protocol.messages import Point, RangeReply, RangeRequest
+
+
+class Transponder:
+    """Answers questions with the distance that a radio would measure: a person's, or a team member's in a check.
+
+    Args:
+        mission: bound, noise and faults of the ranges, and the seed of the noise.
+        environment: the true floor. Its walls stop ranges, and its unexplored space does not.
+        owner: whose radio it is; the person's if empty.
+        asker: the only peer that it answers, so that each has noise of its own; empty if it answers all.
+        sees: says whether nothing is between two positions now; None: the walls of the floor decide.
+        person: whose ranges it plays; the first person's if empty.
+    """
+
+    hears = frozenset({"range_request"})
+
+    def __init__(
+        self,
+        mission: Mission,
+        environment: Environment,
+        owner: str = "",
+        *,
+        asker: str = "",
+        sees: Callable[[Point, Point], bool] | None = None,
+        person: str = "",
+    ) -> None:
+        self._ranging = mission.ranging
+        self._sees: Callable[[Point, Point], bool] = sees or (environment.unwalled or environment).line_of_sight
+        self._reach_m = nominal_reach_m(mission.radio)
+        self._person = person = person or mission.tracked_agent.name
+        seed = f"{mission.seed}/{person}" if person in mission.crew else mission.seed
+        self._noise = Random(f"{seed}/{owner}/ranging" if owner else f"{seed}/ranging{asker}")
+        self._errors_m = cache(mission.ranging_errors_m)
+        """Asker → the bound and the noise of its radio."""
+        self._own_bias_m = 0.0 if owner else mission.ranging.simulated.bias_m.get(person, 0.0)
+        self._waiting: dict[str, RangeRequest] = {}
+        """The last question of each peer, until the next wake-up tells where the body is."""
+
+    @property
+    def next_s(self) -> float:
+        """At once while a question waits."""
+        return -math.inf if self._waiting else math.inf
+
+    def handle(self, event: Event, now_s: float) -> Iterator[Effect]:  # noqa: ARG002 - questions have no age here
+        """Keep questions, and answer them when woken."""
+        match event:
+            case Woken(position):
+                waiting, self._waiting = self._waiting, {}
+                for asker, request in waiting.items():
+                    if self.answers(request.position, position):
+                        yield Publish(self._reply(asker, request, position))
+            case Heard(address, envelope) if isinstance(envelope.body, RangeRequest) and not address.operator:
+                if envelope.body.agent == self._person:
+                    self._waiting[address.speaker] = envelope.body
+
+    def read_m(self, asker: str, anchor: Point, position: Point) -> float | None:
+        """What the radio of an asker at ``anchor`` reads of one at ``position``, metres; None: it gets no answer."""
+        if not self.answers(anchor, position):
+            return None
+        return self._measure_m(asker, anchor, position)
+
+    def answers(self, anchor: Point, position: Point) -> bool:
+        """Whether a radio at ``anchor`` gets an answer from one at ``position``."""
+        if math.dist(anchor, position) > self._reach_m:
+            return False
+        return self._ranging.simulated.through_walls or self._sees(anchor, position)
+
+    def _reply(self, asker: str, request: RangeRequest, position: Point) -> RangeReply:
+        range_m = self._measure_m(asker, request.position, position)
+        bound_m = self._errors_m(asker)[0]
+        return RangeReply(asker=asker, correlation=request.correlation, range_m=range_m, bound_m=bound_m)
+
+    def _measure_m(self, asker: str, anchor: Point, position: Point) -> float:
+        faults = self._ranging.simulated
+        error_m = self._errors_m(asker)[1] * (2.0 * self._noise.random() - 1.0)
+        error_m += faults.bias_m.get(asker, 0.0) + self._own_bias_m
+        if faults.wall_m and not self._sees(anchor, position):
+            error_m += faults.wall_m
+        if faults.outliers and self._noise.random() < faults.outliers:
+            error_m += faults.outlier_m
+        return max(0.0, faults.scale.get(asker, 1.0) * math.dist(anchor, position) + error_m)

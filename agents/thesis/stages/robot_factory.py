@@ -1,0 +1,42 @@
+"""Builds the robots that drive in stages."""
+
+from __future__ import annotations
+
+from agents.briefing import Briefing
+from agents.policies.roadmap import Roadmap
+from agents.steering.body import SteeredBody
+from agents.steering.hazards import HazardFinder
+from agents.steering.snapshot import SteeredFloor
+from agents.team.allegiance import Allegiance
+from agents.team.latest_reports import LatestReports
+from agents.team.standing_orders import StandingOrders
+from agents.thesis.stages.certificate_judge import certificate_judge, certified_precedences
+from agents.thesis.stages.right_of_way import RightOfWay
+from agents.thesis.stages.robot import Robot
+
+
+class StagedRobots:
+    """Builds the robots of one team. Those of one process share the verdicts on motions.
+
+    Args:
+        roadmap: of the team's map.
+    """
+
+    def __init__(self, roadmap: Roadmap) -> None:
+        self.judge = certificate_judge(roadmap.briefing, roadmap.world)
+        self._precedences = certified_precedences(roadmap.briefing, roadmap.world)
+
+    def build(
+        self,
+        briefing: Briefing,
+        allegiance: Allegiance,
+        orders: StandingOrders,
+        reports: LatestReports,
+        floor: SteeredFloor,
+        hazards: HazardFinder,
+        now_s: float,
+    ) -> Robot:
+        """The robot whose allegiance this is. It gives way to the person of these hazards, on this floor."""
+        name, team, rates = allegiance.name, briefing.team, briefing.rates
+        gives_way = RightOfWay(SteeredBody.of(team.robots[name], team.door_radii, rates), rates, floor, hazards)
+        return Robot(briefing, name, self.judge, self._precedences, allegiance, orders, reports, gives_way, now_s)
