@@ -99,7 +99,7 @@ class Person:
 
 @dataclass(frozen=True, kw_only=True)
 class Team:
-    """Who takes part: the base station, the robots, and a crew of one or more persons."""
+    """The members of a mission: the base station, the robots, and a crew of one or more persons."""
 
     base: str
     """Name of the base station."""

@@ -36,16 +36,16 @@ def patience_s(control_hz: float) -> float:
 
 @dataclass(frozen=True, slots=True)
 class Ranged:
-    """A radio of this body has measured the distance from the anchor, where the body was then, to the agent."""
+    """A radio of this body has measured the distance from the anchor, where the body was then, to the person."""
 
     anchor: Point
     range_m: float
     bound_m: float
-    """Greatest difference between ``range_m`` and the distance to where the agent is now; includes what it can have
+    """Greatest difference between ``range_m`` and the distance to where the person is now; includes what they can have
     walked since the measurement."""
     to: str = ""
-    """A team member that stands, if the range is to that one and not to the agent. Such ranges show how wrong the radio
-    is; the bound does not matter then. In a crew, a range to a person has that person's name here."""
+    """The name of a standing team member, if the range is to that member. Such ranges show how wrong the radio is, and
+    their bound does not matter. If the scenario names its persons, a range to a person has that person's name here."""
     age_s: float = 0.0
     """Time since the measurement, if a :class:`Driver` knows it. Its peer adds the person's walk to the bound."""
 
@@ -225,7 +225,7 @@ class FallibleDriver(WayDriver, Protocol):
     lost: bool
     """Whether nobody knows where the body is now; :meth:`pose` then says where it was last."""
     heading_rad: float | None
-    """Of the last pose."""
+    """The heading of the last pose."""
 
     def mishaps(self) -> Sequence[Mishap | LogLine]:
         """What has gone wrong, and what is over, since the last call."""
@@ -328,7 +328,7 @@ class DiscDriver:
         return self._position
 
     def ranges(self) -> Sequence[Ranged]:
-        """Nothing: the agent's process plays the built-in radio, over the bus (:mod:`agents.sensing.ranging`)."""
+        """Nothing: the person's process plays the built-in radio, over the bus (:mod:`agents.sensing.ranging`)."""
         return ()
 
     def scan(self) -> Scanned | None:

@@ -141,7 +141,7 @@ class Planned(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
     planning_s: float
     """Its duration (modelled in simulation)."""
     in_sight_s: float = 0.0
-    """How long after its motion begins the last relay, standing still, keeps seeing the agent wherever that goes; the
+    """How long after its motion begins the last relay, standing still, keeps seeing the person wherever they go; the
     base station if there is no relay. At most a minute."""
     costs: dict[str, dict[str, float]] = {}
     """Robot → name of each cost term → its cost of the chosen move; empty if the policy names no costs."""
@@ -164,11 +164,11 @@ class JobFailure(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
 
 
 class Connectivity(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="connectivity"):
-    """Who is linked with whom: as the base station reckons from the latest reports, or as the referee finds."""
+    """The links of the team, as the base station reckons from the latest reports, or as the referee finds."""
 
     links: tuple[tuple[Point, Point], ...]
     agent_visible: bool | None
-    """None, like the next two: the agent is a person without a program, and nobody knows."""
+    """This field and the next two are None if the person runs no program, so that nobody knows."""
     chain_connected: bool | None
     team_connected: bool | None
     lambda2: float
@@ -198,7 +198,7 @@ class TermChange(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
 
 
 class Estimate(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="estimate"):
-    """The recording peer's feasible set of the agent, twice a second from the first range on."""
+    """The recording peer's feasible set of the person, twice a second from the first range on."""
 
     center: Point
     area_m2: float

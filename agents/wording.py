@@ -58,7 +58,7 @@ def describe_plan(plan: Plan) -> str:
 
 
 def is_on_its_way(plan: Plan) -> bool:
-    """Whether a plan makes no chain to the agent yet, though it has enough robots for one."""
+    """Whether a plan makes no chain to the person yet, though it has enough robots for one."""
     if plan.branches:
         return not plan.serves and all(branch.state != "given_up" for branch in plan.branches)
     return not plan.serves and 0 < plan.relays_needed <= len(plan.placements)

@@ -124,7 +124,7 @@ class DifferentialDriver:
         return self._now_s <= self._bumped_s + BUMPED_S
 
     def ranges(self) -> Sequence[Ranged]:
-        """Nothing: the agent's process plays the built-in radio, over the bus."""
+        """Nothing: the person's process plays the built-in radio, over the bus."""
         return ()
 
     def scan(self) -> Scanned | None:

@@ -14,10 +14,10 @@ from agents.hardware.checked_answers import Wrong, checked_pose
 from protocol.messages import Point
 
 FASTER: Final = 1.5
-"""A body may be so many times faster than the mission says before its place counts as a jump …"""
+"""A body may be this many times faster than the mission says before its change of position counts as a jump."""
 
 SLACK_M: Final = 0.1
-"""… and this much farther, besides the errors of two poses."""
+"""A body may move this much farther, besides the errors of two poses, before that counts as a jump."""
 
 STEADY_S: Final = 1.0
 """After so long without another jump, a body is believed to be where it says."""

@@ -19,10 +19,10 @@ from agents.leading.orders import has_heard
 from protocol.messages import Authority, DeploymentOrder, Plan, Point, Router, State
 
 LONG_S: Final = 8.0
-"""Time for which a relay has stood. Chosen: in that time the agent gets as far as plans look ahead."""
+"""Time for which a relay has stood. Chosen: in that time the person gets as far as plans look ahead."""
 
 STILL_M: Final = 0.02
-"""Who stands reports no place that is farther from the one before."""
+"""A robot counts as standing while each reported position is within this distance of the one before."""
 
 APART_M: Final = 1.0
 """A node does not stand nearer to another router."""

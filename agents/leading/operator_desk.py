@@ -26,10 +26,10 @@ LOOKING: Final = "looking at a place"
 """Name of the job that finds out whether a robot can go somewhere."""
 
 MET_M: Final = 2.0
-"""An agent that is this near to the meeting place has come;"""
+"""A person within this distance of the meeting place has arrived."""
 
 FRESH_S: Final = 1.0
-"""if it has been ranged so lately."""
+"""The arrival counts only if the person has been ranged within this time."""
 
 LOOK_S: Final = 0.1
 """Time between two looks at who has heard the order."""
@@ -231,7 +231,7 @@ class OperatorDesk:
 
 
 def _is_at(agent: Target, place: Point, now_s: float) -> bool:
-    """Whether the agent is surely near a place."""
+    """Whether the person is surely near a place."""
     fresh = agent.is_heard if agent.region is None else now_s < agent.region.newest_s + FRESH_S
     return fresh and agent.position is not None and math.dist(agent.position, place) < MET_M
 

@@ -21,10 +21,10 @@ LASTS_S: Final = 120.0
 
 DEEP_M: Final = 0.2
 WIDE_M: Final = 0.6
-"""The size that is guessed for it …"""
+"""The guessed size of such an obstacle: its depth along the robot's path, and its width."""
 
 DOOR_M: Final = 2.2
-"""… unless the passage is no wider than this. Then it is a shut door."""
+"""In a passage no wider than this, the obstacle is taken for a shut door and fills the whole width."""
 
 
 def blocked_area(robot: RobotTraits, world: World, position: Point, velocity: Point, now_s: float) -> MapArea | None:

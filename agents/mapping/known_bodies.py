@@ -31,13 +31,13 @@ FIXED_M: Final = 0.5
 """Radius around the base station and a router in which hits are their casings."""
 
 SURE_M: Final = 0.7
-"""All hits near a person who is located within this radius are the person …"""
+"""If a person is located within this radius, all hits near them are taken for the person."""
 
 WIDEST_M: Final = 0.75
-"""… and else only runs of hits that are no wider than this …"""
+"""If a person is located less well, only runs of hits no wider than this are taken for the person."""
 
 STEP_M: Final = 0.2
-"""… and are set off from their neighbours by so much."""
+"""A gap of more than this between neighbouring hits begins a new run."""
 
 
 FRESH_S: Final = 0.35
@@ -100,7 +100,7 @@ class KnownBodies:
     def find_person(self, origin: Point, hits: Floats, now_s: float) -> Point | None:
         """The person's centre; None unless exactly one body is at the range that this robot has just measured.
 
-        Of a crew, it looks for the person who is nearest.
+        Among several persons, it looks for the nearest.
 
         Args:
             origin: of the rays; metres, map frame.

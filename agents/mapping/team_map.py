@@ -1,8 +1,9 @@
 """The part of a voter that holds the team's map, and keeps it equal to that of the others.
 
 Only the leader makes revisions (:mod:`agents.mapping.map_maker`). Each voter says in its ``state`` which revision it
-has. Whoever hears of an earlier one sends what is lacking, so lost patches, restarts and partitions need no questions.
-The leader does that if it can. Else the first voter does that has the latest revision, and so a new leader learns it.
+has. A peer that hears of an earlier one sends what is lacking, so lost patches, restarts and partitions need no
+questions. The leader does that if it can. Else the first voter does that has the latest revision, and so a new leader
+learns it.
 """
 
 from __future__ import annotations

@@ -21,13 +21,13 @@ class ChainConstants:
     relay_m: float = 1.5
     """Extra metres of driving that are accepted to save a relay, besides what its link costs. Chosen."""
     lateness: float = 3.0
-    """Factor for metres that a robot drives while the agent already needs it at its place. Chosen."""
+    """Factor for metres that a robot drives while the person already needs it at its position. Chosen."""
     unseen_m: float = 60.0
     """Penalty in metres of driving if the last relay sees none of its aim. Chosen: high, so that sight comes first."""
     previews_m: tuple[float, ...] = (0.0, 1.5, 4.0, 8.0, 16.0)
-    """How far ahead on the agent's announced way each proposed chain reaches. Chosen."""
+    """How far ahead on the person's announced path each proposed chain reaches. Chosen."""
     piece_m: float = 0.5
-    """Distance between the places on a way at which a chain's end is asked whether it sees the agent. Chosen."""
+    """Spacing of the points on a path at which the planner checks that a chain's end sees the person. Chosen."""
     keeping_s: float = 0.3
     """A proposal replaces the standing chain only if it holds so many seconds longer. Chosen."""
     transmission_s: float = 0.5
@@ -40,32 +40,33 @@ class ChainConstants:
 
 @dataclass(frozen=True, slots=True)
 class ReachConstants:
-    """Where an agent may go that announces nothing (:mod:`agents.policies.reachable_ways`)."""
+    """Where a person who announces nothing may go (:mod:`agents.policies.reachable_ways`)."""
 
     unknown: int = 100
-    """Places that stand for the whole map while nothing has been measured. Chosen."""
+    """Number of positions that represent the whole map before the first range. Chosen."""
     growths_m: tuple[float, ...] = (1.5, 4.0, 8.0)
-    """How far the agent may have gone from its estimate when a proposed chain sees it. Chosen: the middle previews."""
+    """Distances that the person may have walked from the estimate; a chain is proposed for each. Chosen: these are the
+    middle values of ``previews_m``."""
     reach_s: float = 8.0
-    """How long the agent's ways last at its greatest speed. Chosen."""
+    """Duration of the person's possible paths at top speed. Chosen."""
     ways: int = 12
-    """Ways that it may take, at most. Chosen."""
+    """Greatest number of possible paths. Chosen."""
     aimed: int = 3
-    """How many of them, the likeliest, have a chain proposed for the whole way. Chosen."""
+    """Number of the likeliest paths for which a chain is proposed that sees the whole path. Chosen."""
     stays: float = 0.2
-    """Chance that it stays where it is. Chosen."""
+    """Probability that the person stays where they are. Chosen."""
     staying: int = 4
-    """Places of the estimate at which it may stay, at most. Chosen."""
+    """Greatest number of positions in the estimate at which the person may stay. Chosen."""
     insistence: float = 2.0
-    """For an agent at full speed a way straight on is e to this power times as likely as one at right angles. Chosen.
-    """
+    """For a person at top speed, a path straight ahead is e to this power times as likely as one at right angles.
+    Chosen."""
     heading_m: float = 1.5
-    """After how many metres the direction of a way is taken; ways that end nearer to each other are one. Chosen."""
+    """The direction of a path is measured after this distance. Paths that end closer together count as one. Chosen."""
 
 
 @dataclass(frozen=True, slots=True)
 class DeploymentConstants:
-    """All of them."""
+    """All constants that the policies share."""
 
     chain: ChainConstants = field(default_factory=ChainConstants)
     reach: ReachConstants = field(default_factory=ReachConstants)

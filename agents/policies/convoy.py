@@ -1,4 +1,4 @@
-"""The convoy: the cheapest chain for where the agent is now, and all other robots go along with the agent."""
+"""The convoy: the cheapest chain for where the person is now, and all other robots go along with the person."""
 
 from __future__ import annotations
 
@@ -8,13 +8,13 @@ from protocol.messages import Point
 
 
 class Convoy:
-    """Knows nothing of where the agent may go. At each corner a robot is there that can become the next relay."""
+    """Ignores where the person may go. At each corner, a robot is there that can become the next relay."""
 
     def __init__(self, site: Site) -> None:
         self._site = site
 
     def plan(self, situation: Situation) -> Posts:
-        """The relays of the cheapest chain, or those that stand while there is none; the others to the agent."""
+        """Post the cheapest chain's relays, or keep the present ones if there is none. The others follow the person."""
         relays = self._site.chain(situation, situation.agent)
         if relays is None:
             relays = self._find_joined(situation)

@@ -46,7 +46,8 @@ class Onset:
         """The kept stages, followed by a motion that begins at ``places``, with the numbers of the onset.
 
         A stage without motion separates them, so that no two successive stages were planned apart. Unscheduled members
-        and the certified lines of sight are those of ``motion``. Who joins the plan stands during the kept stages.
+        and the certified lines of sight are those of ``motion``. A robot that joins the plan stands during the kept
+        stages.
 
         Raises:
             Discontinuity: the motion begins elsewhere, or has other members.

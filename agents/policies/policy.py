@@ -40,7 +40,7 @@ class Situation:
     """How the team stands. Places are metres in the frame of the map."""
 
     whereabouts: _OnDemand = _OnDemand()
-    """All that is known of where the agent may be and go."""
+    """All that is known of where the person may be and go."""
     robots: Mapping[str, Point]  # type: ignore[misc]  # the field before has no default, though it seems to
     """Where each robot will be when it can set out."""
     previous: Plan | None = None
@@ -61,12 +61,12 @@ class Situation:
 
     @property
     def agent(self) -> Point:
-        """Where the agent is, or the middle of where it may be."""
+        """Where the person is, or the middle of where they may be."""
         return self.whereabouts.center
 
     @property
     def way(self) -> Floats | None:
-        """The way that the agent has announced, from where it is to its goal: (m, 2) float; None if it says nothing."""
+        """The path that the person has announced, from their position to their goal: (m, 2) float; None without one."""
         return self.whereabouts.ways[0] if self.whereabouts.announced else None
 
     @property
@@ -83,8 +83,8 @@ class Posts:
     relays: Mapping[str, Point]
     """Name of a robot → its place, for the chain from the base station outward. Each must see the one before."""
     spares: Mapping[str, Point] = field(default_factory=dict)
-    """Of others. Whoever is named nowhere stays where it was sent last. Spares that would stand in somebody get the
-    nearest free place."""
+    """The positions of other robots. A robot that is named nowhere stays where it was sent last. A spare whose position
+    is occupied gets the nearest free one."""
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)

@@ -1,8 +1,8 @@
-"""Where an independent agent may go: from anywhere in its feasible set, by shortest paths, to anywhere in reach.
+"""Where an independent person may go: from anywhere in their feasible set, by shortest paths, to anywhere in reach.
 
-Such an agent has no way that one could plan for. But after d metres it is in the set *grown by d*, which holds all
-places whose shortest path from the set is at most d long. So chains are proposed for the set as it is, and for the set
-grown by some distances.
+Such a person has no path that one could plan for. But after d metres they are in the set *grown by d*, which holds all
+positions whose shortest path from the set is at most d long. So chains are proposed for the set as it is, and for the
+set grown by some distances.
 
 They are compared on a few ways: shortest paths from the set to places in reach that are as far apart as possible, and
 staying in place. People who walk mostly walk on, so ways in the direction in which the set has moved are likelier.
@@ -34,13 +34,13 @@ ROUNDING_M: Final = 1e-6
 
 
 class ReachableWays:
-    """Finds the ways that an agent may take in one map.
+    """Finds the paths that a person may take in one map.
 
     Args:
-        geodesics: shortest paths of the agent.
-        speed_m_s: its greatest speed.
-        sight: the map in which robots see the agent, or the link model on it.
-        home: where to take the agent to be before the first range, so that the robots wait there.
+        geodesics: shortest paths of the person.
+        speed_m_s: the person's greatest speed.
+        sight: the map in which robots see the person, or the link model on it.
+        home: the position assumed for the person before the first range, so that the robots wait there.
         table: the result of :func:`agents.tracking.samples.spread`, if it is known.
     """
 
@@ -63,13 +63,13 @@ class ReachableWays:
         """What the team knows from silence after another look.
 
         Args:
-            target: the agent's feasible set; None before the first range.
+            target: the person's feasible set; None before the first range.
             known: the search map before; None: there was none.
-            eyes: places of base station and robots, (k, 2) float, metres.
+            eyes: positions of base station and robots, (k, 2) float, metres.
             now_s: the present time.
 
         Returns:
-            None while the agent answers.
+            None while the person answers.
         """
         return self.search_maps.update(known, target, eyes, now_s)
 
@@ -94,7 +94,7 @@ class ReachableWays:
         searched: SearchMap | None = None,
         now_s: float = 0.0,
     ) -> Whereabouts:
-        """Where the agent may be some moments from now, and go from there.
+        """Where the person may be some moments from now, and go from there.
 
         Args:
             target: its feasible set now; None before the first range.
@@ -153,10 +153,10 @@ class ReachableWays:
         return tuple(aims)
 
     def _anywhere(self) -> Whereabouts:
-        """The whereabouts of an agent before the first range, or once it has been lost: the whole map.
+        """The whereabouts of a person before the first range, or once they are lost: the whole map.
 
-        Chains are then made to see as much of the map as they can. The link to the agent is taken to hold, because no
-        place is known to be out of its reach.
+        Chains are then made to see as much of the map as they can. The link to the person is taken to hold, because no
+        position is known to be out of reach.
         """
         places = thin(self._nodes, self._constants.unknown)
         ways = tuple(place[None] for place in thin(places, self._constants.ways))

@@ -47,7 +47,7 @@ class PlanRequest:
     links: LinkModel
     """Which positions are linked on that floor, with the routers by now and with what was measured."""
     targets: tuple[Target, ...]
-    """What the chain has to reach, by falling priority: the person, or each person of a crew who is inside."""
+    """What the chain has to reach, by falling priority: each person who is in the building."""
     robots: Mapping[str, RobotTraits]
     """The traits of each robot on the roster."""
     onset: Onset
@@ -86,7 +86,7 @@ class PlanRequest:
         return self.targets[0]
 
     def for_target(self, target: Target) -> PlanRequest:
-        """The request as if this person of a crew were the only one; the request itself if there is no crew."""
+        """The request as if this person were the only one; the request itself if that changes nothing."""
         previous, search_map = self.previous, self.memory.search_maps.get(target.name)
         if self.targets == (target,) and search_map is None and (previous is None or not previous.branches):
             return self

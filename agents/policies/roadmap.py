@@ -34,10 +34,10 @@ if TYPE_CHECKING:
     from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 
 PLACEMENTS_PER_LINK: Final = 4.0
-"""Where links are short, placements are so close together that this many lie along the longest link …"""
+"""Where links are short, placements are so close together that this many lie along the longest link."""
 
 MOST_GRID: Final = 1500
-"""… as long as their grid has no more points than this."""
+"""Short links make the grid of placements finer only up to this number of points."""
 
 LEAST_RADIUS_M: Final = 0.02
 """A small and exact robot keeps so far inside the map in which the links of its less exact teammates are planned."""
@@ -176,7 +176,7 @@ class Roadmap:
 
     @cached_property
     def _spacing_m(self) -> float | None:
-        """Of the grid of placements; None: the one that suits the map."""
+        """The spacing of the grid of placements; None: the spacing that suits the map."""
         if self._planning.spacing_m is not None or not self.links.is_limited:
             return self._planning.spacing_m
         free = self._compiled.free

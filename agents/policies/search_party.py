@@ -1,13 +1,13 @@
-"""Where robots go to look for an agent that has been lost for long.
+"""Where robots go to look for a person who has been lost for long.
 
-A chain finds an agent round the next corner. Farther off, only its end finds anything, and slowly. So the robots leave
-the chain and spread: each goes to the place from which it soon sees most of where the agent may be
+A chain finds a person round the next corner. Farther off, only its end finds anything, and slowly. So the robots leave
+the chain and spread: each goes to the place from which it soon sees most of where the person may be
 (:mod:`agents.tracking.search_map`) and no other robot looks.
 
 Robots and places are chosen one after another, the best pair first. That is no optimum, but near it in tests.
 
-Where radio ends at walls, who finds the agent out of sight of all others tells nobody. So as long as there is a chain,
-the others look from where its members or each other see them, if anything can be seen from there.
+Where radio ends at walls, a robot that finds the person out of sight of all others cannot report it. So as long as
+there is a chain, the others look from where its members or each other see them, if anything can be seen from there.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ class SearchParty:
     """Spreads robots over one map.
 
     Args:
-        environment: the map in which robots see the agent, or the link model on it.
+        environment: the map in which robots see the person, or the link model on it.
         graph: N places where robots can stand.
         hides: (n, 2) float, metres: the places of the search map.
         apart_m: least distance between two robots.
@@ -71,7 +71,7 @@ class SearchParty:
         """Where each robot goes; one for which nothing is left to look at stays where it is.
 
         Args:
-            chances: (n,) float: how likely the agent is at each place of the search map.
+            chances: (n,) float: how likely the person is at each place of the search map.
             robots: their positions, in free space.
             before: where they were sent last.
             obstacles: places where nobody else can stand.

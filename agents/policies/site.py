@@ -29,7 +29,7 @@ class Site:
         base: position of the base station, metres.
         planner: the planner of whole deployments for the same team, or all tables of its floor.
         robot_speed_m_s: greatest speed of the robots; in a mixed fleet, of the slowest.
-        agent_speed_m_s: greatest speed of the agent.
+        agent_speed_m_s: greatest speed of the person.
         apart_m: least distance between the places of two robots.
     """
 
@@ -125,7 +125,7 @@ class Site:
         return PlannedPosts.of(plan_search(self.roadmap, situation, keeps_relays=keeps_relays))
 
     def relays_needed(self, whereabouts: Whereabouts) -> int:
-        """Least number of relays for an agent that may be there; :data:`NO_CHAIN` if no chain reaches it."""
+        """Least number of relays for a person who may be there; :data:`NO_CHAIN` if no chain reaches it."""
         return self._planner.proposer.relays_for(whereabouts.aims[0])
 
     def may_be_floor(self, place: Point) -> bool:

@@ -1,8 +1,8 @@
-"""Where the agent may be, now and some metres on: what deployments and motions are planned for.
+"""Where the person may be, now and some metres on: what deployments and motions are planned for.
 
-The same values describe both kinds of agents. An agent that announces its way is at one place and takes one way. An
-independent agent may be anywhere in a set and go anywhere from there, so it has many ways, some likelier than others
-(:mod:`agents.policies.reachable_ways`).
+The same values describe both kinds of persons. A person who announces a path is at one position and takes that path. An
+independent person may be anywhere in a set and go anywhere from there, so they have many paths, some likelier than
+others (:mod:`agents.policies.reachable_ways`).
 
 Planners use two things: the *ways*, on which they test how long a chain holds, weighted by chance; and the *aims*, sets
 of places that the last relay of a proposed chain should see.
@@ -32,14 +32,14 @@ class Aim:
     """(m,) float, sum 1: weights of the places where no relay sees them all. The cost of the last link is averaged with
     them, too; a place of weight 0 only has to be seen."""
     ahead_m: float
-    """Distance that the agent walks until it is at the farthest of them."""
+    """Distance that the person walks to the farthest of these positions."""
     why: ChainReason
     """The reason to give for a chain whose end sees them all."""
 
 
 @dataclass(frozen=True, eq=False)
 class Whereabouts:
-    """Where the agent may be and go."""
+    """Where the person may be and go."""
 
     center: Point
     """Middle of where it may be now."""
@@ -48,9 +48,9 @@ class Whereabouts:
     chances: Floats
     """(number of ways,) float, sum 1: probability of each way."""
     aims: tuple[Aim, ...]
-    """What chains are proposed for: the first for where the agent is now, the others for later."""
+    """What chains are proposed for: the first for where the person is now, the others for later."""
     announced: bool
-    """Whether the agent has announced its way; then there is one."""
+    """Whether the person has announced a path; then there is only that one."""
 
     def moved(self, move: Callable[[Floats], Floats]) -> Whereabouts:
         """The same with all places moved: ``move`` takes and returns (n, 2), metres."""
@@ -60,7 +60,7 @@ class Whereabouts:
 
 
 def announce(way: Sequence[Point] | Floats) -> Whereabouts:
-    """The whereabouts of an agent at the beginning of its announced way (m, 2), metres, m ≥ 1."""
+    """The whereabouts of a person at the beginning of their announced path (m, 2), metres, m ≥ 1."""
     points = np.asarray(way, dtype=np.float64).reshape(-1, 2)
     chosen = constants.DEPLOYMENTS.chain
     center = (float(points[0, 0]), float(points[0, 1]))

@@ -20,10 +20,10 @@ WALL: Final = 100
 UNKNOWN: Final = -1
 
 CELL_M: Final = 0.05
-"""Side of a cell, as most maps of robots have it;"""
+"""Side of a cell, as in most maps of robots."""
 
 MOST_CELLS: Final = 4_000_000
-"""or longer, for no grid is larger."""
+"""Greatest number of cells in a grid. A larger map gets larger cells."""
 
 AROUND_M: Final = 10.0
 """The grid reaches no farther beyond the floor. Without a plan, unexplored space is a kilometre wide."""

@@ -1,4 +1,4 @@
-"""Where can the agent be, given ranges and walls?
+"""Where can the person be, given ranges and walls?
 
 Start with :mod:`agents.sensing.shared_estimate`.
 """

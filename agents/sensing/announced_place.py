@@ -1,4 +1,4 @@
-"""Where an announcing agent was when it spoke last.
+"""Where a person who announces their path was at their last message.
 
 No clocks are compared. A message counts as old as it came later than the fastest one of its sender.
 """
@@ -21,7 +21,7 @@ class AnnouncedPlace:
     """Keeps the position that a person has last announced.
 
     Args:
-        agent: name of the agent.
+        agent: name of the person.
     """
 
     hears = frozenset({"intent"})
@@ -35,7 +35,8 @@ class AnnouncedPlace:
         self._spoke_s = -math.inf
         """When it spoke last, by its clock."""
         self._ahead_s = math.inf
-        """How much later messages arrive by this peer's clock than they were sent by the agent's, at least."""
+        """The least difference between a message's arrival by this peer's clock and its sending by the person's
+        clock."""
         self._incarnation = -1
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
@@ -52,7 +53,7 @@ class AnnouncedPlace:
 
     @property
     def latest(self) -> tuple[Point, float] | None:
-        """The place, and the time of it by this peer's clock; None before the agent has been heard."""
+        """The position, and its time by this peer's clock; None before the person has been heard."""
         return None if self._place is None else (self._place, self._spoke_s + self._ahead_s)
 
     def where(self, now_s: float) -> tuple[WalkedRegion, float] | None:  # noqa: ARG002 - it knows no more by now
@@ -63,12 +64,12 @@ class AnnouncedPlace:
         place, time_s = known
         return WalkedRegion(lambda: _shape(place), circle=(place, 0.0)), time_s
 
-    def is_out_of_sight(self, now_s: float) -> bool:  # noqa: ARG002 - nobody looks for an agent that announces itself
+    def is_out_of_sight(self, now_s: float) -> bool:  # noqa: ARG002 - nobody looks for a person who announces itself
         """No: it may only be unheard."""
         return False
 
     def receding(self, position: Point, now_s: float) -> Receding | None:
-        """By the announced place and velocity, for a robot at a position; None before the agent has been heard."""
+        """Judge by the announced position and velocity, for a robot at a position; None until the person is heard."""
         if (known := self.latest) is None or (apart_m := math.dist(known[0], position)) == 0.0:
             return None
         ((x, y), time_s), (u, v) = known, self._velocity
@@ -78,5 +79,5 @@ class AnnouncedPlace:
 
 @lru_cache(maxsize=16)
 def _shape(place: Point) -> shapely.Point:
-    """All robots of a simulation give way to the same agent."""
+    """All robots of a simulation give way to the same person."""
     return shapely.Point(place)

@@ -28,7 +28,7 @@ class ReadRange(NamedTuple):
 
 
 class LatestRanges(NamedTuple):
-    """Those of the last moments, the oldest first."""
+    """The ranges of the last moments, the oldest first."""
 
     ranges: tuple[ReadRange, ...] = ()
     prove_sight: bool = True
@@ -36,7 +36,7 @@ class LatestRanges(NamedTuple):
 
 
 class Gap(NamedTuple):
-    """How far, at least, the agent at one time was from where a robot's body was at another."""
+    """How far, at least, the person at one time was from where a robot's body was at another."""
 
     least_m: float
     body_s: float
@@ -45,15 +45,15 @@ class Gap(NamedTuple):
 
 
 class Receding(NamedTuple):
-    """The latest gap between a robot and the agent, and how fast the agent was widening it."""
+    """The latest gap between a robot and the person, and how fast the person was widening it."""
 
     gap: Gap
     away_m_s: float
-    """The agent's own speed away from the robot; below 0 if it came nearer. Measured, and no bound."""
+    """The person's own speed away from the robot; below 0 if they came nearer. Measured, and no bound."""
 
 
 def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds) -> Receding:
-    """What a robot's last three ranges say, oldest first, if it drives straight at the agent.
+    """What a robot's last three ranges say, oldest first, if it drives straight at the person.
 
     The newest range may be an outlier, so it counts as no longer than the two before it suggest, plus its bound. One
     that is longer by more than :data:`OUTLIER_BOUNDS` adds nothing to what they suggest.
@@ -88,7 +88,7 @@ def read_latest(log: Iterable[TimedRange], radios: LearnedBounds, since_s: float
 
 
 def read_least(own: TimedRange, radios: LearnedBounds) -> float:
-    """The least distance, metres, between the agent at the time of a range and the body that measured it.
+    """The least distance, metres, between the person at the time of a range and the body that measured it.
 
     The pose error is taken out of the bound again: it moves no body.
     """

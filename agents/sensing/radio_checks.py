@@ -1,9 +1,9 @@
 """Ranges to team members tell how wrong a radio is, for their places are known.
 
-The built-in radio measures one of them with each question to the agent
-(:mod:`agents.simulated.teammate_ranges`). A real one reports what it likes
-(:class:`agents.driver.Ranged`). Only members that stand count: the place of one that drives is old when it is heard.
-Nor does a range through unexplored space count, for nobody knows whether walls are in it.
+The built-in radio measures one of them with each question to the person (:mod:`agents.simulated.teammate_ranges`). A
+real one reports what it likes (:class:`agents.driver.Ranged`). Only members that stand count: the position of a driving
+member is old when it is received. Nor does a range through unexplored space count, for nobody knows whether walls are
+in it.
 """
 
 from __future__ import annotations

@@ -1,13 +1,13 @@
-"""Two-way ranging over the bus, in place of a radio: a peer's :class:`Ranger` asks, the agent answers.
+"""Two-way ranging over the bus, in place of a radio: a peer's :class:`Ranger` asks, the person answers.
 
-The asker sends its place. If no wall is between and the radio reaches so far, the agent's process answers with the
-distance, whose error is bounded; else it does not answer. It reveals nothing else about its place.
+The asker sends its position. If no wall is between and the radio reaches so far, the person's process answers with the
+distance, whose error is bounded; else it does not answer. It reveals nothing else about the person's position.
 :mod:`agents.simulated.transponder` is the component that answers.
 
-*Both may move* while a question and its answer travel. The range refers to the place that the asker sent, wherever it
-is by now. The agent measures at some moment between question and answer. So when the answer arrives, the agent has
-moved by at most its speed times the round trip. The range is stamped with the time of arrival, and its bound is widened
-by this distance. Answers later than :data:`LATE_S` are worth little and ignored.
+*Both may move* while a question and its answer travel. The range refers to the position that the asker sent, wherever
+the asker is by now. The person measures at some moment between question and answer. So when the answer arrives, the
+person has moved by at most their speed times the round trip. The range is stamped with the time of arrival, and its
+bound is widened by this distance. Answers later than :data:`LATE_S` are worth little and ignored.
 
 An asker that does not know exactly where it is widens the bound by its pose error, too.
 
@@ -50,7 +50,7 @@ MOST_OPEN: Final = 8
 
 
 class Ranger:
-    """Asks for the agent's distance, and adds the answers to the shared estimate.
+    """Asks for the person's distance, and adds the answers to the shared estimate.
 
     Args:
         robot: the traits of this peer.
@@ -84,7 +84,7 @@ class Ranger:
         self._reading: tuple[float | None] | None = None
         """The range that the built-in radio has just read without the bus, if it has tried."""
         self._is_answered = person.simulated and robot.ranges
-        """Whether this peer has the built-in radio, and there is an agent's process that plays it."""
+        """Whether this peer has the built-in radio, and a person's process plays that radio."""
         self._asked = 0
         self._open: dict[str, tuple[float, Point]] = {}
 

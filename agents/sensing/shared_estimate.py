@@ -1,9 +1,9 @@
-"""The part of a mind that shares the estimate of an independent agent with the other voters.
+"""The component that shares the estimate of an independent person with the other voters.
 
 Peers exchange ranges, not estimates (:mod:`estimation.measurements.shared_ranges`). Each peer publishes a new range at
 once, and a digest of all its ranges once a second. Peers that lack ranges receive them
 (:mod:`protocol.shared_estimate`), or, if nobody keeps these any more, the set that they left. Whatever is lost,
-duplicated or late, every peer's set contains the agent. Peers with the same ranges have the same set, to the last bit.
+duplicated or late, every peer's set contains the person. Peers with the same ranges have the same set, to the last bit.
 
 A process that starts again numbers its ranges under a new name. It sends a digest as soon as it hears one that names
 some ranges, and not only when its next one is due. So it has what the others have a moment after its first link.
@@ -223,7 +223,7 @@ class SharedEstimate:
 
         Args:
             anchor: where the peer was.
-            range_m: distance to where the agent is now, metres.
+            range_m: distance to where the person is now, metres.
             bound_m: greatest error of that distance, metres.
             now_s: this peer's mission time.
             age_s: how long ago, at most, the peer was at that place.
@@ -250,7 +250,7 @@ class SharedEstimate:
         return self._batches.state_at(now_s)
 
     def target(self, now_s: float) -> TargetSet | None:
-        """Where the agent may be, as far as this peer knows; None before the first range."""
+        """Where the person may be, as far as this peer knows; None before the first range."""
         sketch = self.state_at(now_s).sketch
         return None if sketch is None else replace(sketch, time_s=now_s, newest_s=self.newest_s)
 
@@ -302,11 +302,11 @@ class SharedEstimate:
         return read_receding([*self._own], self._ages_s[-1], self.radios)
 
     def seen_by(self, now_s: float) -> frozenset[str]:
-        """The peers that have not asked the agent in vain twice."""
+        """The peers that have not asked the person in vain twice."""
         return frozenset(name for name, time_s in self._batches.ranged_s.items() if now_s - time_s <= self._unseen_s)
 
     def answered(self, peer: str, now_s: float) -> float:
-        """The share of a peer's questions that the agent has answered, within the last seconds in which it did."""
+        """The share of a peer's questions that the person has answered, within the last seconds in which it did."""
         times_s = [one.time_s for one in self._ranges.log if one.peer.rpartition(".")[0] == peer]
         times_s = [time_s for time_s in times_s if time_s > now_s - 4.0 * self._unseen_s]
         asked = 1 + round(2.0 * (max(times_s) - min(times_s)) / self._unseen_s) if times_s else 1
@@ -314,7 +314,7 @@ class SharedEstimate:
 
     @property
     def deaf(self) -> frozenset[str]:
-        """The peers that may have no radio: they have never ranged the agent, and only the built-in radio is sure."""
+        """The peers that may have no radio: they have never ranged the person, and only the built-in radio is sure."""
         return self._radioless if self._is_simulated else self._voters - self._batches.ranged_s.keys()
 
     @property

@@ -1,13 +1,13 @@
-"""The feasible set of ranges and map: the agent is in sight of the peer that it answers, and walks through no walls.
+"""The feasible set from ranges and map: the person is in sight of each peer they answer, and walks through no walls.
 
-A range alone cannot tell the agent from its mirror image behind a wall. But most radios that measure well reach along
-lines of sight only. So, until the mission or the ranges say otherwise, each range removes two kinds of pieces from the
-tight set: those that the place of measuring does not see, and those that the agent cannot have walked to since the
-previous range.
+A range alone cannot tell the person from their mirror image behind a wall. But most radios that measure well reach
+along lines of sight only. So, until the mission or the ranges say otherwise, each range removes two kinds of pieces
+from the tight set: those that the place of measuring does not see, and those that the person cannot have walked to
+since the previous range.
 
-The result is a region of free space: what the last range left in sight, widened by what the agent can have walked
-since, around walls. A tight set alone would grow through walls: after ten seconds without a range, the agent would seem
-to be in any room.
+The result is a region of free space: what the last range left in sight, widened by what the person can have walked
+since, around walls. A tight set alone would grow through walls: after ten seconds without a range, the person would
+seem to be in any room.
 """
 
 from __future__ import annotations
@@ -60,8 +60,8 @@ STRIDE_M: Final = 0.5
 """A walk is computed in steps of this length, short enough not to lead through walls."""
 
 HIDDEN_M: Final = 0.5
-"""While nobody knows whether radios are heard through walls, the agent may be so much farther from the region in sight
-than ranges can be off. Once the whole set is hidden from who ranges the agent, everybody knows."""
+"""Until the team knows whether radios are heard through walls, the person may be this much farther from the region in
+sight than range errors explain. The team knows once the whole set is hidden from a peer that ranges the person."""
 
 LONG_WALK_M: Final = 60.0
 """After a longer walk the tight set gives the region: walls hardly matter any more."""
@@ -71,14 +71,14 @@ SHORT_WALK_M: Final = 1.5
 
 
 class AgentSight:
-    """What can be seen, and where the agent can be. All sets on a map share one instance and its caches.
+    """What can be seen, and where the person can be. All sets on a map share one instance and its caches.
 
     Args:
         environment: the walls that block sight.
-        room: where the centre of the agent can be.
+        room: where the centre of the person can be.
         pose_error_m: greatest distance between a place of measuring and where a peer takes it to be.
         ranging: what is known of the radios.
-        speed_m_s: greatest speed of the agent.
+        speed_m_s: greatest speed of the person.
         certain: where lines of sight hold although poses are uncertain (:func:`planning.environment.certain_sight`);
             ``environment`` if not given.
         margin_m: by how much that is smaller.
@@ -114,7 +114,7 @@ class AgentSight:
         self.taken = lru_cache(maxsize=KEPT_STEPS)(self._taken)
         """What is known, moves that the set has yet to grow by, a range and its bound → what is known then."""
         self.hidden = lru_cache(maxsize=KEPT_REGIONS)(partial(hidden_ground, room, self._certain, margin_m))
-        """Place and tile → where the agent may be hidden from it."""
+        """Anchor position and tile → where the person may be hidden from that position."""
         self._regions = lru_cache(maxsize=KEPT_REGIONS)(self._region)
         """Place → everything that is seen from there, or from anywhere within the pose error."""
         self.step = lru_cache(maxsize=KEPT_STEPS)(self._step)
@@ -124,7 +124,7 @@ class AgentSight:
         self._pieces = lru_cache(maxsize=KEPT_WALKS)(lambda held: self.ground.unclipped(held.corners))
         self._strides = lru_cache(maxsize=KEPT_WALKS)(self._follow)
         self.walk = lru_cache(maxsize=KEPT_WALKS)(self._walk)
-        """Sighting and length → where the agent can be after a walk of at most this length from there."""
+        """Sighting and length → where the person can be after a walk of at most this length from there."""
         self.sketch = lru_cache(maxsize=KEPT_WALKS)(self._sketch)
         """The same, or a tight set → samples and outlines for planning and pictures."""
         self._sent: dict[RangeBase, SightedState] = {}
@@ -225,7 +225,7 @@ class AgentSight:
         return sees_all(self._certain, anchor, self.clip(held), moved_m)
 
     def is_followed_from(self, anchor: Point, common: CommonError, time_s: float) -> bool:
-        """Whether a place sees all places where the filter of the common error has the agent."""
+        """Whether a position sees all positions at which the filter of the common error puts the person."""
         return bool(sees(self._certain, anchor, common.outline(time_s, self.stated.speed_m_s)).all())
 
     def _distances_m(self, anchor: Point, pieces: JoinedPolygons, slack_m: float) -> Floats:
@@ -241,7 +241,7 @@ class SightedSet:
         tight: to start from; nobody may change it any more.
         seen: what the last range has left of it; None if that range contradicted it.
         radios: what the ranges so far tell of the radios.
-        walked_m: how far the agent may have walked since the last range.
+        walked_m: how far the person may have walked since the last range.
         moves_m: moves that the tight set has yet to grow by.
     """
 
@@ -329,7 +329,7 @@ class SightedSet:
             self.measure(record.anchor, *read, moved_m, None if stopped else hidden)
 
     def _read(self, radio: str, range_m: float, bounds_m: tuple[float, float]) -> tuple[Reading, Reading]:
-        """A range as it is understood if the agent was in sight, and if it may have come through a wall."""
+        """A range as it is understood if the person was in sight, and if it may have come through a wall."""
         in_sight, hidden = (self.radios.read(radio, range_m, bounds_m, one) for one in (True, False))
         return Reading(*in_sight), Reading(*hidden)
 
@@ -350,16 +350,16 @@ class SightedSet:
         moved_m: float | None = None,
         hidden: Reading | None = None,
     ) -> None:
-        """Take a range into account, and that the anchor saw the agent.
+        """Take a range into account, and that the anchor saw the person.
 
-        The bound covers the agent's motion since the measurement. So places farther than this from the region that the
+        The bound covers the person's motion since the measurement. So places farther than this from the region that the
         anchor sees are excluded.
 
         Args:
             anchor_xy: (2,) float, where it was measured, metres.
             range_m: metres.
             bound_m: ε, or (below, above), metres.
-            moved_m: how far the agent can be from where it answered; as far as the bound allows if not given.
+            moved_m: how far the person can be from where they answered; as far as the bound allows if not given.
             hidden: how to read the range if a wall was between; None if none can have been.
         """
         x, y = np.asarray(anchor_xy, dtype=np.float64).tolist()
@@ -382,7 +382,7 @@ class SightedSet:
         self._walked_m = 0.0
 
     def predict(self, distance_m: float, /) -> None:
-        """Let the agent move by up to this distance; without effect before the first range."""
+        """Let the person move by up to this distance; without effect before the first range."""
         if self._tight.started and distance_m > 0.0:
             self._moves_m += (distance_m,)
             self._walked_m += distance_m
@@ -394,7 +394,7 @@ class SightedSet:
 
     @property
     def region(self) -> shapely.Geometry | None:
-        """All feasible places of the agent's centre; None before the first range."""
+        """All feasible positions of the person's centre; None before the first range."""
         return None if (where := self.where) is None else where.shape
 
     @property

@@ -1,4 +1,4 @@
-"""What sets of the agent's places are made from, as values that serve as cache keys."""
+"""The inputs of the person's feasible sets, as values that serve as cache keys."""
 
 from __future__ import annotations
 
@@ -17,32 +17,32 @@ class Sighting:
 
     held: TightSet
     anchor: Point | None
-    """Where the range was measured; the agent was in sight of this place, if an answer proves that,"""
+    """Where the range was measured. If an answer proves sight, the person was in sight of this position."""
     slack_m: float
-    """or within this distance of the region in sight."""
+    """How far the person may have been outside the region that the anchor sees."""
 
 
 @dataclass(frozen=True, slots=True)
 class AgentMoved:
-    """The agent may have moved by this distance, metres."""
+    """The person may have moved by this distance, metres."""
 
     distance_m: float
 
 
 @dataclass(frozen=True, slots=True)
 class Seen:
-    """A range from a place in the agent's sight."""
+    """A range from a position in the person's sight."""
 
     anchor: Point
     read: Reading
     hidden: Reading | None
     """How to read the range if a wall was between; None if none can have been."""
     moved_m: float
-    """How far the agent can be from where it was when it answered."""
+    """How far the person can be from where they were when they answered."""
     sight_m: float
     """How far the set can be from the region in sight."""
     walk: tuple[Sighting, float] | None
-    """Where the agent's walk began, and its greatest length; None if that adds nothing to the previous set."""
+    """Where the person's walk began, and its greatest length; None if that adds nothing to the previous set."""
     through_walls: bool = False
     """Whether the range may have come through walls, so that it proves no sight."""
 

@@ -1,12 +1,12 @@
 """Tells a radio that has failed from one that is out of sight.
 
-Both are silent. But the team knows where the agent can have walked since its last answer, and what those see who ranged
-it until then. If hardly any of that ground is hidden from all of them, they should have been answered: the radio has
-failed, and the agent may still stand in front of a robot that hears nothing. A radio that is heard through walls has
-failed wherever it falls silent, unless its reach ends somewhere.
+Both are silent. But the team knows where the person can have walked since the last answer, and what the peers see that
+ranged the person until then. If hardly any of that ground is hidden from all of them, they should have been answered:
+the radio has failed, and the person may still stand in front of a robot that hears nothing. A radio that is heard
+through walls has failed wherever it falls silent, unless its reach ends somewhere.
 
 A robot without a leader may be cut off because its own radio sends nothing. So its silence proves nothing either while
-others range the agent: it goes by their ranges.
+others range the person: it goes by their ranges.
 
 A wall that no map has, such as a closed door, looks the same. So this is believed for some time only.
 """
@@ -29,8 +29,8 @@ FAILED_S: Final = 30.0
 """For how long a radio that fell silent in sight is taken to have failed."""
 
 HIDDEN_M2: Final = 0.01
-"""So much hidden ground explains the silence, m². An agent that walks round a corner is where its region is hidden
-first, however much else of that is in sight."""
+"""A hidden area of this size explains the silence, m². A person who walks round a corner is in the first part of their
+region to be hidden, however much of the rest is in sight."""
 
 
 HiddenGround: TypeAlias = Callable[[Point, Tile], shapely.Geometry]
@@ -38,14 +38,14 @@ HiddenGround: TypeAlias = Callable[[Point, Tile], shapely.Geometry]
 
 
 class SilentRadio:
-    """The agent's radio, as one robot sees it.
+    """The person's radio, as one robot sees it.
 
     Args:
         ranging: has the rate of ranges.
         radio: says how far they reach.
         name: of this robot.
         hidden: returns what tells the hidden ground on the present map.
-        estimate: knows who ranged the agent, and when.
+        estimate: knows who ranged the person, and when.
         place_of: where another peer was last; None: unknown.
         is_led: says whether this robot obeys a leader at a time.
     """
@@ -75,7 +75,7 @@ class SilentRadio:
             position: where this robot is.
             now_s: the present time.
 
-        Complexity: once for each silence, a polygon of what is seen for each peer that ranged the agent.
+        Complexity: once for each silence, a polygon of what is seen for each peer that ranged the person.
         """
         newest_s = self._estimate.newest_s
         if now_s - newest_s <= self._unseen_s:

@@ -1,4 +1,4 @@
-"""Where an agent that announces nothing may be, in the form that planning and pictures need."""
+"""Where a person who announces nothing may be, in the form that planning and pictures need."""
 
 from __future__ import annotations
 
@@ -30,14 +30,14 @@ SIMPLER_M: Final = 0.01
 
 @dataclass(frozen=True, slots=True)
 class TargetSet:
-    """The feasible set of the agent's places as samples and outlines. Metres, map frame.
+    """The feasible set of the person's positions as samples and outlines. Metres, map frame.
 
     This is an approximation. The exact set is the ``region`` of the state behind
     :attr:`agents.sensing.shared_estimate.SharedEstimate.ranges`.
     """
 
     time_s: float
-    """Mission time at which the set holds; it grows later, as the agent may walk."""
+    """Mission time at which the set holds; it grows later, as the person may walk."""
     center: Point
     """The sample whose distance from its farthest sample is least: inside the set, and in free space."""
     samples: tuple[Point, ...]
@@ -53,7 +53,7 @@ def describe(region: shapely.Geometry) -> TargetSet:
     """Samples and outlines of a region that is not empty, metres, map frame.
 
     Args:
-        region: all places where the agent may be.
+        region: all places where the person may be.
 
     Returns:
         The set; the caller fills in its times, which are NaN.

@@ -1,7 +1,7 @@
 """Where a walker may be by now, worked out only as far as a question needs.
 
-A robot asks at every step whether the agent may be near. Mostly it is clearly far away or clearly near, and both can be
-told from where it began to walk. The exact region round the walls costs a hundred times as much.
+A robot asks at every step whether the person may be near. Mostly they are clearly far away or clearly near, and both
+can be told from where they began to walk. The exact region round the walls costs a hundred times as much.
 """
 
 from __future__ import annotations

@@ -74,13 +74,13 @@ def is_open_to(certain: Environment, anchor: Point, corners: Floats, moved_m: fl
 def hidden_ground(
     room: Environment, certain: Environment, margin_m: float, anchor: Point, tile: Tile
 ) -> shapely.Geometry:
-    """Where the agent can be and a place perhaps does not see it, wherever within its pose error that place is.
+    """Where the person can be and may be hidden from an anchor, wherever that is within its pose error.
 
     Args:
-        room: where the centre of the agent can be.
+        room: where the centre of the person can be.
         certain: as for :func:`sees_all`.
         margin_m: how much smaller it is than the map.
-        anchor: the place, metres.
+        anchor: the position, metres.
         tile: nothing outside of it is asked for.
     """
     (x, y) = pulled_inside(certain, [anchor])[0].tolist()

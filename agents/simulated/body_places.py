@@ -1,10 +1,9 @@
 """The places of a team's bodies, in a file that all of its processes map, so that they outlive the processes.
 
-Each process writes the place of its own body. The launcher reads it when it starts another process under that name,
-and simulated scanners see the bodies there.
-Messages cannot replace this: they would be late, and an independent agent does not publish its place. The launcher
-writes what share of the commanded speed each body drives, to try what happens when one is slow or stuck.
-A simulated battery keeps its charge here, too.
+Each process writes the place of its own body. The launcher reads it when it starts another process under that name, and
+simulated scanners see the bodies there. Messages cannot replace this: they would be late, and an independent person
+does not publish their position. The launcher writes what share of the commanded speed each body drives, to try what
+happens when one is slow or stuck. A simulated battery keeps its charge here, too.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Where the agent is, and who sees it, as far as one peer can tell."""
+"""Where the person is, and who sees them, as far as one peer can tell."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ from planning.links.link_model import LinkModel
 from protocol.messages import Point
 
 SILENT_S: Final = 2.0
-"""Who has not been heard for longer may be anywhere by now."""
+"""A person who has not been heard for longer than this may be anywhere by now."""
 
 
 @dataclass(frozen=True, slots=True)
 class AgentRegion:
-    """Where the agent may be. Metres, map frame."""
+    """Where the person may be. Metres, map frame."""
 
     center: Point
     age_s: float
@@ -52,7 +52,7 @@ class AgentInView(Protocol):
 
 
 class AnnouncedInView:
-    """An agent that announces where it is.
+    """A person who announces where they are.
 
     Args:
         links: returns the link model on the present map.
@@ -77,7 +77,7 @@ class AnnouncedInView:
         return AgentRegion(place, max(0.0, now_s - spoke_s))
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:  # noqa: ARG002 - the place says it all
-        """By the link to that place, unless the agent is silent."""
+        """By the link to that position, unless the person is silent."""
         region = self.region(now_s)
         if region is None or region.age_s > SILENT_S:
             return None
@@ -92,7 +92,7 @@ class AnnouncedInView:
 
 
 class RangedInView:
-    """An agent of which only ranges tell.
+    """A person whose position is known only from ranges.
 
     Args:
         ranging: has the rate of ranges.

@@ -29,7 +29,7 @@ class ChainWatch:
     Args:
         links: returns the link model on the present map.
         base: name of the base station.
-        agent: name of the agent.
+        agent: name of the person.
         link_watch: knows which links carry nothing, though their ends see each other.
         measured: says what has been measured of the link between two members by a time; None: nothing.
     """
@@ -45,7 +45,7 @@ class ChainWatch:
         self._link_model, self._base, self._agent = links, base, agent
         self._link_watch, self._measured = link_watch, measured
         self.holds: bool | None = None
-        """Whether links join the agent to a base station that is heard; None: nobody can tell."""
+        """Whether links join the person to a base station that is heard; None: nobody can tell."""
         self.by_map = True
         """Whether that depends on a link that nobody measures."""
         self.links: tuple[ChainLink, ...] = ()
@@ -80,9 +80,9 @@ class ChainWatch:
         Args:
             edges: the planned links, from the base station outward.
             places: position of each router and of each member that is heard, metres.
-            sees_agent: says whether a member that is somewhere sees the agent.
+            sees_agent: says whether a member that is somewhere sees the person.
             now_s: the present time.
-            agent_at: where an agent is that announces its place and is heard by anybody, metres; None: nobody knows.
+            agent_at: the position that the person announces, if anybody receives it, metres; None: nobody knows.
 
         Complexity: O(k) lines of sight for k planned links that hold, else O(n²) for n members.
         """

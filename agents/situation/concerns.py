@@ -23,10 +23,10 @@ UNPROVEN_S: Final = 2.0
 """A chain without evidence for so long is worth an alarm."""
 
 UNHEARD_S: Final = 5.0
-"""An agent that has not been heard of for longer is worth an alarm."""
+"""A person who has not been heard of for longer than this causes an alarm."""
 
 BESIDE_M: Final = 1.5
-"""An agent that is this near to a robot that does not get on is in its way."""
+"""A person within this distance of a robot that makes no progress is in that robot's way."""
 
 DOUBT_S: Final = 20.0
 """For so long a doubted wall is worth an alarm."""
@@ -50,13 +50,13 @@ def chain_concerns(
     text: str,
     rooms: Sequence[Room] = (),
 ) -> list[Concern]:
-    """What is wrong between base station and agent.
+    """What is wrong between base station and person.
 
     Args:
         chain: has looked at the chain just now.
         plan: the last order; None: there has been none.
         agent: what the texts call the person.
-        last: where it was last, and how long ago; None: nothing is known.
+        last: where the person was last, and how long ago; None: nothing is known.
         places: position of the base station, of each router and of each robot that is heard, metres.
         text: the chain in words.
         rooms: the named rooms of the map.
@@ -108,7 +108,7 @@ def chain_concerns(
 
 
 def priority_concerns(plan: Plan, person: str) -> list[Concern]:
-    """Whether the robots are too few for a person of a crew, or will soon be."""
+    """Whether the robots are too few for a person, or will soon be."""
     branch = plan.branch(person)
     if branch is None or branch.state not in ("at_risk", "given_up"):
         return []
@@ -121,7 +121,7 @@ def priority_concerns(plan: Plan, person: str) -> list[Concern]:
 
 
 def _under_orders(concern: Concern, instructions: Sequence[Instruction]) -> Concern:
-    """Add to a loss of contact which orders of an operator keep robots from following the agent, if any do."""
+    """Add to a loss of contact which orders of an operator keep robots from following the person, if any do."""
     for_all = {one.what for one in instructions if one.robot is None}
     robots = sorted({one.robot for one in instructions if one.robot is not None})
     if "hold" in for_all:
@@ -143,13 +143,13 @@ def way_concerns(
     last: AgentRegion | None,
     rooms: Sequence[Room] = (),
 ) -> list[Concern]:
-    """Which robots the agent keeps from doing what an operator has ordered.
+    """Which robots the person keeps from doing what an operator has ordered.
 
     Args:
         standing: robot that does not get on → its position, metres.
         order: the last order of the leader; None: there has been none.
         agent: what the texts call the person.
-        last: where it was last, and how long ago; None: nothing is known.
+        last: where the person was last, and how long ago; None: nothing is known.
         rooms: the named rooms of the map.
     """
     if order is None or last is None or last.age_s > UNHEARD_S:

@@ -14,10 +14,10 @@ from planning.environment.named_rooms import MOST_ROOMS, Room
 from protocol.messages import MapReport, MapRoom, Outline
 
 SIMPLER_M: Final = 0.02
-"""Outlines may be off by this;"""
+"""Outlines are simplified with this tolerance."""
 
 MOST_CORNERS: Final = 30_000
-"""or by twice that, and so on, until there are no more corners."""
+"""The tolerance is doubled until the outlines have at most this number of corners."""
 
 
 def describe_map(environment: Environment) -> MapReport:

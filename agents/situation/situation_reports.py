@@ -41,7 +41,7 @@ SPEAK_S: Final = 0.5
 is made only once."""
 
 LISTEN_S: Final = 2.0
-"""Time after which a peer that does not speak notes the agent's place."""
+"""Time after which a peer that does not publish reports notes the person's position."""
 
 LEADERLESS_S: Final = 1.5
 """The base station speaks when nobody has led for so long. Most elections are over by then."""
@@ -275,7 +275,7 @@ class SituationReports:
         raised, ended = self._alarms.note(concerns, now_s)
         if not speaks:
             return []
-        # Without a warning, the summary of a team that has never heard the agent would look well.
+        # Without a warning, the summary of a team that has never heard the person would look well.
         lines = [
             LogLine(
                 level="warning" if one.cause == "agent_unheard" else "info", text=f"alarm: {one.text}; {one.remedy}"

@@ -24,18 +24,18 @@ def describe_chain(
     called: str = PERSON,
     rooms: Sequence[Room] = (),
 ) -> str:
-    """Whether the chain holds, where it is broken, since when, and where the agent was last.
+    """Whether the chain holds, where it is broken, since when, and where the person was last.
 
     Args:
         holds: None: nobody can tell.
         since_s: for how long that has been so, seconds.
         links: of the plan.
-        agent: name of the agent.
-        last: where it was last; None: nothing is known.
+        agent: name of the person.
+        last: where the person was last; None: nothing is known.
         silent: name of the base station, if it is not heard.
         dead: those of the links whose ends see each other, and do not hear each other.
         by_map: whether a link that matters is not measured.
-        called: what the text calls the agent.
+        called: what the text calls the person.
         rooms: the named rooms of the map.
     """
     where = ""

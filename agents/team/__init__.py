@@ -1,4 +1,4 @@
-"""Who is there, who is obeyed, what did the others say last, and which links has the team agreed on?
+"""Which peers are there, which one leads, what did each report last, and which links has the team agreed on?
 
 Start with :mod:`agents.team.allegiance`.
 """

@@ -33,9 +33,9 @@ class LatestReports:
 
     Args:
         allegiance: tells who is present.
-        agent: name of the agent, the only peer whose ``intent`` counts.
-        start: where it is supposed to be until it is heard, if radio may not reach it there.
-        crew: the same for each person of a crew.
+        agent: name of the first person. Only a person's ``intent`` counts.
+        start: where that person is assumed to be until they are heard, if radio may not reach them there.
+        crew: the name of each person → such a start.
     """
 
     hears = frozenset({"state", "intent"})
@@ -119,12 +119,12 @@ class LatestReports:
         return None if known is None else known.body.position
 
     def intent(self, person: str = "") -> Intent | None:
-        """The last report of an announcing agent, or person of a crew, as :meth:`body`."""
+        """The last report of a person who announces their path, as :meth:`body`."""
         body = self.body(person or self._agent)
         return body if isinstance(body, Intent) else None
 
     def agent_way(self, now_s: float, person: str = "") -> tuple[Point, ...]:
-        """The way that an announcing agent has ahead of it, from where it is; empty if nothing is known.
+        """The announced path that a person has ahead, from their position on; empty if nothing is known.
 
         One that is not heard any more is supposed to have gone on as it said.
         """

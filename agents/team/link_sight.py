@@ -5,9 +5,9 @@ leader and the peers at both ends use the same test. It covers all places where 
 successive stages. While one of them leaves the other farther behind, they may lose sight of each other; then other
 links join the network.
 
-The agent's motion has no certificate. A relay is linked with the agent if it sees some place where the agent may be,
-from where each stage of the relay begins and ends. Before the first range the agent may be anywhere, so every relay is
-linked with it.
+The person's motion has no certificate. A relay is linked with the person if it sees some position where the person may
+be, from where each stage of the relay begins and ends. Before the first range the person may be anywhere, so every
+relay is linked with them.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from planning.paths.polyline import length, walk
 from protocol.messages import LinkView, MemberWay, NamedEdge, NewLink, OrderedMotion, Point
 
 AHEAD_M: Final = 16.0
-"""Length of an announced way on which the agent may be."""
+"""Length of an announced path on which the person may be."""
 
 PIECE_M: Final = 0.5
 """Distance between the places on it that are checked."""
@@ -45,9 +45,10 @@ class Scene:
     places: Mapping[str, Point]
     """Positions of base station and robots; members of the motion are where that says."""
     agent: str
-    """Name of the agent."""
+    """Name of the person."""
     may_be: Sequence[Point] | None = field(default=())
-    """Places where the agent may be, now or on its way; None: anywhere. Empty while an announcing agent is unheard."""
+    """Positions where the person may be, now or on their path; None: anywhere. Empty while a person who announces their
+    path has not been heard."""
     routers: Collection[str] = ()
     """Names of the routers among ``places``."""
     crew: Mapping[str, Sequence[Point] | None] = field(default_factory=dict)
@@ -62,7 +63,7 @@ class Scene:
 
 
 def places_on(way: Sequence[Point]) -> tuple[Point, ...]:
-    """Places on the first part of an announced way."""
+    """Places on the first part of an announced path."""
     pieces = walk(way, np.arange(0.0, min(AHEAD_M, length(way)) + PIECE_M, PIECE_M))
     return tuple((float(x), float(y)) for x, y in pieces)
 

@@ -24,10 +24,11 @@ PATIENCE_S: Final = 2.5
 second whom they hear."""
 
 STOOD_M: Final = 0.5
-"""Who has moved by less stands. Places are told to this, so that one link is measured once."""
+"""A peer that has moved less than this counts as standing. Positions are rounded to it, so that one link is measured
+once."""
 
 LOOKED_S: Final = 1.0
-"""Who has not been looked at for so long may have been out of sight."""
+"""A pair of peers that has not been checked for this time may have been out of sight."""
 
 TRIED_AGAIN_S: Final = 120.0
 """Plans do without a dead link for so long, unless two hear each other from its ends before. By then something may have
@@ -39,12 +40,12 @@ MOST: Final = 8
 
 @dataclass(slots=True)
 class _Silence:
-    """Between two members that see each other."""
+    """A silence between two members that see each other."""
 
     places: PlacePair
-    """Where they have stood …"""
+    """The positions at which the two have stood."""
     since_s: float
-    """… since then."""
+    """The time since which they have stood there."""
     looked_s: float
     dead: bool = False
 
@@ -118,6 +119,6 @@ class LinkWatch:
 
 
 def _link(places: PlacePair) -> PlacePair:
-    """Its ends as they are told, in a fixed order."""
+    """The ends of a link, rounded as they are published, in a fixed order."""
     one, other = sorted((STOOD_M * round(x / STOOD_M), STOOD_M * round(y / STOOD_M)) for x, y in places)
     return one, other

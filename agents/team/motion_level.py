@@ -5,8 +5,8 @@ from __future__ import annotations
 from protocol.messages import OrderedMotion
 
 NOTHING, CHAIN, TEAM, AGENT = range(4)
-"""Levels. Nothing; the chain: base station and last relays; the team: all scheduled members; the team and the agent for
-its next moments."""
+"""Levels. Nothing; the chain: base station and last relays; the team: all scheduled members; the team and the person
+for the next moments."""
 
 
 def joined_members(motion: OrderedMotion) -> frozenset[str]:

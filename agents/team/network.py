@@ -1,4 +1,4 @@
-"""Who is linked with whom in a team, by the latest reported positions."""
+"""The links within a team, by the latest reported positions."""
 
 from __future__ import annotations
 
@@ -29,11 +29,11 @@ def judge_network(
 
     Args:
         links: the link model, or a map in which every line of sight is a link.
-        base: name of the base station, which has a place.
-        agent: name of the agent, which may have none.
+        base: name of the base station, which has a position.
+        agent: name of the person, who may have no position.
         places: member → position, metres, map frame.
         edges: links of the deployment.
-        complete: whether every member has a place.
+        complete: whether every member has a position.
         routers: relays that are no members; those that see nobody of the network do not count.
 
     Complexity: O(n² w + n³) for n members and routers, and w walls.

@@ -39,7 +39,7 @@ class _Chain(NamedTuple):
     runs: tuple[_Run, ...] = ()
     """Those in sight."""
     there: frozenset[str] = frozenset()
-    """Who was heard."""
+    """The peers that were heard."""
     since_s: Mapping[_Run, float] = {}
     """Run → since when its ends do not hear each other."""
 

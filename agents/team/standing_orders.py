@@ -105,7 +105,7 @@ class StandingOrders:
     def _learn(self, epoch: int, motion: OrderedMotion) -> None:
         """Remember where robots are sent, also by an order that does not count here: others may have followed it.
 
-        Who comes back is told the last order though it has run out, as the next leader may be one of them.
+        A peer that comes back is sent the last order even if it has expired, as that peer may be the next leader.
         """
         for way in motion.ways:
             before = self.motions.get(way.member)

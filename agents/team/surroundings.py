@@ -30,13 +30,13 @@ class AgentEstimate(Protocol):
     """The part of the shared estimate that is used here."""
 
     def target(self, now_s: float) -> TargetSet | None:
-        """The feasible set of the agent; None before the first range."""
+        """The feasible set of the person; None before the first range."""
 
     def latest(self, now_s: float) -> LatestRanges:
         """The ranges of the last moments."""
 
     def seen_by(self, now_s: float) -> frozenset[str]:
-        """The peers that range the agent at present."""
+        """The peers that range the person at present."""
 
     @property
     def deaf(self) -> frozenset[str]:
@@ -107,7 +107,7 @@ class Surroundings:
         return self._in_sight(places_on(way)) if way else ()
 
     def _in_sight(self, places: Sequence[Point]) -> Sequence[Point]:
-        """The agent's places, which may be nearer to a wall than sight is planned if bodies are inexact."""
+        """The person's positions, which may be nearer to a wall than sight is planned if bodies are inexact."""
         if not self._team.envelope.margin_m:
             return places
         return tuple((float(x), float(y)) for x, y in pulled_inside(self._links().sight, places))

@@ -52,10 +52,10 @@ FORESEEING: Final = "foreseeing links"
 """Names of the jobs: of a peer that judges its own links, and of the leader before it proposes some."""
 
 ANSWER_S: Final = 1.0
-"""Time after which a peer repeats its answer …"""
+"""Time after which a peer repeats its answer."""
 
 ANSWER_EARLY_S: Final = 0.1
-"""… or this much earlier, if another event has woken it anyway."""
+"""A peer repeats its answer up to this much earlier if another event has woken it anyway."""
 
 
 @dataclass(frozen=True, slots=True)

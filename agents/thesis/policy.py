@@ -1,8 +1,8 @@
-"""The policy of the thesis (§4.4.2): a redeployment for each goal of the agent, and nothing else.
+"""The policy of the thesis (§4.4.2): a redeployment for each goal of the person, and nothing else.
 
 The tree of lines of sight joins all robots, the base station and the goal. It starts as a line. For each new goal at
 most one of its links changes, at the least cost (algorithm 7); only if no such tree exists, all trees are searched.
-Nobody looks after the chain while the agent and the robots are on their ways.
+Nobody looks after the chain while the person and the robots are on their ways.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ MOST_FOR_ALL_TREES: Final = 10
 class ThesisPolicy:
     """Redeploys the team for each goal of the person, as the thesis does in §4.4.2.
 
-    Of an agent that announces no goal, each place out of the chain's sight is a new one.
+    Of a person who announces no goal, each place out of the chain's sight is a new one.
     """
 
     def __init__(self, site: Site) -> None:

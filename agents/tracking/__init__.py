@@ -1,4 +1,4 @@
-"""Where is each person going, and who of a crew is in the building?
+"""Where is each person going, and who is in the building?
 
 Start with :mod:`agents.tracking.tracker`.
 """

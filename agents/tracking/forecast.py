@@ -1,8 +1,8 @@
-"""Where the agent may be in the next minute or two: a few walks, each with its chance.
+"""Where the person may be in the next minute or two: a few paths, each with its probability.
 
-People walk to somewhere, by about the shortest way. So a place is a likely goal if the agent's course brings it nearer
-at nearly the speed at which it walks; far ones count less. Walks lead to a few goals that stand for all. An agent that
-announces its way walks that first, and may go anywhere from its end.
+People walk to a goal, by about the shortest path. So a position is a likely goal if the person approaches it at nearly
+their walking speed; far goals count less. The forecast paths lead to a few goals that represent all. A person who
+announces a path walks it first, and may go anywhere from its end.
 """
 
 from __future__ import annotations
@@ -24,18 +24,18 @@ from planning.paths.polyline import length, walk
 from planning.readiness.moves import drive
 
 STARTS: Final = 4
-"""Particles that stand for the guess at the agent's course."""
+"""Number of particles that represent the estimate of the person's position and velocity."""
 
 PROBE_M: Final = 0.5
 """Length of the step by which it is found what a course brings nearer."""
 
 REST_S: Final = 1.0
-"""An agent that stands sets off after so long."""
+"""A standing person is expected to set off after this time."""
 
 
 @dataclass(frozen=True, eq=False)
 class PathForecast:
-    """The p paths that the agent may walk, each with its chance."""
+    """The p paths that the person may walk, each with its probability."""
 
     places: Floats
     """(p, t, 2) float, metres, map frame: where it is on each at the moments asked for."""
@@ -44,9 +44,9 @@ class PathForecast:
     rested_s: Floats
     """(p, t) float: for how long it has been at the end of the walk by then."""
     purpose: float = 0.0
-    """From 0 to 1: how sure it is that the agent is on its way to some far place that nobody knows."""
+    """From 0 to 1: how sure it is that the person is walking to some far goal that nobody knows."""
     strolls: float = 0.0
-    """From 0 to 1: how sure it is that the agent only looks around."""
+    """From 0 to 1: how sure it is that the person only looks around."""
     stands: float = 0.0
     """From 0 to 1: how sure it is that it stands at present. On the walks it sets off soon all the same."""
 
@@ -70,12 +70,12 @@ class PathForecast:
 
     @cached_property
     def middle(self) -> Floats:
-        """That of the places at the last moment, (2,), which is nearest to their mean."""
+        """The position (2,) at the last moment that is nearest to the mean of all paths."""
         ends = self.places[:, -1]
         return np.asarray(ends[np.hypot(*(ends - self.chances @ ends).T).argmin()])
 
     def during(self, moments: slice) -> PathForecast:
-        """The same for some of the moments."""
+        """The forecast for some of the moments."""
         return replace(self, places=np.ascontiguousarray(self.places[:, moments]), rested_s=self.rested_s[:, moments])
 
 
@@ -83,15 +83,15 @@ class Forecaster:
     """Makes forecasts on one map.
 
     Args:
-        goals: the agent's shortest paths to n places that are spread evenly over the floor.
-        speed_m_s: its greatest speed.
+        goals: the person's shortest paths to n places that are spread evenly over the floor.
+        speed_m_s: the person's greatest speed.
     """
 
     def __init__(self, goals: GeodesicTable, speed_m_s: float) -> None:
         self._goals, self._geodesics, self._speed_m_s = goals, goals.geodesics, speed_m_s
 
     def of_track(self, course: ParticleTrack, times_s: Floats, *, seen: bool = True) -> PathForecast:
-        """The forecast for a silent agent, which somebody sees or not, at these times (t,) after the guess. O(p n)."""
+        """The forecast for a person who announces nothing, at these times (t,) after the track's time. O(p n)."""
         places, velocities, shares = _gather(course)
         starts = [self._geodesics.nearest(place) for place in places]
         away_m = np.array([self._goals.lengths_again(start) for start in starts])
@@ -118,7 +118,7 @@ class Forecaster:
         return PathForecast(walks, chances, np.maximum(times_s - ends_s[:, None], 0.0), purpose, 1.0 - purpose, stands)
 
     def of_path(self, way: Floats, times_s: Floats) -> PathForecast:
-        """The forecast for an agent at the beginning of its announced way (m, 2), metres, at these times (t,)."""
+        """The forecast for a person at the beginning of their announced path (m, 2), metres, at these times (t,)."""
         arrives_s, end = length(way) / self._speed_m_s, self._geodesics.nearest(way[-1])
         away_m = self._goals.lengths_again(end)
         goals, chances = self._choose(self._weigh(end, np.zeros(2), away_m, FORECAST.errands), away_m)

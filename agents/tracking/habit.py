@@ -1,7 +1,8 @@
-"""What the agent's own track tells of its next goals: whether it looks around, or is on its way to somewhere.
+"""What the person's track tells about their next goals: whether they look around, or head for a far goal.
 
-Who goes to far rooms gets, within some seconds, about as far as its pace allows. Who searches a few rooms stops and
-turns, and will hardly cross the building next. Robots go far ahead of the first, and watch the doors near the second.
+A person who goes to far rooms gets, within some seconds, about as far as their pace allows. A person who searches a few
+rooms stops and turns, and will hardly cross the building next. Robots go far ahead of the first kind of person, and
+watch the doors near the second.
 """
 
 from __future__ import annotations
@@ -20,15 +21,16 @@ EVERY_S: Final = 2.0
 """Least time between two footprints."""
 
 STRETCH: Final = 10
-"""Headway is judged over so many steps from one footprint to the next. Twice as many are kept, so that an agent does
-not seem to stroll when it turns round at a far goal."""
+"""Progress is judged over this many steps from one footprint to the next. Twice as many are kept, so that a person does
+not seem to stroll when they turn round at a far goal."""
 
 RESTS_M: Final = 1.0
-"""An agent that stays so near to its last two footprints rests. How long it does tells nothing of its next goal."""
+"""A person who stays this near to their last two footprints rests. The length of a rest tells nothing about their next
+goal."""
 
 
 def leave_footprint(before: ParticleTrack | None, course: ParticleTrack) -> ParticleTrack:
-    """A guess with the track of the one before, and one more footprint if that is due. O(n) for n particles."""
+    """The estimate with the earlier footprints, and one more if that is due. O(n) for n particles."""
     track = () if before is None else before.footprints
     x, y = course.places[np.square(course.places - course.places.mean(axis=0)).sum(axis=1).argmin()].tolist()
     stop = None if before is None else before.stop
@@ -44,12 +46,12 @@ def leave_footprint(before: ParticleTrack | None, course: ParticleTrack) -> Part
 
 
 def share_of_errands(course: ParticleTrack, geodesics: GeodesicMap, speed_m_s: float) -> float:
-    """The share of the agent's next walks that are short, from 0 to 1.
+    """The share of the person's next walks that are short, from 0 to 1.
 
     Args:
-        course: with its track.
-        geodesics: the agent's shortest paths.
-        speed_m_s: its greatest speed.
+        course: the estimate, with its footprints.
+        geodesics: the person's shortest paths.
+        speed_m_s: the person's greatest speed.
 
     Complexity: fewer than 3 :data:`STRETCH` shortest paths.
     """
@@ -66,7 +68,7 @@ def share_of_errands(course: ParticleTrack, geodesics: GeodesicMap, speed_m_s: f
         )
         for steps in (2, STRETCH)
     )
-    # Its own pace: the greatest speed is only a bound. A guess that has jumped makes the two fastest.
+    # Use the person's own pace: the greatest speed is only a bound. A jump of the estimate makes the two fastest.
     pace_m_s = min(briefly[-3], speed_m_s)
     headways_m_s = pace_m_s * np.array(FORECAST.headways)
     return float(np.interp(at_length[-1], headways_m_s, (FORECAST.strolls, FORECAST.errands)))

@@ -1,9 +1,9 @@
-"""A particle filter that follows the course of an agent that announces nothing.
+"""A particle filter that tracks a person who announces nothing.
 
 The feasible set holds all that is possible. Where anchors stand in line, as they do in a corridor, it is long or has a
-mirror image, and its middle jumps. People keep their course, and answer who sees them. Most are on a shortest path
-to somewhere, so they turn sharply round a door post. That tells the likely places from the possible ones, and goes on
-for some seconds when nobody ranges the agent.
+mirror image, and its middle jumps. People keep their heading, and their radio answers the peers that see them. Most are
+on a shortest path to somewhere, so they turn sharply round a door post. That tells the likely positions from the
+possible ones, and goes on for some seconds when nobody ranges the person.
 """
 
 from __future__ import annotations
@@ -27,43 +27,45 @@ from planning.paths.walking_on import walk_on
 PARTICLES: Final = 400
 
 FRESH: Final = 40
-"""Particles that are drawn from the feasible set at each step, so that a wrong guess does not last …"""
+"""Number of particles drawn afresh from the feasible set at each step, so that a wrong estimate does not last."""
 
 FRESH_WEIGHT: Final = 1e-3
-"""… and how much each of them counts beside the others …"""
+"""Weight of a fresh particle, relative to the other particles."""
 
 FRESH_M: Final = 3.0
-"""… or half of that, so far from their middle. Else one behind some far wall would explain any silence best."""
+"""The weight of a fresh particle halves at this distance from the mean of the others. Otherwise a particle behind some
+far wall would explain any silence best."""
 
 STALE_S: Final = 3.0
-"""An older guess is dropped."""
+"""An estimate that is older than this is dropped."""
 
 VEERS_RAD: Final = 0.25
-"""Standard deviation of the change of course within a second …"""
+"""Standard deviation of a particle's change of heading within a second."""
 
 SWAYS_M: Final = 0.1
-"""… and of the place besides."""
+"""Standard deviation of the noise that is added to a particle's position within a second."""
 
 CHANGES_S: Final = 2.0
 """Mean time until a particle stops, sets off or turns sharply. People do so less often, but some particle has to."""
 
 CHANGE_WEIGHT: Final = 0.4
-"""How much one counts that has."""
+"""Weight of a particle that has just stopped, set off or turned sharply."""
 
 PURPOSEFUL: Final = 0.85
-"""Share of the particles that look for a goal ahead at each step. The others, and who finds none, go straight on."""
+"""Share of the particles that look for a goal ahead at each step. The others, and those that find none, go straight
+on."""
 
 GOALS: Final = 5
-"""Random goals that one of them tries."""
+"""Number of random goals that such a particle tries."""
 
 INSISTENCE: Final = 5.0
-"""It takes a goal straight on e to this power times as often as one at right angles."""
+"""A particle takes a goal straight ahead e to this power times as often as one at right angles."""
 
 MOMENTS: Final = 5
-"""Places on the track of a particle during a step."""
+"""Number of positions on the track of a particle during a step."""
 
 INSTANT_S: Final = 1e-3
-"""No step is shorter."""
+"""Shortest duration of a step."""
 
 UNLIKELY: Final = 0.01
 """Likelihood of a range that is far off, and of an answer through a wall."""
@@ -76,15 +78,15 @@ OVERDUE: Final = 1.3
 """A peer's next range is missing after so many periods."""
 
 FAR_OFF: Final = 5.0
-"""A range is half as likely again if it is off by so many standard deviations. Else no wrong guess would be worse than
-another."""
+"""The likelihood ``UNLIKELY`` halves for a range that is off by this many standard deviations. Otherwise no wrong
+estimate would be worse than another."""
 
 LEAST_SCATTER_M: Final = 0.1
 """Ranges count as no better than this: so few particles cannot follow them."""
 
 
 class _Tracks(NamedTuple):
-    """Of n particles during a step."""
+    """The tracks of n particles during a step."""
 
     places: Floats
     """(n, t, 2) float, metres, at even times."""
@@ -92,19 +94,19 @@ class _Tracks(NamedTuple):
     lasts_s: float
 
     def at(self, time_s: float) -> Floats:
-        """The places (n, 2) at a time, or at the end of the step that is nearer to it."""
+        """The positions (n, 2) at a time, or at the end of the step that is nearer to it."""
         moment = min(max((time_s - self.since_s) / self.lasts_s, 0.0), 1.0) * (MOMENTS - 1)
         first = min(int(moment), MOMENTS - 2)
         return np.asarray((first + 1 - moment) * self.places[:, first] + (moment - first) * self.places[:, first + 1])
 
 
 class ParticleFilter:
-    """Follows the course of an agent on one map. Every answer is a function of its arguments alone.
+    """Tracks a person on one map. Every result is a function of its arguments alone.
 
     Args:
-        links: the map as drawn, or the link model on it: a peer that is linked with the agent ranges it.
-        goals: the agent's shortest paths to places that are spread evenly over the floor.
-        speed_m_s: its greatest speed.
+        links: the map as drawn, or the link model on it: a peer that is linked with the person ranges them.
+        goals: the person's shortest paths to places that are spread evenly over the floor.
+        speed_m_s: the person's greatest speed.
         period_s: time between two ranges of one peer.
     """
 
@@ -115,13 +117,13 @@ class ParticleFilter:
     def follow(
         self, before: ParticleTrack | None, target: TargetSet, heard: LatestRanges, silent: Floats
     ) -> ParticleTrack:
-        """The guess at the time of a feasible set.
+        """The estimate at the time of a feasible set.
 
         Args:
-            before: the last guess; None: there is none.
+            before: the last estimate; None: there is none.
             target: the feasible set.
-            heard: the latest ranges; those since the last guess count.
-            silent: (k, 2) float, metres: places of those that have asked in vain twice.
+            heard: the latest ranges; those since the last estimate count.
+            silent: (k, 2) float, metres: positions of the peers that have asked in vain twice.
 
         Complexity: O(n r) for n particles and r ranges, O(n) lines of sight for each peer, and O(n) shortest paths.
         """
@@ -143,11 +145,11 @@ class ParticleFilter:
         return ParticleTrack(now_s, tracks[kept, -1], velocities[kept])
 
     def begin(self, target: TargetSet) -> ParticleTrack:
-        """The guess at the time of a feasible set if nothing else is known."""
+        """The estimate at the time of a feasible set if nothing else is known."""
         return self._draw(target, PARTICLES, np.random.default_rng(abs(round(1e3 * target.time_s))))
 
     def on_floor(self, track: ParticleTrack) -> ParticleTrack:
-        """A track with each particle at the nearest position from which the agent can walk on."""
+        """A track with each particle at the nearest position from which the person can walk on."""
         return replace(track, places=pulled_inside(self._goals.geodesics.environment, track.places))
 
     def _draw(self, target: TargetSet, number: int, chance: np.random.Generator) -> ParticleTrack:
@@ -155,7 +157,7 @@ class ParticleFilter:
         return ParticleTrack(target.time_s, places, self._change(np.zeros((number, 2)), chance))
 
     def _change(self, velocities: Floats, chance: np.random.Generator) -> Floats:
-        """Other velocities: a third stand, half are at full speed. Who walked seldom turns right round."""
+        """New velocities: a third stand, half are at full speed. A moving particle seldom turns right round."""
         number, stood = len(velocities), ~velocities.any(axis=1)
         speeds = self._speed_m_s * np.clip(chance.uniform(-2.0, 4.0, number), 0.0, 1.0)
         turns = np.where(stood, chance.uniform(-np.pi, np.pi, number), chance.normal(0.0, 1.2, number))
@@ -164,7 +166,7 @@ class ParticleFilter:
     def _move(
         self, before: ParticleTrack, times_s: Floats, chance: np.random.Generator
     ) -> tuple[Floats, Floats, Floats]:
-        """The places (n, t, 2) of the particles so much later, their velocities at last, and how much each counts."""
+        """The positions (n, t, 2) of the particles at these times, their final velocities, and their weights."""
         passed_s, number, paths = times_s[-1], len(before.places), self._goals.geodesics
         veers = chance.normal(0.0, VEERS_RAD * math.sqrt(passed_s), number)
         velocities = _turned(before.velocities, veers, np.hypot(*before.velocities.T))
@@ -192,7 +194,7 @@ class ParticleFilter:
         velocities[stopped] = self._change(velocities[stopped], chance)
 
         sways = chance.normal(0.0, SWAYS_M * math.sqrt(passed_s), (number, 2))
-        # Nearer to a wall than the agent's radius, a particle would find no path any more.
+        # Nearer to a wall than the person's radius, a particle would find no path any more.
         sways[~paths.environment.line_of_sight(tracks[:, -1], tracks[:, -1] + sways)] = 0.0
         tracks += times_s[:, None] / passed_s * sways[:, None]
         return tracks, velocities, np.where(changes | stopped, CHANGE_WEIGHT, 1.0)
@@ -211,7 +213,7 @@ class ParticleFilter:
         return fit
 
     def _fit_silence(self, tracks: _Tracks, heard: LatestRanges, silent: Floats) -> Floats:
-        """The same for the ranges that are missing. Who lacks its first tells early to which side the agent turns."""
+        """The log-likelihood (n,) of the missing ranges. A first miss shows early to which side the person turned."""
         now_s, sees = tracks.since_s + tracks.lasts_s, self._links.direct
         asked, lost = tracks.at(now_s - 0.5 * self._period_s), np.zeros(len(tracks.places))
         for eye in silent:

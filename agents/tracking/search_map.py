@@ -1,11 +1,11 @@
-"""The search map: where an agent may be that nobody has ranged for a while.
+"""The search map: where a person may be whom nobody has ranged for a while.
 
-Robots that see a place and get no answer from there say that the agent is not there. So the map holds, for each of some
-places, since when the agent can be there unseen. A place in sight is empty. Once it is out of sight again, the agent
-comes back no sooner than it can have walked there from a place that was out of sight all the time.
+If robots see a position and get no answer from there, the person is not there. So the map holds, for each of some
+positions, since when the person can be there unseen. A position in sight is empty. Once it is out of sight again, the
+person comes back no sooner than they can have walked there from a position that was out of sight all the time.
 
 Answers can be lost, and a wall can stop them. So this is a guess that tells the team where to look. It never narrows
-the feasible set (:mod:`agents.sensing.shared_estimate`), which keeps robots clear of the agent.
+the feasible set (:mod:`agents.sensing.shared_estimate`), which keeps robots clear of the person.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
 
 SOON_S = 0.1
-"""An agent that can have been nowhere for longer may be anywhere."""
+"""If the map has had no possible position for longer than this, the person may be anywhere."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -33,13 +33,13 @@ class SearchMap:
     """What a team knows from silence."""
 
     begun_s: float
-    """When the agent was missed."""
+    """When the person was missed."""
     since_s: Floats
-    """(n,) float: the earliest time at which the agent can be at each place unseen."""
+    """(n,) float: the earliest time at which the person can be at each place unseen."""
     eyes: Floats
     """(k, 2) float, metres: from where the team looked last."""
     seen_s: Floats
-    """(n,) float: when each place was in sight last; -inf: not since the agent was missed."""
+    """(n,) float: when each place was in sight last; -inf: not since the person was missed."""
     places: Floats | None = None
     """(n, 2) float, metres: those places, which change with the map."""
 
@@ -48,16 +48,16 @@ class SearchMaps:
     """Keeps the search map of one environment.
 
     Args:
-        environment: the map in which robots see the agent, or the link model on it.
-        table: lengths of the agent's shortest paths to the n places of a search map.
-        speed_m_s: its greatest speed.
+        environment: the map in which robots see the person, or the link model on it.
+        table: lengths of the person's shortest paths to the n places of a search map.
+        speed_m_s: the person's greatest speed.
     """
 
     def __init__(self, environment: Environment | LinkModel, table: GeodesicTable, speed_m_s: float) -> None:
         self._links, self._table, self._speed_m_s = LinkModel.of(environment), table, speed_m_s
         apart_m = (table.between + np.diag(np.full(len(table.places), np.inf))).min(axis=1, initial=np.inf)
         self._between_s = np.maximum(0.0, table.between - apart_m) / speed_m_s
-        """From around one place to another: the agent is between them most of the time."""
+        """From around one place to another: the person is between them most of the time."""
 
     @property
     def places(self) -> Floats:
@@ -65,11 +65,11 @@ class SearchMaps:
         return self._table.places
 
     def update(self, known: SearchMap | None, region: TargetSet | None, eyes: Floats, now_s: float) -> SearchMap | None:
-        """The search map after another look; None while the agent answers.
+        """The search map after another look; None while the person answers.
 
         Args:
             known: the search map before; None if there was none.
-            region: the agent's feasible set; None before the first range.
+            region: the person's feasible set; None before the first range.
             eyes: (k, 2) float, metres: positions of the peers that ask for ranges.
             now_s: the present time.
         """
@@ -85,7 +85,7 @@ class SearchMaps:
         return replace(self.look(known, eyes, now_s), places=self.places)
 
     def begin(self, places: Floats, now_s: float) -> SearchMap:
-        """The map of an agent that may be at any of some places now, (m, 2) float, metres; without any: anywhere."""
+        """The map of a person who may be at any of some places now, (m, 2) float, metres; without any: anywhere."""
         nobody, never_s = np.empty((0, 2)), np.full(len(self._between_s), -np.inf)
         if not len(places):
             return SearchMap(now_s, np.full(len(self._between_s), now_s), nobody, never_s)
@@ -108,20 +108,20 @@ class SearchMaps:
         return SearchMap(known.begun_s, np.where(seen, later_s, np.minimum(since_s, back_s)), eyes, seen_s)
 
     def chances(self, known: SearchMap, now_s: float) -> Floats:
-        """How likely the agent is at each place, compared with the others: (n,) float.
+        """How likely the person is at each place, compared with the others: (n,) float.
 
         Soon after a place was in sight, hardly anybody can have come there, though somebody who ran might. So a place
-        counts by how long it has been out of sight, and by how long the agent can have been there.
+        counts by how long it has been out of sight, and by how long the person can have been there.
         """
         unseen = 1.0 - np.exp((known.seen_s - now_s) / SEARCH.filling_s)
         there_s = np.maximum(now_s - known.since_s, 0.0)  # it can never be at some places
         return np.where(known.since_s <= now_s, unseen * (there_s + SOON_S) / (there_s.max() + SOON_S), 0.0)
 
     def hiding_places(self, known: SearchMap, target: TargetSet | None, now_s: float) -> Floats:
-        """Where the agent may be, (m, 2) float, metres; empty if the robots see all of it.
+        """Where the person may be, (m, 2) float, metres; empty if the robots see all of it.
 
-        Places of the map are too far apart for an agent that has just gone round a corner. So samples of its feasible
-        set count, too, unless they were in sight, or the nearest place says that the agent cannot be there yet.
+        Places of the map are too far apart for a person who has just gone round a corner. So samples of the feasible
+        set count, too, unless they were in sight, or the nearest place says that the person cannot be there yet.
         """
         places = self._table.places[known.since_s <= now_s]
         if target is None:
@@ -132,14 +132,14 @@ class SearchMaps:
         return np.concatenate([samples[(earliest_s <= now_s) & ~self._sees(known.eyes, samples)], places])
 
     def likely(self, target: TargetSet, seeing: Floats, silent: Floats) -> TargetSet:
-        """The feasible set without the samples that the agent's answers speak against, unless they do so for all.
+        """The feasible set without the samples that the person's answers speak against, unless they do so for all.
 
         Bounds are wider than most errors, so the set reaches round corners and through thin walls.
 
         Args:
             target: the set.
-            seeing: places of those that range the agent, (k, 2) float, metres.
-            silent: places of those that do not, the same.
+            seeing: positions of the peers that range the person, (k, 2) float, metres.
+            silent: positions of the peers that do not, (k, 2) float, metres.
         """
         samples = np.array(target.samples)
         likely = np.ones(len(samples), dtype=np.bool_)
@@ -160,6 +160,6 @@ class SearchMaps:
 
 
 def middle_of(places: Floats) -> Floats:
-    """That of the places (m, 2) whose distance from the farthest of them is least."""
+    """The one of the positions (m, 2) whose distance from the farthest of them is least."""
     gaps_m = np.hypot(*(places[:, None] - places).transpose(2, 0, 1))
     return np.asarray(places[gaps_m.max(axis=1).argmin()])

@@ -61,7 +61,7 @@ class Glance(NamedTuple):
     ranged_by: frozenset[str] = frozenset()
     stands: bool = False
     others: tuple[Glance, ...] = ()
-    """The same for each further person of a crew."""
+    """A glance at each further person."""
 
     def differs(self, before: Glance, moved_m: float) -> bool:
         """Whether somebody has since come, gone, stopped, set off or moved so far, or is ranged by other peers."""

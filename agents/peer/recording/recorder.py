@@ -15,20 +15,20 @@ entity                  what is there
 ``world/radio/...``     ``links`` between peers that pass messages on; which way the words of the base station
                         (``from_base``) and of another leader (``from_leader``) travel
 ``world/motion/...``    a motion in stages: ``ways`` with the ends of their ``stages``, ``released`` ones again
-``world/estimate/...``  ``<peer>/outline`` of where the agent may be; the base station's ``area`` and ``center``;
+``world/estimate/...``  ``<peer>/outline`` of where the person may be; the base station's ``area`` and ``center``;
                         in a crew ``<person>/<peer>/...``, as in ``estimate_area`` and ``estimate_age``
 ``world/peers/...``     ``<peer>/body`` (dot, true disc, velocity), ``/trail``, ``/path``, ``/target``, ``/intention``
 ``tree``                the deployment tree as a graph, in columns by hops from the base station
-``connected``           agent visible, chain connected, team connected: 0 or 1 each; in a crew, of all persons
+``connected``           person visible, chain connected, team connected: 0 or 1 each; in a crew, of all persons
 ``contact/<person>``    of each person of a crew: in contact, no contact, unknown, or outside
 ``charge/<robot>``      of its battery, per cent
 ``lambda2``             algebraic connectivity of the team's visibility graph
 ``planning_ms``         how long each planning job took
 ``cost``                of each decision, metres, and the least of chains such as its reason names
 ``move_costs/...``      ``<robot>/<term>``: each cost term of the move that the planner chose
-``certified``           what a motion in stages keeps joined: nothing, chain, team, team and agent (0 to 3)
+``certified``           what a motion in stages keeps joined: nothing, chain, team, team and person (0 to 3)
 ``in_hand``             of each robot, how many stages are released and not finished
-``in_sight_s``          how long the last relay of a motion in stages will see the agent wherever it goes
+``in_sight_s``          how long the last relay of a motion in stages will see the person wherever it goes
 ``estimate_area/...``   of each peer's estimate, square metres
 ``estimate_age/...``    of the newest range in it, seconds
 ``mode/<peer>``         what the peer's body does

@@ -24,7 +24,7 @@ class Hops(NamedTuple):
     """The hops at a moment."""
 
     links: tuple[Hop, ...]
-    """Who hears whom directly; one for both directions."""
+    """The pairs of peers that hear each other directly; one entry stands for both directions."""
     from_base: tuple[Hop, ...]
     """Over which the base station's words reach everybody."""
     from_leader: tuple[Hop, ...]

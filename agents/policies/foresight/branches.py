@@ -109,7 +109,7 @@ class Brancher:
         kept, safe = list(demands[:1]), list(demands[:1])
         for one in demands[1:]:
             fits_later = self._fits(one, safe, later=True)
-            # Who was given up stays so until the robots also suffice for the next seconds.
+            # A person who was given up stays so until the robots also suffice for the next seconds.
             was_given_up = self._before is not None and self._before.states.get(one.name) == "given_up"
             if (was_given_up and not fits_later) or not self._fits(one, kept, later=False):
                 states[one.name] = "given_up"

@@ -1,12 +1,13 @@
-"""An itinerary for an announced way: about where each robot is at each moment, until the agent has arrived.
+"""An itinerary for an announced path: roughly where each robot is at each moment, until the person has arrived.
 
-The outlook (:mod:`agents.policies.foresight.outlook`) judges one moment at a time. It does not know who can relieve
-whom, nor that robots have to stay in sight of each other on their ways. The itinerary does. A move costs as much as the
-chain would be broken longer if its robot took the best way from there on, while the others keep to theirs.
+The outlook (:mod:`agents.policies.foresight.outlook`) judges one moment at a time. It does not know which robot can
+relieve which, nor that robots have to stay in sight of each other while they drive. The itinerary knows both. The cost
+of a move is the extra time for which the chain is broken if the robot takes its best path from there on, while the
+other robots keep to their paths.
 
-That way then enters the itinerary. So each plan improves it, robot by robot, and the next one goes on from there.
-While it has a break, several robots also try other ways at once.
-Robots with time to spare remain free to get ready for whatever comes after the announced way.
+That best path then enters the itinerary. So each plan improves the itinerary, robot by robot, and the next plan goes on
+from there. While the itinerary has a break, several robots also try other paths at once. Robots with time to spare
+remain free to get ready for whatever comes after the announced path.
 """
 
 from __future__ import annotations
@@ -36,21 +37,21 @@ class Itinerary:
     """What one plan hands on to the next."""
 
     end: Point
-    """Of the announced way, metres, map frame."""
+    """The end of the announced path, metres, map frame."""
     left_s: float
-    """How long after the first moment the agent gets there. If it is held up, all that follows is as much later."""
+    """Time from the first moment until the person arrives. If they are held up, all that follows is as much later."""
     ways: Floats
-    """(k, T, 2) float, metres, map frame: of the robots, in any order."""
+    """(k, T, 2) float, metres, map frame: the paths of the robots, in any order."""
 
 
 class ItineraryMaker:
     """Makes itineraries on one map.
 
     Args:
-        model: of the moves; an itinerary has the same time between two moments.
-        links: between members of the team.
-        agent_links: between a member and the agent.
-        agent_speed_m_s: greatest speed of the agent.
+        model: the model of the moves; an itinerary has the same time step.
+        links: the link model between members of the team.
+        agent_links: the link model between a member and the person.
+        agent_speed_m_s: greatest speed of the person.
 
     Complexity: O(N e) for N placements with e links.
     """
@@ -72,13 +73,13 @@ class ItineraryMaker:
         return self._legs[kind]
 
     def draft(self, way: Floats, lead_s: float, moves: list[RobotMoves], before: Itinerary | None) -> Draft | None:
-        """The itinerary that a plan begins with; None if the agent has arrived by its first moment.
+        """The itinerary that a plan begins with; None if the person has arrived by its first moment.
 
         Args:
-            way: (m, 2) float, metres: the announced one, from where the agent is.
-            lead_s: how long after that the first moment is.
-            moves: of all robots that take part.
-            before: of the last plan.
+            way: (m, 2) float, metres: the announced path, from where the person is.
+            lead_s: time from the start of that path to the first moment.
+            moves: the moves of all robots that take part.
+            before: the itinerary of the last plan.
         """
         left_s, end = length(way) / self._agent_speed_m_s - lead_s, (float(way[-1, 0]), float(way[-1, 1]))
         if left_s <= 0.0:
@@ -103,7 +104,7 @@ class ItineraryMaker:
 
 
 class Valued(NamedTuple):
-    """The c moves of one robot, each with its best way from there on."""
+    """The c moves of one robot, each with its best path from there on."""
 
     member: int
     kind: RobotKind
@@ -121,11 +122,11 @@ class Draft:
     """An itinerary while the robots choose.
 
     Args:
-        maker: has the map.
-        ways: (2 + k, T, 2) float, metres: of base station, agent and robots. The draft changes them.
-        end: as in :class:`Itinerary`, and so is …
-        left_s: … this.
-        trusted: whether plans come often enough for robots to keep to it.
+        maker: holds the map.
+        ways: (2 + k, T, 2) float, metres: the paths of base station, person and robots. The draft changes them.
+        end: the end of the announced path.
+        left_s: time from the first moment until the person arrives.
+        trusted: whether plans come often enough for robots to keep to the itinerary.
     """
 
     def __init__(self, maker: ItineraryMaker, ways: Floats, end: Point, left_s: float, *, trusted: bool) -> None:
@@ -142,13 +143,13 @@ class Draft:
         self._worths = np.array([1.0, *(ITINERARY.partly * 0.5 ** np.arange(8))], dtype=np.float32)
 
     def loss_s(self) -> float:
-        """For how long the chain is broken, with the price of robots that are not joined."""
+        """For how long the chain is broken, with the cost of robots that are not joined."""
         groups = worth.find_groups(self._links, AGENT)[1:]
         broken = ~((groups == BASE) & self._links[1:, AGENT]).any(axis=1)
         return self._maker.step_s * float(broken.sum() + ITINERARY.parted * (groups > BASE).sum())
 
     def improve(self, moves: list[RobotMoves], order: list[int]) -> None:
-        """Give the robots their best ways from where they are, in this order, a few times over."""
+        """Give the robots their best paths from where they are, in this order, a few times over."""
         before_s = np.inf
         for _ in range(ITINERARY.rounds):
             if not 0.0 < (loss_s := self.loss_s()) < before_s:
@@ -158,10 +159,11 @@ class Draft:
                 self.enter(self._value(row, moves[row], slice(1), 0.0), 0)
 
     def rethink(self, moves: list[RobotMoves], tries: int) -> Draft:
-        """A clearly better draft in which two to four robots have found their ways anew; else this one.
+        """A clearly better draft in which two to four robots have found their paths anew; else this one.
 
-        One robot alone leaves no place where it is needed, and no other comes to relieve it. So these forget their
-        ways together: each stays, or is taken not to be there, until it has its turn. Equal arguments give equal draws.
+        A single robot never leaves a position where it is needed, and no other robot comes to relieve it. So these
+        robots forget their paths together: each stays, or counts as absent, until it has its turn. Equal arguments give
+        equal draws.
         """
         best, least_s = self, self.loss_s() - ITINERARY.better_s
         chance = np.random.default_rng(round(100.0 * self.itinerary.left_s))
@@ -180,15 +182,15 @@ class Draft:
         return best
 
     def value(self, row: int, own: RobotMoves) -> Valued:
-        """The moves of a robot. O(T e) for e legs."""
+        """Find the value of each move of a robot. O(T e) for e legs."""
         return self._value(row, own, slice(None), ITINERARY.bound)
 
     def price(self, valued: Valued) -> Floats:
-        """What they cost, (c,); 0 for the best."""
+        """The cost of each valued move, (c,); 0 for the best."""
         return np.asarray(self._price * (valued.values.max() - valued.values))
 
     def enter(self, valued: Valued, chosen: int) -> None:
-        """Let that robot make one of them, and take its best way from there."""
+        """Enter a robot's chosen move, and its best path from there, into the itinerary."""
         way, track, legs = self._ways[valued.member], valued.tracks[chosen], self._maker.legs(valued.kind)
         now, place, then = valued.onward[chosen].tolist()
         way[: now + 1] = track[np.minimum(np.arange(now + 1), len(track) - 1)]
@@ -207,7 +209,7 @@ class Draft:
         self._look_from(valued.member)
 
     def _value(self, row: int, own: RobotMoves, among: slice, bound: float) -> Valued:
-        """Some of a robot's moves, if it cannot change its mind for so many moments."""
+        """Find the values of some moves of a robot that cannot change its goal for ``bound`` moments."""
         maker, member, parted = self._maker, FIRST_ROBOT + row, ITINERARY.parted
         groups = worth.find_groups(self._links, member)
         worths, partly = worth.weigh_places(self._lacking, self._links, groups, self._worths, parted)

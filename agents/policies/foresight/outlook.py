@@ -1,8 +1,9 @@
 """The price of what comes after the next moves.
 
-There will be other plans then, made with more knowledge. So for each place where the agent may be, it only counts how
-long robots need to make a chain to it, beside the time that they have. The time that several robots need is the root of
-the sum of their squares: a bit more than that of the slowest, so that each of them gains by coming nearer.
+There will be other plans then, made with more knowledge. So for each position where the person may be, the outlook only
+compares the time that robots need to make a chain to it with the time that they have. The time that several robots need
+is the root of the sum of their squares: a bit more than that of the slowest, so that each of them gains by coming
+nearer.
 """
 
 from __future__ import annotations
@@ -22,10 +23,10 @@ from planning.readiness.lateness import weigh_lateness
 from planning.readiness.reserves import call_up, count_missing, follow_chain
 
 SAME_M: Final = 0.5
-"""Places of the agent in one square of this size are one target."""
+"""Positions of the person in one square of this size are one target."""
 
 LAST_LEG: Final = 1.2
-"""The way from a place in sight to the agent counts so much more, as it may be too narrow to drive."""
+"""Factor for the path from a position in sight to the person, since that path may be too narrow to drive."""
 
 NEVER_S: Final = 600.0
 """The time needed for a chain that cannot be made."""
@@ -37,8 +38,8 @@ class Outlook:
     Args:
         forecast: for the moments ``later_s`` of the constants.
         network: the n stops where members can stand, and their links.
-        speed_m_s: of the robots.
-        speed_ratio: that, divided by that of the agent.
+        speed_m_s: speed of the robots.
+        speed_ratio: the robots' speed divided by the person's.
         urgency: how much lateness costs.
     """
 
@@ -82,7 +83,7 @@ class Outlook:
         return weigh_lateness(finite_s2, self._which, self._have_s, self._late, self._unready)
 
     def find_lags(self, chain: Ints, costs_s2: Sequence[Float32s]) -> tuple[list[Float32s], Floats]:
-        """How long after the agent robots come to where each walk leaves the sight of the standing chain.
+        """How long after the person robots come to where each forecast path leaves the sight of the standing chain.
 
         Args:
             chain: the places of base station and relays.

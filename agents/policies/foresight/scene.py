@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 class MoveScene:
     """One plan while its robots choose. The last three fields change from one choice to the next.
 
-    Each person of a crew has a scene. These share the robots' moves, and the first one has the fields that change.
+    Each person has a scene. These share the robots' moves, and the first one has the fields that change.
     """
 
     model: MoveModel

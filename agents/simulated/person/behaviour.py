@@ -1,4 +1,4 @@
-"""What the agent does by itself: starts the behaviour that a mission names."""
+"""Starts the behaviour that a mission names: what the simulated person does without orders."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ class Script(Routine):
     def __init__(self, goals: tuple[Point, ...]) -> None:
         self._ahead = list(reversed(goals))
 
-    def choose(self, position: Point) -> Point | None:  # noqa: ARG002 - a script goes on wherever the agent is
+    def choose(self, position: Point) -> Point | None:  # noqa: ARG002 - a script goes on wherever the person is
         """The first goal that has not been reached yet."""
         return self._ahead[-1] if self._ahead else None
 
@@ -55,7 +55,7 @@ def begin(
     Args:
         behaviour: as the mission names it.
         seed: decides on the person's choices.
-        free: where the agent's centre can be.
+        free: where the person's centre can be.
         geodesics: shortest paths there, if they have been found.
         environment: the map as drawn, if it is not ``free``.
         team: returns where base station and robots are.

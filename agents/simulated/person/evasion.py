@@ -1,4 +1,4 @@
-"""Goals of an agent that does not want to be seen: the nearest place that nobody of the team sees.
+"""Goals of a person who does not want to be seen: the nearest place that nobody of the team sees.
 
 It knows where everybody is, through walls too, and so is the worst that a team may meet.
 """
@@ -30,7 +30,7 @@ class Evasion(Routine):
 
     Args:
         environment: the map as drawn, through whose walls nobody sees.
-        geodesics: shortest paths of the agent's centre.
+        geodesics: shortest paths of the person's centre.
         team: returns where base station and robots are.
     """
 
@@ -40,7 +40,7 @@ class Evasion(Routine):
         self._places = _grid(geodesics.environment)
 
     def choose(self, position: Point) -> Point | None:
-        """The hidden place with the shortest way to it; None if the agent is out of sight, or no place is.
+        """The hidden position with the shortest path to it; None if the person is out of sight, or no position is.
 
         Complexity: O(m k) lines of sight and O(m) shortest paths, for k eyes and the m places nearer than that one.
         """

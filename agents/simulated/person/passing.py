@@ -1,4 +1,4 @@
-"""How the agent gets past robots: it walks round those that stand in its way, as people do.
+"""How the person gets past robots: they walk round those that stand in the way, as people do.
 
 It knows of a robot only what a person would: the place of one that is near and in sight. That comes from the robot's
 ``state`` messages. It takes no step that ends in a robot. Where there is no way round, it stands and waits, and after a
@@ -27,7 +27,7 @@ from planning.paths.polyline import length, tail, walk
 from protocol.messages import Point, State
 
 NEAR_M: Final = 3.0
-"""It minds robots that are nearer than this."""
+"""The person takes notice of robots that are nearer than this."""
 
 GAP_M: Final = 0.05
 """Room that it leaves between itself and a robot that it walks round."""
@@ -36,10 +36,10 @@ AGAIN_S: Final = 0.5
 """Least time between two looks for a way round."""
 
 STEP_S: Final = 0.2
-"""It looks so far ahead to see whether it would walk into somebody."""
+"""The person looks this far ahead to see whether they would walk into somebody."""
 
 PATIENCE_S: Final = 2.0
-"""It waits so long for a robot before it steps aside."""
+"""The person waits this long for a robot before stepping aside."""
 
 ASIDE_M: Final = (1.5, 0.75)
 """How far it steps aside, if there is room."""
@@ -50,14 +50,14 @@ _DIRECTIONS: Final = np.column_stack([np.cos(_ANGLES), np.sin(_ANGLES)])
 
 
 class Passing:
-    """Steers the agent past robots.
+    """Steers the person past robots.
 
     Args:
         person: has the radius and the manners.
         team: has the robots' size, and the position of the base station.
         environment: the map as drawn; walls hide robots.
-        free: where the centre of the agent can be.
-        crew: returns where the other persons in the building are. It walks round them as it does round robots.
+        free: where the centre of the person can be.
+        crew: returns where the other persons in the building are. The person avoids them like robots.
     """
 
     def __init__(
@@ -145,7 +145,7 @@ class Passing:
         return any(distance_off(a, b, other) < self._apart_m(other) for a, b in pairwise(way) for other in others)
 
     def _way_round(self, way: Sequence[Point], others: Sequence[Point]) -> Sequence[Point]:
-        """The way, with the shortest one round the others in place of its part near the agent; as it was if none is."""
+        """The path with its first part replaced by the shortest detour round the others; unchanged if none exists."""
         here = shapely.Point(way[0])
         near = shapely.get_parts(self._free.free_part(shapely.buffer(here, NEAR_M)))
         ground = near[np.argmin(shapely.distance(near, here))]

@@ -1,4 +1,4 @@
-"""An agent that walks a recorded track: at each moment it is where the recording was, or on its way there.
+"""A person who walks a recorded track: at each moment they are where the recording was, or on their way there.
 
 It never leaves the track. If its process was late, it follows at its greatest speed. If it heeds advice, the
 rest of its track is put off by the time that this costs.
@@ -21,11 +21,11 @@ from agents.team.self_report import SelfReport
 from protocol.messages import Goal, GoalReply, Intent, Point
 
 AHEAD: Final = 64
-"""Most places of the track that an announcing agent says in advance."""
+"""Greatest number of positions of the track that a person announces in advance."""
 
 
 class ReplayedAgent:
-    """The agent's body while it replays a track. Operators cannot send it anywhere.
+    """The body of a person who replays a track. Operators cannot send this person anywhere.
 
     Args:
         person: has the speed, and says whether the person announces.

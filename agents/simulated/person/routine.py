@@ -11,10 +11,10 @@ class Routine(Protocol):
     """A running behaviour."""
 
     def choose(self, position: Point) -> Point | None:
-        """Next goal of an idle agent that stands here; None: no goal for now."""
+        """Next goal of an idle person who stands here; None: no goal for now."""
 
-    def reconsider(self, position: Point) -> Point | None:  # noqa: ARG002 - most go on wherever the agent is
-        """Another goal for an agent on its way to the one chosen last; None: it goes on."""
+    def reconsider(self, position: Point) -> Point | None:  # noqa: ARG002 - most go on wherever the person is
+        """Another goal for a person who is walking to the one chosen last; None: they walk on."""
         return None
 
     def reached(self) -> None:

@@ -1,4 +1,4 @@
-"""Goals of an agent that walks with a purpose: rooms far away, one after the other."""
+"""Goals of a person who walks with a purpose: rooms far away, one after the other."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ class Tour(Routine):
     """Draws far places, by area; equal seeds and equal positions give equal goals.
 
     Args:
-        geodesics: shortest paths of the agent's centre.
-        seed: of all draws.
+        geodesics: shortest paths of the person's centre.
+        seed: seed of all draws.
     """
 
     def __init__(self, geodesics: GeodesicMap, seed: int) -> None:

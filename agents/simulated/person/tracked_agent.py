@@ -1,10 +1,10 @@
-"""The agent's body: walks by itself, or where an operator sends it.
+"""The simulated person's body: they choose their own goals, or walk where an operator sends them.
 
-The team does not direct it, but it may heed advice (:mod:`agents.simulated.person.heeding`).
-It walks round robots that it sees (:mod:`agents.simulated.person.passing`), and its manners may have it stop, turn
-round (:mod:`agents.simulated.person.whims`) and stray (:mod:`agents.simulated.person.straying`). An agent that
-*announces* publishes position, goal and path. An *independent* one publishes only heartbeats and answers ranging
-(:mod:`agents.sensing.ranging`); its position goes into the recording alone.
+The team does not direct it, but it may heed advice (:mod:`agents.simulated.person.heeding`). The person walks round
+robots that they see (:mod:`agents.simulated.person.passing`), and their manners may have them stop, turn round
+(:mod:`agents.simulated.person.whims`) and stray (:mod:`agents.simulated.person.straying`). A person who *announces*
+publishes position, goal and path. An *independent* one publishes only heartbeats and answers ranging
+(:mod:`agents.sensing.ranging`); their position goes into the recording alone.
 
 =======  ====================================================
 waiting  has had no goal yet
@@ -47,10 +47,10 @@ WATCHES_S: Final = 0.2
 """The same for a person who stays with another."""
 
 GIVES_UP_S: Final = 30.0
-"""It gives up a goal of its own from which advice has kept it for so long."""
+"""The person gives up a goal of their own if advice has kept them from it for this time."""
 
 SECOND_THOUGHT_S: Final = 0.5
-"""On its way to a goal of its own, the agent asks its behaviour so often whether it has another."""
+"""While the person walks to a goal of their own, the behaviour is asked for another goal at this interval."""
 
 
 class TrackedAgent:
@@ -233,7 +233,7 @@ class TrackedAgent:
         return leg
 
     def _decide(self, now_s: float, position: Point) -> None:
-        """Begin an operator's goal at once, and the next one when the agent is idle and has rested.
+        """Begin an operator's goal at once, and the next one when the person is idle and has rested.
 
         If a robot bars its way for long, it steps aside, and then goes on to an operator's goal or one of its script.
         """

@@ -1,4 +1,4 @@
-"""Goals of an exploring agent: anywhere in its sight, or just around a corner that it sees (thesis §4.4.2)."""
+"""Goals of an exploring person: anywhere in sight, or just around a corner that they see (thesis §4.4.2)."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ class Wanderer:
     """Draws goals; equal seeds and equal positions give equal goals.
 
     Args:
-        free: where the agent's centre can be; its reflex vertices are the corners.
-        seed: of all draws.
+        free: where the person's centre can be; its reflex vertices are the corners.
+        seed: seed of all draws.
         around_corner_share: share of the goals that lie around a corner, if one is in sight.
     """
 
@@ -33,7 +33,7 @@ class Wanderer:
         self._around_corner_share = around_corner_share
 
     def choose(self, position: Point) -> Point | None:
-        """The next goal for an agent that stands here; None if none was found."""
+        """The next goal for a person who stands here; None if none was found."""
         goal = None
         if self._chance.random() < self._around_corner_share:
             goal = self._around_a_corner(position)

@@ -61,7 +61,7 @@ IDLE_S: Final = 1.5
 """The robots count as standing when none has moved for so long."""
 
 CRAWLS: Final = 0.15
-"""Who is slower than this share of their speed counts as standing."""
+"""A person who is slower than this share of their speed counts as standing."""
 
 WALKS: Final = 0.6
 """Share of their speed from which on a person's course counts."""

@@ -25,10 +25,10 @@ SLOW_S: Final = 0.2
 """Greatest expected break at which the person may go on, and at which they may walk slowly."""
 
 HEAD_START_S: Final = 2.5
-"""Waiting is of use if a wait of so long halves the break …"""
+"""Waiting is of use if a wait of this length halves the expected break."""
 
 NEAR_M: Final = 2.2
-"""… or if no robot that sees the person is so near yet."""
+"""Waiting is also of use while no robot that sees the person is within this distance."""
 
 MARGIN_S: Final = 0.8
 FAR_S: Final = 8.0

@@ -21,7 +21,7 @@ class AuctionLot:
     """A team, its chain, and the aims that another chain could serve."""
 
     center: Point
-    """Middle of where the agent may be."""
+    """Middle of where the person may be."""
     aims: tuple[Aim, ...]
     robots: Mapping[str, Point]
     """Positions of the robots, in free space."""

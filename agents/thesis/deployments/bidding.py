@@ -37,14 +37,14 @@ class Bidder(Proposer):
     def offers(self, auction_lot: AuctionLot, base: str, agent: str, bidder: str) -> tuple[Offer, ...]:
         """The best chain for each aim that replaces at most one of the bidder's own links.
 
-        A robot owns its link towards the base station. The link to the agent belongs to the last relay, or to the base
+        A robot owns its link towards the base station. The link to the person belongs to the last relay, or to the base
         station if there is no relay. So each link has one owner, and the best of all offers is what ``"one-edge"``
         finds.
 
         Args:
             auction_lot: what the auction is about.
             base: name of the base station.
-            agent: name of the agent.
+            agent: name of the person.
             bidder: name of the bidder.
         """
         order = team_order(np.array(auction_lot.center), auction_lot.robots, auction_lot.standing)

@@ -11,7 +11,7 @@ class RolloutConstants:
     """How a deployment is followed into the future (:mod:`agents.thesis.deployments.rollout`)."""
 
     foresight_s: float = 16.0
-    """How far ahead a rollout goes. Chosen: the longest of the previews takes an agent at 1 m/s so long."""
+    """How far ahead a rollout goes. Chosen: the longest of the previews takes a person at 1 m/s so long."""
     step_s: float = 0.4
     """Time between two moments of it at which lines of sight are checked. Chosen."""
     fading_s: float = 4.0
@@ -29,7 +29,7 @@ class RolloutConstants:
 
 @dataclass(frozen=True, slots=True)
 class RangingConstants:
-    """Where a spare goes that accompanies the agent (:mod:`agents.thesis.deployments.ranging_places`)."""
+    """Where a spare goes that accompanies the person (:mod:`agents.thesis.deployments.ranging_places`)."""
 
     near_m: tuple[float, ...] = (1.2, 2.2)
     """Distances between a ranging place and the middle of the estimate. Chosen."""
@@ -38,7 +38,8 @@ class RangingConstants:
     ahead_s: float = 1.0
     """The estimate is predicted for so long after the robots can set out. Chosen."""
     onward_m: float = 3.0
-    """The way from a place to where the agent will be after so many metres counts like the way to the place. Chosen."""
+    """The way from a place to where the person will be after so many metres counts like the way to the place.
+    Chosen."""
     anchors: int = 2
     """How many of the last relays count as ranging, too. Chosen."""
     halving_m: float = 3.0
@@ -54,11 +55,11 @@ class SpareConstants:
     """Where spares wait (:mod:`agents.thesis.deployments.spares`), and which robot takes which place."""
 
     stand_off_m: float = 0.4
-    """Least free distance between discs that queue, and between them and the agent. Chosen."""
+    """Least free distance between discs that queue, and between them and the person. Chosen."""
     near_m: float = 3.0
-    """How far behind the agent the first spare may fall. Chosen: a bit more than to any ranging place."""
+    """How far behind the person the first spare may fall. Chosen: a bit more than to any ranging place."""
     growth_m: float = 4.0
-    """How far the agent walks before the chain has to grow by yet another relay. Chosen."""
+    """How far the person walks before the chain has to grow by yet another relay. Chosen."""
     kept_m: float = 1.0
     """A robot that was sent nearer to a place than this before is preferred for it … Chosen."""
     keeping_m2: float = 0.5

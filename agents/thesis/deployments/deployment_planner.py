@@ -1,18 +1,17 @@
 """The deployment planner: which robots are relays, where they stand, and where the others wait.
 
 Relays stand at placements that see each other (thesis §3.3; :mod:`planning.placements.placement_graph`). The thesis
-plans a chain for where the agent is. But by the time the robots stand there the agent is elsewhere, and the chain is
+plans a chain for where the person is. But by the time the robots stand there the person is elsewhere, and the chain is
 broken while they drive. So this planner compares several proposals:
 
 - the relays stay where they were sent before,
-- the cheapest chain (:mod:`agents.thesis.deployments.proposals`) for where the agent may be now, and for where it may
-be some
-  metres on.
+- the cheapest chain (:mod:`agents.thesis.deployments.proposals`) for where the person may be now, and for where they
+may be some metres on.
 
-A rollout (:mod:`agents.thesis.deployments.rollout`) follows each proposal along the ways that the agent may take. The
+A rollout (:mod:`agents.thesis.deployments.rollout`) follows each proposal along the ways that the person may take. The
 planner chooses the one under which the chain holds longest.
 
-The other robots are spares. One of them accompanies the agent, so that at the next corner the chain grows by a robot
+The other robots are spares. One of them accompanies the person, so that at the next corner the chain grows by a robot
 that is there already; the others stay where they are (:mod:`agents.thesis.deployments.spares`).
 """
 
@@ -66,7 +65,7 @@ KEPT_PLANNERS: Final = 4
 
 
 class DeploymentPlanner:
-    """Plans deployments between a fixed base station and one agent.
+    """Plans deployments between a fixed base station and one person.
 
     A mission builds one, from a compiled map. Every answer is a function of its arguments alone.
 
@@ -80,16 +79,16 @@ class DeploymentPlanner:
         search: how to find chains (:mod:`agents.thesis.deployments.proposals`).
         spacing_m: pitch of the grid of points, metres; None: one that suits the map.
         base_name: name of the base station.
-        agent_name: name of the agent.
+        agent_name: name of the person.
         robot_speed_m_s: speed of the robots in rollouts.
-        agent_speed_m_s: greatest speed of the agent.
-        range_bound_m: range bound: the greatest error of a range to the agent.
+        agent_speed_m_s: greatest speed of the person.
+        range_bound_m: range bound: the greatest error of a range to the person.
         margin_m: how far a robot may be from its place; ``environment`` is the map in which sight holds all the same
             (:mod:`planning.environment.certain_sight`).
         radio: by which links are weighed; needs points. None: they cost the usual.
         routers: relays that are no robots: name → where it stands, metres.
         may_end_at_router: whether a chain may end at one, which ranges nobody.
-        redundancy: 2: spares make a second way to the agent, which shares no relay with the chain.
+        redundancy: 2: spares make a second way to the person, which shares no relay with the chain.
         spares_joined: whether spares wait in sight of the chain, as radio ends at walls.
         max_link_m: greatest length of a link.
         lanes: where robots can be in narrow doors (:mod:`planning.world.door_lanes`).
@@ -185,7 +184,7 @@ class DeploymentPlanner:
         return self._others[key]
 
     def relays_needed(self, point: Point) -> int:
-        """Least number of relays that joins the base station to an agent at this point.
+        """Least number of relays that joins the base station to a person at this point.
 
         Raises:
             NoChain: the point is outside the map, or no chain reaches it.
@@ -196,11 +195,11 @@ class DeploymentPlanner:
         return needed
 
     def _in_sight(self, points: Sequence[Point]) -> Floats:
-        """The points (n, 2) of an agent, which may be nearer to a wall than sight is planned."""
+        """The points (n, 2) of a person, which may be nearer to a wall than sight is planned."""
         return pulled_inside(self._environment, points) if self._margin_m else np.array(points)
 
     def most_relays_needed(self) -> int:
-        """Least number of relays that suffices wherever the agent goes, as far as chains reach."""
+        """Least number of relays that suffices wherever the person goes, as far as chains reach."""
         return int(self.proposer.relays_needed(self.graph.probes).max())
 
     def plan(
@@ -214,7 +213,7 @@ class DeploymentPlanner:
         """Decide where every robot goes.
 
         Args:
-            agent: whereabouts of the agent.
+            agent: whereabouts of the person.
             robots: positions of the robots that take part.
             previous: the plan that stands; None before the first.
             obstacles: places where lost robots may stand.
@@ -289,7 +288,7 @@ class DeploymentPlanner:
     def _standing(
         self, agent: Whereabouts, robots: Mapping[str, Point], relays: tuple[Placement, ...], previous: Plan | None
     ) -> Proposal | None:
-        """The standing chain, if its relays all take part and its end still sees where the agent may be or go."""
+        """The standing chain, if its relays all take part and its end still sees where the person may be or go."""
         if previous is None or not previous.serves or any(relay.robot not in robots for relay in relays):
             return None
         places = np.array([self._base, *(relay.position for relay in relays)])
@@ -333,7 +332,7 @@ class DeploymentPlanner:
         return constants.DEPLOYMENTS.chain.transmission_s * float(transmissions(self._radio, lengths_m).sum())
 
     def _left_behind(self, standing: Proposal, kept: tuple[Placement, ...], agent: Whereabouts) -> bool:
-        """Whether these are relays of the standing chain, and all its others are replaced, or far from the agent."""
+        """Whether these are relays of the standing chain, and all its others are replaced, or far from the person."""
         others = set(standing.relays) - set(kept)
         if not others or not set(kept) < set(standing.relays):
             return False
@@ -378,7 +377,7 @@ class DeploymentPlanner:
         )  # fmt: skip
 
     def _inside(self, place: Point | Floats) -> Point:
-        """The nearest place where a robot can be. The agent may be thinner, and positions arrive late."""
+        """The nearest place where a robot can be. The person may be thinner, and positions arrive late."""
         x, y = self._geodesics.nearest(place)
         return float(x), float(y)
 

@@ -1,8 +1,8 @@
-"""The chains that a leader compares: for where the agent may be now, and for where it may be some metres on.
+"""The chains that a leader compares: for where the person may be now, and for where they may be some metres on.
 
 Every search minimises the cost of a chain, in metres:
 
-    Σ over relays of (driven + 3 · driven while the agent is already there + 1.5)  +  3 · Σ over links of W
+    Σ over relays of (driven + 3 · driven while the person is already there + 1.5)  +  3 · Σ over links of W
 
 W is the virtual weight of a link between placements (thesis eq. 25–26). The factors stand in
 :class:`agents.policies.constants.ChainConstants`. The searches are those of
@@ -10,14 +10,14 @@ W is the virtual weight of a link between placements (thesis eq. 25–26). The f
 
 - ``"chain"`` and ``"exact"`` find the least cost over all choices and orders of robots.
 - ``"one-edge"`` and ``"fixed"`` (thesis §3.5–3.6) change at most one edge of the team's tree, or none. That tree is the
-  standing chain, with the spares as neighbours of the agent, whom they follow. So an exchange of one edge makes a spare
-  the last relay, or a relay a spare.
+  standing chain, with the spares as neighbours of the person, whom they follow. So an exchange of one edge makes a
+  spare the last relay, or a relay a spare.
 
 There is one proposal for each *aim* (:mod:`agents.policies.whereabouts`). Its last relay should see all places of the
-aim: a whole piece of an announced way, or every place where an independent agent may be now or some metres on. If the
+aim: a whole piece of an announced way, or every place where an independent person may be now or some metres on. If the
 robots make no such chain, a chain that sees a part will do: the end of the announced way, or as much of the set as
 possible, where ``unseen_m`` is charged for all that is out of sight. The proposal's ``why`` says which of the two it
-is. Its lower bound holds for chains of that kind, by any robots in any order; a chain that loses sight of the agent on
+is. Its lower bound holds for chains of that kind, by any robots in any order; a chain that loses sight of the person on
 the way may cost less.
 """
 
@@ -63,7 +63,7 @@ class Proposal:
     relays: tuple[Placement, ...]
     """From the base station outward."""
     complete: bool
-    """Whether the chain reaches the agent."""
+    """Whether the chain reaches the person."""
     why: ChainReason | None
     """None for a standing chain whose leader did not say why."""
     cost: float = 0.0
@@ -88,14 +88,14 @@ class FoundChain:
 
 
 class Proposer:
-    """Proposes chains between a fixed base station and an agent.
+    """Proposes chains between a fixed base station and a person.
 
     Args:
         graph: placements of the relays.
         base: position of the base station, metres, map frame.
         search: one of those that the module names.
         robot_speed_m_s: speed of the robots.
-        agent_speed_m_s: speed of the agent.
+        agent_speed_m_s: speed of the person.
         apart_m: least distance between the places of two relays, and between those and obstacles.
     """
 
@@ -127,7 +127,7 @@ class Proposer:
         """A proposal for each aim that the robots can serve.
 
         Args:
-            agent: whereabouts of the agent.
+            agent: whereabouts of the person.
             robots: positions of the robots, in free space.
             standing: relays of the present chain, from the base station outward.
             obstacles: places of lost robots, where nobody else can stand.
@@ -172,7 +172,7 @@ class Proposer:
     ) -> tuple[Proposal, bool, EdgeExchange] | None:
         """The cheapest chain with relays for an aim, whether it sees the whole aim, and which edges it exchanges."""
         chosen = self._constants
-        # The robots have until the agent is there.
+        # The robots have until the person is there.
         move = drive + chosen.lateness * np.maximum(0.0, drive - aim.ahead_m * self._speed_ratio)
         weights, share, all_seen = self._view(aim)
         for whole, sees in ((True, all_seen), (False, share > 0.0)):
@@ -224,7 +224,7 @@ class Proposer:
 
     def _as_tree(self, move: Floats, to_agent: Floats) -> tuple[Floats, Floats]:
         """Costs of each node at each place, and weights of all links, for a search over trees."""
-        # Base and agent become two nodes of the tree, in two places of their own.
+        # Base and person become two nodes of the tree, in two places of their own.
         places = len(self._links)
         base, agent = places, places + 1
         W = np.full((places + 2, places + 2), np.inf)
@@ -238,7 +238,7 @@ class Proposer:
         return costs, W
 
     def relays_needed(self, points: ArrayLike) -> Ints:
-        """Least number of relays for an agent at each of these points (m, 2), metres: (m,) int; NO_CHAIN if none do."""
+        """Least number of relays for a person at each of these points (m, 2), metres: (m,) int; NO_CHAIN if none do."""
         return self._graph.relays_to(self._base, points)
 
     def relays_for(self, aim: Aim) -> int:
@@ -270,7 +270,7 @@ class Proposer:
         """
         needed = self.relays_for(aim)
         weights = np.where(self._taken(obstacles) | ~self._best_views(aim), np.inf, self._view(aim)[0])
-        # From the agent back to the base station, each time by the cheapest link.
+        # From the person back to the base station, each time by the cheapest link.
         places = [int(np.argmin(np.where(self._relays == needed, weights, np.inf)))]
         for relays in range(needed - 1, 0, -1):
             places.insert(0, int(np.argmin(np.where(self._relays == relays, self._links[places[0]], np.inf))))
@@ -288,7 +288,7 @@ class Proposer:
 
 
 def read_chain(costs: Floats, tree: Ints, cells: Ints, bound_m: float) -> FoundChain:
-    """The chain between base station and agent in a tree whose nodes have places."""
+    """The chain between base station and person in a tree whose nodes have places."""
     # If a search puts several nodes in one place, the one that drives least is enough.
     kept = [
         (min(nodes, key=lambda node: float(costs[node, cells[node]])), int(place))
@@ -304,14 +304,14 @@ def team_order(agent: Floats, robots: Mapping[str, Point], standing: Sequence[st
 
 
 def team_tree(order: Sequence[str], standing: Sequence[str]) -> Ints:
-    """Edges (n, 2) of the team's tree: the standing chain, and all other robots linked to the agent."""
+    """Edges (n, 2) of the team's tree: the standing chain, and all other robots linked to the person."""
     chain = [BASE, *range(FIRST_ROBOT, FIRST_ROBOT + len(standing)), AGENT]
     spares = range(FIRST_ROBOT + len(standing), FIRST_ROBOT + len(order))
     return np.array([*pairwise(chain), *((AGENT, spare) for spare in spares)], dtype=np.int64)
 
 
 def path_between(tree: Ints) -> list[int]:
-    """Nodes between base station and agent on the tree's path."""
+    """Nodes between base station and person on the tree's path."""
     before = {BASE: BASE}
     reached = [BASE]
     for node in reached:

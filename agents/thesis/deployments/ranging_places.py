@@ -1,13 +1,13 @@
-"""Ranging places: where a spare learns most about the agent.
+"""Ranging places: where a spare learns most about the person.
 
 The control law is that of :mod:`estimation.control.look_ahead`. A robot goes to the place from which a range is
 expected to leave least of the feasible set. The prediction takes the set as it will be in a moment, grown by what the
-agent can walk, and cuts it with ranges from the last relays and from that place. So the robots do not all measure along
-one line, from which nobody can tell the agent from its mirror image.
+person can walk, and cuts it with ranges from the last relays and from that place. So the robots do not all measure
+along one line, from which nobody can tell the person from their mirror image.
 
 This costs the chain nothing. Relays stand where the chain needs them; only a spare goes to a ranging place, and that is
-so near to the agent that the spare is at hand when the chain has to grow. Of an agent that announces its way nothing is
-to be learned; a place that sees it is then as good as any, and the nearest is chosen.
+so near to the person that the spare is at hand when the chain has to grow. Of a person who announces their way nothing
+is to be learned; a place that sees them is then as good as any, and the nearest is chosen.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ class RangingPlaces:
         environment: the map as drawn, or the link model on it.
         geodesics: shortest paths of the robots.
         apart_m: least distance between the places of two robots.
-        agent_speed_m_s: greatest speed of the agent.
+        agent_speed_m_s: greatest speed of the person.
         bound_m: range bound: the greatest error of a range.
         joined: whether radio may end at walls, so that spares have to stay in sight of the chain.
         routers: places of relays that are no robots, metres.
@@ -70,10 +70,10 @@ class RangingPlaces:
         stays: Point | None,
         taken: Sequence[Point],
     ) -> Point | None:
-        """The best place for a robot; None if there is no room near the agent.
+        """The best place for a robot; None if there is no room near the person.
 
         Args:
-            agent: whereabouts of the agent.
+            agent: whereabouts of the person.
             relays: positions of the base station and the relays, from the base station outward.
             robot: position of the robot, in free space.
             stays: place that the robot keeps unless another one is clearly better; None if it has none.
@@ -105,9 +105,9 @@ class RangingPlaces:
         return x, y
 
     def _way_on(self, agent: Whereabouts, places: Floats) -> Floats:
-        """How far it is from each place (c, 2) to where the agent goes on, (c,), metres: the expected length.
+        """How far it is from each place (c, 2) to where the person goes on, (c,), metres: the expected length.
 
-        A robot that goes back for a better range loses that way twice, and for good if the agent is as fast.
+        A robot that goes back for a better range loses that way twice, and for good if the person is as fast.
         """
         ends = [self._geodesics.nearest(walk(way, np.array([self._constants.onward_m]))[0]) for way in agent.ways]
         return np.asarray(agent.chances @ np.array([self._geodesics.lengths(end, places) for end in ends]))

@@ -18,12 +18,12 @@ from protocol.messages import Placement, Point
 
 
 class Prospect:
-    """Tells how long a moving team keeps base station and agent joined, for each way that the agent may take.
+    """Tells how long a moving team keeps base station and person joined, for each way that the person may take.
 
     Args:
         environment: the map as drawn, or the link model on it.
-        agent: its whereabouts, with p ways.
-        agent_speed_m_s: its speed on them.
+        agent: the person's whereabouts, with p ways.
+        agent_speed_m_s: the person's speed on them.
         routers: (R, 2) float, metres: relays that are no robots.
         routers_see: whether a chain may end at a router.
     """
@@ -52,7 +52,7 @@ class Prospect:
         """Whether the chain holds, (p, t), on each way at each moment.
 
         Args:
-            team: positions in metres, base station first, (t, k, 2) float; the same whatever the agent does.
+            team: positions in metres, base station first, (t, k, 2) float; the same whatever the person does.
         """
         return self._holds(team, self._agent)
 
@@ -87,9 +87,9 @@ class Rollout:
         environment: the map as drawn, or the link model on it.
         geodesics: shortest paths of the robots.
         base: position of the base station.
-        agent: its whereabouts.
+        agent: the person's whereabouts.
         robots: their positions, in free space.
-        agent_speed_m_s: speed of the agent on its ways.
+        agent_speed_m_s: speed of the person on its ways.
         robot_speed_m_s: speed of the robots on shortest paths.
         routers: as for a :class:`Prospect`.
         routers_see: likewise.

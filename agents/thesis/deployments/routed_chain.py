@@ -28,7 +28,7 @@ class RoutedChain:
     Args:
         graph: placements of the relays, linked by sight.
         base: the base station.
-        agent: name of the agent.
+        agent: name of the person.
         routers: name → where it stands, metres.
         may_end: whether a chain may end at a router, which ranges nobody.
         robot: what the weight of each link contains for a robot.
@@ -54,13 +54,13 @@ class RoutedChain:
             self.graph = link_over_routers(graph, self.routers, robot, None if may_end else base[1])
 
     def reaches(self, place: Point, agent: Whereabouts) -> bool:
-        """Whether routers link a place with one where the agent may be or go."""
+        """Whether routers link a place with one where the person may be or go."""
         if not self._names or not self.may_end:
             return False
         return any(np.isfinite(self.graph.direct_weights(place, aim.places)).any() for aim in agent.aims)
 
     def stops(self, relays: Sequence[Stop], agent: Whereabouts | None) -> list[Stop]:
-        """All members and routers of a chain, from the base station to the last relay, or to an agent."""
+        """All members and routers of a chain, from the base station to the last relay, or to a person."""
         stops = [self._base, *relays]
         if agent is not None:
             stops.append((self._agent, self._meeting_place(stops[-1][1], agent)))
@@ -79,7 +79,7 @@ class RoutedChain:
     ) -> tuple[tuple[NamedEdge, ...], tuple[Router, ...]]:
         """The lines of sight of a chain, from the base station outward, and the routers that it runs over.
 
-        A chain may come back to a router, if a relay stands there for where the agent will be soon. Then that hangs
+        A chain may come back to a router, if a relay stands there for where the person will be soon. Then that hangs
         beside the chain, and the links are a tree all the same.
         """
         stops = self.stops(relays, agent)
@@ -92,7 +92,7 @@ class RoutedChain:
         return tuple(links), tuple(Router(name=name, position=place) for name, place in routers.items())
 
     def _meeting_place(self, end: Point, agent: Whereabouts) -> Point:
-        """Where the end of the chain is linked with the agent: where that is now, if possible."""
+        """Where the end of the chain is linked with the person: where that is now, if possible."""
         if not self._names or not self.may_end:
             return agent.center
         places = np.concatenate([[agent.center], *(aim.places for aim in agent.aims)])

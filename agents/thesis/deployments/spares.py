@@ -1,13 +1,13 @@
 """Where spares wait: where they are, as long as they would be in time for the chain.
 
-The chain grows by one robot at a time. The *first* spare, the one nearest to the agent, may have to join at once, so it
-keeps near. Each further one joins later by the time in which the agent walks ``growth_m``, so it may fall behind by as
-much as it makes up meanwhile. Spares that fall back farther are called into a queue behind the agent. These are as many
-as the chain can still need relays on this map. The first goes along with an agent that announces nothing in any case:
-where the relays have to stand elsewhere, it is there already. All others only make way. Where radio ends at walls, who
-would not hear the team is called as well.
+The chain grows by one robot at a time. The *first* spare, the one nearest to the person, may have to join at once, so
+it keeps near. Each further one joins later by the time in which the person walks ``growth_m``, so it may fall behind by
+as much as it makes up meanwhile. Spares that fall back farther are called into a queue behind the person. These are as
+many as the chain can still need relays on this map. The first goes along with a person who announces nothing in any
+case: where the relays have to stand elsewhere, it is there already. All others only make way. Where radio ends at
+walls, who would not hear the team is called as well.
 
-The first goes to where it learns most about the agent (:mod:`agents.thesis.deployments.ranging_places`).
+The first goes to where it learns most about the person (:mod:`agents.thesis.deployments.ranging_places`).
 """
 
 from __future__ import annotations
@@ -42,8 +42,8 @@ class Waiting:
         ranging_places: finds new places for the first spare.
         robot_radius_m: radius of their discs.
         refuges: (n, 2) float, metres: places for spares that would be in the way elsewhere.
-        most_relays: as many relays suffice wherever the agent goes.
-        speed_ratio: speed of the robots, divided by that of the agent.
+        most_relays: as many relays suffice wherever the person goes.
+        speed_ratio: speed of the robots, divided by that of the person.
     """
 
     def __init__(
@@ -60,7 +60,7 @@ class Waiting:
         self._geodesics, self._ranging_places = geodesics, ranging_places
         self._refuges, self._most_relays = refuges, most_relays
         self.pitch_m = max(2 * robot_radius_m + chosen.stand_off_m, 0.5 * chosen.growth_m * (speed_ratio - 1.0))
-        """Distance between one robot of the queue and the next, and between the first and the agent."""
+        """Distance between one robot of the queue and the next, and between the first and the person."""
         self.apart_m = 2 * robot_radius_m + DEPLOYMENTS.apart_m
         """Least distance between the places of two robots."""
 
@@ -75,7 +75,7 @@ class Waiting:
         """A place for each spare, ``apart_m`` from all others, as far as the refuges allow.
 
         Args:
-            agent: whereabouts of the agent.
+            agent: whereabouts of the person.
             relays: positions of the base station and the relays, from the base station outward.
             spares: positions of the spares, in free space.
             before: where spares were sent last; the others have been relays, or are new.
@@ -86,7 +86,7 @@ class Waiting:
         """
         if not spares:
             return {}
-        here = _point(self._geodesics.nearest(agent.center))  # the agent may be thinner than robots
+        here = _point(self._geodesics.nearest(agent.center))  # the person may be thinner than robots
         wishes = {name: before.get(name, place) for name, place in spares.items()}
         away_m = {name: self._geodesics.length(place, here) for name, place in wishes.items()}
         order = sorted(wishes, key=lambda name: away_m[name])
@@ -112,7 +112,7 @@ class Waiting:
         queue = self._queue(here, relays, [*taken, wishes[first]], len(late))
         names = assign(self._geodesics, {name: spares[name] for name in late}, queue, before)
         for name, place in zip(names, queue, strict=True):
-            # Who is as near to the agent already would turn round for nothing, and again once the agent has gone on.
+            # Who is as near to the person already would turn round for nothing, and again once the person has gone on.
             own_m, queued_m = (self._geodesics.length(start, here) for start in (spares[name], place))
             wishes[name] = spares[name] if own_m <= queued_m else place
         waiting: dict[str, Point] = {}

@@ -10,7 +10,7 @@ class MotionConstants:
     """How the team drives to a deployment (:mod:`agents.thesis.stages.motion_planner`)."""
 
     foresight_s: float = 1.0
-    """How much of the agent's announced way stays in sight throughout a motion. Chosen."""
+    """How much of the person's announced way stays in sight throughout a motion. Chosen."""
     stage_s: float = 0.4
     """How long a stage lasts: robots may go on to the end of what was released. Chosen."""
     lag: float = 0.3

@@ -73,7 +73,7 @@ class LeaderTerm(TermOfOffice):
         self._proposed: tuple[int, int] | None = None
         """Plan and revision of the motion that leads to the pending plan."""
         self._goal: object = None
-        """Goal of the agent at the last check."""
+        """Goal of the person at the last check."""
         self._advance: Advance | None = None
         """Progress as last recorded."""
         self._planning, self._setbacks = False, Setbacks()
@@ -105,7 +105,7 @@ class LeaderTerm(TermOfOffice):
             self._urgent = True
 
     def _follow(self, now_s: float) -> None:
-        """Check who takes part, and where the agent goes."""
+        """Check who takes part, and where the person goes."""
         changed, given_up = self._roll.hold(self._order.authority, now_s)
         for robot in given_up:
             self._log("warning", f"{robot} does not answer: the team continues without it")
@@ -140,7 +140,7 @@ class LeaderTerm(TermOfOffice):
         return len(others) < self._majority or self._allegiance.confirmed_s >= self._dispatcher.ordered_s
 
     def ask(self, now_s: float, *, busy: bool) -> PlanRequest | None:
-        """The request to plan now; None if nothing is due, or agent and team are not known well enough.
+        """The request to plan now; None if nothing is due, or person and team are not known well enough.
 
         Args:
             now_s: the present time.
@@ -224,7 +224,7 @@ class LeaderTerm(TermOfOffice):
         return self._dispatcher.motion is None
 
     def _serves(self, now_s: float) -> bool:
-        """Whether the tree in force still reaches the agent, with the robots that take part."""
+        """Whether the tree in force still reaches the person, with the robots that take part."""
         placements = () if self._plan is None else self._plan.placements
         goals = {placement.robot: placement.position for placement in placements}
         places = {robot: goals.get(robot, state.position) for robot, state in self._roll.states.items()}

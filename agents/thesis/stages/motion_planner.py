@@ -1,9 +1,9 @@
 """The motion planner: how the team gets from where it is to its deployment.
 
-The agent waits for nobody. Of an announced way the planner uses only the next moments (``foresight_s``), and lets the
-agent be anywhere on that piece at any time. To an independent agent no line of sight is promised. The agent has no disc
-here: robots keep clear of it by themselves (:mod:`agents.thesis.stages.right_of_way`). Lost robots stand somewhere on
-the way that was last released to them, and all others keep clear of it.
+The person waits for nobody. Of an announced way the planner uses only the next moments (``foresight_s``), and lets the
+person be anywhere on that piece at any time. To an independent person no line of sight is promised. The person has no
+disc here: robots keep clear of them by themselves (:mod:`agents.thesis.stages.right_of_way`). Lost robots stand
+somewhere on the way that was last released to them, and all others keep clear of it.
 
 A motion can keep lines of sight, also over routers. The demands, from strict to lax:
 
@@ -15,9 +15,9 @@ A motion can keep lines of sight, also over routers. The demands, from strict to
 Where radio ends at walls, the latter two are a last resort for a team that is one network: who hears nobody stands, and
 comes back late.
 
-A stricter demand may take longer, and the agent does not wait. So each motion gets a rollout, like the proposals of
+A stricter demand may take longer, and the person does not wait. So each motion gets a rollout, like the proposals of
 :mod:`agents.thesis.deployments.deployment_planner`. The planner takes the first motion on which the chain to the
-agent holds about as long as if everybody could drive at once; if there is none, the one on which it holds longest.
+person holds about as long as if everybody could drive at once; if there is none, the one on which it holds longest.
 """
 
 from __future__ import annotations
@@ -157,11 +157,11 @@ class MotionPlanner:
         Args:
             onset: where and when it begins.
             options: goals to choose from; the first is preferred.
-            agent: whereabouts of the agent at the onset; None will do in haste, unless it announces its way.
+            agent: whereabouts of the person at the onset; None will do in haste, unless they announce their way.
             lost: lost robot → places where it may be, (m, 2) float, metres.
             routers: relays that are no robots; None: those of the link model.
             links: the link model; None: that of the mission.
-            searches: whether the robots look for the agent. Then they need not see each other, where radio passes
+            searches: whether the robots look for the person. Then they need not see each other, where radio passes
                 walls.
             hasty: whether the goals are near, and all that counts is to be there soon. Takes one option.
             must_arrive: has no effect, since robots with batteries steer themselves.
@@ -196,7 +196,7 @@ class MotionPlanner:
         # Detours around robots that are in the way take long to find, and to drive.
         conflicts = [self._count_conflicts(among) for among in ways]
         options = [options[index] for index in np.argsort(conflicts, kind="stable")]
-        members = len(onset.places)  # lost robots and the agent come last in a schedule
+        members = len(onset.places)  # lost robots and the person come last in a schedule
         candidates: list[Candidate] = []
         strictest = 3 if apart else 0 if agent is not None and agent.announced else 1
         # The laxest demand comes second: it says how much dropping demands can win at all.

@@ -8,7 +8,7 @@ As with a railway's movement authority, robots stop at the end of the released s
   places where the released stages end. So robots that have not heard of it are merely late.
 - Released are the stages that begin soon after that of the slowest robot, and a few more for a robot that would have to
   stand meanwhile. One that turns holds up nobody at once, and a new plan can still begin soon. One that waits for the
-  agent for long holds up nobody who can leave it behind.
+  person for long holds up nobody who can leave it behind.
 - The leader releases new stages of a revision only after every robot has accepted it. So a refusal does no harm: all
   follow the revision that they accepted before, and stand where its released stages end.
 

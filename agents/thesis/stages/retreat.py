@@ -19,8 +19,8 @@ Two things must be certain, and both need word from the others:
 A lost message only makes robots stand. A late message is safe too: its sender has gone back farther since.
 
 Robots need not notice at the same time that nobody leads, and no clocks are compared: only stages count. The way back
-is not certified again for the link to the agent, nor against robots that were lost before the plan began and have moved
-since.
+is not certified again for the link to the person, nor against robots that were lost before the plan began and have
+moved since.
 """
 
 from __future__ import annotations

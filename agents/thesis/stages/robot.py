@@ -83,7 +83,7 @@ class Robot:
         allegiance: knows until when orders are in force.
         orders: the leader's orders; the leader may be this robot.
         others: their reported places.
-        right_of_way: of the agent.
+        right_of_way: of the person.
         now_s: the present time.
         scan_guard: has to be None, as robots with scanners steer themselves.
         door_pace: likewise.
