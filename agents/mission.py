@@ -248,7 +248,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     search: Literal["chain", "exact", "one-edge", "fixed"] = "chain"
     """How the leader finds chains (:mod:`agents.thesis.deployments.proposals`)."""
     policy: PolicyChoice | None = None
-    """Who decides where everybody stands; None: a built-in policy (:func:`agents.policies.loading.policy_of`)."""
+    """The policy that decides where everybody stands; None: a built-in policy
+    (:func:`agents.policies.loading.policy_of`)."""
     motion: Literal["steering", "stages"] = "stages"
     """How robots get to their goals: each steers itself (:mod:`agents.steering`), or the leader releases the stages of
     a certified motion, as in the thesis. Stored missions without this field drove in stages. A mission that needs more

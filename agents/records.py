@@ -44,7 +44,7 @@ class Track(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="
     heading_rad: float | None = None
     """Counter-clockwise from the x axis, if the driver says it."""
     driving: DrivingReport | None = None
-    """Of a robot that steers itself: its activity and intention, and the limit that binds."""
+    """The report of a robot that steers itself: its activity and intention, and the limit that binds."""
 
 
 class Decision(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="decision"):
@@ -151,7 +151,7 @@ class Lateness(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     """How late the recording peer's process woke for its work, in about the second before; not in virtual time."""
 
     late_s: tuple[float, ...]
-    """Of each wake-up, by how much it came after it was due."""
+    """By how much each wake-up came after it was due."""
 
 
 class JobFailure(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="job_failure"):
@@ -260,7 +260,7 @@ class Hindered(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
 
     waits: bool
     position: Point
-    """Of the person; metres, map frame."""
+    """The person's position; metres, map frame."""
 
 
 class Attended(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="attended"):

@@ -95,7 +95,7 @@ class Touch:
     other: str
     """``"wall"``, ``"thing"``, or the name of a robot."""
     position: Point
-    """Of the robot's centre; metres, map frame."""
+    """The position of the robot's centre; metres, map frame."""
 
 
 @dataclass(frozen=True, eq=False)

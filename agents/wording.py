@@ -178,7 +178,7 @@ def describe_place(point: Point | Floats, rooms: Sequence[Room] = ()) -> str:
 
 
 def describe_position(point: Point | Floats, rooms: Sequence[Room]) -> str:
-    """The same with its preposition: ``in Office 3 at (12.1, 4.0) m``, or ``at (12.1, 4.0) m``."""
+    """A position with its preposition: ``in Office 3 at (12.1, 4.0) m``, or ``at (12.1, 4.0) m``."""
     text = describe_place(point, rooms)
     return f"at {text}" if text == describe_place(point) else f"in {text}"
 

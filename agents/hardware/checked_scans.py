@@ -17,7 +17,7 @@ FARTHEST_M: Final = 100.0
 """Hits that are farther away are left out."""
 
 MOST_POSES: Final = 100
-"""Of one sweep."""
+"""Greatest number of poses in one sweep."""
 
 
 def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:

@@ -143,7 +143,7 @@ class GuardedDriver:
         self._others = frozenset(team.starts) - {name}
         self._driver: Driver | None = None
         self._clocked: ClockedDriver | None = None
-        """The same, if it follows a given clock."""
+        """The driver, if it follows a given clock."""
         self._patience_s, self._virtual = patience_s(control_hz), False
         self._poses, self._ranges = PoseCheckpoint(robot), RangeCheckpoint(team, briefing.ranging, name)
         self._judge = PoseJudge(plan, robot.pose_error_m)

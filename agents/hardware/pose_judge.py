@@ -49,7 +49,7 @@ TROUBLE_M: Final = 4.0
 """A localiser with a larger spread does not know the room. Scans cannot make up for that, since rooms look alike."""
 
 STRIKES: Final = 3
-"""So many scans in a row refute a pose, or restore it."""
+"""This many scans in a row refute a pose, or restore it."""
 
 SEARCHES_S: Final = 0.35
 """Least time between two searches for a better pose that find none."""
@@ -93,7 +93,7 @@ class PoseJudge:
         self.doubt = ""
         """Why the last pose is not good enough, with a remedy after a semicolon; empty if scans have no part in it."""
         self.fit: ScanFit | None = None
-        """Of the last scan; None if that showed nothing."""
+        """The fit of the last scan; None if that showed nothing."""
         self._plan, self._allowed_m = plan, allowed_m
         self._walls = np.empty((0, 2, 2)) if plan is None else np.array((plan.in_sight.unwalled or plan.in_sight).walls)
         self._tolerated_m = max(TOLERATED_M, allowed_m + 0.2)

@@ -54,7 +54,7 @@ class RobotProfile:
     model: str
     """As its maker calls it."""
     radius_m: float
-    """Of the circle that it sweeps when it turns on the spot."""
+    """The radius of the circle that the robot sweeps when it turns on the spot."""
     speed_m_s: float
     deceleration_m_s2: float
     pose_error_m: float = AMCL_ERROR_M

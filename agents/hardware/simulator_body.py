@@ -7,7 +7,7 @@ from protocol.messages import Point
 
 
 class SimulatorBody(DifferentialDriver):
-    """It has no walls and no slip of its own. Each tick calls :meth:`command`, and then :meth:`moved`."""
+    """A body without walls or slip of its own. Each tick calls :meth:`command`, and then :meth:`moved`."""
 
     def advance(self, now_s: float) -> None:
         """Note the time. All bodies of a simulator move together."""

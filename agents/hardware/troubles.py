@@ -25,7 +25,7 @@ class _Trouble:
     since_s: float
     last_s: float
     reasons: set[str] = field(default_factory=set)
-    """Those said by now, without numbers."""
+    """The reasons reported so far, without numbers."""
 
 
 class Troubles:

@@ -95,7 +95,7 @@ class ZenohDriver(Driver):
         _read_wheels(wheels)
 
     def wheel_limits(self) -> WheelLimits | None:
-        """Those of the option ``wheels``."""
+        """The limits from the option ``wheels``."""
         return self._wheels
 
     def pose(self) -> Pose:

@@ -43,7 +43,7 @@ class OperatorDesk:
 
     Args:
         object_to: says why a robot, or any if none is named, cannot go to a place; empty if it can. It may take long.
-        team: who takes part.
+        team: the members of the mission.
         planning: says which orders the robots can carry out, and how many chains a meeting place gets.
         allegiance: says whether this peer leads, and which instructions it knows.
         reports: latest reports of the others.

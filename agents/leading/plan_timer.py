@@ -19,7 +19,8 @@ DRIVING_S: Final = 1.0
 """Longest time between two plans while a robot drives. A move lasts about twice as long."""
 
 STANDING_S: Final = 2.0
-"""The same while all robots stand. The particle filter, which advances with each plan, drops an older track."""
+"""Longest time between two plans while all robots stand. The particle filter, which advances with each plan, drops an
+older track."""
 
 
 QUICK_S: Final = 0.1

@@ -96,7 +96,7 @@ class TermOfOffice:
         """The plan whose tree is in force, also if another leader made it."""
         self._pending: PendingPlan | None = None
         self._instructions: tuple[Instruction, ...] = ()
-        """Those of the operators that the leader plans with."""
+        """The operators' instructions that the leader plans with."""
         skips = abilities_of(briefing.planning).is_steady
         self._timer = PlanTimer(briefing.rates.planning_period_s, self._team.person_speed_m_s, now_s, skips=skips)
         self._urgent, self._order_at_s, self._ordered_s = True, now_s, -math.inf

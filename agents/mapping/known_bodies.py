@@ -100,7 +100,7 @@ class KnownBodies:
     def find_person(self, origin: Point, hits: Floats, now_s: float) -> Point | None:
         """The person's centre; None unless exactly one body is at the range that this robot has just measured.
 
-        Among several persons, it looks for the nearest.
+        Among several persons, this method looks for the nearest.
 
         Args:
             origin: of the rays; metres, map frame.

@@ -15,7 +15,7 @@ from planning.environment import Environment
 from protocol.messages import MapRevision, OperatorOrder, OrderReply, Point
 
 LONGEST_M: Final = 200.0
-"""Of an area, along either axis."""
+"""Greatest extent of an area, along either axis."""
 
 REMEMBERED: Final = 64
 """Most orders whose answers are remembered."""

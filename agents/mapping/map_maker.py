@@ -79,7 +79,7 @@ class MapMaker:
     It needs no wake-ups of its own: every body wakes its mind often.
 
     Args:
-        team: who takes part.
+        team: the members of the mission.
         ranging: says whether walls stop ranges.
         atlas: builds the tables of revisions.
         team_map: holds the map.

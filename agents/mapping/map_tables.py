@@ -156,7 +156,7 @@ class MapTables:
 
     @cached_property
     def likely_links(self) -> LinkModel:
-        """The same with what is guessed behind the frontier."""
+        """The expected links, with what is guessed behind the frontier."""
         return self._radio.nominal_links(self.world.likely) if self.world.guessed else self.nominal_links
 
     @cached_property

@@ -11,7 +11,7 @@ PLAN: Final = MapCorrections()
 """The revision without any correction."""
 
 MOST_CORNERS: Final = 20_000
-"""Of all areas of a revision. The message that holds them all then has about 350 kB."""
+"""Greatest number of corners in all areas of a revision. The message that holds them all then has about 350 kB."""
 
 
 def patch_between(before: MapCorrections, after: MapCorrections) -> MapPatch:

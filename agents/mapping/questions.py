@@ -24,7 +24,7 @@ RIM_M: Final = 0.05
 """Questions, and what their answers open, reach so far onto the floor around, so that rounding leaves no seam."""
 
 MOST_CORNERS: Final = 64
-"""Of a question, because its outline becomes the area of an order."""
+"""Greatest number of corners of a question, because its outline becomes the area of an order."""
 
 
 def with_questions(plan: Environment, areas: Sequence[MapArea], since_s: float) -> list[MapArea]:

@@ -66,7 +66,7 @@ class Revised:
     tiles: Tiles = field(default_factory=dict)
     """All that is known of cells, for the next job."""
     tables: MapTables | None = None
-    """Of the new revision, ready for planning; None if nothing has changed."""
+    """The tables of the new revision, ready for planning; None if nothing has changed."""
     refusal: str = ""
     """Why the news cannot enter the map."""
 

@@ -36,7 +36,7 @@ LONGEST_S: Final = 13.0
 """Time until a tile is told again, which doubles each time, and the most of it."""
 
 LEAST_OCCUPIED, LEAST_FREE = 2, 4
-"""So many cells of a tile have to contradict the map."""
+"""At least this many cells of a tile have to contradict the map."""
 
 
 class ScanningRobot(Protocol):
@@ -81,7 +81,7 @@ class Surveyor:
     ) -> None:
         self._traits, self._present, self._bodies, self._guard, self._robot = traits, tables, bodies, guard, robot
         self._tables = tables()
-        """Those that the grid compares with."""
+        """The tables that the grid compares with."""
         # The headings of real robots are not exact.
         self._matches = traits.steers_by_walls or traits.pose_error_m > MATCHED_M or traits.has_driver
         self._tell_own = tell_own

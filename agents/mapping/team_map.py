@@ -47,7 +47,8 @@ class TeamMap:
 
     def __init__(self, atlas: Atlas, allegiance: Allegiance, reports: LatestReports) -> None:
         self.tables = atlas.plan
-        """Of the revision in force. The components of this peer read them here whenever they need the map."""
+        """The tables of the revision in force. The components of this peer read them here whenever they need the
+        map."""
         self._atlas, self._allegiance, self._reports = atlas, allegiance, reports
         self._voters, self._base = atlas.briefing.team.voters.voters, atlas.briefing.team.base
         self._latest = PLAN
@@ -58,7 +59,7 @@ class TeamMap:
 
     @property
     def revision(self) -> MapRevision:
-        """Of the map in force."""
+        """The revision of the map in force."""
         return self.tables.corrections.revision
 
     def is_behind(self) -> bool:

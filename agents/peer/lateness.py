@@ -11,7 +11,7 @@ GATHERED_S: Final = 1.0
 """Mission time in which wake-ups are gathered for one record."""
 
 _DIGITS: Final = 5
-"""Of a second: the clock's readings take about as long."""
+"""Decimal places of a second: the clock's readings take about as long."""
 
 
 class LatenessGauge:

@@ -56,7 +56,7 @@ class PersonSenses:
         self.tracker: AnnouncedTracker | RangedTracker
         self.in_view: AgentInView
         self.parts: list[Part]
-        """Those that take events, in their order."""
+        """The components that take events, in their order."""
         if person.announces:
             self.source = place = AnnouncedPlace(person.name, team.envelope.pose_error_m)
             self.tracker = AnnouncedTracker(person.name, reports, briefing.planning.redundancy)

@@ -21,7 +21,7 @@ class ChainConstants:
     relay_m: float = 1.5
     """Extra metres of driving that are accepted to save a relay, besides what its link costs. Chosen."""
     lateness: float = 3.0
-    """Factor for metres that a robot drives while the person already needs it at its position. Chosen."""
+    """Factor for metres that a robot drives while the person already needs that robot at its post. Chosen."""
     unseen_m: float = 60.0
     """Penalty in metres of driving if the last relay sees none of its aim. Chosen: high, so that sight comes first."""
     previews_m: tuple[float, ...] = (0.0, 1.5, 4.0, 8.0, 16.0)

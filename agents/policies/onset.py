@@ -26,11 +26,11 @@ class Onset:
 
     plan: int
     revision: int
-    """Of the new motion."""
+    """The revision of the new motion."""
     first_stage: int
     """Number of the first stage of ``kept``, or of the new motion."""
     places: Mapping[str, Point]
-    """Of every scheduled member."""
+    """The position of every scheduled member."""
     kept: OrderedMotion | None = None
     """Stages before the onset that are released and not yet finished by all."""
     backlog_s: Mapping[str, float] = field(default_factory=dict)

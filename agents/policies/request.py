@@ -76,7 +76,7 @@ class PlanRequest:
     """Offers of the auction just before; None without one."""
     memory: PlanMemory = field(default_factory=PlanMemory)
     tasks: tuple[RobotTask, ...] = ()
-    """Those that the robots follow at present; empty if they drive in stages."""
+    """The tasks that the robots follow at present; empty if they drive in stages."""
 
     @property
     def target(self) -> Target:

@@ -125,7 +125,7 @@ class Site:
         return PlannedPosts.of(plan_search(self.roadmap, situation, keeps_relays=keeps_relays))
 
     def relays_needed(self, whereabouts: Whereabouts) -> int:
-        """Least number of relays for a person who may be there; :data:`NO_CHAIN` if no chain reaches it."""
+        """Least number of relays for a person who may be there; :data:`NO_CHAIN` if no chain reaches them."""
         return self._planner.proposer.relays_for(whereabouts.aims[0])
 
     def may_be_floor(self, place: Point) -> bool:

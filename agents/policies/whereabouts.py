@@ -53,7 +53,7 @@ class Whereabouts:
     """Whether the person has announced a path; then there is only that one."""
 
     def moved(self, move: Callable[[Floats], Floats]) -> Whereabouts:
-        """The same with all places moved: ``move`` takes and returns (n, 2), metres."""
+        """These whereabouts with all positions moved: ``move`` takes and returns (n, 2), metres."""
         x, y = move(np.array([self.center]))[0].tolist()
         aims = tuple(replace(aim, places=move(aim.places)) for aim in self.aims)
         return replace(self, center=(x, y), ways=tuple(map(move, self.ways)), aims=aims)

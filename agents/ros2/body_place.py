@@ -28,7 +28,7 @@ ROUNDING: Final = 1e-9
 """A variance this near to zero is zero. AMCL takes it as a difference of squares, which can be just below zero."""
 
 KEPT: Final = 100
-"""So many places of the odometry are kept, to be compared with poses that come late."""
+"""Number of odometry poses that are kept, to be compared with poses that come late."""
 
 FITS_S: Final = 0.2
 """A pose counts only if odometry was heard within so much of its time; older ones are of before somebody listened."""

@@ -26,7 +26,7 @@ class GraphNode(Node, Protocol):
     """A node that can list the graph. Both middlewares' nodes can."""
 
     def endpoints(self) -> list[Endpoint]:
-        """Those of other nodes in this domain, as far as they have been discovered. May wait for a second."""
+        """The endpoints of other nodes in this domain, as far as they have been discovered. May wait for a second."""
 
     def other_domains(self) -> set[int]:
         """The other domains in which nodes are known to be. May wait for a second."""

@@ -28,7 +28,7 @@ LONGEST_S: Final = 0.5
 """No sweep takes longer. A message that says so has its ``time_increment`` in another unit."""
 
 POSES: Final = 5
-"""Of the scanner in one sweep. A robot changes its turning rate within that time."""
+"""Number of poses of the scanner in one sweep. A robot changes its turning rate within that time."""
 
 STILL_RAD: Final = 0.02
 TURNS_RAD: Final = 0.06
@@ -40,7 +40,7 @@ COMPARED_S: Final = 1.2
 
 COMPARED_HITS: Final = 90
 APART_M: Final = 0.2
-"""So many hits are compared, and each counts as at most so far from its place: people move."""
+"""The number of hits that are compared, and the greatest distance that one hit counts as being off: people move."""
 
 FADES: Final = 0.95
 """At each comparison, those before keep this share of their weight."""

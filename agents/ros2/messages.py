@@ -67,9 +67,9 @@ class Field(NamedTuple):
     length: int | None
     """Length of an array; 0 for a sequence of any length; None for a single value."""
     most_items: int = 0
-    """Of a bounded sequence; else 0."""
+    """Greatest length of a bounded sequence; else 0."""
     most_letters: int = 0
-    """Of a bounded string; else 0."""
+    """Greatest length of a bounded string; else 0."""
 
 
 class OwnType(str):

@@ -25,7 +25,7 @@ TYPES_BY_NAME: Final = (
 """ROS describes its types to DDS in ways that Cyclone refuses, such as arrays. Their names say enough."""
 
 _domains: dict[int, tuple[Domain, str]] = {}
-"""Those of this process, each with its network interface. Cyclone allows one configuration for a domain."""
+"""The domains of this process, each with its network interface. Cyclone allows one configuration for a domain."""
 
 
 class Subscription:
@@ -51,7 +51,7 @@ class _Discovery:
         self._alive: dict[Any, tuple[Endpoint, bool]] = {}
 
     def endpoints(self, *, own: bool) -> list[Endpoint]:
-        """Those on ROS topics; ``own``: with those of this node."""
+        """The endpoints on ROS topics, including those of this node if ``own`` is set."""
         while changes := self._changes.take(64):
             for one in changes:
                 if one.sample_info.instance_state != InstanceState.Alive:

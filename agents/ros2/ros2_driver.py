@@ -102,7 +102,7 @@ class Ros2Driver(Driver):
             self._wheels, self._until_s = None, time.monotonic() + valid_for_s
 
     def wheel_limits(self) -> WheelLimits | None:
-        """Those of the options; None with ``command = "path"``, and for a subclass with a :meth:`drive` of its own."""
+        """The limits from the options; None with ``command = "path"``, or if a subclass has its own :meth:`drive`."""
         takes_velocities = isinstance(self._commands, VelocityCommands) and type(self).drive is Ros2Driver.drive
         return self._limits if takes_velocities else None
 

@@ -47,7 +47,7 @@ HEARTBEAT_S: Final = 0.5
 """Period in which a latched publisher announces its last message, as in rmw_zenoh."""
 
 MOST_CHANGES: Final = 1024
-"""So many endpoints of one topic may come and go between two looks at the graph."""
+"""This many endpoints of one topic may come and go between two looks at the graph."""
 
 
 class ZenohNode:

@@ -1,6 +1,6 @@
 """Where a person who announces their path was at their last message.
 
-No clocks are compared. A message counts as old as it came later than the fastest one of its sender.
+No clocks are compared. A message counts as old as the time by which it came later than the fastest one of its sender.
 """
 
 from __future__ import annotations
@@ -33,14 +33,14 @@ class AnnouncedPlace:
         self._place: Point | None = None
         self._velocity: Point = (0.0, 0.0)
         self._spoke_s = -math.inf
-        """When it spoke last, by its clock."""
+        """The time of the person's last message, by their clock."""
         self._ahead_s = math.inf
         """The least difference between a message's arrival by this peer's clock and its sending by the person's
         clock."""
         self._incarnation = -1
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Remember what it says."""
+        """Store what the person announces."""
         match event:
             case Heard(_, envelope) if isinstance(envelope.body, Intent) and envelope.sender == self._agent:
                 if envelope.incarnation != self._incarnation:
@@ -56,16 +56,16 @@ class AnnouncedPlace:
         """The position, and its time by this peer's clock; None before the person has been heard."""
         return None if self._place is None else (self._place, self._spoke_s + self._ahead_s)
 
-    def where(self, now_s: float) -> tuple[WalkedRegion, float] | None:  # noqa: ARG002 - it knows no more by now
-        """The same for a robot that gives way."""
+    def where(self, now_s: float) -> tuple[WalkedRegion, float] | None:  # noqa: ARG002 - no more is known by now
+        """The announced position and its time, for a robot that gives way."""
         known = self.latest
         if known is None:
             return None
         place, time_s = known
         return WalkedRegion(lambda: _shape(place), circle=(place, 0.0)), time_s
 
-    def is_out_of_sight(self, now_s: float) -> bool:  # noqa: ARG002 - nobody looks for a person who announces itself
-        """No: it may only be unheard."""
+    def is_out_of_sight(self, now_s: float) -> bool:  # noqa: ARG002 - nobody looks for an announcing person
+        """Always false: a person who announces their path can only be unheard."""
         return False
 
     def receding(self, position: Point, now_s: float) -> Receding | None:

@@ -76,7 +76,7 @@ class Ranger:
         self._ranging, self._checks = ranging, checks
         self._simulated: deque[Check] = deque(maxlen=MOST_CHECKS)
         self._real: deque[Check] = deque(maxlen=MOST_CHECKS)
-        """Apart from the others: who has a radio of its own learns nothing from the built-in one."""
+        """Kept apart from the others: a peer with a radio of its own learns nothing from the built-in one."""
         self._robot, self._person = robot, person
         self._estimate = estimate
         period_s = 1.0 / ranging.rate_hz

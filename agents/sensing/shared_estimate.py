@@ -306,7 +306,7 @@ class SharedEstimate:
         return frozenset(name for name, time_s in self._batches.ranged_s.items() if now_s - time_s <= self._unseen_s)
 
     def answered(self, peer: str, now_s: float) -> float:
-        """The share of a peer's questions that the person has answered, within the last seconds in which it did."""
+        """The share of a peer's range requests that the person answered, in the last seconds with any answer."""
         times_s = [one.time_s for one in self._ranges.log if one.peer.rpartition(".")[0] == peer]
         times_s = [time_s for time_s in times_s if time_s > now_s - 4.0 * self._unseen_s]
         asked = 1 + round(2.0 * (max(times_s) - min(times_s)) / self._unseen_s) if times_s else 1

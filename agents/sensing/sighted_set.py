@@ -67,7 +67,7 @@ LONG_WALK_M: Final = 60.0
 """After a longer walk the tight set gives the region: walls hardly matter any more."""
 
 SHORT_WALK_M: Final = 1.5
-"""The same where time is short. Each stride of a larger region takes as long as several ranges."""
+"""The limit that applies instead when time is short. Each stride of a larger region takes as long as several ranges."""
 
 
 class AgentSight:
@@ -126,7 +126,7 @@ class AgentSight:
         self.walk = lru_cache(maxsize=KEPT_WALKS)(self._walk)
         """Sighting and length → where the person can be after a walk of at most this length from there."""
         self.sketch = lru_cache(maxsize=KEPT_WALKS)(self._sketch)
-        """The same, or a tight set → samples and outlines for planning and pictures."""
+        """Sighting and length, or a tight set → samples and outlines for planning and pictures."""
         self._sent: dict[RangeBase, SightedState] = {}
 
     def remember(self, base: RangeBase, value: SightedState) -> None:
@@ -399,7 +399,7 @@ class SightedSet:
 
     @property
     def where(self) -> WalkedRegion | None:
-        """The same, worked out only as far as it is needed."""
+        """The feasible region, worked out only as far as it is needed."""
         if not self._tight.started:
             return None
         walk = self._walk

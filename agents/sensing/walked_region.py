@@ -84,7 +84,7 @@ class WalkedRegion:
         return self._is_within(distance_m, shapely.points(place)) if sure is None else sure
 
     def _by_hull(self, distance_m: float, other: Point) -> bool | None:
-        """The same; None if the hull does not tell."""
+        """Whether the region is within a distance of a position; None if the hull does not tell."""
         if self._hull is None:
             return None
         x, y, u, v = shortest_line(*self._hull, np.array([other]))

@@ -60,7 +60,7 @@ class GroundTruth:
         self.changing = ChangingFloor(world.free, scenery.things)
         """The floor at each moment."""
         self._bystanders: dict[int, tuple[Bystander, ...]] = {}
-        """Those of the seed that was asked for last."""
+        """The bystanders of the seed that was asked for last."""
 
     def on(self, stage: Stage) -> GroundTruth:
         """The same truth for one run, whose sensors go by that run's time and see its bodies."""

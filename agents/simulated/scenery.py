@@ -48,8 +48,9 @@ class Scenery(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     things: tuple[Thing, ...] = ()
     bystanders: int = 0
     starts: tuple[Point, ...] = ()
-    """Of the base station, and then of the other peers; metres, map frame. Bystanders begin away from all of them,
-    in the part of the floor that holds the first. A restarted peer's mission has other starts, so these are kept."""
+    """The starts of the base station, and then of the other peers; metres, map frame. Bystanders begin away from all of
+    them, in the part of the floor that holds the first. A restarted peer's mission has other starts, so these are
+    kept."""
     simulator: SimulatorChoice | None = None
     """None: Sightline moves the robots itself."""
 

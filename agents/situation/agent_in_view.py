@@ -26,7 +26,7 @@ class AgentRegion:
 
     center: Point
     age_s: float
-    """How long ago it was last ranged or heard."""
+    """How long ago the person was last ranged or heard."""
     area_m2: float = 0.0
     outline: tuple[tuple[Point, ...], ...] = ()
 
@@ -36,19 +36,19 @@ class AgentInView(Protocol):
 
     @property
     def heard_s(self) -> float:
-        """When it was last ranged or heard; -inf: never."""
+        """When the person was last ranged or heard; -inf: never."""
 
     def region(self, now_s: float) -> AgentRegion | None:
-        """Where it may be; None before anything is known. Dear, if only ranges tell."""
+        """Where the person may be; None before anything is known. Expensive if only ranges tell."""
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:
-        """Whether a peer that is at a place sees it; None: that cannot be told."""
+        """Whether a peer at a position sees the person; None: that cannot be told."""
 
     def measured_by(self, peer: str, now_s: float) -> bool | None:
-        """Whether a peer's ranges show a link to it, or their lack shows none; None: they tell nothing."""
+        """Whether a peer's ranges show a link to the person, or their lack shows none; None: they tell nothing."""
 
     def answered(self, peer: str, now_s: float) -> float:
-        """The share of a peer's recent ranges that it has answered."""
+        """The share of a peer's recent ranges that the person has answered."""
 
 
 class AnnouncedInView:
@@ -56,7 +56,7 @@ class AnnouncedInView:
 
     Args:
         links: returns the link model on the present map.
-        place: where it was when it spoke last.
+        place: where the person was at their last message.
     """
 
     def __init__(self, links: Callable[[], LinkModel], place: AnnouncedPlace) -> None:
@@ -64,12 +64,12 @@ class AnnouncedInView:
 
     @property
     def heard_s(self) -> float:
-        """When it spoke last."""
+        """The time of the person's last message."""
         known = self._place.latest
         return -math.inf if known is None else known[1]
 
     def region(self, now_s: float) -> AgentRegion | None:
-        """The place that it has announced."""
+        """The position that the person has announced."""
         known = self._place.latest
         if known is None:
             return None
@@ -86,7 +86,7 @@ class AnnouncedInView:
     def measured_by(self, peer: str, now_s: float) -> None:
         """Nothing."""
 
-    def answered(self, peer: str, now_s: float) -> float:  # noqa: ARG002 - nobody ranges it
+    def answered(self, peer: str, now_s: float) -> float:  # noqa: ARG002 - nobody ranges them
         """None of them."""
         return 0.0
 
@@ -136,5 +136,5 @@ class RangedInView:
         return peer in estimate.seen_by(now_s)
 
     def answered(self, peer: str, now_s: float) -> float:
-        """The share of a peer's recent ranges that it has answered."""
+        """The share of a peer's recent ranges that the person has answered."""
         return self._estimate.answered(peer, now_s)

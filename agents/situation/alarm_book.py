@@ -88,7 +88,7 @@ class AlarmBook:
 
     @property
     def over(self) -> tuple[Alarm, ...]:
-        """Those that have ended lately, the newest first, each with how long it lasted."""
+        """The alarms that have ended lately, the newest first, each with how long it lasted."""
         return tuple(alarm for _, alarm in self._over)
 
 

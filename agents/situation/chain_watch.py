@@ -53,7 +53,7 @@ class ChainWatch:
         self.joined: frozenset[str] = frozenset()
         """The members that are joined to the base station, itself included; empty while it is not heard."""
         self.dead: tuple[NamedEdge, ...] = ()
-        """Those of the planned links that are dead."""
+        """The planned links that are dead."""
         self.silent: tuple[str, ...] = ()
         """Routers that pass nothing on."""
         self._since: dict[frozenset[str], tuple[bool | None, float]] = {}

@@ -51,7 +51,7 @@ class PersonWatch:
         self.name, self._in_view, self._team_links = person.name, in_view, team_links
         self._base, self._voters = team.base, team.voters.voters
         self._rooms = links().sight.rooms
-        """Those of the plan; revisions of the map have none."""
+        """The rooms of the plan; revisions of the map have none."""
         self._called = person.name if person.is_named else PERSON
         self.chain = ChainWatch(links, self._base, person.name, link_watch, self._measured)
         self._order: DeploymentOrder | None = None

@@ -85,7 +85,7 @@ class SituationReports:
     """Publishes the estimate, the chain and the alarms for programs outside the team.
 
     Args:
-        team: who takes part.
+        team: the members of the mission.
         rates: of the control loop.
         radio: has the routers.
         tables: returns those of the present map.
@@ -132,7 +132,7 @@ class SituationReports:
             for name, one in in_view.items()
         }
         self._inside = list(self._watches.values())
-        """Those of the persons who were in the building at the last look."""
+        """The watches of the persons who were in the building at the last look."""
         self._alarm_s = math.inf
         """When the next concern becomes an alarm."""
         self._alarms, self._standstill = AlarmBook(), Standstill()

@@ -25,7 +25,7 @@ class Standstill:
         """Where each robot was first of all places that are so near to its present one, and when."""
 
     def look(self, places: Mapping[str, Point], now_s: float) -> dict[str, Point]:
-        """Those of the robots that do not get on, and where they are.
+        """The robots that make no progress, and where they are.
 
         Args:
             places: robot → its position now, metres. To be told every second or so.

@@ -22,7 +22,7 @@ NEAR_M: Final = 1.0
 """A person who can have walked farther since the estimate may have left its rooms."""
 
 MOST_NAMED: Final = 4
-"""Of more rooms, the words name all but one of this number, and count the others."""
+"""Greatest number of rooms in a text. With more, the text names one fewer than this and counts the others."""
 
 
 @dataclass(frozen=True, slots=True)

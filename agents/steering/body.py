@@ -20,7 +20,7 @@ LASTS_PERIODS: Final = 1.3
 """A velocity is obeyed for so many control periods. The robot has to be able to stop after that."""
 
 PATH_PERIODS: Final = 2.0
-"""The same for a path, which may pass through another process."""
+"""A path is obeyed for this many control periods, since it may pass through another process."""
 
 USUAL_DELAY: Final = 0.8
 """A command usually takes effect after this share of the longest delay."""
@@ -61,7 +61,7 @@ class SteeredBody:
     wall_m: float
     """The distance from walls that its stopping track keeps."""
     door_m: float
-    """The same at a crawl; ``wall_m`` for a robot without a door margin."""
+    """The distance from walls at a crawl; ``wall_m`` for a robot without a door margin."""
     ground_m: float
     """The radius of the ground that it needs around each position of its stopping track."""
 

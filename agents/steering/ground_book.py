@@ -53,7 +53,7 @@ class GroundNeed(NamedTuple):
 
     start: Point
     radius_m: float
-    """Of the ground that the robot needs around each position, at most."""
+    """The radius of the ground that the robot needs around each position, at most."""
     speed_m_s: float
     period_s: float
     """The time between two of its reports."""
@@ -90,7 +90,7 @@ class _Account:
     """When it has last answered a new message, and when it has last said what it holds."""
     claim: Floats | None = None
     radius_m: float = 0.0
-    """Of the ground that it says that it stands on."""
+    """The radius of the ground that the robot reports standing on."""
 
     @property
     def ground(self) -> Floats:

@@ -29,7 +29,7 @@ TRIES: Final = (100, 50)
 """The number of rollouts of a robot that is near a person, and of any other."""
 
 OPTIONS: Final = 3
-"""So many of the cheapest rollouts are put before the limits, besides the two of the last period."""
+"""This many of the cheapest rollouts are put before the limits, besides the two of the last period."""
 
 STEADY, SETTLED = 0.05, 0.4
 """Another wish has to be so much cheaper than the last one; the same for an escort behind somebody who stays."""
@@ -44,7 +44,7 @@ STAYS_M, STAYS_S = 0.5, 3.0
 """Somebody stays who has kept within so many metres for so long. Their escort then ignores the noise of the track."""
 
 LEADING: Final = 2
-"""So many escorts follow the person. Each further one follows the escort before it."""
+"""This many escorts follow the person. Each further one follows the escort before it."""
 
 MOST_DELAY: Final = 15
 """The intention of a robot that its limits hold back begins later, by up to so many steps. Else the others would
@@ -87,7 +87,7 @@ class Manoeuvre(NamedTuple):
     because_of: str | None = None
     """The person whom that limit is about."""
     costs: Mapping[str, float] = {}
-    """Of its wish, by the names of the terms."""
+    """The costs of the robot's preferred rollout, by the names of the terms."""
 
 
 class Pilot:

@@ -87,11 +87,11 @@ class Snapshot:
     ground: Floats
     """(g, 5): the capsules on which the robot may drive."""
     teammates: Sequence[Teammate] = ()
-    """Those that are heard, or were a moment ago."""
+    """The teammates that are heard, or were a moment ago."""
     silent: Floats = field(default_factory=lambda: NO_CAPSULES)
     """(s, 5): the ground of robots that will not make way."""
     forecasts: Mapping[str, PersonForecast] = field(default_factory=dict)
-    """Of the persons who are near, or whom this robot escorts."""
+    """The forecasts of the persons who are near, or whom this robot escorts."""
     hazards: Mapping[str, Floats] = field(default_factory=dict)
     """Person → from where they may come, (h, 7), as :func:`planning.steering.stopping.give_way` takes it."""
     hits: Floats | None = field(default_factory=lambda: NO_CAPSULES)

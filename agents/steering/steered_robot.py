@@ -53,9 +53,9 @@ class SteeredRobot:
         now_s: float,
     ) -> None:
         self.state: State | None = None
-        """Its last report; None while it has no pose."""
+        """The robot's last report; None while it has no pose."""
         self.said: State | None = None
-        """The same, also without a pose."""
+        """The robot's last report, also without a pose."""
         self.person_at: Point | None = None
         """Where its last scan shows the person."""
         self._name, self._seat, self._allegiance, self._orders = name, seat, allegiance, orders

@@ -47,7 +47,8 @@ TEAMMATE: Final[Floats] = np.full(MOMENTS, 6.0)
 """The room wanted between the grounds of two robots, and the cost of each metre that it lacks at each moment."""
 
 OUTRANKED: Final[Floats] = TEAMMATE * np.array([1.0, 0.6, 0.3, 0.1, 0.05, 0.05, 0.05, 0.05])
-"""The same for the robot that has the right of way: the other one will have made way by the later moments."""
+"""These costs, reduced for the robot that has the right of way: the other one will have made way by the later
+moments."""
 
 DETOUR, STAYS_STEPS = 1.2, 15
 """The cost of meeting a teammate that stays, within so many steps. It is below that of standing for want of a way."""
@@ -56,7 +57,8 @@ PERSON: Final = ((0.45, 8.0), (0.95, 0.6))
 """Room wanted between the discs of robot and person, metres, and the cost of each metre that it lacks at a moment."""
 
 BLIND_M, BLIND = 0.6, 1.0
-"""The same for a blind corner that a lost person may come round. It is low, because each door has two such corners."""
+"""Room and cost for a blind corner that a lost person may come round. It is low, because each door has two such
+corners."""
 
 OUT_OF_CONTACT, OUT_OF_SIGHT = 3.0, 1.5
 """The cost of a moment at which a person is not joined to the base station, and at which nobody sees the person."""
@@ -65,7 +67,8 @@ CUT_OFF: Final = 0.5
 """The cost of a moment at which this robot is not joined to the base station."""
 
 MATE_CUT_OFF, MATE_LEFT = 1.2, 0.3
-"""The same for each teammate, which could not come after it. That outweighs progress, except for a first escort."""
+"""The cost of a moment for each teammate that is not joined, and so could not follow this robot. That outweighs
+progress, except for a first escort."""
 
 TRUSTED_MOMENT, WALKS_M = 4, 0.3
 """From this moment on an escort counts on the robots behind it, if its place moves on by so much during a rollout.

@@ -83,7 +83,7 @@ class Allegiance:
         self.instructed = instructed
         """The operators' instructions, as this peer knows them: from the last order taken, from votes, or from disk."""
         self._written = instructed
-        """Those on disk, or being written."""
+        """The instructions on disk, or being written."""
         self._file = b"" if promise is None else encode_promise(promise, team=team, voter=name, incarnation=incarnation)
         """The voter's file with the last promise, without instructions; empty before the first one."""
         self._write_s = now_s

@@ -24,7 +24,7 @@ class BaseStation:
     """Reports the base station's state, and records the network of the team and the first person.
 
     Args:
-        team: who takes part.
+        team: the members of the mission.
         rates: of its reports.
         radio: has the routers.
         links: returns the link model on the present map.

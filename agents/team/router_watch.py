@@ -37,7 +37,7 @@ class _Chain(NamedTuple):
     """What was found of one chain."""
 
     runs: tuple[_Run, ...] = ()
-    """Those in sight."""
+    """The runs that are in sight."""
     there: frozenset[str] = frozenset()
     """The peers that were heard."""
     since_s: Mapping[_Run, float] = {}

@@ -47,7 +47,7 @@ class Surroundings:
     """Gathers the positions and motions by which this peer judges links.
 
     Args:
-        team: who takes part.
+        team: the members of the mission.
         radio: has the routers.
         links: returns the links that plans rely on, on the present map.
         name: name of this peer.
@@ -94,7 +94,7 @@ class Surroundings:
         return replace(self.among(places, None, now_s), intended=intended)
 
     def among(self, places: Mapping[str, Point], motion: OrderedMotion | None, now_s: float) -> Scene:
-        """The same with base station, routers and robots at these positions, metres."""
+        """What to judge links by, with base station, routers and robots at these positions, metres."""
         crew = {name: self.may_be(now_s, name) for name in self._team.persons}
         return Scene(self._links(), motion, places, self._team.first_person.name, (), self.routers, crew)
 

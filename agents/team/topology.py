@@ -73,7 +73,7 @@ class TeamTree:
     """Takes part in the negotiation of the team's tree, and keeps the tree in force.
 
     Args:
-        team: who takes part.
+        team: the members of the mission.
         allegiance: tells whom this peer obeys, and whether it leads.
         orders: the orders that it has taken.
         others: latest reports of the others.

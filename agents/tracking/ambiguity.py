@@ -72,7 +72,7 @@ class Ambiguity:
         return np.asarray(reach_m.mean(axis=1))
 
     def of(self, rows: Sequence[int]) -> float:
-        """The same with radios at all of some rows."""
+        """The mean reach of the set with radios at all of some rows."""
         return float(self.with_each(np.array(rows[:1]), rows)[0]) if rows else WORST_M
 
     def _along_m(self, rows: Ints, others: Sequence[int]) -> Floats:

@@ -24,7 +24,7 @@ EYES: Final = 2
 
 
 def explored_part(target: TargetSet, region: shapely.Geometry, floor: Environment, heard: LatestRanges) -> TargetSet:
-    """A feasible set without what is off the explored floor, or hidden from who ranges it, as far as anything is left.
+    """A feasible set less what is unexplored or hidden from the ranging peers, as far as anything is left.
 
     Args:
         target: the set.

@@ -99,7 +99,7 @@ class SearchMaps:
         """
         seen, since_s = self._sees(eyes, self._table.places), known.since_s
         first_s = since_s[~seen].min(initial=np.inf)
-        if first_s < np.inf:  # it hides somewhere, also if it is between two places now: where it could be first
+        if first_s < np.inf:  # the person hides somewhere, perhaps between two positions: where they could be first
             since_s = since_s - max(0.0, first_s - now_s)
         hiding = ~seen & (since_s <= now_s)
         back_s = now_s + self._between_s[hiding].min(axis=0, initial=np.inf)

@@ -35,7 +35,7 @@ class StandingWatch:
         self._gap_s, self._since_s = GAP * period_s, math.inf
 
     def find(self, positions: Floats, ranges: Sequence[ReadRange], now_s: float) -> Floats | None:
-        """Those positions at which the person may have stood for the last seconds; None if they do not stand.
+        """The positions at which the person may have stood for the last seconds; None if they do not stand.
 
         Args:
             positions: (n, 2), metres: where the person may be now.

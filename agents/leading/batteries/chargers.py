@@ -18,10 +18,10 @@ NEAR_M: Final = CHARGES_WITHIN_M - 1.0
 """Charging positions lie this near to the base station, so that a robot beside its position still charges."""
 
 PITCH_M: Final = 0.25
-"""Of the grid of candidates, and of the points that stand for a path."""
+"""Spacing of the grid of candidates, and of the points that stand for a path."""
 
 MOST_PATHS: Final = 40
-"""So many paths from the base station stand for the traffic."""
+"""Number of paths from the base station that represent the traffic."""
 
 
 class HomeSurvey(NamedTuple):

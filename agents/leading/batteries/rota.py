@@ -38,7 +38,7 @@ class Roll:
     """The team at one moment."""
 
     reserves: Mapping[str, Reserve]
-    """Of each robot that has a battery and takes part."""
+    """The reserve of each robot that has a battery and takes part."""
     others: int = 0
     """Number of robots that take part and tell of no battery."""
     relays: Collection[str] = ()
@@ -66,7 +66,7 @@ class Rota:
 
     def __init__(self, duties: Mapping[str, Duty]) -> None:
         self.duties = dict(duties)
-        """Of each robot of the last roll."""
+        """The duty of each robot of the last roll."""
         self.overdue: set[str] = set()
         """The robots that drive home whatever becomes of the chain."""
         self._front_s = 0.0

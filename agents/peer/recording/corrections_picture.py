@@ -20,7 +20,7 @@ from planning.environment import Environment
 from protocol.messages import MapArea, Point
 
 SIDE_PIXELS: Final = 1024
-"""Of every picture. The viewer plays them as a video, which must not change its size or bit depth."""
+"""Side length of every picture. The viewer plays them as a video, which must not change its size or bit depth."""
 
 _Ring: TypeAlias = Floats | Sequence[Point]
 

@@ -28,7 +28,7 @@ entity                  what is there
 ``move_costs/...``      ``<robot>/<term>``: each cost term of the move that the planner chose
 ``certified``           what a motion in stages keeps joined: nothing, chain, team, team and person (0 to 3)
 ``in_hand``             of each robot, how many stages are released and not finished
-``in_sight_s``          how long the last relay of a motion in stages will see the person wherever it goes
+``in_sight_s``          how long the last relay of a motion in stages will see the person wherever they go
 ``estimate_area/...``   of each peer's estimate, square metres
 ``estimate_age/...``    of the newest range in it, seconds
 ``mode/<peer>``         what the peer's body does

@@ -25,7 +25,8 @@ PAUSE_S: Final = 0.02
 """Wall time between two such goes."""
 
 DRAW_PERIOD_S: Final = 2.0
-"""The same for the drawings in a file. A write costs the same for few rows as for many, and a peer has a dozen."""
+"""Wall time between two writes of the drawings in a file. A write costs the same for few rows as for many, and a peer
+has a dozen."""
 
 
 class Served(NamedTuple):

@@ -27,7 +27,7 @@ STAGE_CURVES: Final = (
     ("in_hand", "Stages released, not finished"),
     ("in_sight_s", "Person guaranteed in sight [s]"),
 )
-"""The same for a team that drives in stages."""
+"""Entity and title of the curves for a team that drives in stages."""
 
 LIMIT: Final = "limit"
 TASK: Final = "task"

@@ -26,9 +26,9 @@ class Hops(NamedTuple):
     links: tuple[Hop, ...]
     """The pairs of peers that hear each other directly; one entry stands for both directions."""
     from_base: tuple[Hop, ...]
-    """Over which the base station's words reach everybody."""
+    """The hops over which the base station's messages reach everybody."""
     from_leader: tuple[Hop, ...]
-    """The same for another peer that leads."""
+    """The hops over which the leader's messages reach everybody, if another peer leads."""
 
 
 def style_hops(file: RecordingFile) -> None:

@@ -60,10 +60,10 @@ class Allotment:
     states: Mapping[str, BranchState]
     """Person → as in :class:`protocol.messages.Branch`."""
     relays_needed: int
-    """Of the whole tree."""
+    """The number of relays that the whole tree needs."""
 
     def renamed(self, names: Mapping[str, str]) -> Allotment:
-        """The same after robots have taken over the goals, and so the branches, of others: old name → new name."""
+        """The allotment after robots have taken over other robots' goals and branches: old name → new name."""
         robots = {person: tuple(names.get(one, one) for one in own) for person, own in self.robots.items()}
         return Allotment(robots, self.states, self.relays_needed)
 

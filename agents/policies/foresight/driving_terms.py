@@ -29,7 +29,7 @@ class GoalChange(CostTerm):
     name = "goal_change"
 
     def cost(self, robot: RobotMoves) -> Floats:
-        """The same for every other goal."""
+        """Every goal other than the previous one has the same cost."""
         changes = np.hypot(*(robot.goals - self.scene.team.goals[robot.row]).T) > SAME_M
         return np.asarray(FORESIGHT_COSTS.change * changes)
 

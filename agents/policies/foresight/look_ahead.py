@@ -16,7 +16,7 @@ from planning.arrays import Floats
 from planning.world.corrected_floor import frontier_distances_m
 
 MOMENTS: Final = 5
-"""So many of the later moments count, which is 8 s: about what a scanner looks ahead of a walker."""
+"""Number of the later moments that count, which is 8 s: about what a scanner looks ahead of a walker."""
 
 NEAR_M: Final = 2.5
 """A forecast path that comes so near to the frontier may lead beyond it."""

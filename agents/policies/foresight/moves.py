@@ -29,7 +29,7 @@ BEYOND: Final = 0.7
 SAME_M: Final = 1e-6
 
 TURNS: Final = 0.5 + 0.25 * np.pi
-"""So many times its braking time does a robot on wheels lose as it turns to set off."""
+"""A robot on wheels loses this multiple of its braking time when it turns to set off."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -54,7 +54,7 @@ class RobotMoves:
     """The c moves of one robot. With the first one it stays."""
 
     row: int
-    """Of the robot in the lineup."""
+    """The robot's row in the lineup."""
     kind: RobotKind
     apart_m: float
     """Least distance between the positions of two robots of its kind. Between two kinds it is the mean."""

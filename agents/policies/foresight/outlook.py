@@ -64,7 +64,7 @@ class Outlook:
         self._near: Bools = (
             np.ascontiguousarray(to_agent.between(every[first], places).T) if to_agent.routers else self.reaches
         )
-        """The same without routers: from these stops a robot can drive straight to the target."""
+        """(n, M) bool: the links without routers. From these stops a robot can drive straight to the target."""
         due_s = np.maximum(later_s - forecast.rested_s, 0.0).astype(np.float32, order="C")
         self._have_s = urgency.grace_s + urgency.pace * due_s
         self._due_s, self._walks, self._places, self._speed_m_s = due_s, forecast.places, places, speed_m_s

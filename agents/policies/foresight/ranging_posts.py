@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from agents.policies.foresight.scene import MoveScene
 
 GUESSES: Final = 6
-"""So many positions stand for where the person may stand."""
+"""Number of positions that represent where the person may stand."""
 
 NEAR_M: Final = 4.0
 """New posts lie within this distance of one of them."""
@@ -55,7 +55,7 @@ class RangingPosts:
     of_row: Mapping[int, Floats]
     """The row of each robot that has a post → that post (2,), metres."""
     names: Sequence[str]
-    """Of the robots, by row."""
+    """The names of the robots, by row."""
     since_s: float
     """When they were chosen, or the set was last small; mission time."""
 

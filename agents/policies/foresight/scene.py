@@ -35,7 +35,7 @@ class MoveScene:
     model: MoveModel
     team: Lineup
     moves: Sequence[RobotMoves]
-    """Of each robot, by its row in ``team``."""
+    """The moves of each robot, by its row in ``team``."""
     network: StopNetwork
     target: Target
     target_speed_m_s: float
@@ -88,7 +88,7 @@ class MoveScene:
 
     @cached_property
     def leisure(self) -> float:
-        """The same from 0 to 1."""
+        """The robots' advantage in speed, scaled from 0 to 1."""
         return (self.advantage - 1.0) / (FORESIGHT_COSTS.at_leisure - 1.0)
 
     @cached_property
@@ -167,7 +167,7 @@ class MoveScene:
         return [other for other in self.moves if other is not robot]
 
     def tracks(self, robots: Sequence[RobotMoves]) -> Floats:
-        """Those of the base station and of the chosen moves of k robots: (1 + k, t, 2) float, metres."""
+        """The tracks of the base station and of the chosen moves of k robots: (1 + k, t, 2) float, metres."""
         return np.array([self._base_track, *(robot.tracks[robot.chosen] for robot in robots)])
 
     @cached_property

@@ -31,7 +31,7 @@ KEPT_MODELS: Final = 4
 """Link models whose tables are kept."""
 
 DURING: Final = 1 + FORESIGHT_COSTS.moments
-"""So many moments of a forecast are the start of the moves, and their course."""
+"""Number of moments of a forecast that cover the moves, including their start."""
 
 
 class Expected(NamedTuple):

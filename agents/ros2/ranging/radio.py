@@ -62,7 +62,7 @@ class RangeRadio:
 
 
 class _Listener:
-    """Of one topic."""
+    """The listener of one topic."""
 
     def __init__(self, node: Node, topic: RangeTopic, complain: Callable[[str], None]) -> None:
         self._topic, self._complain, self._new = topic, complain, NewRanges(topic, complain)

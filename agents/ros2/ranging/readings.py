@@ -13,7 +13,7 @@ STALE_S: Final = 0.3
 """An older range is not used. The team's estimate allows for this age."""
 
 STALE_IN_A_ROW: Final = 3
-"""So many stale ranges to one target show a wrong clock, and not a delay on the way."""
+"""This many stale ranges to one target show a wrong clock, and not a delay on the way."""
 
 
 class NewRange(NamedTuple):
@@ -122,6 +122,6 @@ def _tag(value: str | float) -> str:
 
 
 def _stamp_s(message: Any) -> float:
-    """Of its header, or of its field ``stamp``; zero if it has none."""
+    """The time of a message's header, or of its field ``stamp``; zero if it has none."""
     stamp = getattr(getattr(message, "header", message), "stamp", None)
     return float(getattr(stamp, "sec", 0) + 1e-9 * getattr(stamp, "nanosec", 0))

@@ -40,5 +40,5 @@ class Company(Routine):
         return (x, y) if math.dist((x, y), position) > SLACK_M else None
 
     def reconsider(self, position: Point) -> Point | None:
-        """The same, as the other person walks on."""
+        """Choose that position again, as the other person walks on."""
         return self.choose(position)

@@ -1,6 +1,6 @@
 """Goals of a person who does not want to be seen: the nearest place that nobody of the team sees.
 
-It knows where everybody is, through walls too, and so is the worst that a team may meet.
+This person knows where everybody is, through walls too, and so is the worst that a team may meet.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
 
 PITCH_M = 0.5
-"""Spacing of the places that it thinks of."""
+"""Spacing of the positions that the person considers."""
 
 MOST_PLACES = 4000
 """On large maps they are farther apart, so that there are no more."""
@@ -65,7 +65,7 @@ class Evasion(Routine):
         return self._goal
 
     def reconsider(self, position: Point) -> Point | None:
-        """Another hiding place if somebody sees the one that it is on its way to."""
+        """Another hiding place if somebody sees the one that the person is walking to."""
         if self._goal is None or self._hidden(self._team(), np.array([self._goal])).all():
             return None
         return self.choose(position)

@@ -1,9 +1,9 @@
 """How the person gets past robots: they walk round those that stand in the way, as people do.
 
-It knows of a robot only what a person would: the place of one that is near and in sight. That comes from the robot's
-``state`` messages. It takes no step that ends in a robot. Where there is no way round, it stands and waits, and after a
-while it steps aside and tries again. Its manners may have it keep a distance from robots, and wait without stepping
-aside.
+The simulated person knows of a robot only what a real one would: the position of one that is near and in sight. That
+comes from the robot's ``state`` messages. They take no step that ends in a robot. Where there is no way round, they
+stand and wait, and after a while they step aside and try again. Their manners may have them keep a distance from
+robots, and wait without stepping aside.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ NEAR_M: Final = 3.0
 """The person takes notice of robots that are nearer than this."""
 
 GAP_M: Final = 0.05
-"""Room that it leaves between itself and a robot that it walks round."""
+"""Room that the person leaves to a robot that they walk round."""
 
 AGAIN_S: Final = 0.5
 """Least time between two looks for a way round."""
@@ -42,7 +42,7 @@ PATIENCE_S: Final = 2.0
 """The person waits this long for a robot before stepping aside."""
 
 ASIDE_M: Final = (1.5, 0.75)
-"""How far it steps aside, if there is room."""
+"""How far the person steps aside, if there is room."""
 
 _PITCH_M: Final = 0.25
 _ANGLES: Final = np.arange(16) * 2.0 * np.pi / 16
@@ -76,10 +76,10 @@ class Passing:
         self._robots: dict[str, tuple[State, float]] = {}
         """The last report of each robot, and when it came."""
         self._look_s = -math.inf
-        """When it may look for a way round again."""
+        """When the person may look for a way round again."""
         self._waits_since_s = math.inf
         self.waits_for_robot = False
-        """Whether a robot barred the last step that it wanted to take. The base station does not count."""
+        """Whether a robot barred the last step that the person wanted to take. The base station does not count."""
 
     def team(self) -> list[Point]:
         """Where base station and robots were when they were heard last, seen or not."""
@@ -90,7 +90,7 @@ class Passing:
         self._robots[robot] = state, now_s
 
     def steer(self, follower: PathFollower, position: Point, now_s: float) -> Leg:
-        """The next leg on the way that it follows, which may change to lead round robots; standing if it must wait."""
+        """The next leg of the person's path, which may change to lead round robots; standing if they must wait."""
         leg = follower.steer(position)
         others = self._seen(position, now_s) if leg != STANDING else []
         if others and now_s >= self._look_s and self._is_barred(follower.remaining(position), others):
@@ -106,7 +106,7 @@ class Passing:
         return STANDING
 
     def step_aside(self, position: Point, now_s: float) -> Point | None:
-        """Where to go if it has waited too long: away from the robots; None if it goes on as it does."""
+        """Where the person goes after waiting too long: away from the robots; None if they go on as before."""
         if now_s < self._waits_since_s + PATIENCE_S or (self.waits_for_robot and not self._manners.steps_aside):
             return None
         self._waits_since_s = math.inf
@@ -124,13 +124,13 @@ class Passing:
         return None
 
     def _apart_m(self, other: Point) -> float:
-        """How far it keeps from the centre of somebody. The base station never makes way, and is passed closely."""
+        """The distance kept from somebody's centre. The base station never makes way, and is passed closely."""
         if other in self._persons:
             return self._beside_m
         return self._touch_m + (0.0 if other == self._base else self._manners.personal_distance_m)
 
     def _seen(self, position: Point, now_s: float) -> list[Point]:
-        """Where the robots and the other persons are that it sees."""
+        """The positions of the robots and other persons that this person sees."""
         near = (other for other in self._crew() if math.dist(other, position) < NEAR_M)
         self._persons = [other for other in near if self._environment.line_of_sight(position, other)]
         places = [*self._persons]
@@ -169,7 +169,7 @@ class Passing:
         return way
 
     def _step_back(self, position: Point, others: Sequence[Point]) -> list[Point]:
-        """The nearest position at its personal distance, if a robot has come nearer than that and there is one."""
+        """The nearest position at the personal distance, if a robot has come nearer than that and there is one."""
         lacks_m = max(self._apart_m(other) - math.dist(position, other) for other in others)
         if lacks_m <= 0.0 or not self._manners.personal_distance_m:
             return []

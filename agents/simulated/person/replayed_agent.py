@@ -1,7 +1,7 @@
 """A person who walks a recorded track: at each moment they are where the recording was, or on their way there.
 
-It never leaves the track. If its process was late, it follows at its greatest speed. If it heeds advice, the
-rest of its track is put off by the time that this costs.
+The person never leaves the track. If their process was late, they follow at their greatest speed. If they heed advice,
+the rest of the track is put off by the time that this costs.
 """
 
 from __future__ import annotations
@@ -31,8 +31,8 @@ class ReplayedAgent:
         person: has the speed, and says whether the person announces.
         rates: of the reports.
         replay: the track.
-        now_s: the present time by its clock.
-        heeding: follows the advice; None: it ignores that.
+        now_s: the present time by the person's clock.
+        heeding: follows the advice; None: the person ignores advice.
     """
 
     hears = frozenset({"goal"})
@@ -98,7 +98,7 @@ class ReplayedAgent:
         track = self._track
         while self._next < len(track) and track[self._next][0] <= track_s + ARRIVED_M / self._speed_m_s:
             if math.dist(position, track[self._next][1:]) > ARRIVED_M:
-                break  # late: it has yet to come there
+                break  # late: the person has yet to get there
             self._next += 1
         if self._next == len(track) or not self._pace:
             return position, math.inf
@@ -106,7 +106,7 @@ class ReplayedAgent:
         return (x, y), max(time_s - track_s, math.dist(position, (x, y)) / self._speed_m_s) / self._pace
 
     def _step_back(self, position: Point, now_s: float) -> tuple[Point, float]:
-        """The place that it has passed last, and how long it takes to get there."""
+        """The position that the person has passed last, and how long it takes to get there."""
         track = self._track
         while self._next > 0 and math.dist(position, track[self._next - 1][1:]) <= ARRIVED_M:
             self._next -= 1

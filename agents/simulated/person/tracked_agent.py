@@ -1,6 +1,6 @@
 """The simulated person's body: they choose their own goals, or walk where an operator sends them.
 
-The team does not direct it, but it may heed advice (:mod:`agents.simulated.person.heeding`). The person walks round
+The team does not direct the person, but they may heed advice (:mod:`agents.simulated.person.heeding`). They walk round
 robots that they see (:mod:`agents.simulated.person.passing`), and their manners may have them stop, turn round
 (:mod:`agents.simulated.person.whims`) and stray (:mod:`agents.simulated.person.straying`). A person who *announces*
 publishes position, goal and path. An *independent* one publishes only heartbeats and answers ranging
@@ -8,8 +8,8 @@ publishes position, goal and path. An *independent* one publishes only heartbeat
 
 =======  ====================================================
 waiting  has had no goal yet
-moving   on its way to its goal, even if it stops there
-arrived  rests at its goal
+moving   on the way to their goal, even if they stop there
+arrived  rests at their goal
 =======  ====================================================
 """
 
@@ -44,7 +44,7 @@ NOTHING_TO_DO_S: Final = 1.0
 """Time until a behaviour without a goal is asked again."""
 
 WATCHES_S: Final = 0.2
-"""The same for a person who stays with another."""
+"""Time until the behaviour of a person who accompanies another is asked again."""
 
 GIVES_UP_S: Final = 30.0
 """The person gives up a goal of their own if advice has kept them from it for this time."""
@@ -60,12 +60,12 @@ class TrackedAgent:
         person: has speed, radius, rests and manners, and says whether the person announces.
         rates: of the reports.
         seed: decides on the whims.
-        free: where its centre can be: the map inflated by its radius.
+        free: where the person's centre can be: the map inflated by their radius.
         routes: geodesics of ``free``.
-        routine: source of its own goals.
-        passing: gets it past robots.
-        now_s: the present time by its clock.
-        heeding: follows the advice; None: it ignores that.
+        routine: source of the person's own goals.
+        passing: gets the person past robots.
+        now_s: the present time by the person's clock.
+        heeding: follows the advice; None: the person ignores advice.
     """
 
     hears = frozenset({"goal", "state"})
@@ -94,28 +94,28 @@ class TrackedAgent:
         )
         self._asks_again_s = WATCHES_S if isinstance(behaviour, Accompanying) else NOTHING_TO_DO_S
         self._ordered: Point | None = None
-        """An operator's goal that it has yet to begin."""
+        """An operator's goal that the person has yet to begin."""
         self._errand: Literal["own", "ordered", "aside"] = "own"
-        """Whether the present goal is its own, an operator's, or only out of a robot's way."""
+        """Whether the present goal is the person's own, an operator's, or only out of a robot's way."""
         self._postponed: Point | None = None
-        """The operator's goal that it goes on to after it has stepped aside."""
+        """The operator's goal that the person goes on to after stepping aside."""
         self._answers: dict[tuple[str, str], GoalReply] = {}
         self._patience_s = patience_s(rates.control_hz)
         self._mode: Mode = "waiting"
         self._thinks_s = -math.inf
-        """When it may ask its behaviour for another goal."""
+        """When the person may ask their behaviour for another goal."""
         self._leg: Leg = STANDING
         self._leg_ends_s = math.inf
         self._logs: list[Effect] = []
         self._heeding = heeding
         self._trail = WayCome(routes, person.speed_m_s)
         self._held_s = math.inf
-        """Since when advice has kept it from its goal."""
+        """Since when advice has kept the person from their goal."""
         self._whims = Whims(person.manners, self._seed)
         self._turned_from: Point | None = None
-        """The goal that it goes on to after it has walked back on a whim."""
+        """The goal that the person goes on to after walking back on a whim."""
         self._waits = False
-        """Whether it waited for a robot at its last step."""
+        """Whether the person waited for a robot at the last step."""
 
     @property
     def next_s(self) -> float:
@@ -209,7 +209,7 @@ class TrackedAgent:
         return effects
 
     def _step(self, position: Point, now_s: float) -> Leg:
-        """The next leg towards its goal, at the pace that is advised; or back the way that it came."""
+        """The next leg towards the goal, at the pace that is advised; or back the way that the person came."""
         heeding = self._heeding
         if heeding is None:
             return STANDING if self._whims.stands(now_s) else self._steer(self._follower, position, now_s)
@@ -235,7 +235,8 @@ class TrackedAgent:
     def _decide(self, now_s: float, position: Point) -> None:
         """Begin an operator's goal at once, and the next one when the person is idle and has rested.
 
-        If a robot bars its way for long, it steps aside, and then goes on to an operator's goal or one of its script.
+        If a robot bars their way for long, the person steps aside, and then goes on to an operator's goal or one of
+        their script.
         """
         if self._ordered is not None:
             goal, self._ordered, self._postponed, self._errand = self._ordered, None, None, "ordered"

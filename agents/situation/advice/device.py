@@ -21,8 +21,8 @@ SILENT_S: Final = 0.7
 """A device that has heard nobody for so long is out of contact. Peers speak at least twice a second."""
 
 FOUND_S: Final = 1.3
-"""It tells the person to wait for so long before it sends them back. A robot that follows closely finds them in that
-time, and they would meet it at the corner."""
+"""The device tells the person to wait for this time before it sends them back. A robot that follows closely finds them
+in that time, and they would meet it at the corner."""
 
 TELLS_S: Final = 0.5
 """Time between two repetitions for programs."""

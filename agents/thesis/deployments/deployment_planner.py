@@ -6,7 +6,7 @@ broken while they drive. So this planner compares several proposals:
 
 - the relays stay where they were sent before,
 - the cheapest chain (:mod:`agents.thesis.deployments.proposals`) for where the person may be now, and for where they
-may be some metres on.
+  may be some metres on.
 
 A rollout (:mod:`agents.thesis.deployments.rollout`) follows each proposal along the ways that the person may take. The
 planner chooses the one under which the chain holds longest.

@@ -89,7 +89,7 @@ class Rollout:
         base: position of the base station.
         agent: the person's whereabouts.
         robots: their positions, in free space.
-        agent_speed_m_s: speed of the person on its ways.
+        agent_speed_m_s: speed of the person on their ways.
         robot_speed_m_s: speed of the robots on shortest paths.
         routers: as for a :class:`Prospect`.
         routers_see: likewise.

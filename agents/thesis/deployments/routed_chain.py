@@ -92,7 +92,7 @@ class RoutedChain:
         return tuple(links), tuple(Router(name=name, position=place) for name, place in routers.items())
 
     def _meeting_place(self, end: Point, agent: Whereabouts) -> Point:
-        """Where the end of the chain is linked with the person: where that is now, if possible."""
+        """Where the end of the chain is linked with the person: where they are now, if possible."""
         if not self._names or not self.may_end:
             return agent.center
         places = np.concatenate([[agent.center], *(aim.places for aim in agent.aims)])

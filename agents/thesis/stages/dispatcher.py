@@ -42,7 +42,7 @@ LATE_S: Final = 0.2
 
 LEAST_HORIZON_S: Final = 0.41
 """A little more than a stage. With less, robots stand after each until the leader has heard of it and answered, and an
-person that is as fast gets away."""
+person who is as fast gets away."""
 
 PATIENCE_S: Final = 2.0
 """After this time without accepting a revision, a robot that speaks has forgotten the plan. After this time without
