@@ -25,7 +25,8 @@ from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
 
 SOON_S = 0.1
-"""If the map has had no possible position for longer than this, the person may be anywhere."""
+"""Time that is added to how long the person can have been at each position. So a position that they can only just have
+reached still has some weight."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -114,7 +115,7 @@ class SearchMaps:
         counts by how long it has been out of sight, and by how long the person can have been there.
         """
         unseen = 1.0 - np.exp((known.seen_s - now_s) / SEARCH.filling_s)
-        there_s = np.maximum(now_s - known.since_s, 0.0)  # it can never be at some places
+        there_s = np.maximum(now_s - known.since_s, 0.0)  # the person can never be at some positions
         return np.where(known.since_s <= now_s, unseen * (there_s + SOON_S) / (there_s.max() + SOON_S), 0.0)
 
     def hiding_places(self, known: SearchMap, target: TargetSet | None, now_s: float) -> Floats:
