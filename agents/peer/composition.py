@@ -13,6 +13,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias
 
+from agents.briefing import Briefing, Person
 from agents.driver import DiscDriver
 from agents.hardware.base_radio import BaseRadio
 from agents.hardware.differential import DifferentialDriver
@@ -21,7 +22,8 @@ from agents.hardware.loading import build
 from agents.mind import Mind, Part
 from agents.mission import Mission, brief
 from agents.peer.floor_files import load_floors, load_scenery
-from agents.peer.voter_factory import VoterFactory
+from agents.peer.quick.quick_minds import compose_quick
+from agents.peer.voter_factory import VoterFactory, VoterParts
 from agents.policies.roadmap import Roadmap
 from agents.role import Role
 from agents.sensing.sighted_set import AgentSight
@@ -125,12 +127,8 @@ class Casting:
         mission, entry, briefing = self._mission, self._mission.entry(name), brief(self._mission)
         team, radio = briefing.team, briefing.radio
         if (person := team.persons.get(name)) is not None:
-            device = Device(team, person, briefing.rates, now_s)
             meter = LinkMeter(team, briefing.ranging, name, lambda: False, speaks=False)
-            parts: list[Part] = [device]
-            if person.simulated:
-                parts += self.truth.person(mission, name, now_s, lambda: device.advice.what, is_first=incarnation == 0)
-            team_links = TeamLinks(name, meter)
+            parts, team_links = self._person_parts(briefing, person, incarnation, now_s), TeamLinks(name, meter)
             parts += (meter, team_links) if radio.is_relayed else ()
             parts.append(DataRoutes(team, radio, briefing.channels, name, team_links, None))
         else:
@@ -145,14 +143,7 @@ class Casting:
                 heartbeat_s=1.0 / mission.heartbeat_hz,
                 now_s=now_s,
             )
-            parts, rangers, meter, reports = self.voters.compose(briefing, allegiance, incarnation, now_s)
-            simulated = [team.persons[person] for person in rangers if team.persons[person].simulated]
-            if simulated and not mission.is_relayed:  # else peers know their links by what they hear
-                answers = self.truth.teammate_answers(mission, name, meter, reports.state)
-                parts.insert(parts.index(rangers[simulated[0].name]), answers)
-            for person in simulated:
-                before = parts.index(rangers[person.name])
-                parts[before:before] = self.truth.radio(mission, name, person, rangers[person.name])
+            parts = self._with_radios(briefing, name, self.voters.compose(briefing, allegiance, incarnation, now_s))
         if (choice := mission.drivers.get(name)) is None:
             return Mind(parts), self.truth.body(mission, name, incarnation)
         driver = partial(build, choice, name, mission.keys)
@@ -161,6 +152,41 @@ class Casting:
         return Mind(parts), GuardedDriver(
             briefing, name, driver, self.environment if has_plan(self.environment) else None
         )
+
+    def cast_quick(self, has_majority: Callable[[], bool]) -> dict[str, tuple[Mind, PeerBody]]:
+        """Mind and body of each peer of a quick tour (:mod:`agents.peer.quick`), by name, in the order of the roster.
+
+        Args:
+            has_majority: says whether the leader is joined to a majority of the voters at present.
+        """
+        briefing = brief(self._mission)
+        voters = compose_quick(self.voters, briefing, has_majority)
+        parts = {name: self._with_radios(briefing, name, voter) for name, voter in voters.items()}
+        parts |= {name: self._person_parts(briefing, one, 0, 0.0) for name, one in briefing.team.persons.items()}
+        return {name: (Mind(parts[name]), self.truth.body(self._mission, name, 0)) for name in briefing.team.starts}
+
+    def _person_parts(self, briefing: Briefing, person: Person, incarnation: int, now_s: float) -> list[Part]:
+        """The person's device, and the person too if they are simulated."""
+        device = Device(briefing.team, person, briefing.rates, now_s)
+        if not person.simulated:
+            return [device]
+        is_first = incarnation == 0
+        return [
+            device,
+            *self.truth.person(self._mission, person.name, now_s, lambda: device.advice.what, is_first=is_first),
+        ]
+
+    def _with_radios(self, briefing: Briefing, name: str, voter: VoterParts) -> list[Part]:
+        """A voter's components, and before each ranger the simulated radio that it reads."""
+        (parts, rangers, meter, reports), persons = voter, briefing.team.persons
+        simulated = [persons[person] for person in rangers if persons[person].simulated]
+        if simulated and not briefing.radio.is_relayed:  # else peers know their links by what they hear
+            answers = self.truth.teammate_answers(self._mission, name, meter, reports.state)
+            parts.insert(parts.index(rangers[simulated[0].name]), answers)
+        for person in simulated:
+            before = parts.index(rangers[person.name])
+            parts[before:before] = self.truth.radio(self._mission, name, person, rangers[person.name])
+        return parts
 
     @property
     def certain_sight(self) -> Environment:

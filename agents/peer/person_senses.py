@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from copy import copy
 
 from agents.briefing import Briefing, Person
 from agents.mapping.known_bodies import LocatedPerson
@@ -12,6 +13,7 @@ from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.radio_checks import RadioChecks
 from agents.sensing.ranging import Ranger
 from agents.sensing.shared_estimate import SharedEstimate
+from agents.sensing.sighted_set import AgentSight
 from agents.sensing.silent_radio import SilentRadio
 from agents.situation.agent_in_view import AgentInView, AnnouncedInView, RangedInView
 from agents.steering.driver_seat import WatchedPerson
@@ -63,16 +65,35 @@ class PersonSenses:
             self.in_view, self.parts = AnnouncedInView(lambda: tables().nominal_links, place), [place]
             return
         self.source = self.estimate = estimate = SharedEstimate(
-            team, person, ranging, name, incarnation, lambda: tables().sight_of(person.name), seed=briefing.seed,
+            team, person, ranging, name, incarnation, self.sight, seed=briefing.seed,
             begun_s=now_s, is_calm=is_calm,
         )  # fmt: skip
-        checks = RadioChecks(team, ranging, briefing.radio, name, lambda: tables().world.free, reports.state)
-        self.ranger = Ranger(team.traits_of(name), person, ranging, name, estimate, checks)
+        self.ranger = self._build_ranger(estimate)
         self.tracker = tracker = RangedTracker(
             team, person, ranging, name, reports, estimate, tables, briefing.planning
         )
         self.in_view = RangedInView(ranging, lambda: tables().nominal_links, estimate)
         self.parts = [estimate, self.ranger, tracker]
+
+    def _build_ranger(self, estimate: SharedEstimate) -> Ranger:
+        team, ranging, name = self._briefing.team, self._briefing.ranging, self._name
+        checks = RadioChecks(
+            team, ranging, self._briefing.radio, name, lambda: self._tables().world.free, self._reports.state
+        )
+        return Ranger(team.traits_of(name), self.person, ranging, name, estimate, checks)
+
+    def sight(self) -> AgentSight:
+        """Where the person's disc can be on the present map, and from where one sees it."""
+        return self._tables().sight_of(self.person.name)
+
+    def lent_to(self, robot: str, estimate: SharedEstimate | None) -> PersonSenses:
+        """The same track for another voter of this process. It ranges by itself, into an estimate of its own."""
+        other = copy(self)
+        other._name = robot
+        if estimate is not None:
+            other.source = other.estimate = estimate
+            other.ranger = other._build_ranger(estimate)
+        return other
 
     def heard_s(self) -> float:
         """When the person was last ranged or heard; -inf: never."""

@@ -347,7 +347,7 @@ class PeerShell:
                     body = self._set_true(body)
                 elif type(body) is State:
                     body = self._add_measured(body, now_s, repeats=effect.repeats)
-                self._publish(body, self._repeat if effect.repeats else self._bus.publish)
+                self._publish(body, repeats=effect.repeats)
                 if isinstance(body, OPERATORS_HEAR):
                     self._record(now_s, Told(body=body))
             elif type(effect) is Record:
@@ -391,13 +391,16 @@ class PeerShell:
             what = structs.replace(what, heading_rad=self._fallible.heading_rad)
         return what if self._truth is None else structs.replace(what, position=self._truth())
 
-    def _publish(self, body: AnyBody, send: Callable[[str, bytes], None]) -> None:
-        envelope = Envelope(
-            sender=self._name, incarnation=self._incarnation, sequence=self._sequence,
+    def _publish(self, body: AnyBody, *, repeats: bool) -> None:
+        key = _key(self._team, self._name, kind_of(body), addressee_of(body), subject_of(body))
+        (self._repeat if repeats else self._bus.publish)(key, encode(self._enclose(body)))
+
+    def _enclose(self, body: AnyBody) -> Envelope:
+        self._sequence += 1
+        return Envelope(
+            sender=self._name, incarnation=self._incarnation, sequence=self._sequence - 1,
             sent_at_s=self._wall_clock(), body=body,
         )  # fmt: skip
-        self._sequence += 1
-        send(_key(self._team, self._name, kind_of(body), addressee_of(body), subject_of(body)), encode(envelope))
 
     def _complain(self, level: Literal["warning", "error"], what: tuple[str, str], text: str) -> None:
         if what not in self._complained:

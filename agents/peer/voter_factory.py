@@ -87,13 +87,12 @@ class VoterFactory:
             incarnation: of its process.
             now_s: the present time by its clock.
         """
-        voter = _Voter(self, briefing, allegiance, incarnation, now_s)
-        parts = [*voter.knowing, *voter.moving(), *voter.leading()]
-        rangers = {person: one.ranger for person, one in voter.senses.items() if one.ranger is not None}
-        return VoterParts(parts, rangers, voter.meter, voter.reports)
+        voter = VoterBuilder(self, briefing, allegiance, incarnation, now_s)
+        moving, tree = voter.moving(), voter.tree()
+        return voter.assemble([*voter.knowing, *moving, tree, *voter.leading(tree)])
 
 
-class _Voter:
+class VoterBuilder:
     """One voter while it is composed: first what it knows, then its body, then what it does as the leader."""
 
     def __init__(
@@ -135,24 +134,33 @@ class _Voter:
             self.held = HeldGround(name, incarnation, lambda: allegiance.followed, is_restarted=allegiance.is_restarted)
             self.knowing.append(self.held)
 
+    def assemble(self, parts: list[Part]) -> VoterParts:
+        """The voter that consists of these components, in this order."""
+        rangers = {person: one.ranger for person, one in self.senses.items() if one.ranger is not None}
+        return VoterParts(parts, rangers, self.meter, self.reports)
+
     def tables(self) -> MapTables:
         """The tables of the present map. Every component reads the map through this method."""
         return self.team_map.tables
 
     def instructions(self) -> Sequence[Instruction]:
+        """The operators' instructions that stand."""
         return () if self.orders.latest is None else self.orders.latest.instructions
 
     def needs_sight(self) -> bool:
+        """Whether walls are known to stop ranges."""
         if not self.estimates:
             return self.briefing.ranging.needs_sight
         return not any(estimate.radios.through_walls for estimate in self.estimates.values())
 
     def position_of(self, other: str) -> Point | None:
+        """Where a robot is, which may be this one; None if it is absent or lost."""
         own = self.robot if other == self.allegiance.name else None
         state = self.reports.state(other) if own is None else own.state
         return None if state is None else state.position
 
     def own_ground(self) -> GroundReport | None:
+        """The last report of this voter's ground."""
         if isinstance(self.robot, SteeredRobot):
             return None if self.robot.said is None else self.robot.said.ground
         return None if self.held is None else self.held.acknowledge()
@@ -199,16 +207,21 @@ class _Voter:
         bodies = KnownBodies(team, rates, radio, name, self.reports, [one.located for one in self.senses.values()])
         return robot, Surveyor(own, self.tables, bodies, seat.scans, robot, partial(self.map_maker.observe, name))
 
-    def leading(self) -> list[Part]:
-        """The components that agree on the tree, and those that work while this voter leads."""
+    def tree(self) -> TeamTree:
+        """The component that agrees with the others on the team's tree. Call :meth:`moving` first."""
+        team, allegiance, orders, reports = self.briefing.team, self.allegiance, self.orders, self.reports
+        surroundings = Surroundings(
+            team, self.briefing.radio, lambda: self.tables().roadmap.links, allegiance.name, orders, reports,
+            self.robot, self.estimates, steers=self.steers,
+        )  # fmt: skip
+        return TeamTree(team, allegiance, orders, reports, surroundings)
+
+    def leading(self, tree: TeamTree) -> list[Part]:
+        """The components that work while this voter leads."""
         briefing, allegiance, orders, reports = self.briefing, self.allegiance, self.orders, self.reports
         team, radio, name, tables = briefing.team, briefing.radio, allegiance.name, self.tables
-        surroundings = Surroundings(
-            team, radio, lambda: tables().roadmap.links, name, orders, reports, self.robot, self.estimates,
-            steers=self.steers,
-        )  # fmt: skip
-        tree, auctioneer = TeamTree(team, allegiance, orders, reports, surroundings), None
-        parts: list[Part] = [tree]
+        parts: list[Part] = []
+        auctioneer = None
         if briefing.planning.topology == "auction":
             from agents.thesis.auction import Auctioneer, PresentLots
 

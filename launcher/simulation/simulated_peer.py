@@ -351,13 +351,8 @@ class SimulatedPeer:
             self._relay_later()
 
     def _execute(self, job: Compute) -> None:
-        result, failure = None, ""
-        try:
-            result = job.function(*job.arguments)
-        except Exception as problem:
-            failure = f"{type(problem).__name__}: {problem}"
         delay_s = self._mission.planning_delay_s
-        done = JobDone(job.job, result, delay_s, failure)
+        done = run_job(job, delay_s)
         self._time.call_at(self._time.now_s + delay_s, self._come_back, self.incarnation, done)
 
     def _persist(self, what: Persist) -> None:
@@ -388,6 +383,14 @@ class SimulatedPeer:
             self._relays_at_s = math.inf
             self._relaying.wake()
             self._end_event()
+
+
+def run_job(job: Compute, delay_s: float) -> JobDone:
+    """Run a job at once. Its result says that it took the modelled delay."""
+    try:
+        return JobDone(job.job, job.function(*job.arguments), delay_s, "")
+    except Exception as problem:
+        return JobDone(job.job, None, delay_s, f"{type(problem).__name__}: {problem}")
 
 
 def holds_lease(peer: SimulatedPeer) -> bool:

@@ -3,8 +3,7 @@
     python -m tests.campaigns.tours my_tours/*.toml
     python -m tests.campaigns.tours office --seeds 8 --picture breaks.png
 
-A quick tour (:mod:`tests.campaigns.quick_tour`) costs a little more than half of a full one. The command ends with
-status 1 if a robot has driven into somebody.
+The command ends with status 1 if a robot has driven into somebody.
 """
 
 from __future__ import annotations
