@@ -83,7 +83,7 @@ MAY_USE = {
     " protocol/election protocol/messages protocol/relaying",
     "agents/peer": "agents agents/hardware agents/leading agents/mapping agents/policies agents/sensing"
     " agents/simulated agents/situation agents/steering agents/team agents/thesis agents/tracking"
-    " planning/environment planning/world protocol protocol/buses protocol/carrying"
+    " estimation/measurements planning/environment planning/world protocol protocol/buses protocol/carrying"
     " protocol/credentials protocol/election protocol/messages protocol/relaying",
     "agents/simulated": "agents agents/hardware agents/sensing agents/situation agents/team planning/environment"
     " planning/paths planning/radio planning/world protocol protocol/carrying protocol/messages",

@@ -160,7 +160,8 @@ class Casting:
             has_majority: says whether the leader is joined to a majority of the voters at present.
         """
         briefing = brief(self._mission)
-        voters = compose_quick(self.voters, briefing, has_majority)
+        heeding = [name for name, person in self._mission.person_traits.items() if person.heeds]
+        voters = compose_quick(self.voters, briefing, heeding, has_majority)
         parts = {name: self._with_radios(briefing, name, voter) for name, voter in voters.items()}
         parts |= {name: self._person_parts(briefing, one, 0, 0.0) for name, one in briefing.team.persons.items()}
         return {name: (Mind(parts[name]), self.truth.body(self._mission, name, 0)) for name in briefing.team.starts}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -89,7 +89,7 @@ class VoterFactory:
         """
         voter = VoterBuilder(self, briefing, allegiance, incarnation, now_s)
         moving, tree = voter.moving(), voter.tree()
-        return voter.assemble([*voter.knowing, *moving, tree, *voter.leading(tree)])
+        return voter.assemble([*voter.knowing, *moving, tree, *voter.leading(tree, briefing.team.persons)])
 
 
 class VoterBuilder:
@@ -216,8 +216,8 @@ class VoterBuilder:
         )  # fmt: skip
         return TeamTree(team, allegiance, orders, reports, surroundings)
 
-    def leading(self, tree: TeamTree) -> list[Part]:
-        """The components that work while this voter leads."""
+    def leading(self, tree: TeamTree, advised: Collection[str]) -> list[Part]:
+        """The components that work while this voter leads. It advises these persons."""
         briefing, allegiance, orders, reports = self.briefing, self.allegiance, self.orders, self.reports
         team, radio, name, tables = briefing.team, briefing.radio, allegiance.name, self.tables
         parts: list[Part] = []
@@ -238,12 +238,12 @@ class VoterBuilder:
         parts += [self.map_maker, batteries, relief] if self.steers else []
         if name == team.base:
             parts.append(MaydayRelay(team.named_persons, self.instructions, leadership.note_mayday))
-        parts += [leadership, *self._telling(leadership)]
+        parts += [leadership, *self._telling(leadership, advised)]
         if self.held is not None:
             parts.append(GroundDesk(team, briefing.rates, allegiance, orders, self.held, self.own_ground))
         return parts
 
-    def _telling(self, leadership: Leadership) -> list[Part]:
+    def _telling(self, leadership: Leadership, advised: Collection[str]) -> list[Part]:
         """The components that tell the operator and the persons how the mission stands."""
         team, radio, attendance = self.briefing.team, self.briefing.radio, self.attendance
         situation = SituationReports(
@@ -257,5 +257,6 @@ class VoterBuilder:
                 self.robot, partial(situation.holds, person), partial(attendance.is_inside, person),
             )
             for person, one in self.senses.items()
+            if person in advised
         )  # fmt: skip
         return [situation, *advisors]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from functools import reduce
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -14,7 +15,7 @@ from agents.steering.limits import LIMITS
 from agents.steering.snapshot import Snapshot
 from planning.arrays import Floats
 from planning.steering.rollouts import STEP_S, BodyState
-from planning.steering.stopping import SPEEDS, STANDS_M_S, list_speeds, stop_along, stop_on_wheels
+from planning.steering.stopping import SPEEDS, STANDS_M_S, find_fastest, list_speeds, stop_along, stop_on_wheels
 from protocol.messages import Point
 
 SLOWED: Final = 1.5
@@ -173,17 +174,13 @@ class Commander:
         """Put n commands before the limits, given their costs (n,), speeds (n, SPEEDS) and stopping tracks."""
         body = self._body
         permits = [(limit.__name__, one) for limit in LIMITS for one in limit(snapshot, body, stops)]
-        permitted = np.all([one.speeds for _, one in permits], axis=0)
-        # A body that stands may always turn on the spot. It may not creep, or it would pass any limit in the end.
-        stands = stops[..., 3].max(axis=2) <= (STANDS_M_S if body.takes == "velocities" else 0.0)
-        permitted |= stands & (speeds == 0.0)
-        levels = np.where(permitted.any(axis=1), permitted.argmax(axis=1), SPEEDS)
-        allowed = np.where(levels < SPEEDS, speeds[np.arange(len(totals)), levels % SPEEDS], 0.0)
-        best = int(np.argmin(totals + SLOWED * np.abs(speeds[:, 0] - allowed) / body.top_m_s))
+        permitted = reduce(np.logical_and, (one.speeds for _, one in permits))
+        levels, allowed = find_fastest(permitted, speeds, stops, STANDS_M_S if body.takes == "velocities" else 0.0)
+        best = int((totals + SLOWED * np.abs(speeds[:, 0] - allowed) / body.top_m_s).argmin())
         limit, because_of = "", None
         if levels[best] or (best and levels[0]):
             row = best if levels[best] else 0
-            limit, (_, because_of) = max(permits, key=lambda one: np.append(one[1].speeds[row], True).argmax())
+            limit, (_, because_of) = max(permits, key=lambda one: [*one[1].speeds[row].tolist(), True].index(True))
         track = stops[best, levels[best], :, :2].copy() if levels[best] < SPEEDS else None
         return _Verdict(best, float(allowed[best]), track, limit, because_of)
 

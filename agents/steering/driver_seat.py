@@ -216,4 +216,4 @@ def _is_door_in_the_way(snapshot: Snapshot, waits_for: str | None) -> bool:
 
 
 def _points(positions: Floats) -> tuple[Point, ...]:
-    return tuple((x, y) for x, y in positions.round(2).tolist())
+    return tuple(map(tuple, positions.round(2).tolist()))

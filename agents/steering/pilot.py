@@ -18,10 +18,18 @@ from agents.steering.body import CRAWL_M_S, SteeredBody
 from agents.steering.commander import Commander
 from agents.steering.course import Course, CourseKeeper
 from agents.steering.snapshot import NO_CAPSULES, Snapshot
-from agents.steering.terms import PROGRESS_MOMENTS, Rollouts, price
+from agents.steering.terms import PROGRESS_MOMENTS, Rollouts, add_up, price
 from planning.arrays import Floats
-from planning.paths.polyline import length, walk
-from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT, BodyState, roll_out, sample_aims
+from planning.paths.polyline import length, walk_points
+from planning.steering.rollouts import (
+    STEP_S,
+    STEPS,
+    STEPS_PER_MOMENT,
+    BodyState,
+    measure_rollout,
+    roll_out,
+    sample_aims,
+)
 from planning.steering.stopping import STANDS_M_S
 from protocol.messages import Point, RobotTask
 
@@ -66,6 +74,13 @@ CLAIM_PITCH_M: Final = 0.3
 
 RESTS_S: Final = 0.3
 """A robot that wishes to stand, and is near no person, reconsiders after so long."""
+
+
+_FAR_STEPS: Final = round(LONG_CLAIM_S / STEP_S)
+_DELAYED_STEPS: Final = [
+    np.maximum(np.arange(STEPS_PER_MOMENT, STEPS + 1, STEPS_PER_MOMENT) - delay, 0) for delay in range(MOST_DELAY + 1)
+]
+"""For each delay, the steps of a rollout that are the moments of the intention."""
 
 
 class Manoeuvre(NamedTuple):
@@ -123,24 +138,28 @@ class Pilot:
         aims, tracks, commands, crashes = self._roll_out(snapshot, state, course)
         haste = max(haste, INSISTENCE if task.insists else 1.0)
         costs = price(Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste), len(self._kept), OPTIONS)
-        totals = np.sum([*costs.values()], axis=0)
+        totals = add_up(costs.values())
         totals[0] -= SETTLED if self._stays and goal == self._followed[0] else STEADY
-        options = np.unique(np.append(np.argsort(totals)[:OPTIONS], (0, 1)))
-        options = options[np.argsort(totals[options], kind="stable")]
+        options = np.array(sorted(sorted({0, 1, *totals.argsort()[:OPTIONS].tolist()}), key=totals.item))
         command = self._commander.choose(snapshot, state, totals[options], tracks[options], commands[options])
-        manoeuvre = Manoeuvre(command.drive, command.track, limit=command.limit, because_of=command.because_of)
         driven = int(options[command.row])
         wish, self._kept, self._chosen_s = int(options[0]), aims[[options[0], driven]], now_s
-        stays = self._stays = _stays(tracks[wish])
-        is_held = manoeuvre.limit and math.hypot(*manoeuvre.command.velocity) < 0.3 * body.top_m_s
+        path, figures = measure_rollout(tracks[wish], *snapshot.position, STEPS // 3, _FAR_STEPS)
+        length_m, far_m, first_m_s, fastest_m_s, farthest_m = figures.tolist()
+        stays = self._stays = farthest_m < 0.02 or fastest_m_s <= STANDS_M_S  # it would be told to stand
+        is_held = command.limit and math.hypot(*command.drive.velocity) < 0.3 * body.top_m_s
         self._delay = min(self._delay + 2, MOST_DELAY) if is_held else max(self._delay - 4, 0)
-        steps = np.maximum(np.arange(STEPS_PER_MOMENT, STEPS + 1, STEPS_PER_MOMENT) - self._delay, 0)
-        manoeuvre = manoeuvre._replace(
+        steps = _DELAYED_STEPS[self._delay]
+        manoeuvre = Manoeuvre(
+            command.drive,
+            command.track,
+            limit=command.limit,
+            because_of=command.because_of,
             intention=None if stays else tracks[wish, steps, :2],
-            claim=None if stays else self._claim(snapshot, tracks[wish]),
+            claim=None if stays else self._claim(snapshot, path, length_m, far_m, first_m_s),
             path=course.path,
             left_m=max(length(course.path) - float(enough_m[0]) - THERE_M * bool(task.escorts), 0.0),
-            costs={name: float(cost[wish]) for name, cost in costs.items()},
+            costs={name: cost.item(wish) for name, cost in costs.items()},
         )
         rests = stays and manoeuvre.command.wheels is None and manoeuvre.track is None and not snapshot.hazards
         self._rest = (task, manoeuvre) if rests else None
@@ -171,22 +190,20 @@ class Pilot:
         room = body.wall_m - snapshot.slack_m, body.wall_m if snapshot.slack_m else 0.0, CRAWL_M_S
         return aims, *roll_out(state, body.dynamics, aims, course.route, course.clearances, room, persons)
 
-    def _claim(self, snapshot: Snapshot, wish: Floats) -> Floats:
-        """The first part of a rollout: long enough to drive on until the next answer, and longer where that is free."""
-        path = np.vstack([snapshot.position, wish[:, :2]])
-        speed_m_s = float(np.abs(wish[: STEPS // 3, 3]).max())
-        wanted_m = max(CLAIM_PERIODS * self.body.period_s * speed_m_s + self.body.stopping_m(speed_m_s), CLAIM_PITCH_M)
-        wanted_m += self.body.keeps_s * speed_m_s
-        far = path[round(LONG_CLAIM_S / STEP_S)]
-        if all(np.hypot(*(one.intention - far).T).min() > 4.0 * self.body.ground_m for one in snapshot.teammates):
-            wanted_m = max(wanted_m, min(length(path[: round(LONG_CLAIM_S / STEP_S)]), LONGEST_CLAIM_M))
-        wanted_m = min(wanted_m, length(path))
-        return walk(path, np.linspace(0.0, wanted_m, min(math.ceil(wanted_m / CLAIM_PITCH_M), 12) + 1))
+    def _claim(self, snapshot: Snapshot, path: Floats, length_m: float, far_m: float, speed_m_s: float) -> Floats:
+        """The first part of a wish: long enough to drive on until the next answer, and longer where that is free.
 
-
-def _stays(track: Floats) -> bool:
-    """Whether a rollout (STEPS + 1, 5) gets nowhere, or is so slow that the robot would be told to stand."""
-    return bool(np.abs(track[:, :2] - track[0, :2]).max() < 0.02 or np.abs(track[:, 3]).max() <= STANDS_M_S)
+        The arguments after the snapshot are those that :func:`planning.steering.rollouts.measure_rollout` returns.
+        """
+        body, far = self.body, path[_FAR_STEPS].tolist()
+        wanted_m = max(CLAIM_PERIODS * body.period_s * speed_m_s + body.stopping_m(speed_m_s), CLAIM_PITCH_M)
+        wanted_m += body.keeps_s * speed_m_s
+        wanted = (place for one in snapshot.teammates for place in one.intention.tolist())
+        if far_m > wanted_m and all(math.dist(place, far) > 4.0 * body.ground_m for place in wanted):
+            wanted_m = max(wanted_m, min(far_m, LONGEST_CLAIM_M))
+        wanted_m = min(wanted_m, length_m)
+        pieces = min(math.ceil(wanted_m / CLAIM_PITCH_M), 12)
+        return walk_points(path, np.arange(pieces + 1) * (wanted_m / max(pieces, 1)))
 
 
 def _find_followed(snapshot: Snapshot, task: RobotTask) -> tuple[Floats, float] | None:

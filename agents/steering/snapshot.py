@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import lru_cache
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -12,9 +13,16 @@ from planning.arrays import Floats
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
+from planning.steering.rollouts import MOMENTS
 from protocol.messages import Point, RobotTask
 
 NO_CAPSULES: Final[Floats] = np.empty((0, 5))
+
+
+@lru_cache(maxsize=64)
+def standing_at(position: Point) -> Floats:
+    """The intention (MOMENTS, 2) of a member that stays at a position. Callers share it, and must not change it."""
+    return np.full((MOMENTS, 2), position)
 
 
 @dataclass(frozen=True, eq=False)

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping, Sequence
+from functools import lru_cache
 from typing import Final
 
 import numpy as np
 
-from agents.steering.snapshot import Teammate
+from agents.steering.snapshot import Teammate, standing_at
 from planning.arrays import Floats
-from planning.steering.rollouts import MOMENT_S, MOMENTS
+from planning.steering.rollouts import MOMENT_S, shift_intention
 from protocol.messages import Point, RobotTask
 
 FOLLOWED_S: Final = 0.9
@@ -18,8 +19,6 @@ FOLLOWED_S: Final = 0.9
 
 REMEMBERED_S: Final = 8.0
 """For so long the others try to regain their links with it."""
-
-_MOMENTS: Final = np.arange(1, MOMENTS + 1)
 
 
 class Teammates:
@@ -32,9 +31,9 @@ class Teammates:
 
     def __init__(self, name: str, grounds_m: Mapping[str, float]) -> None:
         self._name, self._grounds_m = name, grounds_m
-        self._heard: dict[str, tuple[Point, Sequence[Point], float]] = {}
+        self._heard: dict[str, tuple[Point, tuple[Point, ...], float]] = {}
 
-    def hear(self, robot: str, position: Point, intention: Sequence[Point], now_s: float) -> None:
+    def hear(self, robot: str, position: Point, intention: tuple[Point, ...], now_s: float) -> None:
         """Take a robot's position, and where it wants to be at each moment from now on."""
         if robot in self._grounds_m:
             self._heard[robot] = position, intention, now_s
@@ -53,11 +52,14 @@ class Teammates:
         ]  # fmt: skip
 
 
-def _shifted(position: Point, intention: Sequence[Point], age_s: float) -> Floats:
+def _shifted(position: Point, intention: tuple[Point, ...], age_s: float) -> Floats:
     """The positions (MOMENTS, 2) of an intention that was published some time ago."""
     if not intention:
-        return np.full((MOMENTS, 2), position)
-    points, last = np.array((position, *intention)), len(intention)
-    moments = np.minimum(_MOMENTS + age_s / MOMENT_S, last if age_s < MOMENT_S else min(FOLLOWED_S / MOMENT_S, last))
-    before = np.minimum(moments.astype(np.int64), last - 1)
-    return np.asarray(points[before] + (moments - before)[:, None] * (points[before + 1] - points[before]))
+        return standing_at(position)
+    last = len(intention) if age_s < MOMENT_S else min(FOLLOWED_S / MOMENT_S, len(intention))
+    return shift_intention(_points(position, intention), age_s / MOMENT_S, float(last))
+
+
+@lru_cache(maxsize=64)  # all robots of a simulation hear the same reports
+def _points(position: Point, intention: tuple[Point, ...]) -> Floats:
+    return np.array((position, *intention), dtype=np.float64)

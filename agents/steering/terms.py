@@ -6,23 +6,25 @@ Costs have no unit; only their ratios count. They are preferences: :mod:`agents.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Final, NamedTuple
 
 import numpy as np
 
 from agents.steering.body import SteeredBody
 from agents.steering.course import Course
-from agents.steering.snapshot import Snapshot
+from agents.steering.snapshot import Snapshot, standing_at
 from planning.arrays import Floats, Ints
 from planning.steering.costs import (
+    find_entries,
     measure_breaks,
+    measure_driving,
     measure_facing,
     measure_nearness,
     measure_wall_nearness,
     measure_way_left,
 )
-from planning.steering.rollouts import MOMENTS, STEP_S
+from planning.steering.rollouts import MOMENTS
 
 PROGRESS_S: Final = 2.25
 """The cost of each second that the robot still has to drive."""
@@ -102,7 +104,7 @@ def progress(rollouts: Rollouts) -> Floats:
 
 def driving(rollouts: Rollouts) -> Floats:
     """Metres and turns, so that a robot without a reason to move stands."""
-    return np.asarray(np.abs(rollouts.tracks[:, 1:, 3:]).sum(axis=1) @ (STEP_S * METRE, STEP_S * RADIAN))
+    return measure_driving(rollouts.tracks, METRE, RADIAN)
 
 
 def facing(rollouts: Rollouts) -> Floats | None:
@@ -133,13 +135,12 @@ def near_teammate(rollouts: Rollouts) -> Floats | None:
 def detour(rollouts: Rollouts) -> Floats | None:
     """Driving through a teammate that is not about to move. So a robot goes round where it can, however it hastens."""
     position, ground_m = rollouts.snapshot.position, rollouts.body.ground_m
-    enters = [
-        np.hypot(*(rollouts.tracks[:, :STAYS_STEPS, :2] - one.intention[0]).T).min(axis=0)
-        < min(ground_m + one.ground_m + 0.02, apart_m - 0.02)
-        for one in rollouts.snapshot.teammates
-        if (apart_m := math.dist(position, one.intention[0])) < 2.5 and math.dist(*one.intention[[0, 2]]) < 0.1
-    ]
-    return rollouts.haste * DETOUR * np.any(enters, axis=0) if enters else None
+    discs = []
+    for mate in rollouts.snapshot.teammates:
+        here, _, soon = mate.intention[:3].tolist()
+        if (apart_m := math.dist(position, here)) < 2.5 and math.dist(here, soon) < 0.1:
+            discs.append((*here, min(ground_m + mate.ground_m + 0.02, apart_m - 0.02)))
+    return rollouts.haste * DETOUR * find_entries(rollouts.tracks, STAYS_STEPS, np.array(discs)) if discs else None
 
 
 def near_person(rollouts: Rollouts) -> Floats | None:
@@ -154,12 +155,14 @@ def near_person(rollouts: Rollouts) -> Floats | None:
         for one in rollouts.snapshot.forecasts.values()
         for room_m, weight in PERSON
     ]
-    return np.sum(costs, axis=0) if costs else None
+    return add_up(costs) if costs else None
 
 
 def near_blind_corner(rollouts: Rollouts) -> Floats | None:
     """Passing close to a corner that a lost person may come round. The limit only makes the robot creep there."""
-    hazards = np.concatenate([np.empty((0, 7)), *rollouts.snapshot.hazards.values()])
+    if not rollouts.snapshot.hazards:
+        return None
+    hazards = np.concatenate([*rollouts.snapshot.hazards.values()])
     corners = hazards[(hazards[:, 5] > 0.0) & (hazards[:, 6] > 0.0)]
     if not len(corners):
         return None
@@ -180,6 +183,15 @@ TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
 """Each returns the cost (c,) of every rollout, or None if it does not apply. The recording shows its name."""
 
 
+def add_up(costs: Iterable[Floats]) -> Floats:
+    """The sum of some costs (c,), as a new array."""
+    first, *others = costs
+    total = first.copy()
+    for cost in others:
+        total += cost
+    return total
+
+
 def price(rollouts: Rollouts, exact: int, cheapest: int) -> Mapping[str, Floats]:
     """The costs (c,) of all terms that apply, by name.
 
@@ -187,7 +199,7 @@ def price(rollouts: Rollouts, exact: int, cheapest: int) -> Mapping[str, Floats]
     the ``cheapest`` of the others, and may be infinite for the rest.
     """
     costs = {term.__name__: cost for term in TERMS if (cost := term(rollouts)) is not None}
-    so_far = np.sum([*costs.values()], axis=0)
+    so_far = add_up(costs.values())
     so_far[:exact] = -np.inf
     return costs | dict(zip(LINK_TERMS, price_links(rollouts, so_far, cheapest).T, strict=True))
 
@@ -200,7 +212,7 @@ def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
     """
     snapshot = rollouts.snapshot
     mates, forecasts, floor = snapshot.teammates, snapshot.forecasts, snapshot.floor
-    members = np.array([np.full((MOMENTS, 2), snapshot.base), *(one.intention for one in mates)])
+    members = np.array([standing_at(snapshot.base), *(one.intention for one in mates)])
     ends = (
         one.task is not None and not one.task.behind and one.task.escorts not in (None, *forecasts) for one in mates
     )
@@ -209,7 +221,8 @@ def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
     weights = [0.0, *(OUT_OF_CONTACT if is_end else each_mate for is_end in ends), CUT_OFF]
     paths = np.concatenate([np.empty((0, MOMENTS, 2)), *(one.paths for one in forecasts.values())])
     chances = np.array([1.0 / len(one.paths) for one in forecasts.values() for _ in one.paths])
-    trusted = TRUSTED_MOMENT if np.ptp(rollouts.enough_m) > WALKS_M else MOMENTS
+    enough_m = rollouts.enough_m.tolist()
+    trusted = TRUSTED_MOMENT if max(enough_m) - min(enough_m) > WALKS_M else MOMENTS
     return measure_breaks(
         rollouts.tracks, so_far, members, paths, chances, np.array([*weights, OUT_OF_CONTACT, OUT_OF_SIGHT]),
         floor.mate_links.tables, floor.team_links.tables, floor.person_links.tables, cheapest, trusted,

@@ -182,8 +182,8 @@ class QuickTeam:
         self._joined = dict.fromkeys(names, frozenset())
         for group in groups:
             # Persons pass nothing on, so each one hears all groups that it has a link to.
-            reached = linked[[names.index(voter) for voter in group]].any(axis=0).tolist()
-            persons = {name for name, is_linked in zip(names, reached, strict=True) if is_linked and name not in voters}
+            reached = np.flatnonzero(linked[[names.index(voter) for voter in group]].any(axis=0))
+            persons = {names[row] for row in reached.tolist()} - {*voters}
             members = group - {self._head} | ({self._head} if group is own else set())
             for name in (*members, *persons):
                 self._joined[name] |= members | persons

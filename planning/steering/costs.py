@@ -11,7 +11,7 @@ from typing import Final
 
 import numpy as np
 
-from planning.arrays import Floats, Ints
+from planning.arrays import Bools, Floats, Ints
 from planning.kernel import kernel
 from planning.links.link_kernels import LinkTables, linked_from, locate
 from planning.steering.rollouts import MOMENTS, STEP_S, STEPS, STEPS_PER_MOMENT
@@ -44,6 +44,30 @@ def measure_facing(tracks: Floats, ways: Grid, moment: int) -> Floats:
         ahead_m = look_up_way(values, x0, y0, cell_m, x + 0.3 * math.cos(heading), y + 0.3 * math.sin(heading))
         away[c] = min(max((ahead_m - look_up_way(values, x0, y0, cell_m, x, y)) / 0.3 + 1.0, 0.0), 2.0)
     return away
+
+
+@kernel
+def measure_driving(tracks: Floats, metre: float, radian: float) -> Floats:
+    """The cost (c,) of the distance that each of c rollouts drives and the angle that it turns, at these prices."""
+    costs = np.empty(len(tracks))
+    for c in range(len(tracks)):
+        speeds, rates = 0.0, 0.0
+        for step in range(1, STEPS + 1):
+            speeds, rates = speeds + abs(tracks[c, step, 3]), rates + abs(tracks[c, step, 4])
+        costs[c] = speeds * (STEP_S * metre) + rates * (STEP_S * radian)
+    return costs
+
+
+@kernel
+def find_entries(tracks: Floats, steps: int, discs: Floats) -> Bools:
+    """Which rollouts (c,) enter any of some discs within so many steps. A disc is x, y and radius, metres."""
+    enters = np.zeros(len(tracks), np.bool_)
+    for c in range(len(tracks)):
+        for d in range(len(discs)):
+            for step in range(steps):
+                off = (tracks[c, step, 0] - discs[d, 0]) ** 2 + (tracks[c, step, 1] - discs[d, 1]) ** 2
+                enters[c] |= discs[d, 2] > 0.0 and off < discs[d, 2] ** 2
+    return enters
 
 
 @kernel

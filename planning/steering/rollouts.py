@@ -58,6 +58,8 @@ def advance(state: BodyState, speed: float, turning: float, for_s: float, dynami
     gain, turn_gain = dynamics[2] * for_s, dynamics[4] * for_s
     next_v, next_w = v + max(-gain, min(gain, speed - v)), w + max(-turn_gain, min(turn_gain, turning - w))
     middle, forth = heading + 0.25 * (w + next_w) * for_s, 0.5 * (v + next_v) * for_s
+    if forth == 0.0:  # most of a stopping track, and many rollouts, need no sine
+        return x, y, 2.0 * middle - heading, next_v, next_w
     return x + forth * math.cos(middle), y + forth * math.sin(middle), 2.0 * middle - heading, next_v, next_w
 
 
@@ -183,16 +185,19 @@ def roll_out(
                 aim = aim if left_m > 0.03 or is_nimble else now[2]
             if clearance < room[1]:
                 speed = max(-room[2], min(speed, room[2]))
-            off = (aim - now[2] + math.pi) % (2.0 * math.pi) - math.pi
+            off = aim - now[2]
+            off -= 2.0 * math.pi * math.floor((off + math.pi) / (2.0 * math.pi))
             turning = 0.0 if is_nimble else max(-dynamics[3], min(dynamics[3], TURN_SHARE * off / period_s))
             speed *= 1.0 if is_nimble else max(0.0, 1.0 - 0.45 * off * off)
-            if not is_nimble:  # as the limit of the walls would, it brakes for a wall straight ahead, and turns on
+            if (
+                not is_nimble and speed != 0.0 and abs(off) > 0.05
+            ):  # as the limit of the walls would, it brakes for a wall straight ahead, and turns on
                 ahead_m = math.copysign(0.05 + 0.5 * now[3] ** 2 / dynamics[2], speed) + STEP_S * now[3]
                 course = now[2] + 0.5 * STEP_S * now[4] * abs(now[3])
                 ahead = interpolate(
                     values, x0, y0, cell_m, x + ahead_m * math.cos(course), y + ahead_m * math.sin(course)
                 )
-                speed = 0.0 if ahead < min(least_m + 0.01, clearance) and abs(off) > 0.05 else speed
+                speed = 0.0 if ahead < min(least_m + 0.01, clearance) else speed
             if len(persons) and speed != 0.0:
                 course = (aim if is_nimble else now[2]) + (math.pi if speed < 0.0 else 0.0)
                 allowed = _pace_behind(x, y, course, persons, step, dynamics, clearances)
@@ -223,9 +228,49 @@ def _pursue(route: Floats, nearest: int, x: float, y: float, ahead_m: float) -> 
         elif k > nearest + 3:
             break
     aim = nearest
-    while aim < len(route) - 1 and (aim == nearest or math.hypot(route[aim, 0] - x, route[aim, 1] - y) < ahead_m):
+    while aim < len(route) - 1 and (aim == nearest or (route[aim, 0] - x) ** 2 + (route[aim, 1] - y) ** 2 < ahead_m**2):
         aim += 1
-    left_m = math.hypot(route[aim, 0] - x, route[aim, 1] - y)
+    left_m = math.sqrt((route[aim, 0] - x) ** 2 + (route[aim, 1] - y) ** 2)
     if aim < len(route) - 1:
-        left_m += (len(route) - 1 - aim) * math.hypot(route[-1, 0] - route[-2, 0], route[-1, 1] - route[-2, 1])
+        pitch_m = math.sqrt((route[-1, 0] - route[-2, 0]) ** 2 + (route[-1, 1] - route[-2, 1]) ** 2)
+        left_m += (len(route) - 1 - aim) * pitch_m
     return nearest, math.atan2(route[aim, 1] - y, route[aim, 0] - x), left_m
+
+
+@kernel
+def shift_intention(points: Floats, passed: float, last: float) -> Floats:
+    """The positions (MOMENTS, 2) of an intention, some moments after it was published.
+
+    Args:
+        points: (k + 1, 2): where the robot was, and where it wanted to be at k moments; metres.
+        passed: the moments since then.
+        last: the moment at which the robot is taken to stop, at most k.
+    """
+    shifted = np.empty((MOMENTS, 2))
+    for k in range(MOMENTS):
+        moment = min(k + 1 + passed, last)
+        before = max(min(int(moment), len(points) - 2), 0)
+        for axis in range(2):
+            step = points[before + 1, axis] - points[before, axis]
+            shifted[k, axis] = points[before, axis] + (moment - before) * step
+    return shifted
+
+
+@kernel
+def measure_rollout(track: Floats, x: float, y: float, first_steps: int, far_steps: int) -> tuple[Floats, Floats]:
+    """The path of a rollout (STEPS + 1, 5) from a position on, (STEPS + 2, 2), and five figures of it.
+
+    These are its length, that of its first ``far_steps`` points, its greatest speed within ``first_steps`` and at all,
+    and the farthest that it gets from its start along either axis. Metres and seconds.
+    """
+    path, figures = np.empty((STEPS + 2, 2)), np.zeros(5)
+    path[0, 0], path[0, 1] = x, y
+    for step in range(STEPS + 1):
+        path[step + 1, 0], path[step + 1, 1] = track[step, 0], track[step, 1]
+        piece_m = math.hypot(track[step, 0] - path[step, 0], track[step, 1] - path[step, 1])
+        figures[0] += piece_m
+        figures[1] += piece_m if step + 1 < far_steps else 0.0
+        figures[2] = max(figures[2], abs(track[step, 3]) if step < first_steps else 0.0)
+        figures[3] = max(figures[3], abs(track[step, 3]))
+        figures[4] = max(figures[4], abs(track[step, 0] - track[0, 0]), abs(track[step, 1] - track[0, 1]))
+    return path, figures

@@ -14,7 +14,7 @@ from typing import Final
 
 import numpy as np
 
-from planning.arrays import Bools, Floats
+from planning.arrays import Bools, Floats, Ints
 from planning.kernel import kernel
 from planning.steering.rollouts import BodyState, Dynamics, advance, approach_m
 from planning.steering.segments import distance_to_capsules
@@ -179,3 +179,28 @@ def give_way(stops: Floats, hazards: Floats) -> Bools:
                         permitted[i, k] = False
                         break
     return permitted
+
+
+@kernel
+def find_fastest(permitted: Bools, speeds: Floats, stops: Floats, stands_m_s: float) -> tuple[Ints, Floats]:
+    """For each of n commands, the first of its speeds that the limits permit: its number, and that speed.
+
+    A body that stands may always turn on the spot. It may not creep, or it would pass any limit in the end. A command
+    without a permitted speed gets the number ``SPEEDS``, and the speed 0.
+
+    Args:
+        permitted: (n, SPEEDS): what all limits together permit.
+        speeds: (n, SPEEDS), m/s.
+        stops: their stopping tracks.
+        stands_m_s: a body that is never faster on a track stands.
+    """
+    levels, allowed = np.full(len(speeds), SPEEDS), np.zeros(len(speeds))
+    for i in range(len(speeds)):
+        for k in range(SPEEDS):
+            stands = speeds[i, k] == 0.0
+            for point in range(POINTS if stands else 0):
+                stands &= stops[i, k, point, 3] <= stands_m_s
+            if permitted[i, k] or stands:
+                levels[i], allowed[i] = k, speeds[i, k]
+                break
+    return levels, allowed

@@ -7,7 +7,7 @@ the head.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from copy import copy
 
 from agents.briefing import Briefing
@@ -19,19 +19,22 @@ from agents.team.link_meter import LinkMeter
 from agents.team.standing_orders import StandingOrders
 
 
-def compose_quick(factory: VoterFactory, briefing: Briefing, has_majority: Callable[[], bool]) -> dict[str, VoterParts]:
+def compose_quick(
+    factory: VoterFactory, briefing: Briefing, advised: Collection[str], has_majority: Callable[[], bool]
+) -> dict[str, VoterParts]:
     """The components of each voter, by name.
 
     Args:
         factory: of the team's map.
         briefing: of a team that steers itself.
+        advised: the persons who get advice. For any other it would change nothing.
         has_majority: says whether the head is joined to a majority of the voters at present.
     """
     base = briefing.team.base
     head = VoterBuilder(factory, briefing, FixedAllegiance(base, base, has_majority), 0, 0.0)
     for estimate in head.estimates.values():
         estimate.record_from(0.0)
-    voters = {base: head.assemble([*head.knowing, *head.moving(), *head.leading(SettledTree())])}
+    voters = {base: head.assemble([*head.knowing, *head.moving(), *head.leading(SettledTree(), advised)])}
     return voters | {
         name: _compose_robot(head, FixedAllegiance(name, base, has_majority)) for name in briefing.team.robots
     }
