@@ -1,9 +1,10 @@
-"""How time and memory of a simulated mission grow with the area of the floor, and with the duration."""
+"""How time and memory of a quick tour grow with the area of the floor, the duration, and the number of robots."""
 
 from __future__ import annotations
 
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from typing import NamedTuple
 
 import maps
 from planning.environment import Environment
@@ -16,30 +17,49 @@ from tests.places import ROOT
 FACTOR = 10
 SEED = 100
 
-TITLES = ("floor", "duration, s", "preparation, s", "mission, s", "memory, MB", "aim")
+TITLES = ("mission", "preparation, s", "tour, s", "memory, MB", "aim")
+
+
+class Row(NamedTuple):
+    floor: str = "office"
+    robots: int = 6
+    longer: int = 1
+    most: int = 1
+    """The greatest factor on each cost."""
+
+
+ROWS = {
+    "six robots on `office`": Row(),
+    "ten times as long": Row(longer=FACTOR, most=FACTOR),
+    "ten offices joined by doors": Row(floor="offices.json", most=FACTOR),
+    "twelve robots": Row(robots=12, most=4),
+}
 
 
 def measure(size: Size, folder: Path) -> Table:
     join_offices(Environment.load(maps.path("office")), rows=FACTOR // 2).save(folder / "offices.json")
-    for name, floor in (("small", "office"), ("large", "offices.json")):
-        (folder / f"{name}.toml").write_text(field_conditions(floor, *STARTS["office"]), encoding="utf-8")
-    short_s = size.seconds(30.0)
+    duration_s = size.seconds(30.0)
 
-    def run(name: str, duration_s: float) -> TimedMission:
-        with simulator(ROOT, folder / f"{name}.toml") as simulate:
-            return simulate(SEED, duration_s)
+    def run(row: Row) -> TimedMission:
+        file = folder / ("_".join(map(str, row)) + ".toml")
+        text = field_conditions(row.floor, *STARTS["office"]).replace("count = 6", f"count = {row.robots}")
+        file.write_text(text, encoding="utf-8")
+        with simulator(ROOT, file, quick=True) as simulate:
+            return simulate(SEED, row.longer * duration_s)
 
     with ThreadPoolExecutor(2) as pool:
-        long, usual, large = pool.map(run, ("small", "small", "large"), (FACTOR * short_s, short_s, short_s))
-    rows = [("`office`", f"{short_s:g}", *(f"{cost:.1f}" for cost in _costs(usual)), "")]
-    for floor, duration_s, mission in (
-        ("ten offices joined by doors", short_s, large),
-        ("`office`", FACTOR * short_s, long),
-    ):
+        usual, *others = pool.map(run, ROWS.values())
+    (first, _), *grown = ROWS.items()
+    rows = [(first, *(f"{cost:.1f}" for cost in _costs(usual)), "")]
+    for (name, row), mission in zip(grown, others, strict=True):
         factors = [cost / before for cost, before in zip(_costs(mission), _costs(usual), strict=True)]
         cells = [f"{cost:.1f} (× {factor:.1f})" for cost, factor in zip(_costs(mission), factors, strict=True)]
-        rows.append((floor, f"{duration_s:g}", *cells, judged(f"at most × {FACTOR}", met=max(factors) <= FACTOR)))
-    return Table(TITLES, rows, [f"Python, libraries and kernels take another {usual.loaded_mb:.0f} MB."])
+        rows.append((name, *cells, judged(f"at most × {row.most}", met=max(factors) <= row.most)))
+    notes = [
+        f"The first tour lasts {duration_s:g} s.",
+        f"Python, libraries and kernels take another {usual.loaded_mb:.0f} MB.",
+    ]
+    return Table(TITLES, rows, notes)
 
 
 def _costs(mission: TimedMission) -> tuple[float, float, float]:

@@ -17,8 +17,8 @@ from tests.figures.table import MissingInput, Size, Table
 TABLES = ("contact", "advice", "building", "crews", "data", "demo", "takeover", "ranges")
 """The tables of the manual. They are printed with their aims, and written without them."""
 
-RATIOS = ("simulation-cost", "live-cost", "growth", "start")
-"""The tables that compare costs: with an earlier commit, or with a smaller mission."""
+RATIOS = ("quick", "simulation-cost", "live-cost", "growth", "start")
+"""The tables that compare costs: with the full simulation, an earlier commit, or a smaller mission."""
 
 ONLY_PRINTED = (
     "references", "thesis", "evidence", "building-pairs", "fleet", "doors", "batteries", "faults", "speed", *RATIOS,
