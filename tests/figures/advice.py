@@ -22,7 +22,7 @@ TITLES = (
     "in contact, %",
     "longest break, s",
     "pace, %",
-    "gets on at, m/s",
+    "progress, m/s",
     "aim",
 )
 

@@ -83,6 +83,6 @@ def measure(size: Size, folder: Path) -> Table:
         failures += [failure for metrics in found for failure in metrics.failures]
     notes = [
         f"Missions last {duration_s:g} s, and their seeds begin at {FIRST_SEED}.",
-        f"The map can need {relays} relays.",
+        f"The longest chain on this map needs {relays} robots.",
     ]
     return Table(TITLES, rows, notes, failures=failures)
