@@ -56,7 +56,7 @@ class ThesisReport:
 
 
 class ThesisRangeFilter:
-    """The filter of thesis chapter 2 for one static target, with its faults; see the module.
+    """The filter of thesis chapter 2 for one static target, with its faults: it may lose the target.
 
     Attributes:
         center: (3,) float, x₀: x and y in metres, map frame, and s in square metres.

@@ -56,8 +56,8 @@ def cut(
 
     Args:
         pieces: the set.
-        counts: see the module.
-        checked: see the module; inf for a piece that was never checked, 0 for one that needs no check.
+        counts: (m,) int, the numbers of their vertices.
+        checked: (m,), the width of each at its last check; inf if it had none, 0 if it needs none.
         annuli: (k, 4) float: x, y, inner and outer radius, metres, frame of the set. The set lies in all but the last,
             up to tolerances.
         out: (MOST_PIECES, MOST_VERTICES, 2), receives the pieces.

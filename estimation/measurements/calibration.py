@@ -101,7 +101,7 @@ def calibrate(
     Args:
         distances: (n,) float, metres: true distances.
         ranges: (n,) float, metres: measured ranges.
-        line: which line to fit; see the module.
+        line: ``"unbiased"`` fits by least squares, and ``"narrowest"`` gives the least bound.
         scale: a known scale, so that only the offset is learned. Give it if the data have too few distances.
         coverage: share of the ranges that ε is to bound, in (0.5, 1]; None: all but the outliers that the data show.
 

@@ -107,7 +107,7 @@ def certify(
             ``links`` and ``ends``, the whole team must be one network, including unscheduled members.
         sight: the map that lines of sight must lie in, if not the one as drawn: with walls grown by how far bodies may
             be from their ways, sight holds wherever they are (`planning.environment.certain_sight`).
-        touching: whether discs may begin too near to walls or to each other if they move apart; see the module.
+        touching: whether discs may begin too near to walls or to each other if they then move apart.
         max_link_m: a line of sight that is longer than this is no link.
         wall_slack_m: one or (k,): discs may come so much nearer to walls than their radii, though not to each other.
 

@@ -45,7 +45,7 @@ class Motion:
 
     Attributes:
         schedule: the members' paths and stages, from 0 s on. Unscheduled members come last.
-        way: the method that found it, see the module.
+        way: the method that found it: direct, detour, stepwise, bridge or parted.
         arrives: whether everybody reaches its goal.
         reason: why the motion is not direct, or does not arrive; one sentence.
         between: two members that part, or that were in each other's way; None if no two are to blame.

@@ -48,7 +48,7 @@ _LOOSE: Final = 1.001
 """Distance of places from walls and discs, as a multiple of the necessary one."""
 
 _ASIDE: Final = 0.6
-"""Limit for a place between two others to prevent their edge: see the module."""
+"""A place w prevents the edge from u to v if |u w|² + |w v|² is less than this share of |u v|²."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)

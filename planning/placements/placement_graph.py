@@ -59,7 +59,7 @@ class PlacementGraph:
         free: the map inflated by that radius: where a robot's centre can be. One component.
         positions: (N, 2) float, metres, map frame, all in ``free``.
         visible: (N, N) bool, symmetric, True on the diagonal.
-        weights: (N, N) float, symmetric, without unit: weights of the links (see the module), inf if two placements do
+        weights: (N, N) float, symmetric, without unit: weights of the links, 1.01 or more; inf if two placements do
             not see each other, 0 on the diagonal.
         cells: (N,) int: the cell of each placement; -1 for points.
         sight: decides which placements see an arbitrary point.

@@ -69,7 +69,7 @@ class Proposal:
     cost: float = 0.0
     """Sum of the links' virtual weights (thesis eq. 25–26); 0 without a chain."""
     total_cost_m: float | None = None
-    """The cost that the search minimised (see the module)."""
+    """The cost of the chain that the search minimised, metres."""
     lower_bound_m: float | None = None
     """No chain that sees as much as ``why`` says costs less; equal to ``total_cost_m`` if that is proven least."""
 

@@ -263,7 +263,7 @@ class MotionPlanner:
         return len(set(component_labels(sees)[: len(onset.places)])) == 1
 
     def _demand(self, onset: Onset, option: Option, laxity: int) -> frozenset[str]:
-        """The members that a demand wants in one network (see the module)."""
+        """The members that a demand wants in one network, by laxity: all, the team, the last relays, or nobody."""
         team = frozenset(onset.places)
         return (team | {self.agent}, team, frozenset((self.base, *option.ends)), frozenset[str]())[laxity]
 

@@ -247,7 +247,7 @@ def way_from(
     if way is None or known >= (epoch, motion.plan, motion.revision):
         return tuple(ahead)
     if progress is None or known[:2] != (epoch, motion.plan):
-        # It may have been told to hold, there or farther on, and have begun this motion then. Who says that it follows
+        # It may have been told to hold, there or farther on, and have begun this motion then. One that follows
         # none stands, and begins none from elsewhere.
         for number, (a, b) in enumerate(pairwise((ahead[0], *ahead))):
             if distance_off(a, b, way.waypoints[0]) <= ASTRAY_M:
