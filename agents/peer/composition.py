@@ -7,7 +7,7 @@ whole mission and the true floor.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from copy import copy
 from functools import partial
 from pathlib import Path
@@ -153,17 +153,22 @@ class Casting:
             briefing, name, driver, self.environment if has_plan(self.environment) else None
         )
 
-    def cast_quick(self, has_majority: Callable[[], bool]) -> dict[str, tuple[Mind, PeerBody]]:
+    def cast_quick(
+        self, starts_s: Mapping[str, float], has_majority: Callable[[], bool]
+    ) -> dict[str, tuple[Mind, PeerBody]]:
         """Mind and body of each peer of a quick tour (:mod:`agents.peer.quick`), by name, in the order of the roster.
 
         Args:
+            starts_s: when each peer starts.
             has_majority: says whether the leader is joined to a majority of the voters at present.
         """
         briefing = brief(self._mission)
         heeding = [name for name, person in self._mission.person_traits.items() if person.heeds]
-        voters = compose_quick(self.voters, briefing, heeding, has_majority)
+        voters = compose_quick(self.voters, briefing, heeding, starts_s, has_majority)
         parts = {name: self._with_radios(briefing, name, voter) for name, voter in voters.items()}
-        parts |= {name: self._person_parts(briefing, one, 0, 0.0) for name, one in briefing.team.persons.items()}
+        parts |= {
+            name: self._person_parts(briefing, one, 0, starts_s[name]) for name, one in briefing.team.persons.items()
+        }
         return {name: (Mind(parts[name]), self.truth.body(self._mission, name, 0)) for name in briefing.team.starts}
 
     def _person_parts(self, briefing: Briefing, person: Person, incarnation: int, now_s: float) -> list[Part]:

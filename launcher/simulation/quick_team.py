@@ -2,7 +2,8 @@
 
 Policy, choice of motion, limits, bodies, sensors and persons are those of the full simulation
 (:mod:`agents.peer.quick`). What a peer says reaches at once all peers that true links join it to, and nobody else. The
-leader is where a majority of the voters is, so a robot that is cut off from there gets no orders and no ground.
+leader is where a majority of the voters is, so a robot that is cut off from there gets no orders and no ground. Only
+ranges always reach the one estimate, because a real robot that is cut off still has its own.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ from agents.records import AnyRecord, Taken
 from agents.role import Compute, Heard
 from agents.simulated.person_ranges import PersonRanges
 from launcher.scenario_file.scenario import ScenarioFault
-from launcher.simulation.simulated_peer import run_job
+from launcher.simulation.simulated_peer import draw_phases_s, run_job
 from launcher.simulation.simulated_radio import LOOK_S
 from planning.arrays import Floats
 from planning.environment.connectivity import component_labels
@@ -104,7 +105,8 @@ class QuickTeam:
         """For each peer, whom it hears directly, and the share of their messages; empty if radio reaches everybody."""
         self._record, self._roster, self._head = record, mission.voters, mission.base_station.name
         casting = casting.staged(lambda: time.now_s, lambda name: self.peers[name].place)
-        cast = casting.cast_quick(lambda: time.now_s < self._majority_s + LEASE_S)
+        phases_s = draw_phases_s(mission)
+        cast = casting.cast_quick(phases_s, lambda: time.now_s < self._majority_s + LEASE_S)
         self.peers: dict[str, QuickPeer] = {name: QuickPeer(self, mission, name, *one) for name, one in cast.items()}
         for name, (mind, _) in cast.items():
             for radio in (part for part in mind.parts if isinstance(part, PersonRanges)):
@@ -115,19 +117,14 @@ class QuickTeam:
         """The voters that are joined to that position."""
         self._joined = {name: frozenset(self.peers) for name in self.peers}
         self._hearers: dict[tuple[str, str], list[QuickPeer]] = {}
-        self._unsent: dict[str, list[Heard]] = {}
-        """The ranges of robots that are cut off. A real team gets them when it hears those robots again."""
         if mission.radio.model == "ideal":
             self._majority_s = math.inf
         else:
             self._coverage = Coverage(mission.radio, casting.truth.floor, mission.seed)
             self._floor_at, self._shares = casting.truth.changing.sight, np.empty((0, 0))
             time.call_at(0.0, self._look)
-        phases_s = np.random.default_rng([mission.seed, len(self.peers)]).uniform(
-            0.0, 1.0 / mission.control_hz, len(cast)
-        )
-        for peer, phase_s in zip(self.peers.values(), phases_s.tolist(), strict=True):
-            time.call_at(phase_s, peer.do, peer.shell.start)
+        for name, peer in self.peers.items():
+            time.call_at(phases_s[name], peer.do, peer.shell.start)
 
     def note(self, peer: str, time_s: float, record: AnyRecord) -> None:
         """Keep a record. That an order was taken is of interest only where leaders change."""
@@ -138,14 +135,12 @@ class QuickTeam:
         """Give a message to all peers that listen to its kind, and are joined to its sender."""
         sender, kind = message.address.speaker, message.address.kind
         if (hearers := self._hearers.get((sender, kind))) is None:
-            joined = self._joined[sender] - {sender}
+            joined = (self._joined[sender] | ({self._head} if kind == "ranges" else set())) - {sender}
             hearers = self._hearers[sender, kind] = [
                 peer for name, peer in self.peers.items() if name in joined and kind in peer.hears
             ]
         if hearers:
             self.time.call_at(self.time.now_s, _hand_over, hearers, message)
-        elif kind == "ranges" and sender != self._head:
-            self._unsent.setdefault(sender, []).append(message)
 
     def _locate(self, voter: str, person: str) -> tuple[Point, Point]:
         return self.peers[voter].place, self.peers[person].place
@@ -188,9 +183,6 @@ class QuickTeam:
             for name in (*members, *persons):
                 self._joined[name] |= members | persons
         self._hearers.clear()
-        for sender in sorted(self._unsent.keys() & self._joined[self._head]):
-            for message in self._unsent.pop(sender):
-                self.deliver(message)
 
 
 def _hand_over(hearers: list[QuickPeer], message: Heard) -> None:

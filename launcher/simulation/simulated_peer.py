@@ -11,6 +11,8 @@ from collections.abc import Callable, Mapping
 from functools import lru_cache, partial
 from typing import TYPE_CHECKING, Final, TypeVar
 
+import numpy as np
+
 from agents.hardware.simulated_battery import SimulatedBattery
 from agents.peer.passing_on import heard_kinds, pass_on
 from agents.peer.shell import PeerShell, read
@@ -383,6 +385,13 @@ class SimulatedPeer:
             self._relays_at_s = math.inf
             self._relaying.wake()
             self._end_event()
+
+
+def draw_phases_s(mission: Mission) -> dict[str, float]:
+    """When each peer starts. Control loops of real processes are out of phase, and here the seed decides by how much."""
+    names = [entry.name for entry in mission.processes]
+    phases_s = np.random.default_rng([mission.seed, len(names)]).uniform(0.0, 1.0 / mission.control_hz, len(names))
+    return dict(zip(names, phases_s.tolist(), strict=True))
 
 
 def run_job(job: Compute, delay_s: float) -> JobDone:

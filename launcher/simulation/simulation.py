@@ -8,7 +8,6 @@ from contextlib import contextmanager
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
-import numpy as np
 from msgspec import structs
 
 from agents.mission import Mission
@@ -18,7 +17,7 @@ from launcher.scenario_file.fault_timetable import Timetable
 from launcher.simulation.fault_injection import FaultInjection
 from launcher.simulation.ground_audit import GroundAudit
 from launcher.simulation.quick_team import QuickTeam, check_quick
-from launcher.simulation.simulated_peer import SimulatedPeer, holds_lease
+from launcher.simulation.simulated_peer import SimulatedPeer, draw_phases_s, holds_lease
 from launcher.simulation.simulated_radio import SimulatedRadio
 from launcher.simulation.simulator_clock import keep_step
 from launcher.trace.mission_trace import MissionTrace
@@ -108,11 +107,8 @@ class SimulatedTeam:
         """Robot and rule → how it has first broken the argument against collisions, so far."""
         if mission.motion == "steering":
             self.breaches = GroundAudit(mission, time, self.peers, has_pushes=physics is not None).ledger.breaches
-        # Control loops of real processes are out of phase. Here the seed decides by how much.
-        chance = np.random.default_rng([mission.seed, len(self.peers)])
-        phases_s = chance.uniform(0.0, 1.0 / mission.control_hz, len(self.peers))
-        for peer, phase_s in zip(self.peers.values(), phases_s, strict=True):
-            time.call_at(float(phase_s), self._begin, peer)
+        for name, phase_s in draw_phases_s(mission).items():
+            time.call_at(phase_s, self._begin, self.peers[name])
 
     def _begin(self, peer: SimulatedPeer) -> None:
         if not self.faults.keep_away(peer.name):  # a peer that a fault kills at time 0 starts later, or never

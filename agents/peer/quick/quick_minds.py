@@ -7,7 +7,7 @@ the head.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Mapping
 from copy import copy
 
 from agents.briefing import Briefing
@@ -20,7 +20,11 @@ from agents.team.standing_orders import StandingOrders
 
 
 def compose_quick(
-    factory: VoterFactory, briefing: Briefing, advised: Collection[str], has_majority: Callable[[], bool]
+    factory: VoterFactory,
+    briefing: Briefing,
+    advised: Collection[str],
+    starts_s: Mapping[str, float],
+    has_majority: Callable[[], bool],
 ) -> dict[str, VoterParts]:
     """The components of each voter, by name.
 
@@ -28,21 +32,23 @@ def compose_quick(
         factory: of the team's map.
         briefing: of a team that steers itself.
         advised: the persons who get advice. For any other it would change nothing.
+        starts_s: when each voter starts.
         has_majority: says whether the head is joined to a majority of the voters at present.
     """
     base = briefing.team.base
-    head = VoterBuilder(factory, briefing, FixedAllegiance(base, base, has_majority), 0, 0.0)
+    head = VoterBuilder(factory, briefing, FixedAllegiance(base, base, has_majority), 0, starts_s[base])
     for estimate in head.estimates.values():
         estimate.record_from(0.0)
     voters = {base: head.assemble([*head.knowing, *head.moving(), *head.leading(SettledTree(), advised)])}
     return voters | {
-        name: _compose_robot(head, FixedAllegiance(name, base, has_majority)) for name in briefing.team.robots
+        name: _compose_robot(head, FixedAllegiance(name, base, has_majority), starts_s[name])
+        for name in briefing.team.robots
     }
 
 
-def _compose_robot(head: VoterBuilder, allegiance: FixedAllegiance) -> VoterParts:
+def _compose_robot(head: VoterBuilder, allegiance: FixedAllegiance, now_s: float) -> VoterParts:
     briefing, name, robot = head.briefing, allegiance.name, copy(head)
-    robot.allegiance, robot.orders = allegiance, StandingOrders(allegiance)
+    robot.allegiance, robot.orders, robot.now_s = allegiance, StandingOrders(allegiance), now_s
     robot.held = HeldGround(name, 0, lambda: allegiance.followed)
     robot.meter = LinkMeter(briefing.team, briefing.ranging, name, head.needs_sight)
     robot.senses = {

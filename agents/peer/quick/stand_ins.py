@@ -21,7 +21,7 @@ from protocol.election import LEASE_S
 from protocol.election.membership import Presence
 from protocol.messages import Authority, Instructed, NamedEdge, Term, Warrant
 
-ELECTED_S: Final = 0.5
+ELECTED_S: Final = 0.1
 """Mission time at which the leader's term begins. The first election takes about so long."""
 
 _WARRANT: Final = Warrant(lease_s=LEASE_S, marks=())
