@@ -36,8 +36,8 @@ class Row(NamedTuple):
 
 
 ROWS = {
-    FIELD: Row(6),
-    IDEAL: Row(2, ideal=True),
+    FIELD: Row(16),
+    IDEAL: Row(4, ideal=True),
     "field conditions, in stages": Row(2, motion="stages"),
     "field conditions, policy `convoy`": Row(1, policy="convoy"),
     "field conditions, policy `thesis`": Row(1, policy="thesis"),

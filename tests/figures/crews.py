@@ -13,20 +13,20 @@ from launcher.simulation import simulate
 from launcher.simulation.mission_pool import run_seeds
 from tests.figures.evaluated import FIRST_SEED
 from tests.figures.scenarios import STARTS, field_conditions
-from tests.figures.table import Size, Table, judged, percent
+from tests.figures.table import Size, Table, judged, percent, with_interval
 
 TITLES = (
-    "persons", "robots", "missions", "all in contact, %", "each mission", "processor, s per s", "messages per s", "aim",
+    "persons", "robots", "missions", "all in contact, %", "worst mission", "processor, s per s", "messages per s", "aim",
 )  # fmt: skip
 
 PERSON_STARTS = ((4.5, 10.5), (4.5, 11.5))
 TOUR, HEEDS, PAIRED = 'behaviour = "tour"\n', 'behaviour = "tour"\nheeds = true\n', 'stays_with = "person1"\n'
 
 ROWS = {
-    "one": ((TOUR,), 2, 2, None),
-    "a pair that keeps together": ((TOUR, PAIRED), 2, 2, None),
-    "two on tours of their own": ((TOUR, TOUR), 2, 2, 0.93),
-    "two who heed": ((HEEDS, HEEDS), 2, 2, 0.99),
+    "one": ((TOUR,), 2, 5, None),
+    "a pair that keeps together": ((TOUR, PAIRED), 2, 5, None),
+    "two on tours of their own": ((TOUR, TOUR), 2, 5, 0.93),
+    "two who heed the advice": ((HEEDS, HEEDS), 2, 5, 0.99),
 }
 """Keys of each person, robots as a multiple of k, missions, and the aim."""
 
@@ -77,7 +77,7 @@ def measure(size: Size, folder: Path) -> Table:
             verdict = judged("within 2 points of one", met=mean(shares) >= alone - 0.02)
         alone = mean(shares) if alone is None else alone
         rows.append((
-            name, str(multiple * relays), str(len(shares)), percent(mean(shares)), ", ".join(map(percent, shares)),
+            name, str(multiple * relays), str(len(shares)), with_interval(shares), percent(min(shares)),
             f"{mean(used):.2f}", f"{mean(published):.0f}", verdict,
         ))  # fmt: skip
         failures += [failure for metrics in found for failure in metrics.failures]
