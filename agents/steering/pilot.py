@@ -203,7 +203,7 @@ class Pilot:
             wanted_m = max(wanted_m, min(far_m, LONGEST_CLAIM_M))
         wanted_m = min(wanted_m, length_m)
         pieces = min(math.ceil(wanted_m / CLAIM_PITCH_M), 12)
-        return walk_points(path, np.arange(pieces + 1) * (wanted_m / max(pieces, 1)))
+        return walk_points(path, np.arange(pieces + 1, dtype=np.float64) * (wanted_m / max(pieces, 1)))
 
 
 def _find_followed(snapshot: Snapshot, task: RobotTask) -> tuple[Floats, float] | None:

@@ -140,7 +140,9 @@ def detour(rollouts: Rollouts) -> Floats | None:
         here, _, soon = mate.intention[:3].tolist()
         if (apart_m := math.dist(position, here)) < 2.5 and math.dist(here, soon) < 0.1:
             discs.append((*here, min(ground_m + mate.ground_m + 0.02, apart_m - 0.02)))
-    return rollouts.haste * DETOUR * find_entries(rollouts.tracks, STAYS_STEPS, np.array(discs)) if discs else None
+    if not discs:
+        return None
+    return np.where(find_entries(rollouts.tracks, STAYS_STEPS, np.array(discs)), rollouts.haste * DETOUR, 0.0)
 
 
 def near_person(rollouts: Rollouts) -> Floats | None:
