@@ -2,20 +2,16 @@
 
 from __future__ import annotations
 
-import re
 import sys
 import time
 from pathlib import Path
 
 from tests.figures.live_runs import started
 from tests.figures.table import Size, Table, judged
-from tests.figures.trees import BASELINE, ONE_THREAD, environment_of, export, snapshot
+from tests.figures.trees import ONE_THREAD, environment_of, export, snapshot
 
+BASELINE = "8d885418"
 AIM = 0.7
-DEMO = Path("launcher/scenarios/rescue.toml")
-
-NEWER_KEYS = r"(?m)^(heeds|says|\[channels\]|pictures).*"
-"""Lines of the demo that the baseline commit does not know."""
 
 DEPLOYED_S = 8.0
 """Mission time at which the demo is ended; the first deployment is long before."""
@@ -27,7 +23,6 @@ TITLES = ("`make demo`", f"`{BASELINE}`, s", "this commit, s", "ratio", "aim")
 
 def measure(size: Size, folder: Path) -> Table:
     theirs, ours = export(BASELINE, folder / "baseline"), export(snapshot(), folder / "this")
-    (theirs / DEMO).write_text(re.sub(NEWER_KEYS, "", (ours / DEMO).read_text(encoding="utf-8")), encoding="utf-8")
     (their_first_s, their_next_s), (first_s, next_s) = ((_start_s(tree), _start_s(tree)) for tree in (theirs, ours))
     aim = judged(f"at most {AIM:g}", met=first_s <= AIM * their_first_s)
     rows = [
