@@ -28,6 +28,7 @@ PARTS: tuple[str, ...] = (
     "planning.mission",
     "estimation.mission",
     "planning.steering",
+    "planning.stages",
     "planning.itineraries",
     "planning.crews",
     "planning.scans",
@@ -54,6 +55,7 @@ def parts_for(
     own_policy: bool = False,
     scans: bool = False,
     crew: bool = False,
+    stages: bool = False,
 ) -> list[str]:
     """The parts that a mission needs.
 
@@ -63,10 +65,12 @@ def parts_for(
         own_policy: whether Sightline's own policy plans, and neither a reference policy nor the user's.
         scans: whether robots may have scanners.
         crew: whether there are several persons, of whom any may announce.
+        stages: whether the robots drive in certified stages, as in the thesis.
     """
     needed = {
         "planning.mission": True,
         "planning.steering": True,
+        "planning.stages": stages,
         "planning.itineraries": (announces or crew) and placements == "points",
         "planning.crews": crew,
         "planning.cells": placements == "cells",
@@ -310,4 +314,5 @@ def _digest(part: str) -> str:
 
 
 if __name__ == "__main__":
-    warm_up(lambda text: print(text, flush=True), ["planning.mission", "estimation.mission"])
+    # All that the demo needs, in one go: processes that start anew compile numba's own functions again.
+    warm_up(lambda text: print(text, flush=True), parts_for("points", announces=False, own_policy=True, scans=True))

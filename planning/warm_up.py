@@ -54,14 +54,19 @@ def find_ways() -> None:
     graph.first_to_see(POINTS, [0])
 
 
-def join_chains() -> None:
-    """Measure and cut a way; find when a chain holds."""
-    from planning.links.chain_holds import chain_holds
+def measure_paths() -> None:
+    """Measure and cut a path."""
     from planning.paths.polyline import distance, distances, head, length, walk
 
-    chain_holds(_rooms(), POINTS[None], POINTS[None, :1])
     distance(head(POINTS, length(POINTS[:2])), walk(POINTS, [1.0]))
     distances(POINTS, POINTS)
+
+
+def hold_chains() -> None:
+    """Find when a chain holds."""
+    from planning.links.chain_holds import chain_holds
+
+    chain_holds(_rooms(), POINTS[None], POINTS[None, :1])
 
 
 def propose_chains() -> None:
@@ -122,12 +127,17 @@ def value_ways() -> None:
 
 
 def time_sight() -> None:
-    """Compute for how long a place stays in sight, and whether nothing is near what is between."""
-    from planning.environment.open_view import is_view_open
+    """Compute for how long a place stays in sight."""
     from planning.paths.reach_in_sight import time_in_sight
 
-    is_view_open(1.0, 1.0, POINTS, 0.1, _rooms().triangles)
     time_in_sight(_rooms(), [(1.0, 1.0), (2.0, 1.0)], (6.0, 1.0), 1.0, 0.5)
+
+
+def check_view() -> None:
+    """Find whether a view keeps clear of all walls."""
+    from planning.environment.open_view import is_view_open
+
+    is_view_open(1.0, 1.0, POINTS, 0.1, _rooms().triangles)
 
 
 def roll_out_motions() -> None:
@@ -315,9 +325,11 @@ def _weights() -> np.ndarray[tuple[int, int], np.dtype[np.float64]]:
 
 PARTS: Final = {
     # for a team whose relays stand at points
-    "mission": (look, schedule_motions, find_ways, weigh_moves, plan_detours, time_sight, certify_motions, join_chains),
+    "mission": (look, find_ways, weigh_moves, time_sight, check_view, measure_paths),
     # for such a team, if its robots steer themselves
     "steering": (roll_out_motions, stop_in_time),
+    # for such a team, if it drives in the certified stages of the thesis
+    "stages": (schedule_motions, plan_detours, certify_motions, hold_chains),
     # for such a team, if the agent announces its way
     "itineraries": (value_ways,),
     # for a team that follows a crew
@@ -325,7 +337,7 @@ PARTS: Final = {
     # for a team with scanners
     "scans": (map_scans,),
     # for the reference policies, and for what a policy of your own may ask of its site
-    "references": (propose_chains,),
+    "references": (propose_chains, hold_chains),
     # for relays in cells, and for trees
     "cells": (decompose_rooms, find_trees),
     # for studies and single functions only

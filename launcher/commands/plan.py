@@ -248,7 +248,7 @@ def _answer(request: Request, as_json: bool) -> None:
 
     announce = choose_teller(as_json)
     cells = ["planning.cells"] if request.placements.kind == "cells" else []
-    warm_up(announce, ["planning.mission", "planning.references", *cells])
+    warm_up(announce, ["planning.mission", "planning.stages", "planning.references", *cells])
     from launcher.offline.make_plan import make_plan
 
     with busy("Planning ..."):

@@ -120,7 +120,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     """
     scenario, ground = read or read_with_map(file)
     drivers, policy = checked_drivers(file, scenario), checked_policy(file, scenario)
-    warm_up(announce, parts_for(scenario.planning.placements, announces=scenario.announces, own_policy=True))
+    warm_up(announce, _kernel_parts_of_scenario(scenario))
     for assumption in (*ground.environment.assumptions, *describe_doubts(ground.environment.doubts)):
         announce(f"{Path(scenario.map or '').name}: {assumption}")
     truth = read_true_floor(file, scenario)
@@ -174,6 +174,17 @@ def _checked_replays(scenario: Scenario, ground: Ground, announce: Callable[[str
     return replays
 
 
+def _kernel_parts_of_scenario(scenario: Scenario) -> list[str]:
+    """The parts of :mod:`launcher.kernels` that are known to be needed before the mission is made."""
+    return parts_for(
+        scenario.planning.placements,
+        announces=scenario.announces,
+        own_policy=True,
+        scans=scenario.robots.scanner,
+        stages=scenario.planning.motion == "stages",
+    )
+
+
 def kernel_parts(mission: Mission) -> list[str]:
     """The parts of :mod:`launcher.kernels` that a mission needs."""
     return parts_for(
@@ -182,6 +193,7 @@ def kernel_parts(mission: Mission) -> list[str]:
         own_policy=policy_of(brief(mission).planning).policy == DEFAULT,
         scans=mission.scanner or bool(mission.drivers),
         crew=bool(mission.crew),
+        stages=mission.motion == "stages",
     )
 
 
