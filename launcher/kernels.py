@@ -144,6 +144,7 @@ def run_steps(parts: Sequence[str], queue: int) -> None:
         parts: whose steps are to be run.
         queue: file descriptor that other processes read from too: a byte for each step that is left.
     """
+    from maps.compilation.callee import treat_numpy_as_callees
     from maps.compilation.kernel_cache import observers
 
     part = ""
@@ -155,6 +156,7 @@ def run_steps(parts: Sequence[str], queue: int) -> None:
     observers.append(tell)
     _shorten_errors()
     _optimise_once()
+    treat_numpy_as_callees()
     steps = list(_steps(parts))
     while number := os.read(queue, 1):
         part, step = steps[number[0]]

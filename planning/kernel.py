@@ -1,7 +1,7 @@
-"""The decorator of every kernel in this package."""
+"""The decorators of the kernels in this package."""
 
 from __future__ import annotations
 
-from maps.compilation.kernel import kernel
+from maps.compilation.kernel import callee, kernel
 
-__all__ = ["kernel"]
+__all__ = ["callee", "kernel"]

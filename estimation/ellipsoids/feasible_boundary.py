@@ -24,7 +24,7 @@ import numpy as np
 
 from estimation.arrays import Floats, Ints
 from estimation.ellipsoids.quartic import negative_intervals
-from estimation.kernel import kernel
+from estimation.kernel import callee, kernel
 
 LINES = 65
 """Number of evenly spaced first lines of the sweep."""
@@ -52,7 +52,7 @@ class NormalForm(NamedTuple):
         return np.array([self.constant, *self.linear, *self.square])
 
 
-@kernel
+@callee
 def roots_on_line(h: Floats, y: float, ends: Floats) -> int:
     """Where the line w₂ = y meets the set: ends (4,) of at most two intervals of w₁; their number, 0, 2 or 4."""
     room = (1.0 - y) * (1.0 + y)
@@ -112,7 +112,7 @@ def find_events(h: Floats, lines: Floats) -> Floats:
     return events[:k].copy()
 
 
-@kernel
+@callee
 def _times(p: Floats, q: Floats) -> Floats:
     """Product of two polynomials, ascending coefficients."""
     product = np.zeros(len(p) + len(q) - 1)

@@ -28,7 +28,7 @@ import numpy as np
 
 from estimation.arrays import Floats
 from estimation.ellipsoids.ellipsoid import EPSILON, Ellipsoid, EmptyIntersection, NotAnEllipsoid
-from estimation.kernel import kernel
+from estimation.kernel import callee, kernel
 
 Size: TypeAlias = Literal["volume", "trace"]
 
@@ -105,7 +105,7 @@ def _check_dimensions(first: Ellipsoid, second: Ellipsoid) -> None:
         )
 
 
-@kernel
+@callee
 def _k_and_size(
     weight: float, rest: float, first: Floats, second: Floats, squares: Floats, spreads: Floats, trace: bool
 ) -> tuple[float, float]:
@@ -125,7 +125,7 @@ def _k_and_size(
     return k, len(first) * math.log(k) - log_determinant
 
 
-@kernel
+@callee
 def _golden(
     first: Floats, second: Floats, squares: Floats, spreads: Floats, trace: bool, column: int
 ) -> tuple[float, float]:

@@ -13,10 +13,10 @@ import numpy as np
 
 from estimation.arrays import Floats
 from estimation.ellipsoids.fusion import PADDING
-from estimation.kernel import kernel
+from estimation.kernel import callee, kernel
 
 
-@kernel
+@callee
 def enlarge(L: Floats, D: Floats) -> None:
     """Replace L (3, 3), regular, in place by a lower triangular factor of the bound for a diagonal D (3,) > 0."""
     p = summing_parameter(L, D)
@@ -62,7 +62,7 @@ def summing_parameter(L: Floats, D: Floats) -> float:
     return math.exp(0.5 * (low + high))
 
 
-@kernel
+@callee
 def _triangularise(A: Floats) -> None:
     """Householder QR of (m, n) in place: R above the diagonal, zeros below. Stable column by column."""
     m, n = A.shape

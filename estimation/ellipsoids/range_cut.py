@@ -19,7 +19,7 @@ from estimation.arrays import Floats
 from estimation.ellipsoids.fusion import PADDING
 from estimation.ellipsoids.minkowski_sum import enlarge
 from estimation.ellipsoids.strip_cut import EMPTY, REDUNDANT, THINNEST, cut_factor
-from estimation.kernel import kernel
+from estimation.kernel import callee, kernel
 
 STATE = 14
 """Numbers in a state."""
@@ -131,7 +131,7 @@ def cut(state: Floats, ax: float, ay: float, low: float, high: float) -> tuple[i
     return outcome, weight, multiplier
 
 
-@kernel
+@callee
 def _slope(t: float, e_max: float, e1: float, e2: float, g: Floats, gamma: float) -> tuple[float, float, float, float]:
     """At log(1 + μ e_max) = t: μ, k, the size of the terms of k, and k times dF/dμ for F = 3/2 log k − ½ Σ log(…)."""
     mu = math.expm1(t) / e_max

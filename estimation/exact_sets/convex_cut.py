@@ -13,7 +13,7 @@ import numpy as np
 
 from estimation.arrays import Floats, Ints
 from estimation.exact_sets.convex_polygon import clip, simplify
-from estimation.kernel import kernel
+from estimation.kernel import callee
 
 MOST_VERTICES = 16
 """Most vertices of one piece."""
@@ -28,7 +28,7 @@ ON_CIRCLE = 1e-9
 """A circle still meets an edge if it passes its ends by no more than this share of the edge's length."""
 
 
-@kernel
+@callee
 def cut_piece(
     P: Floats,
     n: int,
@@ -118,7 +118,7 @@ def cut_piece(
     return written, enough
 
 
-@kernel
+@callee
 def _facing(P: Floats, n: int, ax: float, ay: float) -> float:
     """Direction from an anchor to the middle of a piece."""
     mx, my = 0.0, 0.0
@@ -128,7 +128,7 @@ def _facing(P: Floats, n: int, ax: float, ay: float) -> float:
     return math.atan2(my, mx)
 
 
-@kernel
+@callee
 def _chord(P: Floats, n: int, i: int, ax: float, ay: float, r: float) -> tuple[float, float]:
     """Where the line of the edge that begins at vertex i enters and leaves a circle, from 0 to 1 along the edge."""
     j = i + 1 if i + 1 < n else 0
@@ -146,7 +146,7 @@ def _chord(P: Floats, n: int, i: int, ax: float, ay: float, r: float) -> tuple[f
     return min(one, two), max(one, two)
 
 
-@kernel
+@callee
 def _widen(span: Floats, P: Floats, n: int, i: int, t: float, ax: float, ay: float, facing: float) -> None:
     """Extend a span of angles (2,), relative to ``facing``, to the direction of a point on an edge."""
     j = i + 1 if i + 1 < n else 0
@@ -155,7 +155,7 @@ def _widen(span: Floats, P: Floats, n: int, i: int, t: float, ax: float, ay: flo
     span[0], span[1] = min(span[0], angle), max(span[1], angle)
 
 
-@kernel
+@callee
 def _leave_disc(P: Floats, n: int, ax: float, ay: float, r: float, tolerance: float, other: Floats) -> int:
     """Cut a piece, in place, by tangents of a disc that it leaves by more than a tolerance; other is scratch."""
     farthest = 0.0
@@ -186,7 +186,7 @@ def _leave_disc(P: Floats, n: int, ax: float, ay: float, r: float, tolerance: fl
     return n
 
 
-@kernel
+@callee
 def _holds(P: Floats, n: int, x: float, y: float) -> bool:
     """Whether a point is in a piece."""
     for i in range(n):

@@ -14,7 +14,7 @@ from estimation.arrays import Floats, Ints
 from estimation.exact_sets import convex_polygon
 from estimation.exact_sets.convex_cut import MOST_VERTICES, SCRATCH
 from estimation.exact_sets.convex_polygon import area, clip, hull, simplify, width
-from estimation.kernel import kernel
+from estimation.kernel import callee, kernel
 
 MOST_CROSSINGS = 16
 """Most crossings of two boundaries that are examined; two are the rule."""
@@ -60,7 +60,7 @@ def part(P: Floats, n: int, Q: Floats, m: int, other: Floats) -> tuple[int, int,
     return n, m, False
 
 
-@kernel
+@callee
 def _separates(P: Floats, n: int, Q: Floats, m: int) -> bool:
     """Whether an edge of P has all of Q on its outer side, up to the distance by which clipping moves edges out."""
     for i in range(n):
@@ -77,7 +77,7 @@ def _separates(P: Floats, n: int, Q: Floats, m: int) -> bool:
     return False
 
 
-@kernel
+@callee
 def _inside(P: Floats, n: int, Q: Floats, m: int) -> bool:
     """Whether P lies in Q, to within rounding."""
     for i in range(m):
@@ -90,7 +90,7 @@ def _inside(P: Floats, n: int, Q: Floats, m: int) -> bool:
     return True
 
 
-@kernel
+@callee
 def _crossings(P: Floats, n: int, Q: Floats, m: int, points: Floats) -> int:
     """Write the points where the boundary of P enters or leaves Q into points (k, 2); their number."""
     found = 0
@@ -172,7 +172,7 @@ def grow(pieces: Floats, counts: Ints, distance: float, out: Floats, kept: Ints,
     return k
 
 
-@kernel
+@callee
 def _bound(P: Floats, n: int, box: Floats) -> None:
     """Write the bounding box of a polygon: least x, least y, greatest x, greatest y."""
     box[:2] = np.inf

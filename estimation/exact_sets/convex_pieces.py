@@ -22,7 +22,7 @@ from estimation.arrays import Floats, Ints
 from estimation.exact_sets import convex_polygon
 from estimation.exact_sets.convex_cut import MOST_VERTICES, SCRATCH, cut_piece
 from estimation.exact_sets.convex_polygon import area, depth, distances, hull, simplify, width
-from estimation.kernel import kernel
+from estimation.kernel import callee, kernel
 
 MOST_PIECES = 512
 """Most pieces of one set."""
@@ -132,7 +132,7 @@ def cut(
     return m, changed, restricts
 
 
-@kernel
+@callee
 def _move(out: Floats, kept: Ints, source: int, target: int) -> None:
     """Copy a piece from one place to another."""
     n = kept[source]
@@ -177,7 +177,7 @@ def ring(ax: float, ay: float, r0: float, r1: float, out: Floats, kept: Ints, pa
     return count
 
 
-@kernel
+@callee
 def _polar(point: Floats, ax: float, ay: float, r: float, angle: float) -> None:
     """Fill a point (2,): at a distance and angle from an anchor."""
     point[0], point[1] = ax + r * math.cos(angle), ay + r * math.sin(angle)

@@ -11,7 +11,7 @@ import math
 import numpy as np
 
 from estimation.arrays import Floats
-from estimation.kernel import kernel
+from estimation.kernel import callee, kernel
 
 ROUNDING_M = 1e-10
 """Half-planes move out by this much, and vertices nearer to each other count as one."""
@@ -65,7 +65,7 @@ def width(P: Floats, n: int) -> float:
     return 2.0 * area(P, n) / around if around > 0.0 else 0.0
 
 
-@kernel
+@callee
 def depth(P: Floats, n: int, x: float, y: float) -> float:
     """Least distance by which a point is inside the lines of all edges, metres; negative outside."""
     deepest = np.inf
@@ -182,14 +182,14 @@ def grow(P: Floats, n: int, distance: float, out: Floats) -> int:
     return m
 
 
-@kernel
+@callee
 def _normal(P: Floats, n: int, i: int) -> float:
     """Direction of the outer normal of the edge that begins at vertex i."""
     j = i + 1 if i + 1 < n else 0
     return math.atan2(P[i, 0] - P[j, 0], P[j, 1] - P[i, 1])
 
 
-@kernel
+@callee
 def _near(p: Floats, q: Floats, distance: float) -> bool:
     """Whether no coordinate differs by more than a distance."""
     near: bool = max(abs(p[0] - q[0]), abs(p[1] - q[1])) <= distance
@@ -223,7 +223,7 @@ def hull(P: Floats, n: int, Q: Floats, m: int, out: Floats) -> int:
     return k
 
 
-@kernel
+@callee
 def _turns_right(a: Floats, b: Floats, c: Floats) -> bool:
     """Whether a, b, c turn right or go straight on."""
     result: bool = (b[0] - a[0]) * (c[1] - a[1]) - (b[1] - a[1]) * (c[0] - a[0]) <= 0.0

@@ -18,7 +18,7 @@ from dataclasses import dataclass
 import numpy as np
 
 from planning.arrays import Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 NONE = -1
 """No vertex, no wall."""
@@ -90,7 +90,7 @@ def _distinct(end_vertex: Ints) -> Ints:
     return np.sort(np.unique(key, return_index=True)[1])
 
 
-@kernel
+@callee
 def _shoot(
     vertices: Floats, after: Ints, before: Ints, start: int, ux: float, uy: float, tolerance: float, tilt: float
 ) -> tuple[float, int, int, bool]:
@@ -183,7 +183,7 @@ def _find_bitangents(
     return base, direction, reach[:count], end_vertex[:count], end_wall[:count]
 
 
-@kernel
+@callee
 def _is_tangent(vertices: Floats, after: Ints, before: Ints, v: int, ux: float, uy: float, tolerance: float) -> bool:
     """Whether both walls of vertex v lie strictly on one side of the line through it along the unit vector u."""
     x, y = vertices[v, 0], vertices[v, 1]
@@ -192,7 +192,7 @@ def _is_tangent(vertices: Floats, after: Ints, before: Ints, v: int, ux: float, 
     return bool((side_b > tolerance and side_c > tolerance) or (side_b < -tolerance and side_c < -tolerance))
 
 
-@kernel
+@callee
 def _blocks(
     vertices: Floats, after: Ints, a: int, v: int, ux: float, uy: float, length: float, tolerance: float
 ) -> bool:

@@ -19,7 +19,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from planning.arrays import Bools, Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 CornerIndices = NDArray[np.int32]
 
@@ -27,7 +27,7 @@ NONE: Final = -1
 """No wall."""
 
 
-@kernel
+@callee
 def sort_walls(corners: Floats, starts: Ints, walls: Floats) -> tuple[Bools, Bools]:
     """Which polygons have a corner strictly in front of which walls, and strictly behind: (N, V) bool each. O(C V)."""
     n = len(starts) - 1
@@ -43,13 +43,13 @@ def sort_walls(corners: Floats, starts: Ints, walls: Floats) -> tuple[Bools, Boo
     return front, behind
 
 
-@kernel
+@callee
 def _side(px: float, py: float, qx: float, qy: float, x: float, y: float) -> float:
     """Positive when (x, y) is left of the line from p to q, negative when right."""
     return (qx - px) * (y - py) - (qy - py) * (x - px)
 
 
-@kernel
+@callee
 def crosses(walls: Floats, w: int, px: float, py: float, qx: float, qy: float) -> bool:
     """Whether the segment from p to q crosses wall w from its front."""
     ax, ay, bx, by = walls[w, 0], walls[w, 1], walls[w, 2], walls[w, 3]
@@ -73,7 +73,7 @@ def find_bridges(corners: Floats, p: int, p_end: int, q: int, q_end: int) -> tup
     return a, b, c, d
 
 
-@kernel
+@callee
 def _find_extremes(corners: Floats, first: int, end: int, ux: float, uy: float) -> tuple[int, int]:
     """The corners of a polygon farthest to the right and to the left, seen in direction u."""
     right = left = first
@@ -87,7 +87,7 @@ def _find_extremes(corners: Floats, first: int, end: int, ux: float, uy: float) 
     return right, left
 
 
-@kernel
+@callee
 def _find_bridge(
     corners: Floats, p_first: int, p_end: int, q_first: int, q_end: int, p: int, q: int, side: float
 ) -> tuple[int, int]:
@@ -112,7 +112,7 @@ def _find_bridge(
     return p, q
 
 
-@kernel
+@callee
 def find_entering(
     corners: Floats, p: int, p_end: int, q: int, q_end: int, walls: Floats, candidates: Ints, count: int, most: int
 ) -> tuple[int, int]:

@@ -12,7 +12,7 @@ import math
 import numpy as np
 
 from planning.arrays import Bools, Floats
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 
 def inside_rings(points: Floats, walls: Floats) -> Bools:
@@ -36,7 +36,7 @@ def distance_from(place: Floats, walls: Floats) -> float:
     return float(np.hypot(*(offsets - shares[:, None] * along).T).min())
 
 
-@kernel
+@callee
 def _distance_to_segment(x: float, y: float, ax: float, ay: float, bx: float, by: float) -> float:
     wx, wy = bx - ax, by - ay
     squared = wx * wx + wy * wy
@@ -44,7 +44,7 @@ def _distance_to_segment(x: float, y: float, ax: float, ay: float, bx: float, by
     return math.hypot(ax + share * wx - x, ay + share * wy - y)
 
 
-@kernel
+@callee
 def _too_near(
     px: float, py: float, ux: float, uy: float, ax: float, ay: float, bx: float, by: float, reach: float
 ) -> tuple[float, float]:
@@ -75,7 +75,7 @@ def _too_near(
     return first, last
 
 
-@kernel
+@callee
 def _crosses(
     px: float, py: float, rx: float, ry: float, ax: float, ay: float, bx: float, by: float
 ) -> bool:  # fmt: skip
@@ -86,7 +86,7 @@ def _crosses(
     return ((da > 0.0) != (db > 0.0)) and ((ep > 0.0) != (er > 0.0))
 
 
-@kernel
+@callee
 def _date(share: float, start: float, end: float) -> float:
     """The time at a share of an interval. A share of 1 gives exactly the end, so that successive intervals join."""
     return end if share == 1.0 else start + share * (end - start)
@@ -136,7 +136,7 @@ def find_contacts(times: Floats, points: Floats, walls: Floats, reach: float) ->
     return contacts[:n].copy()
 
 
-@kernel
+@callee
 def approach(
     px: float, py: float, rx: float, ry: float, qx: float, qy: float, sx: float, sy: float
 ) -> tuple[float, float, float]:

@@ -8,10 +8,10 @@ from __future__ import annotations
 import numpy as np
 
 from planning.arrays import Floats
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 
-@kernel
+@callee
 def _interpolate(times: Floats, points: Floats, at: Floats) -> Floats:
     """Places (n, 2) at the rising times ``at`` (n,): exact at waypoints, at rest before and after them."""
     places = np.empty((at.shape[0], 2))

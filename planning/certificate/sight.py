@@ -22,7 +22,7 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 
 from planning.arrays import Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 if TYPE_CHECKING:
     from planning.environment import Environment
@@ -67,12 +67,12 @@ def recede_walls(walls: Floats, successors: Ints, depth_m: float) -> Floats:
     return receded
 
 
-@kernel
+@callee
 def _side(px: float, py: float, qx: float, qy: float, x: float, y: float) -> float:
     return (px - x) * (qy - y) - (py - y) * (qx - x)
 
 
-@kernel
+@callee
 def _find_side(
     px: float, py: float, rx: float, ry: float, qx: float, qy: float, sx: float, sy: float, x: float, y: float
 ) -> int:
@@ -84,7 +84,7 @@ def _find_side(
     return -1 if first < 0.0 and last < 0.0 and middle < 0.0 else 0
 
 
-@kernel
+@callee
 def _judge_wall(
     px: float, py: float, rx: float, ry: float, qx: float, qy: float, sx: float, sy: float,
     ax: float, ay: float, bx: float, by: float,
@@ -107,7 +107,7 @@ def _judge_wall(
     return 1 if beyond else 0
 
 
-@kernel
+@callee
 def _judge_walls(
     px: float, py: float, rx: float, ry: float, qx: float, qy: float, sx: float, sy: float,
     walls: Floats, order: Ints, count: int,

@@ -11,10 +11,10 @@ import numpy as np
 from planning.arrays import Bools, Floats, Ints
 from planning.certificate.clearance import approach
 from planning.certificate.hull import find_bounds, see_throughout
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 
-@kernel
+@callee
 def _stands(points: Floats, start: int) -> bool:
     """Whether a point of a list equals the next one."""
     return bool(points[start, 0] == points[start + 1, 0] and points[start, 1] == points[start + 1, 1])
@@ -70,7 +70,7 @@ def bound_pieces(points: Floats, first: Ints, last: Ints) -> Floats:
     return bounds
 
 
-@kernel
+@callee
 def _approach(points: Floats, i: int, i_last: int, j: int, j_last: int) -> tuple[float, float, float]:
     """The least distance between two pieces, and the place on the first where it occurs."""
     nearest, x, y = np.inf, np.nan, np.nan
@@ -119,7 +119,7 @@ def find_distances(points: Floats, first: Ints, last: Ints, bounds: Floats, radi
     return found
 
 
-@kernel
+@callee
 def _sees(points: Floats, first: Ints, last: Ints, w: int, i: int, j: int, walls: Floats, reach: float) -> bool:
     # Distance is convex, so two pieces are nowhere farther apart than two of their corners.
     for s in range(first[i, w], last[i, w] + 1):
@@ -185,7 +185,7 @@ def find_networks(
     return parts, links
 
 
-@kernel
+@callee
 def _join(root: Ints, i: int, j: int) -> None:
     """Merge two components, under the lower of their lowest members."""
     low, high = min(root[i], root[j]), max(root[i], root[j])
@@ -194,7 +194,7 @@ def _join(root: Ints, i: int, j: int) -> None:
             root[member] = low
 
 
-@kernel
+@callee
 def _are_joined(root: Ints, asked: Ints) -> bool:
     joined = True
     for member in asked:

@@ -16,7 +16,7 @@ import numpy as np
 
 from planning.arrays import Floats, Int32s, Ints
 from planning.environment.triangulation import Triangulation, find_share, find_triangle, find_wall, squared_distance
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 _Values = TypeVar("_Values", Ints, Int32s, Floats)
 
@@ -98,7 +98,7 @@ def find_doors(t: int, px: float, py: float, triangles: Triangulation) -> Ints:
     return doors[:n]
 
 
-@kernel
+@callee
 def _holds(value: int, values: Ints, n: int) -> bool:
     """Whether a value is among the first n."""
     found = False
@@ -107,7 +107,7 @@ def _holds(value: int, values: Ints, n: int) -> bool:
     return found
 
 
-@kernel
+@callee
 def grow(values: _Values) -> _Values:
     """An array (2 n,) of any type that begins with another one (n,). `numpy.concatenate` takes seconds to compile."""
     longer = np.empty(2 * len(values), values.dtype)
@@ -116,7 +116,7 @@ def grow(values: _Values) -> _Values:
     return longer
 
 
-@kernel
+@callee
 def grow_views(views: Floats) -> Floats:
     """The same for (n, 4) views."""
     longer = np.empty((2 * len(views), 4))

@@ -24,7 +24,7 @@ import numpy as np
 
 from planning.arrays import Bools, Floats
 from planning.environment.triangulation import Triangulation, find_cell, find_triangle, point_is_free
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 _HIDDEN: Final = 0
 _SEEN: Final = 1
@@ -33,7 +33,7 @@ _NEAR: Final = -1
 _AT_CORNERS: Final = -2
 
 
-@kernel
+@callee
 def _leave(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> int:
     """The half-edge through which the segment leaves triangle t, which holds p, or `_NEAR`.
 
@@ -74,7 +74,7 @@ def _leave(t: int, px: float, py: float, qx: float, qy: float, triangles: Triang
     return _NEAR
 
 
-@kernel
+@callee
 def _walk(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> int:
     """Follow the segment from triangle t, which holds p, to q, or to the first wall."""
     edge = _leave(t, px, py, qx, qy, triangles)
@@ -109,7 +109,7 @@ def _walk(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangu
             edge, ax, ay = left, cx, cy
 
 
-@kernel
+@callee
 def _touch(
     wall: int, px: float, py: float, qx: float, qy: float, corners: Floats, tolerance: float
 ) -> tuple[int, float, float, float]:
@@ -138,7 +138,7 @@ def _touch(
     return _NEAR, beside_a, beside_b, crossed
 
 
-@kernel
+@callee
 def _find_cuts(px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> Floats:
     """Where the segment is to be cut, as shares of its length, with 0 and 1; empty if a wall clearly blocks it.
 
@@ -178,7 +178,7 @@ def _find_cuts(px: float, py: float, qx: float, qy: float, triangles: Triangulat
     return cuts[:n]
 
 
-@kernel
+@callee
 def _insert(value: float, cuts: Floats, n: int) -> Floats:
     """Put a value into its place among n ascending ones, in a longer array if this one is full."""
     target = np.empty(2 * n) if n == len(cuts) else cuts
@@ -193,7 +193,7 @@ def _insert(value: float, cuts: Floats, n: int) -> Floats:
     return target
 
 
-@kernel
+@callee
 def _grazes(px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> bool:
     """Whether a segment passes the walls that it comes near to: both ends are free, and the middle of every piece."""
     length, tolerance = math.hypot(qx - px, qy - py), triangles[4]
@@ -222,7 +222,7 @@ def points_see(px: float, py: float, qx: float, qy: float, triangles: Triangulat
     return found == _SEEN or (found == _NEAR and _grazes(px, py, qx, qy, triangles))
 
 
-@kernel
+@callee
 def sees_from(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> bool:
     """`points_see` for a place in triangle t, or in none if that is -1."""
     found = _walk(t, px, py, qx, qy, triangles) if t >= 0 else _NEAR

@@ -16,7 +16,7 @@ from planning.environment import Environment
 from planning.environment.line_of_sight import points_see
 from planning.environment.triangulation import Triangulation
 from planning.environment.visible_region import find_ring, look_from_near
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 JoinedPolygons: TypeAlias = tuple[Floats, Ints]
 """``corners`` (n, 2) float, and ``starts`` (m + 1,) int: piece i has the corners from ``starts[i]`` to the next."""
@@ -76,7 +76,7 @@ def _to_view(eyes: Floats, corners: Floats, starts: Ints, enough: float, triangl
     return distances
 
 
-@kernel
+@callee
 def _closest(one: Floats, other: Floats) -> tuple[float, float, float, float, float]:
     """The squared distance between two polygons, and the point of each at which it is taken."""
     if _holds(other, one[0, 0], one[0, 1]):
@@ -110,7 +110,7 @@ def _closest(one: Floats, other: Floats) -> tuple[float, float, float, float, fl
     return best
 
 
-@kernel
+@callee
 def _holds(ring: Floats, x: float, y: float) -> bool:
     """Whether a point is inside a polygon, by the number of sides that a ray from it crosses."""
     inside = False

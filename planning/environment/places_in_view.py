@@ -17,7 +17,7 @@ from planning.arrays import Bools, Floats, Ints
 from planning.environment.expansion import grow, grow_views
 from planning.environment.line_of_sight import points_see, sees_from
 from planning.environment.triangulation import Triangulation, find_cell, find_triangle, squared_distance
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 SortedPlaces: TypeAlias = tuple[int, Ints, Ints]
 """The number of places; where the list of each triangle starts, and the end; the lists, of the places in or near each
@@ -36,7 +36,7 @@ _FEW: Final = 24
 """So few places are looked at one by one."""
 
 
-@kernel
+@callee
 def _find_triangles(x: float, y: float, triangles: Triangulation) -> Ints:
     """All triangles that hold a point, metres, or are near to it. O(1) on average."""
     corners, _, cells, grid, tolerance = triangles

@@ -7,7 +7,7 @@ import math
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 NOTHING = 0
 TOUCHES = 1
@@ -43,7 +43,7 @@ def find_corners(ring: Floats, tolerance: float) -> Bools:
     return kept
 
 
-@kernel
+@callee
 def _is_superfluous(bx: float, by: float, x: float, y: float, ax: float, ay: float, tolerance: float) -> bool:
     """Whether a point repeats its predecessor b, or lies on the segment from b to its successor a."""
     hx, hy = x - bx, y - by
@@ -57,7 +57,7 @@ def _is_superfluous(bx: float, by: float, x: float, y: float, ax: float, ay: flo
     return abs(hx * sy - hy * sx) <= tolerance * length and 0.0 <= along <= length
 
 
-@kernel
+@callee
 def _distance_squared(px: float, py: float, ax: float, ay: float, bx: float, by: float) -> float:
     wx, wy = bx - ax, by - ay
     t = min(1.0, max(0.0, ((px - ax) * wx + (py - ay) * wy) / (wx * wx + wy * wy)))
@@ -65,7 +65,7 @@ def _distance_squared(px: float, py: float, ax: float, ay: float, bx: float, by:
     return dx * dx + dy * dy
 
 
-@kernel
+@callee
 def _meet(a: Floats, b: Floats, shared: int, tolerance: float) -> tuple[int, float, float]:
     """How two walls (2, 2) meet and where; ``shared`` counts the ends that they share by construction.
 
@@ -131,7 +131,7 @@ def find_conflict(
     return found
 
 
-@kernel
+@callee
 def _find_boxes(walls: Floats) -> Floats:
     """Around each run of walls: least x and y, greatest x and y; (r, 4)."""
     boxes = np.empty((-(-walls.shape[0] // _RUN), 4))

@@ -20,7 +20,7 @@ import shapely
 
 from planning.arrays import Bools, Floats, Int32s, Ints
 from planning.environment.polygon_validation import InvalidEnvironment
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 Triangulation: TypeAlias = tuple[Floats, Int32s, Int32s, Floats, float]
 """A plain tuple, which numba takes from Python in less than a microsecond.
@@ -96,7 +96,7 @@ def _lay_grid(vertices: Floats, number: int, tolerance: float) -> Floats:
     return np.array([*low, 1.0 / side, math.floor(width / side) + 1, math.floor(height / side) + 1])
 
 
-@kernel
+@callee
 def _may_meet(corners: Floats, t: int, x0: float, y0: float, x1: float, y1: float) -> bool:
     """Whether a triangle may reach into a box: no side has all of the box beyond it."""
     for k in range(3):
@@ -139,7 +139,7 @@ def _fill_cells(corners: Floats, grid: Floats, tolerance: float) -> Int32s:
     return lists
 
 
-@kernel
+@callee
 def find_cell(x: float, y: float, grid: Floats) -> int:
     """The cell that holds a point, or -1."""
     column, row = (x - grid[0]) * grid[2], (y - grid[1]) * grid[2]
@@ -163,7 +163,7 @@ def find_triangle(x: float, y: float, corners: Floats, cells: Int32s, grid: Floa
     return -1
 
 
-@kernel
+@callee
 def find_share(x: float, y: float, a: Floats, b: Floats) -> float:
     """Where a point is nearest to the segment from a (2,) to b (2,), as a share of its length."""
     wx, wy = b[0] - a[0], b[1] - a[1]
@@ -171,7 +171,7 @@ def find_share(x: float, y: float, a: Floats, b: Floats) -> float:
     return min(1.0, max(0.0, float(share)))
 
 
-@kernel
+@callee
 def squared_distance(x: float, y: float, a: Floats, b: Floats) -> float:
     """Square of the distance of a point from the segment between a (2,) and b (2,)."""
     share = find_share(x, y, a, b)
@@ -179,7 +179,7 @@ def squared_distance(x: float, y: float, a: Floats, b: Floats) -> float:
     return float(dx * dx + dy * dy)
 
 
-@kernel
+@callee
 def find_wall(x: float, y: float, triangles: Triangulation) -> int:
     """A wall, as a half-edge, that is within the tolerance of a point, metres, on either side; -1 if there is none.
 

@@ -36,7 +36,7 @@ from planning.environment.environment import Environment
 from planning.environment.line_of_sight import points_see
 from planning.environment.nearby_walls import find_walls_near
 from planning.environment.triangulation import Triangulation, point_is_free
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.motion_plan import TimedPath
 
 _SHORTEST: Final = 1e-9
@@ -92,7 +92,7 @@ def sees_throughout(environment: Environment, segment_i: ArrayLike, segment_j: A
     return bool(_hull_is_free(corners, environment.triangles))
 
 
-@kernel
+@callee
 def _add_roots(c0: float, c1: float, c2: float, cuts: Floats, n: int) -> int:
     """Append roots and extremum of c0 + c1 t + c2 t² in (0, 1) to the n cuts; return the new n."""
     if c2 == 0.0:
@@ -112,7 +112,7 @@ def _add_roots(c0: float, c1: float, c2: float, cuts: Floats, n: int) -> int:
     return n
 
 
-@kernel
+@callee
 def _cut_at_wall(
     px: float, py: float, qx: float, qy: float, ux: float, uy: float, vx: float, vy: float,
     ax: float, ay: float, bx: float, by: float, cuts: Floats,
@@ -142,7 +142,7 @@ def _cut_at_wall(
     return n
 
 
-@kernel
+@callee
 def _judge_wall(
     px: float, py: float, qx: float, qy: float, ax: float, ay: float, bx: float, by: float, tolerance: float
 ) -> int:
@@ -160,7 +160,7 @@ def _judge_wall(
     return 1 if min(abs(da), abs(db)) > near and min(abs(ep), abs(eq)) > reach else -1
 
 
-@kernel
+@callee
 def _find_blocks(p: Floats, q: Floats, triangles: Triangulation) -> tuple[Floats, Floats]:
     """Intervals (n, 2), unordered, in which single walls clearly block the sight line; cuts (m,) of grazing walls."""
     corners, tolerance = triangles[0], triangles[4]
@@ -253,7 +253,7 @@ def _find_times(times: Floats, p: Floats, q: Floats, triangles: Triangulation) -
     return found[:n].copy()
 
 
-@kernel
+@callee
 def _depth_in_triangle(x: float, y: float, a: Floats, b: Floats, c: Floats) -> float:
     """Depth of a point inside a triangle: its distance from the nearest side; negative outside."""
     turn = (b[0] - a[0]) * (c[1] - a[1]) - (b[1] - a[1]) * (c[0] - a[0])

@@ -6,7 +6,7 @@ import numpy as np
 
 from planning.arrays import Bools, Floats, Int8s
 from planning.environment import Environment
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.links.link_kernels import LinkTables, linked_from, locate
 from planning.links.link_model import LinkModel
 
@@ -64,7 +64,7 @@ def _chain_holds(team: Floats, agents: Floats, links: LinkTables, blind: int) ->
     return holds
 
 
-@kernel
+@callee
 def _join(team: Floats, sight: Int8s, joined: Bools, links: LinkTables) -> None:
     """Mark the members joined to the first. Look for lines of sight only where they are unknown, and note them."""
     waiting = np.empty(len(team), dtype=np.int64)

@@ -20,7 +20,7 @@ import numpy as np
 from planning.arrays import Bools, Floats
 from planning.environment.line_of_sight import sees_from
 from planning.environment.triangulation import Triangulation, find_triangle
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 LinkTables: TypeAlias = tuple[Triangulation, float, Floats, Floats]
 """A link model as plain data, which kernels can take.
@@ -41,7 +41,7 @@ BESIDE_SHARE: Final = 1.0 / 6.0
 """… and than this share of the dead link's length."""
 
 
-@kernel
+@callee
 def _passes(px: float, py: float, qx: float, qy: float, x: float, y: float, gap: float) -> bool:
     """Whether the segment from p to q comes within ``gap`` of the point (x, y)."""
     vx, vy, x, y = qx - px, qy - py, x - px, y - py

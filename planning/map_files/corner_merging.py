@@ -12,7 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from planning.arrays import Bools, Ints
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 _Counts: TypeAlias = NDArray[np.int32]
 """Of cells in a row: half as large as other integers here, for there are as many as cells."""
@@ -75,7 +75,7 @@ def _sweep(points: Ints, before: Ints, after: Ints, alive: Bools, counts: _Count
     return merged
 
 
-@kernel
+@callee
 def _find_meeting(points: Ints, a: int, b: int, c: int, d: int, meeting: Ints) -> float:
     """Write the lattice point for b and c into `meeting`; return twice the lost area, or -1 if there is none."""
     pa, pb, pc, pd = points[a], points[b], points[c], points[d]
@@ -102,7 +102,7 @@ def _find_meeting(points: Ints, a: int, b: int, c: int, d: int, meeting: Ints) -
     return best
 
 
-@kernel
+@callee
 def _is_clear(
     points: Ints,
     after: Ints,
@@ -136,14 +136,14 @@ def _is_clear(
     return not (_has_core(pa, pb, p, counts) or _has_core(pb, pc, p, counts) or _has_core(pc, pd, p, counts))
 
 
-@kernel
+@callee
 def _turn(p: Ints, q: Ints, r: Ints) -> int:
     """Twice the signed area of a triangle: positive if r is to the left of pq."""
     doubled: int = (q[0] - p[0]) * (r[1] - p[1]) - (q[1] - p[1]) * (r[0] - p[0])
     return doubled
 
 
-@kernel
+@callee
 def _holds(p: Ints, q: Ints, r: Ints, point: Ints) -> bool:
     """Whether the closed triangle pqr, counter-clockwise, contains a point; never true without area."""
     inside: bool = (
@@ -152,7 +152,7 @@ def _holds(p: Ints, q: Ints, r: Ints, point: Ints) -> bool:
     return inside
 
 
-@kernel
+@callee
 def _cross(p: Ints, q: Ints, r: Ints, s: Ints) -> bool:
     """Whether the closed segments pq and rs meet."""
     if max(p[0], q[0]) < min(r[0], s[0]) or max(r[0], s[0]) < min(p[0], q[0]):
@@ -164,7 +164,7 @@ def _cross(p: Ints, q: Ints, r: Ints, s: Ints) -> bool:
     return bool(sides_of_pq <= 0 and sides_of_rs <= 0)
 
 
-@kernel
+@callee
 def _has_core(p: Ints, q: Ints, r: Ints, counts: _Counts) -> bool:
     """Whether a triangle overlaps a core cell, checked row by row; `counts` are the core cells left of each column."""
     if _turn(p, q, r) == 0:

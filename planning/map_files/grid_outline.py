@@ -11,7 +11,7 @@ import heapq
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.map_files.corner_merging import merge_corners
 
 _BUCKET = 16
@@ -179,7 +179,7 @@ def _cut_corners(
     return removed
 
 
-@kernel
+@callee
 def _doubled_area(points: Ints, a: int, v: int, b: int) -> int:
     """Twice the signed area of the triangle of three points, given by index."""
     (x, y), (over, up), (across, rise) = points[a], points[v], points[b]
@@ -187,7 +187,7 @@ def _doubled_area(points: Ints, a: int, v: int, b: int) -> int:
     return area
 
 
-@kernel
+@callee
 def _occupied(
     points: Ints, a: int, v: int, b: int, alive: Bools, order: Ints, bucket_starts: Ints, columns: int
 ) -> bool:

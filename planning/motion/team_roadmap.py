@@ -31,7 +31,7 @@ from planning.arrays import Bools, Floats, Int8s, Ints
 from planning.environment import Environment
 from planning.environment.line_of_sight import points_see
 from planning.environment.triangulation import Triangulation
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.links.link_model import LinkModel
 from planning.scheduling.pair_sight import mark_sight
 
@@ -241,7 +241,7 @@ def watches(
     return bool(watched[edge, place] == 1)
 
 
-@kernel
+@callee
 def _holds_vertex(a: Floats, b: Floats, c: Floats, vertices: Floats, tolerance: float) -> bool:
     """Whether one of ``vertices`` (w, 2) lies in a triangle deeper than the tolerance."""
     turn = (b[0] - a[0]) * (c[1] - a[1]) - (b[1] - a[1]) * (c[0] - a[0])

@@ -13,7 +13,7 @@ import numpy as np
 
 from planning.arrays import Bools, Floats, Int32s, Ints
 from planning.environment import Environment
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.paths.tangents import find_tangents
 
 CornerPaths: TypeAlias = tuple[Floats, Int32s, Floats, Int32s, Bools, Ints, Ints, Floats, Int32s]
@@ -107,7 +107,7 @@ def search_from(
                     size += 1
 
 
-@kernel
+@callee
 def _rise(key: float, node: int, keys: Floats, nodes: Ints, size: int) -> None:
     """Add an entry to a heap of this size."""
     k = size
@@ -117,7 +117,7 @@ def _rise(key: float, node: int, keys: Floats, nodes: Ints, size: int) -> None:
     keys[k], nodes[k] = key, node
 
 
-@kernel
+@callee
 def _sink(keys: Floats, nodes: Ints, size: int) -> None:
     """Put the entry after a heap of this size in the place of its first one."""
     k = 0

@@ -14,7 +14,7 @@ import numpy as np
 from planning.arrays import Floats, Int32s, Ints
 from planning.environment.expansion import enter, find_doors, grow, is_on_side, look_through
 from planning.environment.triangulation import Triangulation
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 Legs: TypeAlias = tuple[Ints, Ints, Floats]
 """``starts`` and two lists, reflex vertices and lengths in metres: place i has entries ``starts[i]`` to
@@ -24,7 +24,7 @@ _NEXT_TO: Final = 4.0
 """So many tolerances."""
 
 
-@kernel
+@callee
 def is_tangent(px: float, py: float, corners: Floats, i: int, tolerance: float) -> bool:
     """Whether the segment from p could continue straight past reflex vertex i: its neighbours are on one side.
 

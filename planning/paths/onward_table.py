@@ -14,7 +14,7 @@ import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.triangulation import Triangulation
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.paths.corner_paths import CornerPaths, find_paths_from
 from planning.paths.legs import find_legs
 
@@ -28,7 +28,7 @@ OnwardTable: TypeAlias = tuple[Floats, Ints, Ints, Floats, Floats, Bools]
 """
 
 
-@kernel
+@callee
 def find_onward_legs(
     x: float, y: float, table: OnwardTable, triangles: Triangulation, paths: CornerPaths
 ) -> tuple[Ints, Floats]:

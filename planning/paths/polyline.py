@@ -9,7 +9,7 @@ import numpy as np
 from numpy.typing import ArrayLike
 
 from planning.arrays import Floats
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 TINY: Final = float(np.finfo(np.float64).tiny)
 """Least squared length of a piece that is divided by."""
@@ -62,7 +62,7 @@ def _pieces(points: Floats) -> Floats:
     return pieces
 
 
-@kernel
+@callee
 def _passed(points: Floats) -> Floats:
     """Length of a polyline (m, 2) up to each of its points: (m,) float, metres."""
     passed = np.zeros(len(points))

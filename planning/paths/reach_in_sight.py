@@ -31,7 +31,7 @@ from planning.environment.line_of_sight import points_see
 from planning.environment.nearby_walls import find_walls_near
 from planning.environment.triangulation import Triangulation, find_wall, point_is_free
 from planning.environment.visible_interval import sees_throughout
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.motion_plan import read_points
 
 if TYPE_CHECKING:
@@ -152,7 +152,7 @@ def _find_windows(
     return found[:n].copy()
 
 
-@kernel
+@callee
 def _follow_ray(x: float, y: float, ux: float, uy: float, triangles: Triangulation) -> Floats:
     """Pieces (n, 2, 2) of a ray from a point in a unit direction that are no walls, until it leaves free space."""
     corners, grid, tolerance = triangles[0], triangles[3], triangles[4]
@@ -176,11 +176,15 @@ def _follow_ray(x: float, y: float, ux: float, uy: float, triangles: Triangulati
                 cuts[n] = at
                 n += 1
     cuts[n] = end
-    ordered = np.sort(cuts[: n + 1])
+    for last in range(1, n + 1):  # there are few cuts, and np.sort takes a second to compile
+        k = last
+        while k > 0 and cuts[k - 1] > cuts[k]:
+            cuts[k - 1], cuts[k] = cuts[k], cuts[k - 1]
+            k -= 1
     pieces = np.empty((n, 2, 2))
     count = 0
     for k in range(n):
-        start, stop = ordered[k], min(end, ordered[k + 1])
+        start, stop = cuts[k], min(end, cuts[k + 1])
         if stop - start <= tolerance:
             continue
         if stop == np.inf:
@@ -197,7 +201,7 @@ def _follow_ray(x: float, y: float, ux: float, uy: float, triangles: Triangulati
     return pieces[:count]
 
 
-@kernel
+@callee
 def _find_foot(x: float, y: float, segment: Floats) -> tuple[float, float]:
     """The point of a segment (2, 2) nearest to a given point."""
     ax, ay = segment[0]
@@ -207,7 +211,7 @@ def _find_foot(x: float, y: float, segment: Floats) -> tuple[float, float]:
     return ax + share * ux, ay + share * uy
 
 
-@kernel
+@callee
 def _cross(one: Floats, other: Floats) -> bool:
     """Whether two segments (2, 2) cross. Touching ones need not count, as their distance is 0 anyway."""
     sides = np.empty(4)
@@ -218,7 +222,7 @@ def _cross(one: Floats, other: Floats) -> bool:
     return bool(sides[0] * sides[1] < 0.0 and sides[2] * sides[3] < 0.0)
 
 
-@kernel
+@callee
 def _measure_straight(borders: Floats, windows: Floats, triangles: Triangulation) -> float:
     """Shortest straight way, metres, from segments (b, 2, 2) to others (n, 2, 2); inf if walls block all."""
     best = np.inf
@@ -235,7 +239,7 @@ def _measure_straight(borders: Floats, windows: Floats, triangles: Triangulation
     return best
 
 
-@kernel
+@callee
 def _drop_far(bends: Floats, borders: Floats, way: float) -> Floats:
     """The bends (n, 2) without most of those that are farther from all borders (b, 2, 2) than a way is long, metres."""
     X, Y = borders[0, 0]

@@ -14,7 +14,7 @@ import numpy as np
 from planning.arrays import Floats, Int32s, Ints
 from planning.environment.expansion import enter, find_doors, grow, grow_views
 from planning.environment.triangulation import Triangulation
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.paths.legs import Legs, is_tangent
 
 _MOST: Final = 200
@@ -63,7 +63,7 @@ def find_tangents(corners: Floats, numbers: Int32s, triangles: Triangulation) ->
     return (starts, ends[:n].copy(), spans[:n].copy()), _sort_by_triangle(entries, entries_of, len(latest))
 
 
-@kernel
+@callee
 def _look_past(i: int, corners: Floats, triangles: Triangulation, latest: Int32s) -> tuple[Ints, Int32s]:
     """What reflex vertex i sees where paths can bend around it, and perhaps some more.
 
@@ -124,7 +124,7 @@ def _look_past(i: int, corners: Floats, triangles: Triangulation, latest: Int32s
     return seen[:n], passed[:m]
 
 
-@kernel
+@callee
 def _sort_by_triangle(entries: Int32s, starts: Ints, number: int) -> Int32s:
     """From the triangles of each vertex, entries ``starts[i]`` to ``starts[i + 1]``, the lists of so many triangles."""
     places = np.zeros(number + 1, np.int64)

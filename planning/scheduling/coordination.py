@@ -26,7 +26,7 @@ import numpy as np
 from numpy.typing import ArrayLike
 
 from planning.arrays import Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 _MARGIN: Final = 1e-12
 """Enlargement of the separation, relative to the lengths that it is compared with."""
@@ -113,7 +113,7 @@ def _read_path(path: ArrayLike) -> Floats:
     return np.repeat(points, 2, axis=0) if len(points) == 1 else points
 
 
-@kernel
+@callee
 def _clip_to_disc(dx: float, dy: float, vx: float, vy: float, reach: float) -> tuple[float, float]:
     """First and last κ at which d + κ v is within ``reach`` of the origin; none if first > last."""
     length = math.hypot(vx, vy)
@@ -128,7 +128,7 @@ def _clip_to_disc(dx: float, dy: float, vx: float, vy: float, reach: float) -> t
     return (before - half) / length, (before + half) / length
 
 
-@kernel
+@callee
 def _clip_to_strip(c: float, s: float, least: float, greatest: float) -> tuple[float, float]:
     """First and last κ at which c + κ s is between ``least`` and ``greatest``; none if first > last."""
     if s == 0.0:
@@ -137,7 +137,7 @@ def _clip_to_strip(c: float, s: float, least: float, greatest: float) -> tuple[f
     return (first, last) if s > 0.0 else (last, first)
 
 
-@kernel
+@callee
 def _clip_to_stadium(
     dx: float, dy: float, vx: float, vy: float, wx: float, wy: float, reach: float, margin: float
 ) -> tuple[float, float]:
@@ -190,7 +190,7 @@ def _bound_pairs(segments_i: Floats, segments_j: Floats, separation: float) -> F
     return boxes
 
 
-@kernel
+@callee
 def _measure(path: Floats) -> Floats:
     """Metres of path up to each of its points: (m,)."""
     covered = np.zeros(path.shape[0])

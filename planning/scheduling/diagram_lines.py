@@ -12,13 +12,13 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import callee
 
 _AT_ONCE: Final = 1e-12
 """Robots reach limits together if the difference is at most this share of a line."""
 
 
-@kernel
+@callee
 def admits(elements: Ints, sizes: Ints, starts: Ints, blocked: Bools, seen: Bools, joined: Bools, part: Ints) -> bool:
     """Whether a combination of elements (k,) is allowed; ``part`` (k,) is scratch."""
     k = elements.shape[0]
@@ -46,7 +46,7 @@ def admits(elements: Ints, sizes: Ints, starts: Ints, blocked: Bools, seen: Bool
     return True
 
 
-@kernel
+@callee
 def line_is_free(
     a: Ints, b: Ints, limits: Floats, firsts: Ints, sizes: Ints, starts: Ints, blocked: Bools, seen: Bools,
     joined: Bools, elements: Ints, part: Ints,
@@ -76,14 +76,14 @@ def line_is_free(
                 elements[i] += 2 * way[i]
 
 
-@kernel
+@callee
 def _share(i: int, start: int, end: int, element: int, limits: Floats, firsts: Ints) -> float:
     """Place of an even element's limit on robot i's way from one limit to another, 0 to 1."""
     first = limits[firsts[i] + start]
     return float((limits[firsts[i] + element // 2] - first) / (limits[firsts[i] + end] - first))
 
 
-@kernel
+@callee
 def span(a: Ints, b: Ints, limits: Floats, firsts: Ints, pace: Floats) -> float:
     """Seconds that the slowest robot needs from its limit in ``a`` (k,) to that in ``b``."""
     longest = 0.0
@@ -92,7 +92,7 @@ def span(a: Ints, b: Ints, limits: Floats, firsts: Ints, pace: Floats) -> float:
     return longest
 
 
-@kernel
+@callee
 def measure_left(a: Ints, limits: Floats, firsts: Ints, pace: Floats) -> float:
     """Sum of all robots' remaining seconds from their limits in ``a`` (k,)."""
     total = 0.0

@@ -20,7 +20,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bytes, Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.scheduling.pair_conflicts import find_cluster, find_last_ahead, find_last_conflicts, move_freely
 from planning.scheduling.pair_prospects import OPEN, mark_prospects
 from planning.scheduling.pair_tables import PairTables
@@ -116,7 +116,7 @@ def _sum_up(durations: Floats) -> Floats:
     return remaining
 
 
-@kernel
+@callee
 def _rank(state: Ints, last: Ints, remaining: Floats, ranked: Ints) -> int:
     """Write the members that are not at their goals, longest remaining time first; return their number."""
     count = 0
@@ -171,7 +171,7 @@ def _go_together(
     return states[: n + 1].copy()
 
 
-@kernel
+@callee
 def _find_slot(state: Ints, known: Ints, slots: Ints) -> int:
     """Slot of a state, or the free slot for it, in a hash table; ``slots`` holds rows of ``known``, −1 if empty."""
     h = np.uint64(1469598103934665603)

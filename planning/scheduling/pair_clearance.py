@@ -12,11 +12,11 @@ import math
 import numpy as np
 
 from planning.arrays import Bytes, Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.scheduling.path_elements import divide_block
 
 
-@kernel
+@callee
 def _to_segment(x: float, y: float, a: Floats, b: Floats) -> float:
     """Distance of a point from a segment."""
     wx, wy = b[0] - a[0], b[1] - a[1]
@@ -25,7 +25,7 @@ def _to_segment(x: float, y: float, a: Floats, b: Floats) -> float:
     return math.hypot(a[0] + share * wx - x, a[1] + share * wy - y)
 
 
-@kernel
+@callee
 def _side(a: Floats, b: Floats, p: Floats) -> float:
     return float((b[0] - a[0]) * (p[1] - a[1]) - (b[1] - a[1]) * (p[0] - a[0]))
 
@@ -41,7 +41,7 @@ def segment_distance(a: Floats, b: Floats, c: Floats, d: Floats) -> float:
     )
 
 
-@kernel
+@callee
 def _farthest(a: Floats, b: Floats, c: Floats, d: Floats) -> float:
     return max(
         max(math.hypot(c[0] - a[0], c[1] - a[1]), math.hypot(d[0] - a[0], d[1] - a[1])),

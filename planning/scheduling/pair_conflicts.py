@@ -10,7 +10,7 @@ from __future__ import annotations
 import numpy as np
 
 from planning.arrays import Bytes, Ints
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.scheduling.pair_tables import APART, SEES
 
 
@@ -40,7 +40,7 @@ def find_last_conflicts(bits: Bytes, starts: Ints, sizes: Ints, last: Ints) -> I
     return found
 
 
-@kernel
+@callee
 def find_last_ahead(conflicts: Ints) -> Ints:
     """The same for all pieces of i from a node on: (k, k, most nodes) int."""
     ahead = conflicts.copy()
@@ -49,7 +49,7 @@ def find_last_ahead(conflicts: Ints) -> Ints:
     return ahead
 
 
-@kernel
+@callee
 def move_freely(conflicts: Ints, state: Ints, last: Ints, moved: Ints) -> bool:
     """Advance every member whose next piece has no remaining conflict by one piece; return whether any advances.
 
@@ -67,7 +67,7 @@ def move_freely(conflicts: Ints, state: Ints, last: Ints, moved: Ints) -> bool:
     return any_moves
 
 
-@kernel
+@callee
 def find_cluster(ahead: Ints, state: Ints, member: int) -> int:
     """The group of a given member, as bits: members with direct or indirect conflicts on their remaining ways."""
     cluster = 1 << member

@@ -15,7 +15,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bytes, Ints
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.scheduling.pair_tables import APART, SEES
 
 OPEN: Final = 4
@@ -40,7 +40,7 @@ def find_seen(bits: Bytes, starts: Ints, sizes: Ints) -> Ints:
     return seen
 
 
-@kernel
+@callee
 def _spread(reached: int, whole: Ints, among: int) -> int:
     """Members of the set ``among`` that are joined to ``reached`` within the set; ``whole`` (k,): who can see whom."""
     fresh = reached
@@ -54,7 +54,7 @@ def _spread(reached: int, whole: Ints, among: int) -> int:
     return reached
 
 
-@kernel
+@callee
 def _join_all(seen: Ints) -> Ints:
     """The members that each member can see from anywhere, (k,)."""
     whole = np.zeros(seen.shape[0], np.int64)
@@ -64,7 +64,7 @@ def _join_all(seen: Ints) -> Ints:
     return whole
 
 
-@kernel
+@callee
 def _may_be_joined(linked: bool, one: int, other: int, joined: int) -> bool:
     """Whether the set ``joined`` may be in one component, given what two members reach and whether they are linked."""
     if linked or one & other:
@@ -136,7 +136,7 @@ def mark_prospects(bits: Bytes, starts: Ints, sizes: Ints, last: Ints, joined: i
     return closed[:found].copy()
 
 
-@kernel
+@callee
 def _is_open(bits: Bytes, start: int, sizes: Ints, i: int, j: int, reach: Ints, joined: int) -> bool:
     """Whether two members never constrain each other: never near, and joined through others wherever they are."""
     for side, member in enumerate((i, j)):
@@ -146,7 +146,7 @@ def _is_open(bits: Bytes, start: int, sizes: Ints, i: int, j: int, reach: Ints, 
     return bool(np.all(bits[start : start + sizes[i] * sizes[j]] & APART))
 
 
-@kernel
+@callee
 def _leads_on(
     bits: Bytes, start: int, width: int, a: int, b: int, last_a: int, last_b: int, reach: Ints, joined: int,
     required: bool,
@@ -169,7 +169,7 @@ def _leads_on(
     )
 
 
-@kernel
+@callee
 def _is_free(bits: Bytes, start: int, width: int, e: int, f: int, reach: Ints, joined: int, required: bool) -> bool:
     """Whether two members may be on elements e and f, if only these two matter."""
     pair = bits[start + e * width + f]

@@ -21,7 +21,7 @@ from planning.arrays import Bytes, Floats, Ints
 from planning.environment.line_of_sight import points_see
 from planning.environment.nearby_walls import find_walls_near
 from planning.environment.triangulation import Triangulation
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.scheduling.path_elements import divide_block
 
 _KEEPS_OUT: Final = 0
@@ -30,7 +30,7 @@ _ENTERS: Final = 2
 _PARTS: Final = 3
 
 
-@kernel
+@callee
 def _overlap(hull: Floats, ux: float, uy: float, ax: float, ay: float, bx: float, by: float) -> float:
     """Overlap of a wall and four points along an axis, in units of the axis vector's length."""
     a, b = ax * ux + ay * uy, bx * ux + by * uy
@@ -42,7 +42,7 @@ def _overlap(hull: Floats, ux: float, uy: float, ax: float, ay: float, bx: float
     return min(high - least, greatest - low)
 
 
-@kernel
+@callee
 def _judge_wall(hull: Floats, ax: float, ay: float, bx: float, by: float, tolerance: float) -> int:
     """What a wall does to all sight lines between the segments 0–1 and 2–3 of a hull (4, 2)."""
     wx, wy = bx - ax, by - ay
@@ -88,7 +88,7 @@ def _judge_wall(hull: Floats, ax: float, ay: float, bx: float, by: float, tolera
     return _ENTERS
 
 
-@kernel
+@callee
 def _judge_walls(hull: Floats, corners: Floats, tolerance: float, order: Ints, count: int) -> tuple[int, int]:
     """The worst verdict on the first ``count`` walls in ``order``; number of those that enter, moved to its front."""
     left, right = hull[0, 0], hull[0, 0]
@@ -115,7 +115,7 @@ def _judge_walls(hull: Floats, corners: Floats, tolerance: float, order: Ints, c
     return worst, kept
 
 
-@kernel
+@callee
 def _lines_are_free(hull: Floats, triangles: Triangulation) -> bool:
     for k in range(2):
         for m in range(2, 4):

@@ -14,7 +14,7 @@ from collections.abc import Sequence
 import numpy as np
 
 from planning.arrays import Bytes, Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.motion_plan import TimedPath
 from planning.scheduling.pair_tables import APART, SEES, PairTables
 from planning.scheduling.path_elements import PathElements
@@ -66,7 +66,7 @@ def _count_faults(bits: Bytes, starts: Ints, sizes: Ints) -> Ints:
     return faults
 
 
-@kernel
+@callee
 def _sum_faults(faults: Ints, start: int, width: int, a: int, b: int, c: int, d: int, kind: int) -> int:
     """Number of faults among elements a to b of one member and c to d of another."""
     total = int(faults[start + b * width + d, kind])
@@ -79,7 +79,7 @@ def _sum_faults(faults: Ints, start: int, width: int, a: int, b: int, c: int, d:
     return total
 
 
-@kernel
+@callee
 def _box_is_free(
     low: Ints, high: Ints, faults: Ints, starts: Ints, sizes: Ints, joined: int, links: Ints, adjacent: Ints
 ) -> bool:

@@ -11,7 +11,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from planning.arrays import Bytes, Ints
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.scheduling.pair_prospects import OPEN
 from planning.scheduling.pair_tables import APART, SEES
 
@@ -43,7 +43,7 @@ def is_joined(adjacent: Ints, joined: int) -> bool:
     return True
 
 
-@kernel
+@callee
 def _is_connected(adjacent: Ints, joined: int, links: Ints) -> bool:
     for i in range(links.shape[0]):
         if links[i] & ~adjacent[i]:
@@ -51,7 +51,7 @@ def _is_connected(adjacent: Ints, joined: int, links: Ints) -> bool:
     return is_joined(adjacent, joined)
 
 
-@kernel
+@callee
 def _look(bits: Bytes, starts: Ints, sizes: Ints, elements: Ints, state: Ints, i: int) -> int:
     """The members that member i sees, as bits, with all members on these elements.
 
@@ -68,7 +68,7 @@ def _look(bits: Bytes, starts: Ints, sizes: Ints, elements: Ints, state: Ints, i
     return seen
 
 
-@kernel
+@callee
 def stand(
     bits: Bytes, starts: Ints, sizes: Ints, state: Ints, joined: int, links: Ints, elements: Ints, adjacent: Ints
 ) -> bool:
@@ -82,7 +82,7 @@ def stand(
     return apart and _is_connected(adjacent, joined, links)
 
 
-@kernel
+@callee
 def add_mover(
     bits: Bytes, starts: Ints, sizes: Ints, i: int, joined: int, links: Ints, elements: Ints, state: Ints,
     adjacent: Ints, trial: Ints,

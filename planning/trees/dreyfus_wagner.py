@@ -19,7 +19,7 @@ from __future__ import annotations
 import numpy as np
 
 from planning.arrays import Floats
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.trees.approximate_steiner import takahashi_matsuyama
 from planning.trees.distance_network import DistanceNetwork, Nodes, lower
 from planning.trees.shortest_paths import NO_PREDECESSOR
@@ -112,13 +112,13 @@ def _solve(
                 costs[X, v] = np.inf
 
 
-@kernel
+@callee
 def _join(one: Floats, other: Floats, both: Floats) -> None:
     for v in range(len(both)):
         both[v] = min(both[v], one[v] + other[v])
 
 
-@kernel
+@callee
 def _limit(distances: Floats, walks: Floats, most: float, limits: Floats) -> None:
     """Greatest useful cost of a subtree in each placement: ``most`` less half a tour through the other terminals."""
     limits[:] = np.inf

@@ -25,7 +25,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Floats, Int32s
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 BLOCK: Final = 32
 """Nodes per block: 32 rows of some hundred floats stay in the second-level cache."""
@@ -77,7 +77,7 @@ def find_predecessors(distances: Floats, via: Int32s) -> Int32s:
     return predecessors
 
 
-@kernel
+@callee
 def _read_rows(distances: Floats, via: Int32s, start: int, end: int) -> tuple[Floats, Int32s]:
     """Complete rows ``start`` to ``end`` of both tables, whose entries are up to date only for j ≤ i."""
     n = len(distances)
@@ -88,7 +88,7 @@ def _read_rows(distances: Floats, via: Int32s, start: int, end: int) -> tuple[Fl
     return rows, rows_via
 
 
-@kernel
+@callee
 def _close_rows(rows: Floats, rows_via: Int32s, start: int) -> None:
     """Steps 1 and 2 for the nodes from ``start`` on, one per row."""
     end = start + len(rows)
@@ -101,7 +101,7 @@ def _close_rows(rows: Floats, rows_via: Int32s, start: int) -> None:
         _relax(rows[i], rows_via[i], 0, rows.shape[1], before[i, start:end], before, start)
 
 
-@kernel
+@callee
 def _relax(distances: Floats, via: Int32s, low: int, high: int, offsets: Floats, rows: Floats, first: int) -> None:
     """distances[j] = min over k of offsets[k] + rows[k, j], for j from low to high; row k is that of node first + k.
 

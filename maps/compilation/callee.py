@@ -1,0 +1,66 @@
+"""A kernel that only other kernels call: intermediate code alone, with no entry for Python and no machine code.
+
+numba copies the intermediate code of a callee into each caller. It also gives the callee a wrapper that unpacks Python's
+arguments, and machine code of its own. Most kernels are called only by kernels, so both would be made for nothing.
+"""
+
+from __future__ import annotations
+
+from typing import Any, NoReturn
+
+import llvmlite.binding
+from numba import jit
+from numba.core import types
+from numba.core.codegen import JITCodeLibrary
+from numba.core.compiler import Compiler
+from numba.core.registry import CPUDispatcher
+from numba.core.target_extension import CPU, jit_registry
+
+_ENVIRONMENT = "_ZN08NumbaEnv"
+"""Begins the names of the variables in which numba notes the Python module of each compiled function."""
+
+
+class Callee(CPUDispatcher):  # type: ignore[misc]
+    """Compiles a function for the kernels that call it."""
+
+    def __init__(self, function: Any) -> None:
+        options = {"nopython": True, "no_cpython_wrapper": True, "no_cfunc_wrapper": True}
+        super().__init__(function, targetoptions=options, pipeline_class=_CalleeCompiler)
+
+    def __call__(self, *_: Any, **__: Any) -> NoReturn:
+        raise TypeError(f"only kernels can call {self.py_func.__name__}: mark it with @kernel instead of @callee")
+
+    def get_call_template(self, args: Any, kws: Any) -> Any:
+        """Compile for the types of a call. A constant counts as any number, or each would get a version of its own."""
+        return super().get_call_template(tuple(map(types.unliteral, args)), kws)
+
+
+def treat_numpy_as_callees() -> None:
+    """Make no machine code for numba's own functions either, such as ``np.zeros``. It holds for this whole process."""
+
+    def decorate(**options: Any) -> Any:
+        if options.get("no_cpython_wrapper"):
+            options |= {"no_cfunc_wrapper": True, "pipeline_class": _CalleeCompiler}
+        return jit(**options)
+
+    del jit_registry[CPU]  # the registry refuses to overwrite
+    jit_registry[CPU] = decorate
+
+
+class _CalleeCompiler(Compiler):  # type: ignore[misc]
+    def compile_extra(self, function: Any) -> Any:
+        self.state.library = _CalleeLibrary(self.state.targetctx.codegen(), function.__qualname__)
+        self.state.library.enable_object_caching()
+        return super().compile_extra(function)
+
+
+class _CalleeLibrary(JITCodeLibrary):  # type: ignore[misc]
+    def _finalize_final_module(self) -> None:
+        """Keep the code for callers, and translate only the variables that numba sets."""
+        self._finalize_dynamic_globals()
+        self._finalized = True
+        code = self._get_module_for_linking()
+        variables = [str(variable) for variable in code.global_variables if variable.name.startswith(_ENVIRONMENT)]
+        self._final_module = llvmlite.binding.parse_assembly("\n".join(variables))
+        self._final_module.triple, self._final_module.data_layout = code.triple, code.data_layout
+        super()._finalize_final_module()
