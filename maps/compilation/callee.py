@@ -1,7 +1,7 @@
 """A kernel that only other kernels call: intermediate code alone, with no entry for Python and no machine code.
 
-numba copies the intermediate code of a callee into each caller. It also gives the callee a wrapper that unpacks Python's
-arguments, and machine code of its own. Most kernels are called only by kernels, so both would be made for nothing.
+numba copies the intermediate code of a callee into each caller. It also gives the callee a wrapper that unpacks
+Python's arguments, and machine code of its own. Most kernels are called only by kernels, and need neither.
 """
 
 from __future__ import annotations
@@ -10,11 +10,11 @@ from typing import Any, NoReturn
 
 import llvmlite.binding
 from numba import jit
-from numba.core import types
 from numba.core.codegen import JITCodeLibrary
 from numba.core.compiler import Compiler
 from numba.core.registry import CPUDispatcher
 from numba.core.target_extension import CPU, jit_registry
+from numba.core.types.misc import unliteral
 
 _ENVIRONMENT = "_ZN08NumbaEnv"
 """Begins the names of the variables in which numba notes the Python module of each compiled function."""
@@ -28,11 +28,12 @@ class Callee(CPUDispatcher):  # type: ignore[misc]
         super().__init__(function, targetoptions=options, pipeline_class=_CalleeCompiler)
 
     def __call__(self, *_: Any, **__: Any) -> NoReturn:
+        """Refuse a call from Python, for which there is no machine code."""
         raise TypeError(f"only kernels can call {self.py_func.__name__}: mark it with @kernel instead of @callee")
 
     def get_call_template(self, args: Any, kws: Any) -> Any:
         """Compile for the types of a call. A constant counts as any number, or each would get a version of its own."""
-        return super().get_call_template(tuple(map(types.unliteral, args)), kws)
+        return super().get_call_template(tuple(map(unliteral, args)), kws)
 
 
 def treat_numpy_as_callees() -> None:

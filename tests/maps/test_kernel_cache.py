@@ -15,6 +15,7 @@ import pytest
 
 from maps.compilation import kernel_cache
 from maps.compilation.digest import digest_function
+from maps.compilation.kernel import callee
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -148,6 +149,24 @@ def test_a_damaged_kernel_is_compiled_again(package: Path, tmp_path: Path, forks
         assert forks.use(package, tmp_path / "cache") == ["9.0", "outer"]
     assert files[1].read_bytes() != damaged
     assert forks.use(package, tmp_path / "cache") == ["9.0"]
+
+
+def test_a_callee_is_compiled_once_for_all_constants_and_callers(package: Path, tmp_path: Path, forks: Forks) -> None:
+    inner, outer = package / "inner.py", package / "outer.py"
+    inner.write_text(inner.read_text().replace("import kernel", "import callee").replace("@kernel", "@callee"))
+    outer.write_text(outer.read_text().replace("inner(x)", "inner(1) * inner(2)"))
+    assert forks.use(package, tmp_path / "cache") == ["13.0", "outer", "inner"]
+    outer.write_text(outer.read_text().replace("inner(2)", "inner(3)"))
+    assert forks.use(package, tmp_path / "cache") == ["17.0", "outer"]
+    assert forks.use(package, tmp_path / "cache") == ["17.0"]
+
+
+def test_python_cannot_call_a_callee() -> None:
+    def double(x: float) -> float:
+        return 2.0 * x
+
+    with pytest.raises(TypeError, match="only kernels can call double"):
+        callee(double)(1.0)
 
 
 def test_kernels_work_where_none_can_be_kept(package: Path, tmp_path: Path, forks: Forks) -> None:
