@@ -82,6 +82,10 @@ def parts_for(
     return [part for part, is_needed in needed.items() if is_needed]
 
 
+DEMO_PARTS: Final = parts_for("points", announces=False, own_policy=True, scans=True)
+"""These are compiled during the installation, and in one go: each new process compiles numba's own functions again."""
+
+
 def warm_up(announce: Callable[[str], None] = lambda _: None, parts: Sequence[str] = ()) -> bool:
     """Compile the kernels of some parts unless that has been done.
 
@@ -316,5 +320,4 @@ def _digest(part: str) -> str:
 
 
 if __name__ == "__main__":
-    # All that the demo needs, in one go: processes that start anew compile numba's own functions again.
-    warm_up(lambda text: print(text, flush=True), parts_for("points", announces=False, own_policy=True, scans=True))
+    warm_up(lambda text: print(text, flush=True), DEMO_PARTS)

@@ -45,6 +45,7 @@ def find_ways() -> None:
     rooms = _rooms()
     geodesics = GeodesicMap(rooms.inflated(0.2))
     geodesics.path(POINTS[0], POINTS[1])
+    geodesics.length(POINTS[0], POINTS[1])
     geodesics.lengths(POINTS[0], POINTS[1:])
     geodesics.nearest((-1.0, -1.0))
     graph = PlacementGraph.from_points(rooms, 0.2, 2.0)

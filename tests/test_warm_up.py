@@ -12,6 +12,7 @@ import numba
 import pytest
 
 import launcher.kernels
+from launcher.scenario_file.preparation import kernel_parts, prepare
 from tests.places import ROOT
 
 COUNT = """
@@ -218,16 +219,37 @@ from launcher.simulation import simulate
 from maps.compilation.kernel_cache import observers
 from tests.agents.policies.foresight.test_foresight import BENDS, MISSION
 
-kernels.load(kernels.parts_for("points", announces={announces}))
+kernels.load(kernels.parts_for("points", announces={announces}, own_policy=True, stages={motion!r} == "stages"))
 observers.append(print)
-simulate(structs.replace(MISSION, announces={announces}), BENDS, duration_s={duration_s})
+simulate(structs.replace(MISSION, announces={announces}, motion={motion!r}), BENDS, duration_s={duration_s})
 {announces} or _tight_set().contains(TARGET)  # asked only when the filter of the common error is vague
 """
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("announces", "duration_s"), [(False, 7.0), (True, 4.0)])
-def test_a_mission_needs_no_kernel_besides_those_of_its_parts(announces: bool, duration_s: float) -> None:
+@pytest.mark.parametrize(
+    ("announces", "motion", "duration_s"), [(False, "steering", 7.0), (True, "steering", 4.0), (False, "stages", 7.0)]
+)
+def test_a_mission_needs_no_kernel_besides_those_of_its_parts(announces: bool, motion: str, duration_s: float) -> None:
     """All peers would compile it at the same moment, and be silent meanwhile."""
-    command = [sys.executable, "-c", MISSION_AFTER_ITS_PARTS.format(announces=announces, duration_s=duration_s)]
+    code = MISSION_AFTER_ITS_PARTS.format(announces=announces, motion=motion, duration_s=duration_s)
+    command = [sys.executable, "-c", code]
     assert subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout == ""
+
+
+@pytest.mark.long
+def test_the_demo_waits_for_no_kernel_of_the_thesis() -> None:
+    code = f"""{COUNT}
+from launcher import kernels
+kernels.load(kernels.DEMO_PARTS)
+print(*(module.split(".")[1] for module, _, _ in compiled("planning.")))
+"""
+    done = subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, text=True, check=True)
+    rooms = set(done.stdout.split())
+    assert "steering" in rooms
+    assert not rooms & {"scheduling", "motion", "certificate", "trees", "cells"}
+
+
+def test_the_installation_compiles_exactly_what_the_demo_needs() -> None:
+    mission = prepare(ROOT / "launcher" / "scenarios" / "rescue.toml", lambda _: None).mission
+    assert kernel_parts(mission) == launcher.kernels.DEMO_PARTS
