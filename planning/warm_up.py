@@ -159,6 +159,10 @@ def roll_out_motions() -> None:
     costs.measure_nearness(tracks, others, ones, np.ones((1, rollouts.MOMENTS)))
     costs.measure_breaks(tracks, ones, others, others, ones, ones, links, links, links, 1, 1)
     costs.measure_facing(tracks, ways, 1)
+    costs.measure_driving(tracks, 1.0, 1.0)
+    costs.find_entries(tracks, 1, np.ones((1, 3)))
+    rollouts.measure_rollout(tracks[0], 0.0, 0.0, 1, 1)
+    rollouts.shift_intention(POINTS, 0.0, 1.0)
 
 
 def stop_in_time() -> None:
@@ -171,7 +175,7 @@ def stop_in_time() -> None:
     rollouts.advance(STANDING, 1.0, 0.0, 0.1, WHEELS)
     stopping.stop_along(POINTS[None].copy(), (0.0, 0.0), 3.0, speeds, 0.1, 0.2)
     stops = stopping.stop_on_wheels(STANDING, WHEELS, speeds, np.zeros(1), 0.1, 0.2)
-    stopping.stay_within(stops, capsules, 0.2)
+    stopping.find_fastest(stopping.stay_within(stops, capsules, 0.2), speeds, stops, 0.0)
     stopping.keep_clear(stops, capsules, 0.0, 0.0)
     stopping.give_way(stops, np.ones((1, 7)))
     find_blind_corners(1.0, 1.0, 3.0, list_corners(_rooms()), _rooms().triangles)

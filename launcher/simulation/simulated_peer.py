@@ -388,7 +388,7 @@ class SimulatedPeer:
 
 
 def draw_phases_s(mission: Mission) -> dict[str, float]:
-    """When each peer starts. Control loops of real processes are out of phase, and here the seed decides by how much."""
+    """When each peer starts. Control loops of real processes are out of phase, and the seed decides by how much."""
     names = [entry.name for entry in mission.processes]
     phases_s = np.random.default_rng([mission.seed, len(names)]).uniform(0.0, 1.0 / mission.control_hz, len(names))
     return dict(zip(names, phases_s.tolist(), strict=True))

@@ -13,7 +13,7 @@ import numpy as np
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.line_of_sight import points_see, sees_from
 from planning.environment.triangulation import Triangulation, find_triangle
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.links.link_kernels import LinkTables, linked_from, locate
 from planning.paths.corner_paths import CornerPaths
 from planning.paths.geodesic import find_path
@@ -120,7 +120,7 @@ def drive_apart(members: Floats, links: LinkTables) -> Bools:
     return apart
 
 
-@kernel
+@callee
 def _find_groups(members: Floats, t: int, links: LinkTables) -> Ints:
     """For each member (k,), the first one that links join it to at a moment."""
     group = np.arange(len(members))

@@ -12,7 +12,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.links.link_kernels import LinkTables, linked_from, locate
 from planning.steering.rollouts import MOMENTS, STEP_S, STEPS, STEPS_PER_MOMENT
 from planning.steering.window import Grid, interpolate, look_up_way
@@ -101,7 +101,7 @@ def measure_nearness(tracks: Floats, others: Floats, wanted_m: Floats, weights: 
     return lacks
 
 
-@kernel
+@callee
 def _find_groups(members: Floats, k: int, links: LinkTables) -> Ints:
     """For each member, the first member that it is joined to at a moment."""
     groups = np.arange(len(members))

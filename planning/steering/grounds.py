@@ -11,7 +11,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Floats
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.steering.segments import distance_to_capsules, distance_to_segment, gaps_to_capsules
 
 LEEWAY_M: Final = 0.15
@@ -52,7 +52,7 @@ def grant_claim(claim: Floats, radius_m: float, taken: Floats, bounds: Floats) -
     return granted
 
 
-@kernel
+@callee
 def _widen(
     ax: float, ay: float, bx: float, by: float, radius_m: float, taken: Floats, at_start: Floats, bounds: Floats
 ) -> tuple[float, float, float, float, float]:
@@ -81,7 +81,7 @@ def _widen(
     return ax, ay, bx, by, math.floor(1e3 * (radius_m + leeway_m)) / 1e3 if leeway_m >= THINNEST_M else -1.0
 
 
-@kernel
+@callee
 def _away_from(capsule: Floats, x: float, y: float) -> tuple[float, float]:
     """The unit vector from the nearest point of a capsule's axis to a position; zero on the axis."""
     u, v, x, y = capsule[2] - capsule[0], capsule[3] - capsule[1], x - capsule[0], y - capsule[1]

@@ -13,7 +13,7 @@ from typing import Final, TypeAlias
 import numpy as np
 
 from planning.arrays import Floats
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 from planning.steering.window import Grid, interpolate, look_up_way
 
 Dynamics: TypeAlias = tuple[float, float, float, float, float, float]
@@ -106,7 +106,7 @@ def sample_aims(state: BodyState, dynamics: Dynamics, kept: Floats, ways: Grid, 
     return aims
 
 
-@kernel
+@callee
 def _is_in_sight(clearances: Grid, x: float, y: float, u: float, v: float, length_m: float) -> bool:
     """Whether no wall lies on the segment from (x, y) along the unit vector (u, v)."""
     values, x0, y0, cell_m = clearances
@@ -119,7 +119,7 @@ def _is_in_sight(clearances: Grid, x: float, y: float, u: float, v: float, lengt
     return True
 
 
-@kernel
+@callee
 def _pace_behind(
     x: float, y: float, heading: float, persons: Floats, step: int, dynamics: Dynamics, clearances: Grid
 ) -> float:
@@ -189,9 +189,8 @@ def roll_out(
             off -= 2.0 * math.pi * math.floor((off + math.pi) / (2.0 * math.pi))
             turning = 0.0 if is_nimble else max(-dynamics[3], min(dynamics[3], TURN_SHARE * off / period_s))
             speed *= 1.0 if is_nimble else max(0.0, 1.0 - 0.45 * off * off)
-            if (
-                not is_nimble and speed != 0.0 and abs(off) > 0.05
-            ):  # as the limit of the walls would, it brakes for a wall straight ahead, and turns on
+            if not is_nimble and speed != 0.0 and abs(off) > 0.05:
+                # As the limit of the walls would, it brakes for a wall straight ahead, and turns on.
                 ahead_m = math.copysign(0.05 + 0.5 * now[3] ** 2 / dynamics[2], speed) + STEP_S * now[3]
                 course = now[2] + 0.5 * STEP_S * now[4] * abs(now[3])
                 ahead = interpolate(
@@ -217,7 +216,7 @@ def roll_out(
     return tracks, commands, crashes
 
 
-@kernel
+@callee
 def _pursue(route: Floats, nearest: int, x: float, y: float, ahead_m: float) -> tuple[int, float, float]:
     """The route's nearest point from an earlier one on, the heading to a point farther on, and the way left."""
     least = (route[nearest, 0] - x) ** 2 + (route[nearest, 1] - y) ** 2

@@ -16,7 +16,8 @@ from tests.figures.scenarios import STARTS, field_conditions
 from tests.figures.table import Size, Table, judged, percent, with_interval
 
 TITLES = (
-    "persons", "robots", "missions", "all in contact, %", "worst mission", "processor, s per s", "messages per s", "aim",
+    "persons", "robots", "missions", "all in contact, %", "worst mission", "processor, s per s", "messages per s",
+    "aim",
 )  # fmt: skip
 
 PERSON_STARTS = ((4.5, 10.5), (4.5, 11.5))
