@@ -23,7 +23,7 @@ from agents.briefing import Person, Ranging, Team
 from agents.records import Estimate, LogLine
 from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Event, Heard, Publish, Record, Woken
-from agents.sensing.latest_ranges import LATEST_S, LatestRanges, Receding, read_latest, read_receding
+from agents.sensing.latest_ranges import LATEST_S, Gap, LatestRanges, Receding, read_latest, read_least, read_receding
 from agents.sensing.radio_findings import findings
 from agents.sensing.range_batches import RangeBatches
 from agents.sensing.range_message import (
@@ -143,7 +143,7 @@ class SharedEstimate:
         self.is_wanted: Callable[[float], bool] = lambda _: True
         """Says whether the set is recorded at a time. That of a person who has left would only grow."""
         self._own: deque[TimedRange] = deque(maxlen=REPEATED)
-        self._age_s = 0.0
+        self._ages_s: deque[float] = deque(maxlen=2)
         self._newest_s = -math.inf
         self._said_s = -math.inf
         self._is_simulated = person.simulated
@@ -234,7 +234,7 @@ class SharedEstimate:
         spare = self._turns.is_spare(anchor, self.seen_by(now_s), self.radios, now_s)
         checks, self._checks = ((), self._checks) if spare else (self._checks, ())
         self._own.append(self._ranges.record(self._said_s, anchor, range_m, bound_m, checks, spare=spare))
-        self._age_s = age_s
+        self._ages_s.append(age_s)
         self._newest_s = max(self._newest_s, self._said_s)
         self._batches.note(self._name, self._said_s, now_s)
         return (Publish(Ranges(ranges=tuple(map(range_to_wire, self._own)), agent=self.agent)),)
@@ -288,11 +288,22 @@ class SharedEstimate:
         """The last range of this peer; None before the first."""
         return self._own[-1] if self._own else None
 
+    def gaps(self, now_s: float) -> tuple[Gap, ...]:
+        """What this peer's last two ranges say, one of which may be an outlier; nothing if that is of no use."""
+        last = [*self._own][-2:]
+        if len(last) < 2 or not self._sights[-1].pose_error_m or now_s - last[0].time_s > 1.5 * self._unseen_s:
+            return ()  # with exact poses the set tells as much
+        radios = self.radios
+        return tuple(
+            Gap(read_least(one, radios), one.time_s - age_s, one.time_s)
+            for one, age_s in zip(last, self._ages_s, strict=True)
+        )
+
     def receding(self, position: Point, now_s: float) -> Receding | None:  # noqa: ARG002 - ranges have their anchors
         """What this peer's last three ranges say; None unless they came in a row, and lately."""
         if len(self._own) < REPEATED or now_s - self._own[0].time_s > 2.5 * self._unseen_s:
             return None
-        return read_receding([*self._own], self._age_s, self.radios)
+        return read_receding([*self._own], self._ages_s[-1], self.radios)
 
     def seen_by(self, now_s: float) -> frozenset[str]:
         """The peers that have not asked the person in vain twice."""

@@ -20,11 +20,11 @@ def test_the_gap_has_the_radios_bound_but_no_pose_error(needs_sight, least_m):
     mission = make_mission(0, needs_sight=needs_sight)
     sight = AgentSight(CORNER, CORNER.inflated(AGENT_RADIUS_M), 0.15, mission.ranging)
     estimate = SharedEstimate(mission, "base", 0, sight)
-    assert estimate.receding((9.0, 1.0), 0.0) is None
+    assert estimate.gaps(0.0) == ()
     for step, range_m in enumerate([2.0, 2.0, 2.0, 5.0]):
         estimate.measured((9.0, 1.0), range_m, 0.1 + 0.15, 0.25 * step, 0.125)
-    assert estimate.receding((9.0, 1.0), 0.8).gap == pytest.approx((least_m, 0.625, 0.75))
-    assert estimate.receding((9.0, 1.0), 3.0) is None
+    assert estimate.gaps(0.8)[0] == pytest.approx((least_m, 0.375, 0.5))
+    assert estimate.gaps(1.5) == ()
 
 
 @pytest.mark.long
