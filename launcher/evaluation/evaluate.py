@@ -28,9 +28,10 @@ class Batch:
         duration_s: of each mission.
         known: outcomes by their state, which are not run again.
         record: takes the recording of the first mission, which is run even if it is known.
+        quick: whether the missions are quick tours. No known outcome of the other kind is taken for one.
 
     Raises:
-        ScenarioFault: a cell does not fit the map, or there is no such policy.
+        ScenarioFault: a cell does not fit the map, there is no such policy, or quick tours cannot show a cell.
     """
 
     def __init__(
@@ -43,9 +44,11 @@ class Batch:
         duration_s: float,
         known: dict[str, Outcome],
         record: Path | None = None,
+        *,
+        quick: bool = False,
     ) -> None:
         cells = [
-            prepare_cell(floor, walk, policy, size, duration_s)
+            prepare_cell(floor, walk, policy, size, duration_s, quick=quick)
             for walk, size, policy in product(walks, sizes, policies)
         ]
         missions = [(cell, seed, cell.state(seed)) for cell in cells for seed in seeds]

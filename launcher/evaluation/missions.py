@@ -29,6 +29,7 @@ from launcher.scenario_file.drivers import check_virtual
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation import simulate
+from launcher.simulation.quick_team import check_quick
 from launcher.wording import named_persons
 from maps.compilation.digest import digest
 from planning.world.world import World
@@ -57,6 +58,7 @@ class Cell:
     duration_s: float
     preparation: Preparation
     hindsight: Hindsight
+    quick: bool = False
 
     def state(self, seed: int) -> str:
         """Stands for everything that decides on a mission."""
@@ -65,7 +67,7 @@ class Cell:
             policy = _read_module(mission.policy.policy.partition(":")[0])
             mission = structs.replace(mission, policy=structs.replace(mission.policy, folder=""))
         walls = [ring.tobytes() for ring in (*self.preparation.environment.rings, *self.preparation.true_floor.rings)]
-        asked = seed, self.duration_s, self.walk.hidden, policy
+        asked = seed, self.duration_s, self.walk.hidden, self.quick, policy
         return digest(
             msgspec.json.encode((mission, self.preparation.casting.scenery)), *asked, *walls, _digest_source()
         )
@@ -82,8 +84,9 @@ class Cell:
             record, ready, seed,
             lambda recorder: simulate(
                 mission, ready.environment, recorder=recorder, duration_s=self.duration_s, seed=seed,
-                casting=ready.casting,
+                casting=ready.casting, quick=self.quick,
             ),
+            quick=self.quick,
         )  # fmt: skip
         metrics = measure(trace, ready.environment)
         shares = metrics.since_first_deployment or metrics.whole_run
@@ -108,7 +111,7 @@ class Cell:
                 if (own := one.since_first_deployment or one.whole_run).seconds
             },
             counted_s=shares.seconds if metrics.persons else None,
-            ran_empty=sum(one.empty_s is not None for one in metrics.batteries.values()),
+            ran_empty=sum(one.empty_s is not None for one in metrics.batteries.values()), quick=self.quick,
         )  # fmt: skip
 
     def _optimum(self, trace: MissionTrace, from_s: float, kept: float) -> tuple[float, float]:
@@ -131,11 +134,13 @@ class Cell:
         return least, max(least, most)  # the two judge other moments
 
 
-def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration_s: float) -> Cell:
+def prepare_cell(
+    floor: Floor, walk: Walk, policy: str, size: TeamSize, duration_s: float, *, quick: bool = False
+) -> Cell:
     """Check a cell and build what its missions share.
 
     Raises:
-        ScenarioFault: the scenario does not fit the map, or there is no such policy.
+        ScenarioFault: the scenario does not fit the map, there is no such policy, or quick tours cannot show it.
     """
     robots = floor.scenario.robots
     check_policies(floor, [policy])
@@ -155,13 +160,18 @@ def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration
     )  # fmt: skip
     ready = prepare(floor.file, lambda _: None, (scenario, floor.ground))
     check_virtual(floor.file, ready.mission)
+    if quick:
+        try:
+            check_quick(ready.mission, ready.casting, has_faults=False)
+        except ScenarioFault as problem:
+            raise ScenarioFault(f"{floor.file}: {problem}") from problem
     ready.casting.team_planner()  # built here, to be shared
     roadmap = ready.casting.roadmap
     if ready.casting.true_floor is not None:  # who knows everything knows the floor, too
         roadmap = Roadmap(roadmap.briefing, World(ready.true_floor, roadmap.world.anchor))
     slowest_m_s = min(one.robots.speed_m_s for one in scenario.by_robot.values())
     hindsight = Hindsight(roadmap.graph, slowest_m_s, roadmap.links.max_length_m)
-    return Cell(floor, walk, policy, size, duration_s, ready, hindsight)
+    return Cell(floor, walk, policy, size, duration_s, ready, hindsight, quick)
 
 
 def check_policies(floor: Floor, policies: Sequence[str]) -> None:

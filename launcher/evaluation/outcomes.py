@@ -70,6 +70,8 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     """With a crew: the time since the first deployment in which anybody was inside."""
     ran_empty: int = 0
     """Number of robots whose batteries ran empty."""
+    quick: bool = False
+    """Whether it was a quick tour. Its state then differs from that of the full mission."""
 
     @property
     def lost_s(self) -> float:

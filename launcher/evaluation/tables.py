@@ -25,10 +25,11 @@ def write_tables(outcomes: Sequence[Outcome], folder: Path) -> None:
             len(one.breaks),
             *(getattr(one, name) for name in FURTHER),
             len(one.failures),
+            int(one.quick),
         ]
         for one in outcomes
     ]
-    write_table(folder / "missions.csv", (*MISSION, "breaks", *FURTHER, "failures"), rows)
+    write_table(folder / "missions.csv", (*MISSION, "breaks", *FURTHER, "failures", "quick"), rows)
     cells: dict[tuple[str, ...], list[Outcome]] = {}
     for one in outcomes:
         cells.setdefault(one.cell, []).append(one)
@@ -38,7 +39,11 @@ def write_tables(outcomes: Sequence[Outcome], folder: Path) -> None:
         mean = mean_of(one.chain for one in found)
         optimum = known_way(found).value, mean_of(one.at_most for one in found).value
         interval, failed = mean.interval(0.0) or (None, None), sum(bool(one.failures) for one in found)
-        lines.append([*cell, found[0].robots, mean.number, mean.value, *interval, mean.least, *optimum, failed])
-    write_table(folder / "cells.csv", (*columns, "hindsight", "at_most", "failed"), lines)
-    if persons := [[*one.cell, one.robots, one.seed, *own] for one in outcomes for own in one.persons.items()]:
-        write_table(folder / "persons.csv", (*MISSION[:6], "person", "chain"), persons)
+        figures = mean.number, mean.value, *interval, mean.least, *optimum, failed
+        lines.append([*cell, found[0].robots, *figures, int(found[0].quick)])
+    write_table(folder / "cells.csv", (*columns, "hindsight", "at_most", "failed", "quick"), lines)
+    persons = [
+        [*one.cell, one.robots, one.seed, *own, int(one.quick)] for one in outcomes for own in one.persons.items()
+    ]
+    if persons:
+        write_table(folder / "persons.csv", (*MISSION[:6], "person", "chain", "quick"), persons)

@@ -18,7 +18,7 @@ from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.maydays import describe_mayday
 from launcher.trace.robot_waits import describe_shares, describe_wait
-from launcher.wording import counted, printable
+from launcher.wording import LEFT_OUT, counted, printable
 
 MOST_BREAKS: Final = 5
 """Breaks of the chain that are told one by one; ``--json`` has all."""
@@ -65,6 +65,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
     who = "a person" if metrics.persons else "the person"
     return [
         *(("mayday", f"{describe_mayday(call)}: “{printable(call.text)}”") for call in metrics.maydays),
+        *([("quick tour", f"simulated {LEFT_OUT}")] if metrics.quick else []),
         ("duration", f"{metrics.duration_s:.1f} s"),
         (
             "first deployment",
@@ -96,10 +97,10 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
             f"{metrics.decisions}, {len(metrics.topology_changes)} of them changed the links; "
             f"{counted(metrics.relay_exchanges, 'relay')} replaced by another robot",
         ),
-        ("tree", describe_trees(metrics.trees)),
+        *([] if metrics.quick else [("tree", describe_trees(metrics.trees))]),
         *_describe_driving(metrics),
         *_describe_estimate(metrics.estimate, "persons" if metrics.persons else "person"),
-        ("leaders", _describe_leaders(metrics.reigns)),
+        *([] if metrics.quick else [("leaders", _describe_leaders(metrics.reigns))]),
         *(("takeover", _describe_takeover(takeover)) for takeover in metrics.takeovers),
         *(("driver", text) for text in metrics.driver_troubles),
         *(("clock", text) for text in metrics.clock_steps),
@@ -225,10 +226,13 @@ def _describe_estimate(figures: EstimateFigures | None, who: str) -> list[tuple[
     equal = (
         "" if figures.equal is None else f"; all peers had the same ranges {100.0 * figures.equal:.1f} % of the time"
     )
-    off, inside = "", UNKNOWN
+    off, inside, whose, shared = "", UNKNOWN, "", ""
+    if figures.unshared is not None:
+        whose = " of all peers"
+        shared = f"; at the end a peer lacked {100.0 * figures.unshared:.1f} % on average; {figures.late} came too late"
     if figures.contained is not None:
         off = f"median error {figures.error_median_m:.2f} m, 95 % within {figures.error_p95_m:.2f} m; "
-        inside = f"{100.0 * figures.contained:.1f} % of {figures.records} estimates of all peers"
+        inside = f"{100.0 * figures.contained:.1f} % of {figures.records} estimates{whose}"
     return [
         (
             f"estimate of the {who}",
@@ -236,11 +240,7 @@ def _describe_estimate(figures: EstimateFigures | None, who: str) -> list[tuple[
             f"95 % no older than {figures.age_p95_s:.1f} s",
         ),
         (f"{who} inside the estimate", f"{inside}{equal}"),
-        (
-            "ranges",
-            f"{figures.ranges} measured; at the end a peer lacked {100.0 * figures.unshared:.1f} % on average; "
-            f"{figures.late} came too late",
-        ),
+        ("ranges", f"{figures.ranges} measured{shared}"),
     ]
 
 
