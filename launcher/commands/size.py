@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import dataclasses
 import math
 import re
 import shlex
@@ -24,16 +25,18 @@ from launcher.commands.options import (
 )
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.scenario_file.scenario import ScenarioFault
-from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, tell
+from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, read_point, tell
 from launcher.wording import counted
 
 if TYPE_CHECKING:
     from launcher.sizing.answer import SizeAnswer
-    from launcher.sizing.search import SizeSearch
+    from launcher.starter.first_scenario import OpenedScenario
+    from protocol.messages import Point
 
 USUAL_S = 120.0
 USUAL_AIM = 95.0
 USUAL_REPORT = Path("runs/size.html")
+MOST_TOURS = 9999
 
 
 def size(
@@ -58,17 +61,43 @@ def size(
     as_lines: Annotated[
         bool, typer.Option("--json-lines", help="Print the answer so far as a line of JSON, twice a second.")
     ] = False,
+    base: Annotated[
+        str | None,
+        typer.Option(
+            metavar="X,Y",
+            help="Position of the base station, in metres. If neither this option nor the scenario gives one, a few "
+            "are tried.",
+        ),
+    ] = None,
+    full: Annotated[bool, typer.Option("--full", help="Make full tours only, and no quick ones.")] = False,
+    checks: Annotated[
+        int | None,
+        typer.Option(
+            help="Full tours that check the answer after the time is spent, at most one for each of its quick tours.",
+            show_default="as many as fit into the time; with --teams, 2",
+        ),
+    ] = None,
+    seed: Annotated[int | None, typer.Option(help="Seed of the tours, instead of the scenario's.")] = None,
 ) -> None:
     """Say how many robots a floor needs and where contact breaks, from simulated tours, and write a report."""
     with plainly():
         check_option("--time", seconds, 0, LONGEST_S, "seconds")
         check_option("--aim", aim, 50, 100, "percent")
+        check_option("--checks", checks, 0, MOST_TOURS)
+        check_option("--seed", seed, 0, 2**53 - MOST_TOURS)
+        if full and checks:
+            raise ScenarioFault("--checks is for quick tours, and --full makes none; leave out one of the two")
+        position = None if base is None else read_point(base, "--base")
         fixed = None if teams is None else _read_teams(teams)
         if report == USUAL_REPORT:
             report.parent.mkdir(exist_ok=True)
         check_page(report)
         named = at_resolution(scenario, resolution_m)
-        search = _open(named, profile, aim, fixed)
+        with busy("Reading the floor ..."):
+            opened = _open(named, profile, position, seed)
+            from launcher.sizing.search import SizeSearch
+
+            search = SizeSearch(opened, aim / 100.0, fixed, full=full, checks=checks)
         from launcher.sizing.assumptions import list_assumptions
         from launcher.sizing.report import write_report
         from launcher.sizing.tours import compile_for_tours
@@ -85,8 +114,9 @@ def size(
         with _interruptible() as is_cancelled:
             with contextlib.nullcontext(_print_line) if as_lines else _progress_bar() as show:
                 answer = search.run(seconds, show, is_cancelled)
-            command = _repeat_command(named, profile, answer)
+            command = _repeat_command(named, profile, seed, answer, is_moved=base is not None or bool(answer.places))
             report.write_text(write_report(search, command), encoding="utf-8")
+        assumed = list_assumptions(search.opened, search.reach.floor)  # the base station may have moved
         besides: dict[str, object] = {"assumed": assumed, "command": command, "report": str(report)}
         if as_lines:
             _print_line(answer, besides)
@@ -107,17 +137,20 @@ def _read_teams(text: str) -> dict[int, int]:
     return teams
 
 
-def _open(named: str, profile: str | None, aim: float, teams: dict[int, int] | None) -> SizeSearch:
+def _open(named: str, profile: str | None, base: Point | None, seed: int | None) -> OpenedScenario:
     from launcher.starter.first_scenario import is_bare_map, open_scenario
     from launcher.starter.kinds import GENERIC, KINDS
 
     if profile is not None and not is_bare_map(named):
         raise ScenarioFault(f'--profile is for a bare map; in the scenario, write profile = "{profile}" under [robots]')
-    with busy("Reading the floor ..."):
-        opened = open_scenario(named, KINDS[profile] if profile else GENERIC)
-        from launcher.sizing.search import SizeSearch
+    opened = open_scenario(named, KINDS[profile] if profile else GENERIC)
+    if seed is not None:
+        opened = dataclasses.replace(opened, scenario=msgspec.structs.replace(opened.scenario, seed=seed))
+    if base is None:
+        return opened
+    from launcher.sizing.bases import move_base
 
-        return SizeSearch(opened, aim / 100.0, teams)
+    return move_base(opened, base)
 
 
 @contextlib.contextmanager
@@ -158,14 +191,22 @@ def _progress_bar() -> Iterator[Callable[[SizeAnswer], None]]:
 
 def _print_line(answer: SizeAnswer, besides: dict[str, object] | None = None) -> None:
     """The single tours are long, and only the last line has them."""
-    told = msgspec.to_builtins(answer if answer.finished else msgspec.structs.replace(answer, tours=()))
+    told = msgspec.to_builtins(answer if answer.finished else msgspec.structs.replace(answer, tours=(), check=None))
     typer.echo(msgspec.json.encode(told | (besides or {})))
 
 
-def _repeat_command(named: str, profile: str | None, answer: SizeAnswer) -> str:
+def _repeat_command(named: str, profile: str | None, seed: int | None, answer: SizeAnswer, *, is_moved: bool) -> str:
     words = ["sightline", "size", named, *(["--profile", profile] if profile else [])]
     if answer.aim != USUAL_AIM / 100.0:
         words += ["--aim", f"{100.0 * answer.aim:g}"]
+    if seed is not None:
+        words += ["--seed", str(seed)]
+    if is_moved and answer.base is not None:
+        words.append(f"--base={answer.base[0]},{answer.base[1]}")
+    if answer.teams and answer.quick:
+        words += ["--checks", str(answer.check.tours[-1].tour + 1 if answer.check else 0)]
+    elif answer.teams:
+        words.append("--full")
     teams = ",".join(f"{team.robots}x{team.tours}" for team in answer.teams)
     return shlex.join([*words, *(["--teams", teams] if teams else ["--time", "0"])])
 

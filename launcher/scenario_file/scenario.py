@@ -67,10 +67,17 @@ class Base(_Table, frozen=True, kw_only=True):
     """``[base]``: the base station. It stands still and takes no room: robots and agent may stand on it."""
 
     position: Point
+    suggested: Point | None = None
+    """The position that Sightline suggested. Unlike a flag, it loses its effect when a user edits ``position``."""
     driver: str | None = None
     """Of its radio, ``package.module:Class`` or the short name of a built-in one; it only ranges."""
     options: dict[str, Any] = {}
     """Of the driver."""
+
+    @property
+    def is_suggested(self) -> bool:
+        """Whether Sightline chose the position, and not the user."""
+        return self.position == self.suggested
 
 
 class Rates(_Table, frozen=True, kw_only=True):

@@ -5,11 +5,14 @@ Shares run from 0 to 1. Positions are (x, y) in metres, in the map frame.
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import Final, Literal
 
 from msgspec import Struct
 
 from protocol.messages import Point
+
+SWING_M: Final = 1.0
+"""A door sweeps the floor within this distance of its posts. Any corner that juts out may be such a post."""
 
 
 class RoughAnswer(Struct, frozen=True, kw_only=True):
@@ -100,6 +103,46 @@ class WeakPlace(Struct, frozen=True, kw_only=True):
     lost_s: float
 
 
+class BasePlace(Struct, frozen=True, kw_only=True):
+    """A position of the base station that was considered."""
+
+    position: Point
+    start: Point
+    """Of the person."""
+    suggested: bool
+    """Whether it is the position that the scenario has."""
+    chosen: bool
+    """Whether it is the position that the answer is about."""
+    chain: int
+    """As in the rough answer."""
+    in_swing: bool = False
+    """Whether a door may sweep over it (:data:`SWING_M`)."""
+    team: TeamContact | None = None
+    """The tours by which it was compared, which have the same team at all positions; None if there was no time."""
+    gain: TeamGain | None = None
+    """Of the chosen position over this one."""
+
+
+class FullCheck(Struct, frozen=True, kw_only=True):
+    """Full tours of the recommended team, on the routes of its first quick tours."""
+
+    full: TeamContact
+    quick_contact: float
+    """Of the quick tours on these routes."""
+    verdict: Literal["agree", "disagree", "too_few"]
+    tours: tuple[TourResult, ...] = ()
+
+
+class Remedy(Struct, frozen=True, kw_only=True):
+    """Something that the remarks advise."""
+
+    kind: Literal["heeds", "faster", "base", "doors", "smaller", "full", "time"]
+    """A person who heeds the advice, faster robots, another position of the base station, a look at the map's doors,
+    smaller robots, a search by full tours, or more time."""
+    time_s: int | None = None
+    """For ``time``: how much."""
+
+
 class SizeAnswer(Struct, frozen=True, kw_only=True):
     """The answer so far."""
 
@@ -114,7 +157,7 @@ class SizeAnswer(Struct, frozen=True, kw_only=True):
     teams: tuple[TeamContact, ...] = ()
     """The smallest first."""
     weak_places: tuple[WeakPlace, ...] = ()
-    """Of the tours with ``robots`` or more robots."""
+    """Of the tours with ``robots`` or more robots. Only a finished answer has them."""
     covered: float = 0.0
     """The share of the person's floor that the tours with ``robots`` robots passed."""
     progress: float = 0.0
@@ -125,3 +168,13 @@ class SizeAnswer(Struct, frozen=True, kw_only=True):
     tour_cost_s: float | None = None
     """About how long one tour takes to simulate on this machine."""
     tours: tuple[TourResult, ...] = ()
+    quick: bool = False
+    """Whether ``teams``, ``tours`` and ``places`` are of quick tours."""
+    beyond_quick: str = ""
+    """What the scenario has that quick tours cannot show."""
+    check: FullCheck | None = None
+    base: Point | None = None
+    """The position of the base station that the answer is about."""
+    places: tuple[BasePlace, ...] = ()
+    """The most promising first; empty if no other position was considered."""
+    remedies: tuple[Remedy, ...] = ()

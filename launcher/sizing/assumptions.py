@@ -20,10 +20,10 @@ def list_assumptions(opened: OpenedScenario, floor: Environment) -> dict[str, li
     """Sentences by their subject; ``floor`` is the one on which the missions take place."""
     scenario = opened.scenario
     base = f"The base station stands at {text_of(scenario.base.position)}"
-    chosen = ". Sightline chose that position for its long view; another position may need more robots"
+    chosen = ". Sightline chose that position, and another one may need another number of robots"
     return {
         "floor": [*map(_as_sentence, describe_floor(floor)), *_world(scenario)],
-        "base": [f"{base}{chosen * (opened.text is not None)}. The robots start around it."],
+        "base": [f"{base}{chosen * scenario.base.is_suggested}. The robots start around it."],
         "robots": list(_robots(scenario)),
         "person": list(_persons(scenario)),
         "radio": list(_radio(scenario)),

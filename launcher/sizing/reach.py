@@ -19,6 +19,7 @@ from launcher.scenario_file.starts import checked_starts, explores
 from launcher.scenario_file.true_floor import read_true_floor
 from launcher.sizing.answer import RoughAnswer
 from planning.arrays import Bools, Floats, Ints
+from planning.placements.limited_links import limit_links
 from planning.trees.deployment import NO_CHAIN
 from planning.world.world import World
 
@@ -77,7 +78,10 @@ class ChainReach:
         """(n, 2) float, metres, map frame."""
         if truth is not None and scenario.map is not None and not explores(scenario, ground):
             world = World(ground.environment, scenario.base.position)
-        relays = Roadmap(brief(mission), world).relays_needed(self.spots)
+        roadmap = Roadmap(brief(mission), world)
+        self.graph = limit_links(roadmap.graph, roadmap.links)
+        """Where relays can stand, and their links without routers."""
+        relays = roadmap.relays_needed(self.spots)
         self.robots: Ints = np.where(relays == NO_CHAIN, NO_CHAIN, -(-relays // (1 + scenario.robots.nodes)))
         """(n,) int: the robots that a chain to each spot needs; ``NO_CHAIN`` if none reaches it."""
         self._persons = sum(not person.stays_with for person in scenario.persons.values())

@@ -8,20 +8,21 @@ from html import escape
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from agents.wording import describe_place
 from launcher.evaluation.charts import SizePoint, draw_team_sizes
 from launcher.evaluation.floor_picture import FLOOR_STYLE, FloorPicture, starts_of
 from launcher.pages.page_style import STYLE
 from launcher.sizing.assumptions import list_assumptions
 from launcher.sizing.contact import UNSEEN_S
 from launcher.sizing.reach import PASSED_M
-from launcher.sizing.sentences import describe_weak_place, percent, span_of
+from launcher.sizing.sentences import describe_gain, describe_weak_place, percent, span_of
 from launcher.wording import counted, printable
 from planning.map_files.text_file import split_level
 from planning.trees.deployment import NO_CHAIN
 
 if TYPE_CHECKING:
     from launcher.pages.map_sheet import MapSheet
-    from launcher.sizing.answer import TeamContact
+    from launcher.sizing.answer import SizeAnswer, TeamContact, TeamGain
     from launcher.sizing.search import SizeSearch
 
 _STYLE: Final = """
@@ -29,7 +30,9 @@ h1, li, td { overflow-wrap: anywhere }
 .answer { font-size: 22px; line-height: 1.35; font-weight: 600; max-width: none }
 ul, ol { margin: 0 0 12px; padding-left: 24px; max-width: 86ch }
 figcaption { margin-top: 6px }
-.walked { fill: none; stroke: var(--hue0); stroke-width: 2; stroke-linejoin: round; opacity: .55 }
+.walked { fill: none; stroke: var(--hue0); stroke-width: 2; stroke-linejoin: round; opacity: .3 }
+.other circle { fill: var(--sheet); stroke: var(--ink); stroke-width: 1.5; stroke-dasharray: 3 2 }
+.whole .other text { text-anchor: middle; fill: var(--ink) }
 .beyond { stroke: var(--sight); stroke-width: 6; stroke-linecap: round; opacity: .6 }
 .lost { stroke: var(--red); stroke-width: 2 }
 .weak circle { fill: var(--red); fill-opacity: .16; stroke: var(--red); stroke-width: 1.5 }
@@ -55,6 +58,7 @@ def write_report(search: SizeSearch, command: str) -> str:
         "</ul></section>",
         *_floor(search),
         *_curve(search),
+        *_places(answer),
         *_assumed(search),
         "<section><h2>How to repeat this</h2><p>In the folder in which this report was made, this command simulates "
         f"the same tours:</p><pre>{_text(command)}</pre></section></main></body></html>",
@@ -79,6 +83,8 @@ def _floor(search: SizeSearch) -> Iterator[str]:
         "Blue is what was taken for floor, over the original plan." if reach.floor.plan else "The floor as it was read."
     )
     yield "B: the base station."
+    if answer.places:
+        yield "Dashed rings: the other positions that were considered for it."
     yield "Squares: where the persons start." if scenario.agents else "A: where the person starts."
     if answer.teams:
         yield f"Lines: the tours with {counted(answer.robots, 'robot')}."
@@ -96,7 +102,7 @@ def _floor(search: SizeSearch) -> Iterator[str]:
 
 
 def _marks(search: SizeSearch, sheet: MapSheet) -> Iterator[str]:
-    """The person's paths, each break, and the weak places with their numbers."""
+    """The person's paths, each break, other positions of the base station, and the weak places with their numbers."""
     answer = search.answer
     for tour in answer.tours:
         if tour.robots == answer.robots:
@@ -104,6 +110,9 @@ def _marks(search: SizeSearch, sheet: MapSheet) -> Iterator[str]:
         if tour.robots >= answer.robots:
             for x, y in (sheet.point(one.position) for one in tour.breaks):
                 yield f'<path class="lost" d="M{x - 4:.1f} {y - 4:.1f}l8 8m0-8l-8 8"/>'
+    for x, y in (sheet.point(one.position) for one in answer.places if not one.chosen):
+        yield f'<g class="other"><circle cx="{x:.1f}" cy="{y:.1f}" r="10"/>'
+        yield f'<text x="{x:.1f}" y="{y + 4:.1f}">B</text></g>'
     for place in answer.weak_places:
         x, y = sheet.point(place.position)
         radius = 12.0 + 16.0 * math.sqrt(place.lost_s / answer.weak_places[0].lost_s)
@@ -132,11 +141,15 @@ def _curve(search: SizeSearch) -> Iterator[str]:
         return
     yield "Blue: the share of the time in contact, with its 95&nbsp;% interval, and a small dot for each tour."
     yield "</figcaption></figure><div class='wide'><table><thead><tr><th>robots</th><th>in contact</th>"
-    yield "<th>95 % interval</th><th>tours</th><th>simulated</th><th>breaks</th><th>longest break</th>"
+    yield "<th>95 % interval</th>"
+    yield f"<th>{'quick' if answer.quick else 'full'} tours</th><th>simulated</th><th>breaks</th><th>longest break</th>"
     yield "<th>gain on the same tours, points (95&nbsp;% interval)</th></tr></thead><tbody>"
     for team in answer.teams:
         yield f"<tr{' class=chosen' * (team.robots == answer.robots)}><th>{team.robots}</th>"
         yield f"{''.join(f'<td>{text}</td>' for text in _cells(team))}</tr>"
+    if (check := answer.check) is not None:
+        yield f"<tr><th>{check.full.robots}, checked by full tours</th>"
+        yield f"{''.join(f'<td>{text}</td>' for text in _cells(check.full))}</tr>"
     yield "</tbody></table></div><p class='note'>All teams make the same tours, in the same order. Time counts from "
     yield "the first deployment on. The interval takes outages to come independently, and allows for one more than "
     yield f"was seen, of at least {UNSEEN_S:g} s. It covers the luck of the tours, and not the difference between a "
@@ -144,14 +157,37 @@ def _curve(search: SizeSearch) -> Iterator[str]:
 
 
 def _cells(team: TeamContact) -> tuple[str, ...]:
-    gain = "–"
-    if (it := team.gain) is not None:
-        span = f"{100.0 * it.low:+.0f} to {100.0 * it.high:+.0f}" if it.tours > 1 else "a single tour"
-        gain = f"{100.0 * it.gain:+.1f} over {it.over} ({span})"
+    gain = "–" if team.gain is None else _gain(team.gain, f" over {team.gain.over}")
     return (
         percent(team.contact), span_of(team), f"{team.tours}{f', {team.stalled} not finished' * bool(team.stalled)}",
         f"{team.counted_s:.0f} s", str(team.breaks), f"{team.longest_break_s:.1f} s" if team.breaks else "–", gain,
     )  # fmt: skip
+
+
+def _gain(gain: TeamGain, over: str = "") -> str:
+    return f"{100.0 * gain.gain:+.1f}{over} ({describe_gain(gain)})"
+
+
+def _places(answer: SizeAnswer) -> Iterator[str]:
+    if not answer.places:
+        return
+    yield "<section><h2>Where the base station stands</h2><div class='wide'><table><thead><tr><th>position</th>"
+    yield "<th>longest chain</th><th>robots</th><th>tours</th><th>in contact</th>"
+    yield "<th>gain of the chosen position, points (95&nbsp;% interval)</th></tr></thead><tbody>"
+    for place in answer.places:
+        name = f"{describe_place(place.position)}{', first suggested' * place.suggested}{', chosen' * place.chosen}"
+        team = place.team
+        tours = (
+            ("–", "none", "–")
+            if team is None
+            else (team.robots, team.tours, f"{percent(team.contact)} ({span_of(team)})")
+        )
+        cells = place.chain, *tours, "–" if place.gain is None else _gain(place.gain)
+        yield f"<tr{' class=chosen' * place.chosen}><th>{name}</th>{''.join(f'<td>{one}</td>' for one in cells)}</tr>"
+    yield "</tbody></table></div><p class='note'>Of the positions that are clear of doors, the one with the shortest "
+    yield "chains on average is chosen, unless tours show that another one is clearly better. These tours were made "
+    yield "early in the search. They have the same goals at all positions, "
+    yield "and the person starts near the base station.</p></section>"
 
 
 def _assumed(search: SizeSearch) -> Iterator[str]:

@@ -7,7 +7,9 @@ has passed. The first goal of all is the hardest one: the farthest of the spots 
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
+from itertools import pairwise
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
@@ -62,20 +64,36 @@ class TourRoutes:
             self._tours.append({name: self._draw(person) for name, person in self._persons.items()})
         return self._tours[tour]
 
-    def _draw(self, person: Agent) -> TourRoute:
-        reach, goals, length_m, seconds = self._reach, list["Point"](), 0.0, 0.0
+    def follow(self, routes: Mapping[str, TourRoute]) -> dict[str, TourRoute]:
+        """The routes to the goals of another scenario's tour, from the starts of this one."""
+        walks, followed = self._reach.walks, {}
+        for name, person in self._persons.items():
+            goals = routes[name].goals
+            legs = pairwise([walks.nearest(person.start), *map(np.array, goals)])
+            length_m = sum(_length_m(walks.path(*leg)) for leg in legs)
+            followed[name] = self._route(person, goals, length_m)
+        return followed
+
+    def _route(self, person: Agent, goals: tuple[Point, ...], length_m: float) -> TourRoute:
+        seconds = self._walk_s(person, len(goals), length_m)
+        return TourRoute(goals, length_m, person.enters_s + person.start_after_s + seconds - PAUSE_S)
+
+    def _walk_s(self, person: Agent, goals: int, length_m: float) -> float:
         speed_m_s = min(person.speed_m_s, self._robots_m_s) if person.heeds else person.speed_m_s
+        return length_m / speed_m_s + PAUSE_S * goals
+
+    def _draw(self, person: Agent) -> TourRoute:
+        reach, goals, length_m = self._reach, list["Point"](), 0.0
         # A person who heeds the advice would wait for ever on the way to a spot that the chain does not reach.
         allowed = self._chained | (not (person.heeds and self._chained.any()))
         here = reach.walks.nearest(person.start)
-        while seconds < LEAST_S:
+        while self._walk_s(person, len(goals), length_m) < LEAST_S:
             goal = reach.spots[self._choose(here, allowed)]
             path = reach.walks.path(here, goal)
             self._passed |= reach.passed_by([path])
             goals.append((float(goal[0]), float(goal[1])))
-            length_m += float(np.hypot(*np.diff(path, axis=0).T).sum())
-            here, seconds = goal, length_m / speed_m_s + PAUSE_S * len(goals)
-        return TourRoute(tuple(goals), length_m, person.enters_s + person.start_after_s + seconds - PAUSE_S)
+            here, length_m = goal, length_m + _length_m(path)
+        return self._route(person, tuple(goals), length_m)
 
     def _choose(self, here: Floats, allowed: Bools) -> int:
         """The spot that is the next goal of a person at a position (2,), of those that are allowed (n,)."""
@@ -86,3 +104,7 @@ class TourRoutes:
             self._passed = reach.passed_by([here[None]])
         left = allowed & ~self._passed
         return int(self._chance.choice(np.flatnonzero(left if left.any() else allowed)))
+
+
+def _length_m(path: Floats) -> float:
+    return float(np.hypot(*np.diff(path, axis=0).T).sum())

@@ -1,30 +1,42 @@
-"""Finds the team for a floor: a rough answer at once, and then simulated tours until the time is spent."""
+"""Finds the team for a floor: a rough answer at once, and then simulated tours until the time is spent.
+
+Quick tours search for the team at the most promising position of the base station. On the way, the team of that moment
+makes a few of the same tours at the other positions. At the end, full tours check the answer.
+"""
 
 from __future__ import annotations
 
+import gc
+import math
+import os
 import time
 from collections.abc import Callable, Mapping
 from functools import partial
 from statistics import fmean
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, Literal, NamedTuple
 
+import numpy as np
 from msgspec import structs
 
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation.mission_pool import ForkedMissions
 from launcher.sizing.allocation import TourAllocation, recommend
-from launcher.sizing.answer import SizeAnswer, TourResult
-from launcher.sizing.contact import sum_up
-from launcher.sizing.reach import ChainReach, shortest_chain
-from launcher.sizing.routes import TourRoutes
+from launcher.sizing.answer import BasePlace, SizeAnswer, TourResult
+from launcher.sizing.bases import BaseSite, choose_site, find_sites, may_try_others
+from launcher.sizing.budget import OVERTIME, SITES_AFTER, TimeBudget
+from launcher.sizing.contact import check_by_full, compare_teams, sum_up
+from launcher.sizing.reach import shortest_chain
+from launcher.sizing.remedies import find_remedies
 from launcher.sizing.sentences import explain_answer, state_answer
-from launcher.sizing.tours import prepare_team, run_tour
+from launcher.sizing.tours import find_beyond_quick, prepare_team, rehearse_tour, run_tour
 from launcher.sizing.weak_places import find_weak_places
 
 if TYPE_CHECKING:
     from launcher.scenario_file.preparation import Preparation
+    from launcher.sizing.routes import TourRoute
     from launcher.starter.first_scenario import OpenedScenario
+    from planning.arrays import Bools
 
 TELL_S: Final = 0.5
 """Time between two reports of progress."""
@@ -32,8 +44,21 @@ TELL_S: Final = 0.5
 MOST_SPARE: Final = 6
 """No team is tried that has more robots than twice the first guess, and so many."""
 
-_Pool = ForkedMissions[tuple[int, int], TourResult]
-"""A tour is known by its robots and its number."""
+MOST_PREPARED: Final = 3
+"""Teams whose preparations are kept. On a large floor each takes more than 100 MB."""
+
+USUAL_CHECKS: Final = 2
+"""Full tours that check the answer if the teams are given."""
+
+
+class _Tour(NamedTuple):
+    purpose: Literal["team", "site", "check"]
+    site: BaseSite
+    robots: int
+    number: int
+
+
+_Pool = ForkedMissions[_Tour, TourResult]
 
 
 class SizeSearch:
@@ -42,33 +67,52 @@ class SizeSearch:
     Args:
         opened: the scenario. The number and the starts of its robots, its faults and the persons' routes do not count.
         aim: the share of the time in contact that is asked for, 0 to 1.
-        teams: robots → tours, to simulate exactly these; None: the search chooses.
+        teams: robots → tours, to simulate exactly these at the scenario's base station; None: the search chooses.
+        full: whether all tours are full ones. They also are if quick tours cannot show the scenario.
+        checks: the full tours that check the answer of quick ones, after the time is spent; None: as many as fit in.
+
+    Attributes:
+        answer: the answer so far.
+        opened: the scenario that the answer is about. The search may have moved its base station.
+        reach: the floor of that scenario.
 
     Raises:
         ScenarioFault: the scenario does not fit its map, or has a real person.
         ValueError: the map cannot be planned on.
     """
 
-    def __init__(self, opened: OpenedScenario, aim: float, teams: Mapping[int, int] | None = None) -> None:
+    def __init__(
+        self,
+        opened: OpenedScenario,
+        aim: float,
+        teams: Mapping[int, int] | None = None,
+        *,
+        full: bool = False,
+        checks: int | None = None,
+    ) -> None:
         for table, person in opened.scenario.person_tables.items():
             if not person.simulated:
                 raise ScenarioFault(
                     f"{opened.file}: {table}.simulated is false, but tours need a simulated person; remove it"
                 )
-        self.opened, self.reach, self._teams = opened, ChainReach(opened), teams
-        rough = self.reach.answer_roughly()
-        # A smaller team cannot even stand so that it reaches the share of the floor that is asked for, or all the
-        # goals of a person who waits for it.
-        waits = any(person.heeds for person in opened.scenario.persons.values())
-        least = min(max(1, rough.chain if waits else shortest_chain(rough.reached, aim)), MOST_ROBOTS)
-        sizes = range(least, min(2 * rough.robots + MOST_SPARE, MOST_ROBOTS) + 1)
-        self._allocation = TourAllocation(rough.robots, sizes, aim, teams)
-        self._routes = TourRoutes(self.reach, opened.scenario)
-        self._prepared: dict[int, Preparation] = {}
-        self._costs: list[tuple[float, float]] = []
-        """Of each finished tour: the seconds that it took, and its work."""
-        self.answer = self._worded(SizeAnswer(kind="rough", robots=rough.robots, aim=aim, rough=rough))
-        """The answer so far."""
+        self._teams, self._checks = teams, USUAL_CHECKS if teams is not None and checks is None else checks
+        self._given = site = BaseSite(opened)
+        self.opened, self.reach = opened, site.reach
+        self.answer = SizeAnswer(
+            kind="rough", robots=site.rough.robots, aim=aim, rough=site.rough, quick=not full, base=site.position
+        )
+        self.answer = self._worded(self.answer)
+        self._sites = [site]
+        self._search_at(site)
+        self._prepared: dict[tuple[BaseSite, int], Preparation] = {}
+        self._passed: dict[tuple[BaseSite, int, int], Bools] = {}
+        self._running: set[_Tour] = set()
+        self._site_tours: list[_Tour] | None = None
+        """Those that are yet to begin; None until they are planned."""
+        self._at_sites: dict[BaseSite, list[TourResult]] = {}
+        """The tours by which sites are compared. All have the same team, and the routes of the first site."""
+        self._is_checking, self._checks_begun, self._full_tours = False, 0, list[TourResult]()
+        self._budget, self._begun_s = TimeBudget(0.0, 1), 0.0
 
     def run(
         self,
@@ -79,86 +123,220 @@ class SizeSearch:
         """Simulate tours on all cores, and return the last answer. Tours are forked, so the caller must run no thread.
 
         Args:
-            seconds: the time to spend. Tours that are not finished by then do not count.
+            seconds: the time to spend. Tours that are not finished by then do not count. Only the full tours of the
+                check may take longer (:data:`launcher.sizing.budget.OVERTIME`).
             tell: gets the answer so far, with its progress, about twice a second.
             is_cancelled: is asked as often. If it says so, the search ends with the answer so far.
 
         Raises:
             ScenarioFault: no team can start, or one that was asked for cannot.
         """
-        begun_s = time.monotonic()
+        self._budget, self._begun_s = TimeBudget(seconds, len(os.sched_getaffinity(0))), time.monotonic()
+        if seconds and self._teams is None and may_try_others(self.opened):
+            self._sites = find_sites(self._given)
+            self._search_at(self._sites[0])
         with _Pool() as pool:
-            while not is_cancelled() and time.monotonic() < begun_s + seconds:
-                self._fill(pool, begun_s + seconds)
-                if not pool.progress:
+            while seconds and not is_cancelled():
+                if self._spent_s >= seconds and not self._is_checking:
+                    pool.end_all()
+                    self._running.clear()
+                if self._checks is None and self._spent_s >= (1.0 + 2.0 * OVERTIME) * seconds:
                     break
-                for (robots, tour), result, took_s in pool.wait(TELL_S):
-                    self._costs.append((took_s, self._work(robots, tour)))
-                    self._allocation.add(result)
-                    self.answer = self._sum_up()
-                spent_s = time.monotonic() - begun_s
+                self._fill(pool)
+                if not self._running:
+                    break
+                for tour, result, took_s in pool.wait(TELL_S):
+                    self._take(tour, result, took_s)
                 self.answer = structs.replace(
-                    self.answer, progress=self._progress(pool, spent_s / seconds), spent_s=round(spent_s, 1),
+                    self.answer, progress=self._progress(pool), spent_s=round(self._spent_s, 1),
                     tour_cost_s=self._tour_cost_s(pool),
                 )  # fmt: skip
                 tell(self.answer)
-            is_open = bool(pool.progress) or self._allocation.propose() is not None
+        is_open = bool(self._running) or self._allocation.propose() is not None or self._is_short_of_teams()
         ended_by = "answer" if not is_open else "user" if is_cancelled() else "time"
-        self.answer = self._worded(structs.replace(self.answer, progress=1.0, finished=True, ended_by=ended_by))
+        breaks = [lost for one in self.answer.tours if one.robots >= self.answer.robots for lost in one.breaks]
+        rooms = self.reach.floor.rooms or self.opened.ground.environment.rooms
+        answer = structs.replace(
+            self.answer, progress=1.0, finished=True, ended_by=ended_by,
+            weak_places=find_weak_places(breaks, self.reach.walks, rooms),
+        )  # fmt: skip
+        self.answer = self._worded(answer)
         return self.answer
 
-    def _fill(self, pool: _Pool, ends_s: float) -> None:
-        """Begin tours on the free cores, if they can be expected to end in time."""
-        while pool.has_room and (proposed := self._allocation.propose()) is not None:
-            robots, tour = proposed
-            if self._costs:
-                took_s, work = map(sum, zip(*self._costs, strict=True))
-                if time.monotonic() + self._work(robots, tour) * took_s / work > ends_s:
-                    return
-            if (ready := self._prepare(robots)) is not None:
-                pool.begin(proposed, partial(run_tour, ready, tour, self._routes[tour]))
-                self._allocation.begin(robots)
+    @property
+    def _spent_s(self) -> float:
+        return time.monotonic() - self._begun_s
 
-    def _prepare(self, robots: int) -> Preparation | None:
-        """What the tours of a team share; None if the search has to do without this team."""
-        if robots not in self._prepared:
+    def _is_short_of_teams(self) -> bool:
+        return self._teams is not None and len(self.answer.tours) < sum(self._teams.values())
+
+    def _search_at(self, site: BaseSite) -> None:
+        """Begin the search for the team anew."""
+        rough, aim = site.rough, self.answer.aim
+        # A smaller team cannot even stand so that it reaches the share of the floor that is asked for, or all the
+        # goals of a person who waits for it.
+        waits = any(person.heeds for person in site.opened.scenario.persons.values())
+        least = min(max(1, rough.chain if waits else shortest_chain(rough.reached, aim)), MOST_ROBOTS)
+        sizes = range(least, min(2 * rough.robots + MOST_SPARE, MOST_ROBOTS) + 1)
+        self._site, self._allocation = site, TourAllocation(rough.robots, sizes, aim, self._teams)
+
+    # --- Which tour is next
+
+    def _fill(self, pool: _Pool) -> None:
+        """Begin tours on the free cores."""
+        while pool.has_room and (tour := self._propose()) is not None:
+            if (ready := self._prepare(tour)) is None:
+                continue
+            quick = self.answer.quick and tour.purpose != "check"
+            pool.begin(tour, partial(run_tour, ready, tour.number, self._routes(tour), quick=quick))
+            self._running.add(tour)
+            if tour.purpose == "team":
+                self._allocation.begin(tour.robots)
+            self._checks_begun += tour.purpose == "check"
+
+    def _propose(self) -> _Tour | None:
+        """The tour that is needed most, if it can be expected to end in time."""
+        if not self._is_checking:
+            tour = self._propose_team()
+            is_due = self._spent_s >= SITES_AFTER * self._budget.seconds or (tour is None and not self._running)
+            if self._site_tours is None and self.answer.teams and is_due:
+                self._site_tours = self._plan_sites()
+            if self._site_tours and self._spent_s < self._budget.seconds:
+                return self._site_tours.pop(0)
+            if tour is not None or self._running:
+                return tour
+            self._is_checking = True
+        return self._propose_check()
+
+    def _propose_team(self) -> _Tour | None:
+        budget, ends_s = self._budget, self._budget.seconds
+        if self.answer.quick and self.answer.teams and self._checks is None:
+            works = [self._work(_Tour("check", self._site, self.answer.robots, n)) for n in range(USUAL_CHECKS)]
+            ends_s -= budget.keep_for_check_s(fmean(works)) if math.isfinite(ends_s) else 0.0
+        if (proposed := self._allocation.propose(budget.tours_between(self._spent_s, ends_s))) is None:
+            return None
+        tour = _Tour("team", self._site, *proposed)
+        return tour if self._spent_s + budget.expect_s(self._work(tour)) < ends_s else None
+
+    def _plan_sites(self) -> list[_Tour]:
+        """The tours at the other sites. The suggested site comes first, as it shows what the choice is worth."""
+        others = sorted(self._sites[1:], key=lambda site: site is not self._given)
+        own = [one for one in self.answer.tours if one.robots == self.answer.robots]
+        self._at_sites = {site: [] for site in self._sites} | {self._site: own}
+        return [
+            _Tour("site", site, self.answer.robots, number)
+            for site, tours in zip(others, self._budget.share_among_sites(len(others)), strict=False)
+            for number in range(min(tours, len(own)))
+        ]
+
+    def _propose_check(self) -> _Tour | None:
+        answer, budget = self.answer, self._budget
+        tour = _Tour("check", self._site, answer.robots, self._checks_begun)
+        routes = sum(one.robots == answer.robots for one in answer.tours)
+        if not answer.quick or answer.base != self._site.position or tour.number >= routes:
+            return None
+        if self._checks is not None:
+            return tour if tour.number < self._checks else None
+        ends_s = budget.seconds * (1.0 + OVERTIME * (tour.number < budget.cores))
+        fits = self._spent_s + budget.expect_s(self._work(tour), is_check=True) < ends_s
+        return tour if fits and (answer.check is None or answer.check.verdict != "agree") else None
+
+    def _prepare(self, tour: _Tour) -> Preparation | None:
+        """What the tours of a team at a site share; None if the search has to do without this tour."""
+        key = tour.site, tour.robots
+        if key not in self._prepared:
+            if len(self._prepared) >= MOST_PREPARED:
+                del self._prepared[next(iter(self._prepared))]
+                gc.collect()
             try:
-                self._prepared[robots] = prepare_team(self.opened, robots)
+                ready = self._prepared[key] = prepare_team(tour.site.opened, tour.robots)
             except ScenarioFault:
-                self._allocation.rule_out(robots)
-                if self._teams is not None or not self._allocation.sizes:
+                if tour.purpose == "team" and not self._rule_out(tour.robots):
                     raise
-        return self._prepared.get(robots)
+                return None
+            if self.answer.quick and (beyond := find_beyond_quick(ready)):
+                self.answer = structs.replace(self.answer, quick=False, beyond_quick=beyond)
+            if self.answer.quick:
+                rehearse_tour(ready)
+        self._prepared[key] = self._prepared.pop(key)  # the first one is that which was not used for longest
+        return self._prepared[key]
 
-    def _work(self, robots: int, tour: int) -> float:
+    def _rule_out(self, robots: int) -> bool:
+        """Do without a team that cannot start, and without its site if none can. Return whether the search goes on."""
+        self._allocation.rule_out(robots)
+        if not self._allocation.sizes and self._site is not self._given and not self.answer.teams:
+            self._sites.remove(self._site)
+            self._search_at(self._sites[0])
+        return self._teams is None and bool(self._allocation.sizes)
+
+    def _routes(self, tour: _Tour) -> dict[str, TourRoute]:
+        if tour.purpose == "site":
+            return tour.site.routes.follow(self._sites[0].routes[tour.number])
+        return tour.site.routes[tour.number]
+
+    def _work(self, tour: _Tour) -> float:
         """A measure of what a tour costs to simulate."""
-        return (robots + 2) * max(route.seconds for route in self._routes[tour].values())
+        return (tour.robots + 2) * max(route.seconds for route in self._routes(tour).values())
 
-    def _progress(self, pool: _Pool, share_of_time: float) -> float:
-        done = 0.0
-        if self._teams is not None:
-            done = (len(self._costs) + sum(share for share, _ in pool.progress)) / sum(self._teams.values())
-        return round(min(1.0, max(done, share_of_time)), 3)
+    # --- What the tours show
 
-    def _tour_cost_s(self, pool: _Pool) -> float | None:
-        costs_s = [took_s for took_s, _ in self._costs] or [took_s / share for share, took_s in pool.progress if share]
-        return round(fmean(costs_s), 1) if costs_s else None
+    def _take(self, tour: _Tour, result: TourResult, took_s: float) -> None:
+        self._running.remove(tour)
+        self._budget.note(took_s, self._work(tour), is_check=tour.purpose == "check")
+        if tour.purpose == "check":
+            self._full_tours.append(result)
+        elif tour.purpose == "site":
+            self._at_sites[tour.site].append(result)
+            is_last = not self._site_tours and all(one.purpose != "site" for one in self._running)
+            if is_last and (chosen := choose_site([*self._at_sites.values()])):
+                self._search_at(self._sites[chosen])
+        elif tour.site is self._site:
+            self._allocation.add(result)
+        self.answer = self._sum_up()
 
     def _sum_up(self) -> SizeAnswer:
-        results = self._allocation.results
+        """The answer of the tours so far. At a new site, the former answer stands until that site has a tour."""
+        results, site = self._allocation.results, self._site
         if not results:
             return self.answer
-        teams = sum_up(results)
-        robots, reach = recommend(teams, self.answer.aim).robots, self.reach
-        passed = reach.passed_by(path for one in results if one.robots == robots for path in one.paths)
-        breaks = [lost for one in results if one.robots >= robots for lost in one.breaks]
-        rooms = reach.floor.rooms or self.opened.ground.environment.rooms
+        self.opened, self.reach = site.opened, site.reach
+        robots = recommend(results, self.answer.aim).robots
+        own = [one for one in results if one.robots == robots]
+        for one in own:
+            if (site, robots, one.tour) not in self._passed:
+                self._passed[site, robots, one.tour] = site.reach.passed_by(one.paths)
+        passed = np.any([self._passed[site, robots, one.tour] for one in own], axis=0)
         answer = structs.replace(
-            self.answer, kind="simulated", robots=robots, teams=teams, covered=float(passed.mean()),
-            weak_places=find_weak_places(breaks, reach.walks, rooms), tours=tuple(results),
+            self.answer, kind="simulated", robots=robots, rough=site.rough, teams=sum_up(results),
+            covered=float(passed.mean()), tours=tuple(results), base=site.position,
+            places=tuple(map(self._describe_site, self._sites)) if len(self._sites) > 1 else (),
+            check=check_by_full(self._full_tours, own),
         )  # fmt: skip
         return self._worded(answer)
 
+    def _describe_site(self, site: BaseSite) -> BasePlace:
+        scenario, own = site.opened.scenario, self._at_sites.get(site, [])
+        is_chosen = site is self._site
+        return BasePlace(
+            position=site.position, start=scenario.agent.start, suggested=site is self._given, chosen=is_chosen,
+            chain=site.rough.chain, in_swing=site.in_swing, team=sum_up(own)[0] if own else None,
+            gain=None if is_chosen else compare_teams(self._at_sites.get(self._site, []), own),
+        )  # fmt: skip
+
     def _worded(self, answer: SizeAnswer) -> SizeAnswer:
+        answer = structs.replace(answer, remedies=tuple(find_remedies(answer, self.opened.scenario)))
         remarks = tuple(explain_answer(answer, self.opened.scenario))
         return structs.replace(answer, headline=state_answer(answer), remarks=remarks)
+
+    def _progress(self, pool: _Pool) -> float:
+        done = 0.0
+        if self._teams is not None:
+            ended = len(self.answer.tours) + len(self._full_tours)
+            asked = sum(self._teams.values()) + (self._checks or 0) * self.answer.quick
+            done = (ended + sum(share for share, _ in pool.progress)) / asked
+        return round(min(1.0, max(done, self._spent_s / self._budget.seconds)), 3)
+
+    def _tour_cost_s(self, pool: _Pool) -> float | None:
+        costs_s = [took_s / share for share, took_s in pool.progress if share]
+        cost_s = self._budget.tour_s or (fmean(costs_s) if costs_s else None)
+        return None if cost_s is None else round(cost_s, 1)

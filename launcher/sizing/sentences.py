@@ -7,23 +7,26 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final
 
 from agents.wording import describe_place
-from launcher.sizing.allocation import NO_GAIN, STRIDE, suffices
-from launcher.sizing.contact import compare_teams
+from launcher.sizing.allocation import NO_GAIN, STRIDE, find_best, is_worse, suffices
+from launcher.sizing.answer import SWING_M
+from launcher.sizing.contact import compare_sizes
+from launcher.sizing.remedies import WORTH_SAYING
 from launcher.starter.kinds import WALKING_M_S
-from launcher.wording import counted
+from launcher.wording import LEFT_OUT, counted
 
 if TYPE_CHECKING:
     from launcher.scenario_file.scenario import Scenario
-    from launcher.sizing.answer import RoughAnswer, SizeAnswer, TeamContact, WeakPlace
-
-WORTH_SAYING: Final = 0.98
-"""A smaller share of the floor is not "all of it"."""
+    from launcher.sizing.answer import BasePlace, RoughAnswer, SizeAnswer, TeamContact, TeamGain, WeakPlace
 
 WELL_COVERED: Final = 0.5
 """Tours that passed less of the floor are not said to go anywhere on it."""
 
-TOURS_TO_ANSWER: Final = 3
-"""Tours, one after the other, that the time has to allow for a first comparison on two cores."""
+_INSTEAD: Final = {
+    "heeds": "a person who heeds the team's advice to wait (heeds = true)",
+    "faster": "faster robots (speed_m_s)",
+    "base": "a base station nearer to the middle of the floor",
+}
+"""The remedies for a missed aim."""
 
 
 def percent(share: float) -> str:
@@ -34,6 +37,17 @@ def percent(share: float) -> str:
 def span_of(team: TeamContact) -> str:
     """A team's interval, rounded outwards."""
     return f"{math.floor(100.0 * team.low)} to {math.ceil(100.0 * team.high - 1e-9)} %"
+
+
+def describe_gain(gain: TeamGain) -> str:
+    """The interval of a gain, in points. No end is rounded to zero, because its sign tells teams apart."""
+    if gain.tours < 2:
+        return "a single tour"
+    ends = (
+        f"{100.0 * end:+.1f}" if abs(end) >= 0.0005 or not end else f"{100.0 * end:+.1g}"
+        for end in (gain.low, gain.high)
+    )
+    return " to ".join(ends)
 
 
 def state_rough(rough: RoughAnswer) -> str:
@@ -73,10 +87,11 @@ def _limits(rough: RoughAnswer) -> Iterator[str]:
 
 
 def state_answer(answer: SizeAnswer) -> str:
-    """The answer in one sentence: the team that is recommended, and the next larger one."""
+    """The answer: the team that is recommended and a larger one, and a warning if full tours disagree."""
     if not answer.teams:
         return state_rough(answer.rough)
     team, *larger = (one for one in answer.teams if one.robots >= answer.robots)
+    best = find_best(answer.teams, answer.aim)
     who = "somebody who walks" if answer.rough.persons == 1 else "a whole crew that walks"
     where = "anywhere on this floor"
     if answer.covered < WELL_COVERED or (team.pace is not None and answer.rough.reached[-1] < WORTH_SAYING):
@@ -91,13 +106,19 @@ def state_answer(answer: SizeAnswer) -> str:
     )
     if team.pace is not None:
         text += " and waits when told to"
-    for other in [one for one in larger if not one.stalled][:1]:
+    if answer.places:
+        text = f"With the base station at {describe_place(_chosen(answer).position)}, {text}"
+    for other in [best] if best != team else [one for one in larger if not one.stalled][:1]:
         text += f"; {other.robots} keep {percent(other.contact)} ({span_of(other)})"
+    if best != team:
+        text += ", but these tours cannot tell the two teams apart"
+    if answer.check is not None and answer.check.verdict == "disagree":
+        text += f". Full tours disagree: they kept {percent(answer.check.full.contact)} ({span_of(answer.check.full)})"
     return f"{text}."
 
 
 def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
-    """What a reader has to know besides the headline."""
+    """What a reader has to know besides the headline. It names the remedies that the answer has."""
     if not answer.teams:
         yield from explain_rough(answer.rough)
         if answer.ended_by == "time" and answer.spent_s:
@@ -106,7 +127,9 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
             yield "The simulation was stopped before a tour was finished."
         return
     team = next(one for one in answer.teams if one.robots == answer.robots)
-    yield from _judge(answer, team, scenario)
+    yield from _judge(answer, team)
+    yield from _judge_check(answer)
+    yield from _judge_places(answer)
     if team.pace is not None:
         speed = "" if scenario.agents else f", or {team.pace * scenario.agent.speed_m_s:.2f} m/s"
         yield f"Waiting slowed the person down to {percent(team.pace)} of their speed{speed}."
@@ -115,13 +138,15 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
     first = next(one for one in answer.tours if one.robots == team.robots)
     far_end = ", and went to its far end" if first.goals_reached else ", and never got to its far end"
     yield (
-        f"The figure rests on {counted(team.tours, 'simulated tour')} of {team.counted_s:.0f} s in all, which passed "
-        f"{percent(answer.covered)} of the floor{far_end}."
+        f"The figure rests on {counted(team.tours, 'quick tour' if answer.quick else 'full tour')} of "
+        f"{team.counted_s:.0f} s in all, which passed {percent(answer.covered)} of the floor{far_end}."
+        + f" Quick tours are simulated {LEFT_OUT}." * answer.quick
+        + f" Quick tours cannot show {answer.beyond_quick}." * bool(answer.beyond_quick)
     )
     yield from _limits(answer.rough)
     if easier := _find_easier(scenario):
         yield f"The scenario is easier than field conditions: {', and '.join(easier)}."
-    if failed := [one for one in answer.tours if one.failures]:
+    if failed := [one for one in (*answer.tours, *(answer.check.tours if answer.check else ())) if one.failures]:
         yield (
             f"{counted(len(failed), 'tour')} had a failure, first with {counted(failed[0].robots, 'robot')}: "
             f"{'; '.join(failed[0].failures)}."
@@ -144,66 +169,108 @@ def _find_easier(scenario: Scenario) -> list[str]:
     return [text for text, is_so in holds.items() if is_so]
 
 
-def _judge(answer: SizeAnswer, team: TeamContact, scenario: Scenario) -> Iterator[str]:
+def _judge(answer: SizeAnswer, team: TeamContact) -> Iterator[str]:
     """How the team stands to the aim and to its neighbours."""
     aim, teams = f"{100.0 * answer.aim:g} %", answer.teams
-    place = teams.index(team)
-    if not suffices(team, answer.aim):
-        yield from _judge_shortfall(answer, aim, scenario)
+    place, best = teams.index(team), find_best(teams, answer.aim)
+    if not suffices(best, answer.aim):
+        yield from _judge_shortfall(answer, aim)
+    elif best != team:
+        yield (
+            f"This team stayed below the aim of {aim} on its tours, and {best.robots} robots reached it. The "
+            "difference may be chance, so the smaller team is named."
+        )
     elif team.low >= answer.aim:
         yield f"This team reaches the aim of {aim}, with its whole interval."
     else:
         yield f"This team reached the aim of {aim} on its tours, but its interval reaches below that."
     if place and not (smaller := teams[place - 1]).stalled:
-        yield f"{counted(smaller.robots, 'robot')} kept {percent(smaller.contact)} ({span_of(smaller)})."
-    elif not place and team.robots > 1 and suffices(team, answer.aim):
+        why = f"the aim of {aim}" if smaller.high < answer.aim <= best.contact else f"with {best.robots}"
+        yield (
+            f"{counted(smaller.robots, 'robot')} kept {percent(smaller.contact)} ({span_of(smaller)}), which is "
+            f"clearly less than {why}."
+        )
+    if team.robots > 1 and team.robots - 1 not in (one.robots for one in teams) and not team.stalled:
         reached = answer.rough.reached[min(team.robots - 1, len(answer.rough.reached) - 1)]
         yield (
-            f"Smaller teams were not simulated{', and may do as well' * (reached >= answer.aim)}: a standing chain of "
-            f"{team.robots - 1} reaches {percent(reached)} of the floor."
+            f"A team of {team.robots - 1} was not judged{', and may do as well' * (reached >= answer.aim)}: a standing "
+            f"chain of {team.robots - 1} reaches {percent(reached)} of the floor."
         )
-    alike = [
-        f"{one.gain.over} from {one.robots}"
-        for one in teams[place : place + 2]
-        if one.gain is not None and one.gain.low <= 0.0 <= one.gain.high and not one.stalled
-    ]
-    if alike:
-        yield f"These tours cannot tell {', or '.join(alike)} robots."
+    for larger in teams[place + 1 : place + 2] if best == team else ():
+        if not (larger.stalled or is_worse(team, larger, answer.tours, answer.aim)):
+            yield f"These tours do not show that {larger.robots} robots do better than {team.robots}."
 
 
-def _judge_shortfall(answer: SizeAnswer, aim: str, scenario: Scenario) -> Iterator[str]:
-    """What is known of larger teams if the recommended one misses the aim, and what else would help."""
+def _judge_shortfall(answer: SizeAnswer, aim: str) -> Iterator[str]:
+    """What is known of larger teams if none has reached the aim, and what else would help."""
     teams, largest = answer.teams, answer.teams[-1]
-    if lucky := [one for one in teams if suffices(one, answer.aim)]:
-        yield f"This is below the aim of {aim}. {counted(lucky[0].robots, 'robot')} reached it, but on a single tour."
-        return
     is_open = any(one.high >= answer.aim and not one.stalled for one in teams)
     yield (
         f"No team of up to {counted(largest.robots, 'robot')} reached the aim of {aim} on its tours"
         f"{', though the intervals do not rule it out' * is_open}."
     )
     for smaller in [one for one in teams if one.robots <= largest.robots - STRIDE and not one.stalled][-1:]:
-        gain = compare_teams(*([one for one in answer.tours if one.robots == it.robots] for it in (largest, smaller)))
-        if gain is not None and gain.gain < NO_GAIN:
+        gain = compare_sizes(answer.tours, largest.robots, smaller.robots)
+        if gain is not None and gain.gain < NO_GAIN and gain.low <= 0.0:
             verdict = "do not help" if gain.high < 2.0 * NO_GAIN else "did not help on these tours"
             yield f"More robots {verdict}: {largest.robots} were no better than {smaller.robots}."
-    remedies = []
-    if not all(person.heeds for person in scenario.persons.values()):
-        remedies.append("a person who heeds the team's advice to wait (heeds = true)")
-    if scenario.robots.speed_m_s < 2.0 * max(person.speed_m_s for person in scenario.persons.values()):
-        remedies.append("faster robots (speed_m_s)")
-    remedies.append("a base station nearer to the middle of the floor")
-    yield f"Besides more robots, try {', or '.join(remedies)}."
+    if remedies := [_INSTEAD[one.kind] for one in answer.remedies if one.kind in _INSTEAD]:
+        yield f"Try {', or '.join(remedies)}."
+
+
+def _judge_check(answer: SizeAnswer) -> Iterator[str]:
+    """What full tours say about the figure of quick ones."""
+    if (check := answer.check) is None:
+        if answer.quick and answer.finished:
+            yield "No full tour has checked this figure."
+        return
+    verdict = {
+        "agree": "The two agree.",
+        "too_few": "So few full tours can neither confirm nor refute the figure.",
+        "disagree": "The two disagree, so do not rely on the quick figure. Search with full tours alone (--full).",
+    }[check.verdict]
+    stalled = f" In {counted(check.full.stalled, 'full tour')}, the person was held back and did not get to the end."
+    yield (
+        f"As a check, {counted(check.full.tours, 'full tour')} of this team kept {percent(check.full.contact)} "
+        f"({span_of(check.full)}), where quick tours on the same routes kept {percent(check.quick_contact)}."
+        f"{stalled * bool(check.full.stalled)} {verdict}"
+    )
+
+
+def _chosen(answer: SizeAnswer) -> BasePlace:
+    return next(place for place in answer.places if place.chosen)
+
+
+def _judge_places(answer: SizeAnswer) -> Iterator[str]:
+    """What the position of the base station is worth, beside the suggested one or else the next best."""
+    if not answer.places:
+        return
+    chosen = _chosen(answer)
+    other = min((one for one in answer.places if not one.chosen), key=lambda one: (not one.suggested, not one.gain))
+    there = f"{'the position first suggested,' if other.suggested else 'the position'} {describe_place(other.position)}"
+    chains = f"of {counted(chosen.chain, 'robot')} here, and of {other.chain} at {there}"
+    if chosen.chain == other.chain:
+        chains = f"of {counted(chosen.chain, 'robot')} both here and at {there}"
+    text = (
+        f"Sightline chose among {len(answer.places)} positions for the base station. The floor needs a chain {chains}."
+    )
+    text += f" That position is within {SWING_M:g} m of a door post or a corner." * other.in_swing
+    if other.team is None or (gain := other.gain) is None:
+        yield f"{text} No tour has compared the two{' yet' * (not answer.finished)}."
+    elif other.team.stalled:
+        yield f"{text} With {counted(gain.over, 'robot')} there, the person was held back and did not finish a tour."
+    else:
+        yield (
+            f"{text} On {counted(gain.tours, 'tour')} with {counted(gain.over, 'robot')} and the same goals, the "
+            f"chosen position kept {abs(100.0 * gain.gain):.1f} points {'less' if gain.gain < 0.0 else 'more'} contact "
+            f"({describe_gain(gain)}){', which may be chance' * (gain.low <= 0.0 <= gain.high)}."
+        )
 
 
 def _more_time(answer: SizeAnswer) -> str:
-    wanted_s = 4.0 * answer.spent_s
-    takes = ""
-    if answer.tour_cost_s is not None:
-        wanted_s = max(wanted_s, TOURS_TO_ANSWER * answer.tour_cost_s)
-        takes = f"A tour takes about {answer.tour_cost_s:.0f} s on this machine. "
-    minutes = max(2, round(wanted_s / 60.0))
-    return f"{takes}Try {minutes} minutes (--time {60 * minutes})."
+    takes = "" if answer.tour_cost_s is None else f"A tour takes about {answer.tour_cost_s:.0f} s on this machine. "
+    more = [f"Try {one.time_s // 60} minutes (--time {one.time_s})." for one in answer.remedies if one.time_s]
+    return f"{takes}{''.join(more)}".rstrip()
 
 
 def describe_weak_place(place: WeakPlace) -> str:

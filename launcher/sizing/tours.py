@@ -15,6 +15,7 @@ from launcher.kernels import warm_up
 from launcher.review.report import Metrics, measure
 from launcher.scenario_file.drivers import check_virtual, checked_policy
 from launcher.scenario_file.preparation import Preparation, kernel_parts, make_mission, prepare
+from launcher.simulation.quick_team import QuickTeam, beyond_quick
 from launcher.simulation.simulation import SimulatedTeam, simulate
 from launcher.sizing.answer import LostContact, TourResult
 from launcher.sizing.routes import PAUSE_S, TourRoute
@@ -35,6 +36,9 @@ PATIENCE: Final = 1.5
 
 HEEDING_PATIENCE: Final = 4.0
 """The same for a person who heeds the advice. On unexplored floor, that halves the pace."""
+
+REHEARSED_S: Final = 1.0
+"""Mission time within which a team has planned and begun to drive."""
 
 
 def compile_for_tours(opened: OpenedScenario, announce: Callable[[str], None]) -> None:
@@ -67,8 +71,23 @@ def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:
     return ready
 
 
+def find_beyond_quick(ready: Preparation) -> str:
+    """What the tours of a team have that quick tours cannot show; empty if there is nothing."""
+    return beyond_quick(ready.mission, ready.casting, has_faults=False)
+
+
+def rehearse_tour(ready: Preparation) -> None:
+    """Build and load what a quick tour needs on its first steps, so that the tours that are forked later share it."""
+    simulate(ready.mission, ready.environment, duration_s=REHEARSED_S, casting=ready.casting, quick=True)
+
+
 def run_tour(
-    ready: Preparation, tour: int, routes: Mapping[str, TourRoute], tell: Callable[[float], None]
+    ready: Preparation,
+    tour: int,
+    routes: Mapping[str, TourRoute],
+    tell: Callable[[float], None],
+    *,
+    quick: bool = False,
 ) -> TourResult:
     """Simulate until each person has reached their last goal.
 
@@ -77,11 +96,12 @@ def run_tour(
         tour: its number, which is added to the scenario's seed.
         routes: by the names of the persons who choose their own way.
         tell: is told again and again which share of the tour is done.
+        quick: whether it is a quick tour.
     """
     mission = _with_routes(ready.mission, routes)
     walks = {name: _Walk(route) for name, route in routes.items()}
 
-    def conduct(team: SimulatedTeam, ends_s: float) -> float:
+    def conduct(team: SimulatedTeam | QuickTeam, ends_s: float) -> float:
         while team.time.now_s < ends_s and not all(walk.has_ended for walk in walks.values()):
             team.time.run_until(min(team.time.now_s + STEP_S, ends_s))
             for name, walk in walks.items():
@@ -91,7 +111,7 @@ def run_tour(
 
     trace = simulate(
         mission, ready.environment, duration_s=_longest_s(mission, routes), seed=mission.seed + tour,
-        casting=ready.casting, conduct=conduct,
+        casting=ready.casting, conduct=conduct, quick=quick,
     )  # fmt: skip
     metrics = measure(trace, ready.environment)
     shares = metrics.since_first_deployment or metrics.whole_run

@@ -21,6 +21,7 @@ from planning.map_files.text_file import is_plan, split_level
 if TYPE_CHECKING:
     from launcher.starter.places import StartPlaces
     from planning.environment import Environment
+    from protocol.messages import Point
 
 MAP_SUFFIXES: Final = (".json", ".geojson", ".wkt", ".yaml", ".yml", ".dxf", ".zip")
 """Of map files, besides pictures."""
@@ -107,7 +108,7 @@ def start_scenario(named: str, floor: Environment, kind: OfferedKind, count: int
 
     def make(number: int | None) -> tuple[str, Scenario]:
         (base, start), number = place_team(named, floor, kind.clear_radius_m, number)
-        text = write_scenario(named, base, start, kind, number)
+        text = write_scenario(named, base, start, kind, number, suggested=True)
         return text, parse_scenario(text, split_level(Path(named))[0])
 
     (text, scenario), why = make(count), ""
@@ -125,7 +126,13 @@ def start_scenario(named: str, floor: Environment, kind: OfferedKind, count: int
 
 
 def place_team(
-    named: str, floor: Environment, clear_radius_m: float, count: int | None, *, remote: bool = False
+    named: str,
+    floor: Environment,
+    clear_radius_m: float,
+    count: int | None,
+    *,
+    remote: bool = False,
+    base: Point | None = None,
 ) -> tuple[StartPlaces, int]:
     """Where a team starts on a floor, and how many robots it has.
 
@@ -135,6 +142,7 @@ def place_team(
         clear_radius_m: a robot's radius and margin.
         count: of the robots; None: as under field conditions, or as many as have room.
         remote: see :func:`launcher.starter.places.choose_places`.
+        base: the position of the base station, if that is given.
 
     Raises:
         ScenarioFault: the floor has no room for them.
@@ -145,7 +153,7 @@ def place_team(
     lack = ""
     for room_for in dict.fromkeys((max(SPARE_ROOM, wanted), wanted, *range(0 if count else wanted, 0, -1))):
         try:
-            places = choose_places(floor, clear_radius_m, room_for, remote=remote)
+            places = choose_places(floor, clear_radius_m, room_for, base, remote=remote)
             if room_for > wanted and math.dist(*places) > FARTHEST_START_M:
                 places = choose_places(floor, clear_radius_m, wanted, places.base)
             return places, min(wanted, room_for)

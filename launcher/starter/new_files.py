@@ -59,7 +59,6 @@ class NewFiles:
         if not self.is_original:
             to_save(floor, floor.name).save(self.map_file)
         map_name = str(self.map_file.relative_to(folder))
+        places = scenario.base.position, scenario.agent.start
         with self.scenario_file.open("x", encoding="utf-8") as file:
-            file.write(
-                write_scenario(map_name, scenario.base.position, scenario.agent.start, kind, scenario.robot_count)
-            )
+            file.write(write_scenario(map_name, *places, kind, scenario.robot_count, suggested=True))

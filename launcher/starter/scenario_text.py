@@ -24,7 +24,16 @@ _COMMENTS: Final = {
 }
 
 
-def write_scenario(map_name: str, base: Point, start: Point, kind: OfferedKind, count: int) -> str:
+def write_scenario(
+    map_name: str,
+    base: Point,
+    start: Point,
+    kind: OfferedKind,
+    count: int,
+    *,
+    suggested: bool = False,
+    heeds: bool = False,
+) -> str:
     """The text of a scenario file in which a person tours a floor.
 
     Args:
@@ -33,8 +42,10 @@ def write_scenario(map_name: str, base: Point, start: Point, kind: OfferedKind, 
         start: of the person, likewise.
         kind: of the robots. If they are slow, the person heeds the team's advice.
         count: of the robots.
+        suggested: whether Sightline chose the position of the base station.
+        heeds: whether the person heeds the advice even if the robots are fast.
     """
-    heeds = (
+    why = (
         f"waits when told to: robots at {kind.speed_m_s:.2g} m/s cannot keep up otherwise"
         if kind.is_slow
         else "with true, the person waits when the team says so"
@@ -47,13 +58,14 @@ def write_scenario(map_name: str, base: Point, start: Point, kind: OfferedKind, 
         "",
         "[base]",
         _line("position", base),
+        *[_line("suggested", base, "while the position is this one, `sightline size` also tries others")] * suggested,
         "",
         "[agent]  # the person",
         _line("start", start),
         _line("behaviour", "tour", "visits far rooms at random"),
         _line("speed_m_s", WALKING_M_S),
         _line("announces", False, "tells no route, so the team relies on ranges"),
-        _line("heeds", kind.is_slow, heeds),
+        _line("heeds", heeds or kind.is_slow, why),
         "",
         "[robots]",
         _line("count", count, "they start around the base station"),

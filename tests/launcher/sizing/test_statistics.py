@@ -8,12 +8,16 @@ from collections.abc import Callable
 
 import numpy as np
 import pytest
+from msgspec import structs
 
 from launcher.scenario_file.robot_tables import Robots
 from launcher.scenario_file.scenario import Agent, Base, Scenario
-from launcher.sizing.allocation import TourAllocation, recommend
+from launcher.sizing.allocation import NARROW, TourAllocation, recommend
 from launcher.sizing.answer import LostContact, RoughAnswer, SizeAnswer, TourResult
-from launcher.sizing.contact import bound_loss, sum_up
+from launcher.sizing.bases import choose_site
+from launcher.sizing.budget import TimeBudget
+from launcher.sizing.contact import bound_loss, check_by_full, sum_up
+from launcher.sizing.remedies import find_remedies
 from launcher.sizing.sentences import explain_answer, state_answer
 
 TOUR_S = 60.0
@@ -40,8 +44,8 @@ def random_tour(robots: int, tour: int, share: float, chance: np.random.Generato
 def allocate(run: Callable[[int, int], TourResult], tours: int, sizes: range = range(3, 17)) -> TourAllocation:
     """Run two tours at a time from a guess of 5 robots, until so many are done or none is wanted."""
     allocation, running = TourAllocation(5, sizes, AIM), []
-    for _ in range(tours):
-        while len(running) < 2 and (proposed := allocation.propose()):
+    for done in range(tours):
+        while len(running) < 2 and (proposed := allocation.propose(tours - done)):
             allocation.begin(proposed[0])
             running.append(proposed)
         if running:
@@ -49,14 +53,15 @@ def allocate(run: Callable[[int, int], TourResult], tours: int, sizes: range = r
     return allocation
 
 
-def said(results: list[TourResult], covered: float = 0.9) -> str:
+def said(results: list[TourResult], covered: float = 0.9, **more: object) -> str:
     teams = sum_up(results)
     answer = SizeAnswer(
-        kind="simulated", robots=recommend(teams, AIM).robots, aim=AIM, teams=teams, covered=covered,
+        kind="simulated", robots=recommend(results, AIM).robots, aim=AIM, teams=teams, covered=covered,
         rough=RoughAnswer(robots=5, chain=3, reached=(0.2, 0.5, 0.9, 1.0), walkable=1.0, persons=1),
-        tours=tuple(results),
+        tours=tuple(results), **more,
     )  # fmt: skip
     scenario = Scenario(base=Base(position=(0, 0)), agent=Agent(start=(1, 1), speed_m_s=1.3), robots=Robots(count=1))
+    answer = structs.replace(answer, remedies=tuple(find_remedies(answer, scenario)))
     return " ".join([state_answer(answer), *explain_answer(answer, scenario)])
 
 
@@ -90,18 +95,18 @@ def test_tours_go_to_the_smallest_team_that_reaches_the_aim_and_end_when_that_is
 
     allocation = allocate(run, 200)
     assert allocation.propose() is None
-    assert recommend(sum_up(allocation.results), AIM).robots == enough
+    assert recommend(allocation.results, AIM).robots == enough
     tours = Counter(one.robots for one in allocation.results)
     assert sum(number for robots, number in tours.items() if abs(robots - enough) <= 1) > 0.6 * tours.total()
     assert "reaches the aim of 95 %, with its whole interval" in said(allocation.results)
 
 
 def test_the_search_ends_when_more_robots_do_not_help_and_says_what_would() -> None:
-    allocation = allocate(lambda robots, tour: tour_with(robots, tour, (5.0, 6.0 + tour % 2), (30.0, 6.0)), 200)
+    allocation = allocate(lambda robots, tour: tour_with(robots, tour, (5.0, 6.0 + tour % 2), (30.0, 6.0)), 300)
     assert allocation.propose() is None
     assert max(one.robots for one in allocation.results) <= 9
     text = said(allocation.results)
-    assert text.startswith("5 robots keep contact 79 %")
+    assert text.startswith("3 robots keep contact 79 %")
     assert "No team of up to" in text and "More robots do not help" in text
     assert "heeds = true" in text and "faster robots" in text
 
@@ -111,14 +116,17 @@ def test_tours_without_a_break_prove_neither_100_percent_nor_a_difference() -> N
     # 3.69 outages of 5 s in 120 s.
     assert text.startswith("5 robots keep contact 100 % of the time (95 % interval: 84 to 100 %) with somebody who")
     assert "anywhere on this floor; 6 keep 100 %" in text
-    assert "its interval reaches below" in text and "cannot tell 5 from 6 robots" in text
+    assert "its interval reaches below" in text and "do not show that 6 robots do better than 5" in text
     assert "easier than field conditions: the person announces the route, and the robots have no inertia" in text
     assert "anywhere" not in said([tour_with(5, 0)], covered=0.2)
 
 
 def test_neither_one_lucky_tour_nor_a_person_who_waits_for_ever_makes_the_answer() -> None:
     tried = [tour_with(6, tour, (10.0, 1.0)) for tour in range(2)]
-    assert recommend(sum_up([tour_with(5, 0), *tried]), AIM).robots == 6
+    allocation = TourAllocation(5, range(1, 9), AIM)
+    for one in (tour_with(5, 0), *tried):
+        allocation.add(one)
+    assert allocation.results == tried  # so no table shows the lucky tour below a headline that ignores it
     held = [tour_with(5, tour, pace=0.1, stalled=True) for tour in range(2)]
     assert said(held + tried).startswith("6 robots keep contact 98 %")
     assert "did not get to the end of the tour" in said(held)
@@ -130,3 +138,85 @@ def test_a_tour_counts_only_after_the_earlier_ones() -> None:
     assert allocation.results == []
     allocation.add(tour_with(5, 0))
     assert [one.tour for one in allocation.results] == [0, 1]
+
+
+def tours_of(robots: int, *shares: float) -> list[TourResult]:
+    """Tours with these shares of contact, and one break each."""
+    return [tour_with(robots, tour, *[(5.0, (1.0 - one) * TOUR_S)] * (one < 1.0)) for tour, one in enumerate(shares)]
+
+
+def test_of_teams_that_cannot_be_told_apart_the_smallest_is_named() -> None:
+    below = tours_of(4, 0.85, 0.95) + tours_of(7, 0.96, 0.90) + tours_of(9, 0.80, 0.96)
+    assert said(below).startswith("4 robots keep contact 90 %")
+    assert "; 7 keep 93 %" in said(below) and "cannot tell the two teams apart" in said(below)
+    across = tours_of(4, 0.90, 1.0, 0.92) + tours_of(5, 1.0, 0.93, 0.98)
+    assert said(across).startswith("4 robots keep contact 94 %")
+    assert "stayed below the aim of 95 % on its tours, and 5 robots reached it" in said(across)
+
+
+def test_a_steady_gain_on_the_same_tours_tells_teams_apart_whose_intervals_overlap() -> None:
+    results = tours_of(4, 0.88, 0.95, 0.92, 0.95) + tours_of(5, 0.93, 1.0, 0.96, 1.0)
+    four, five = sum_up(results)
+    assert four.high > five.contact
+    assert said(results).startswith("5 robots") and "clearly less than with 5" in said(results)
+
+
+@pytest.mark.parametrize(
+    ("shares", "truth"),
+    [
+        ({3: 0.80, 4: 0.99}, 4),
+        ({3: 0.6, 4: 0.75, 5: 0.90, 6: 0.985}, 6),
+        ({3: 0.85, 4: 0.94, 5: 0.97, 6: 0.98}, 5),
+    ],
+)
+def test_the_tours_of_two_minutes_name_the_true_team_or_a_neighbour(shares: dict[int, float], truth: int) -> None:
+    named = []
+    for seed in range(40):
+        chance = np.random.default_rng(seed)
+        results = allocate(lambda n, tour: random_tour(n, tour, shares[min(n, max(shares))], chance), 32).results  # noqa: B023
+        named.append(team := recommend(results, AIM))
+        assert all(one.contact < AIM for one in sum_up(results) if one.robots < team.robots)
+        assert f"{team.robots} robots keep" in said(results)
+    assert np.mean([abs(team.robots - truth) <= 1 for team in named]) >= 0.95
+    assert np.median([team.tours for team in named]) >= 12
+
+
+def test_a_team_that_surely_reaches_the_aim_gets_tours_until_its_interval_is_narrow() -> None:
+    allocation = allocate(lambda robots, tour: tour_with(robots, tour, *[(5.0, 30.0)] * (robots < 5)), 200)
+    team = recommend(allocation.results, AIM)
+    assert team.robots == 5 and team.high - team.low <= NARROW and team.tours < 15
+
+
+def test_full_tours_confirm_only_if_they_are_enough_and_refute_in_the_headline() -> None:
+    quick = tours_of(5, *[1.0] * 20)
+    for shares, verdict, words in (
+        ([1.0] * 2, "too_few", "neither confirm nor refute"),
+        ([0.9], "too_few", "1 full tour of this team kept 90 %"),
+        ([1.0] * 8, "agree", "The two agree"),
+        ([0.7, 0.9, 0.8, 0.85], "disagree", "Full tours disagree: they kept 81 %"),
+    ):
+        check = check_by_full(tours_of(5, *shares), quick)
+        assert check is not None and check.verdict == verdict
+        text = said(quick, quick=True, check=check)
+        assert words in text and "20 quick tours" in text and ("--full" in text) == (verdict == "disagree")
+    assert "No full tour has checked" in said(quick, quick=True, finished=True)
+
+
+def test_tours_overrule_the_ranking_of_positions_only_if_they_are_clear() -> None:
+    first = tours_of(5, 0.8, 0.9, 0.7)
+    assert choose_site([first, tours_of(5, 1.0, 0.85), []]) == 0
+    assert choose_site([first, tours_of(5, 1.0, 0.85), tours_of(5, 0.9, 1.0, 0.81)]) == 2
+
+
+@pytest.mark.parametrize(("tour_s", "sites", "kept_s"), [(1.0, [8, 8], 24.0), (9.0, [2, 2], 36.0), (30.0, [], 0.0)])
+def test_dear_tours_leave_no_time_for_other_positions_or_a_check(tour_s: float, sites: list, kept_s: float) -> None:
+    budget = TimeBudget(120.0, 2)
+    budget.note(tour_s, 1.0, is_check=False)
+    assert (budget.share_among_sites(2), budget.keep_for_check_s(1.0)) == (sites, pytest.approx(kept_s))
+
+
+@pytest.mark.parametrize("tours", [1, 2, 6])
+def test_full_tours_of_the_same_true_contact_seldom_disagree(tours: int) -> None:
+    chance = np.random.default_rng(tours)
+    trials = ([[random_tour(5, n, 0.97, chance) for n in range(many)] for many in (tours, 20)] for _ in range(200))
+    assert np.mean([check_by_full(*trial).verdict == "disagree" for trial in trials]) <= 0.05
