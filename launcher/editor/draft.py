@@ -61,6 +61,8 @@ class PlanDraft(Struct, frozen=True, kw_only=True):
     robot: str | None = None
     """The name of a kind."""
     count: int | None = None
+    heeds: bool = False
+    """Whether the person waits when told to. With slow robots, the person always does."""
 
 
 def rescaled(draft: PlanDraft, factor: float) -> PlanDraft:

@@ -47,6 +47,8 @@ def _scenario_text(draft: PlanDraft, floor: Environment, map_name: str) -> bytes
         raise EditRefused(team.fault)
     if file.name == map_name and (old := scenario_beside(file)) is not None:
         had = old.base.position, old.agent.start, old.robots.profile or GENERIC.name, old.robot_count
-        if had == (team.base, team.start, team.robot, team.count):
+        is_kept = old.base.is_suggested == (draft.base is None) and (team.is_slow or old.agent.heeds == team.heeds)
+        if is_kept and had == (team.base, team.start, team.robot, team.count):
             return file.with_suffix(".toml").read_bytes()
-    return write_scenario(map_name, team.base, team.start, kind_of(draft), team.count).encode()
+    chosen = team.base, team.start, kind_of(draft), team.count
+    return write_scenario(map_name, *chosen, suggested=draft.base is None, heeds=team.heeds).encode()

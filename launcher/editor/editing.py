@@ -18,13 +18,14 @@ from launcher.editor.messages import (
     PlaceSomebody,
     SetScale,
     SettleDoubts,
+    TakeAnswer,
 )
 from launcher.editor.reading import SCALE_KEYS, read_draft, scale_key
 from launcher.editor.strokes import THICKEST_M
 from launcher.editor.survey import draw_space, name_rooms, survey_draft
 from launcher.editor.team_choice import complete_team
 from launcher.scenario_file.scenario import Scenario, ScenarioFault, read_scenario
-from launcher.starter.kinds import KINDS
+from launcher.starter.kinds import GENERIC, KINDS
 from launcher.starter.places import judge_start
 from planning.environment import Environment
 from planning.environment.named_rooms import MOST_ROOMS, room_at
@@ -44,7 +45,9 @@ def first_draft(named: PlanDraft) -> PlanDraft:
         draft = replace(named, file=str(file), options=(("", chosen),) if chosen else ())
     if (scenario := scenario_beside(file)) is not None:
         robot, count = named.robot or scenario.robots.profile, named.count or scenario.robot_count
-        draft = replace(draft, base=scenario.base.position, start=scenario.agent.start, robot=robot, count=count)
+        base, agent = None if scenario.base.is_suggested else scenario.base.position, scenario.agent
+        heeds = agent.heeds and not KINDS[robot or GENERIC.name].is_slow
+        draft = replace(draft, base=base, start=agent.start, robot=robot, count=count, heeds=heeds)
     return replace(draft, levels=read_draft(draft).levels)
 
 
@@ -75,9 +78,15 @@ def edit_draft(draft: PlanDraft, edit: DraftEdit) -> PlanDraft:
         return _name_room(draft, edit)
     if isinstance(edit, PlaceSomebody):
         return _place(draft, edit)
+    if isinstance(edit, TakeAnswer):
+        taken = replace(draft, count=edit.count, base=edit.base, start=edit.start)
+        if fault := complete_team(taken, floor_of(taken)).fault:
+            raise EditRefused(fault)
+        return taken
     if edit.robot not in (None, *KINDS):
         raise EditRefused(f"There is no such kind of robot. Choose one of {', '.join(KINDS)}.")
-    return replace(draft, robot=edit.robot or draft.robot, count=edit.count or draft.count)
+    heeds = draft.heeds if edit.heeds is None else edit.heeds
+    return replace(draft, robot=edit.robot or draft.robot, count=edit.count or draft.count, heeds=heeds)
 
 
 def floor_of(draft: PlanDraft) -> Environment:

@@ -12,6 +12,7 @@ from msgspec import Meta, Struct
 
 from launcher.editor.draft import RoomName, Stroke
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.sizing.answer import BasePlace, Remedy
 from planning.environment.plan_doubts import DoubtKind
 from protocol.messages import Point
 
@@ -68,13 +69,24 @@ class PlaceSomebody(PageRequest, frozen=True, tag="place"):
 
 
 class ChooseRobots(PageRequest, frozen=True, tag="robots"):
-    """Choose the kind of the robots, or their number. None leaves a choice as it is."""
+    """Choose the robots' kind or number, or whether the person waits for them. None leaves a choice as it is."""
 
     robot: _Text | None = None
     count: Annotated[int, Meta(ge=1, le=MOST_ROBOTS)] | None = None
+    heeds: bool | None = None
 
 
-DraftEdit: TypeAlias = ChooseReading | SetScale | AddStroke | SettleDoubts | NameRoom | PlaceSomebody | ChooseRobots
+class TakeAnswer(PageRequest, frozen=True, tag="answer"):
+    """Take the number of robots that the search recommends, with the positions that it has chosen."""
+
+    count: Annotated[int, Meta(ge=1, le=MOST_ROBOTS)]
+    base: Point
+    start: Point
+
+
+DraftEdit: TypeAlias = (
+    ChooseReading | SetScale | AddStroke | SettleDoubts | NameRoom | PlaceSomebody | ChooseRobots | TakeAnswer
+)
 
 
 class BeginUpload(PageRequest, frozen=True, tag="upload"):
@@ -97,6 +109,8 @@ class SaveDraft(PageRequest, frozen=True, tag="save"):
     then: Literal["watch", "size"] | None = None
     time_s: Annotated[int, Meta(ge=0, le=86400)] = 120
     """To spend on the search for the team's size."""
+    full: bool = False
+    """Whether that search makes full tours only."""
     replaces: tuple[_Text, ...] = ()
     """The foreign files that the user has agreed to replace."""
 
@@ -157,6 +171,9 @@ class DraftTeam(Struct, frozen=True, kw_only=True):
     """The name and the label of each kind of robot."""
     robot: str
     count: int
+    heeds: bool = False
+    is_slow: bool = False
+    """Whether the robots are so slow that the person has to wait for them."""
     rough_count: int | None = None
     """The number that the shape of the floor suggests."""
     base: Point | None
@@ -218,6 +235,9 @@ class SizingLine(Struct, frozen=True):
     headline: str = ""
     remarks: tuple[str, ...] = ()
     weak_places: tuple[WeakSpot, ...] = ()
+    quick: bool = False
+    places: tuple[BasePlace, ...] = ()
+    remedies: tuple[Remedy, ...] = ()
 
 
 class WorkFrame(Struct, frozen=True, kw_only=True, tag_field="kind", tag="work"):

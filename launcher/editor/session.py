@@ -28,6 +28,7 @@ from launcher.editor.messages import (
     SaveDraft,
     SetScale,
     SizingLine,
+    TakeAnswer,
     UploadPiece,
     WorkFrame,
 )
@@ -133,9 +134,10 @@ class EditorSession:
 
     async def _edit(self, edit: DraftEdit) -> None:
         async with self._busy(_READING if isinstance(edit, ChooseReading | SetScale) else "Working"):
-            with_team = isinstance(edit, PlaceSomebody | ChooseRobots)
+            with_team = isinstance(edit, PlaceSomebody | ChooseRobots | TakeAnswer)
             result = await self._ask(WorkerTask(draft=self._draft(), edit=edit, with_team=with_team))
-            if not (isinstance(edit, ChooseRobots) and edit.robot is None):  # the search tries all numbers
+            is_number = isinstance(edit, ChooseRobots) and edit.robot is None and edit.heeds is None
+            if not (is_number or isinstance(edit, TakeAnswer)):  # the search tries all numbers
                 await self._forget_search()
             self._show(result)
 
@@ -168,13 +170,13 @@ class EditorSession:
             elif request.then == "size":
                 await self._forget_search()
                 self._tell(sizing=SizingLine())
-                search = self._size(scenario, request.time_s, may_replace=f"{name}.html" in in_the_way)
+                search = self._size(scenario, request, may_replace=f"{name}.html" in in_the_way)
                 self._search = asyncio.create_task(search)
 
-    async def _size(self, scenario: Path, time_s: int, *, may_replace: bool) -> None:
+    async def _size(self, scenario: Path, request: SaveDraft, *, may_replace: bool) -> None:
         report, name = self._scratch / REPORT, f"{scenario.stem}.html"
         try:
-            async for line in self._trials.size(scenario, report, time_s):
+            async for line in self._trials.size(scenario, report, request.time_s, full=request.full):
                 self._tell(sizing=line, report=REPORT if line.finished else "")
             if may_replace or not self._files.is_foreign(name):
                 self._files.write({name: report.read_bytes()})

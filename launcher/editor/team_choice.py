@@ -6,6 +6,8 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Final
 
+from msgspec.structs import replace
+
 from launcher.editor.draft import PlanDraft
 from launcher.editor.messages import DraftTeam
 from launcher.scenario_file.ground import Ground, check_corners
@@ -30,7 +32,9 @@ def kind_of(draft: PlanDraft) -> OfferedKind:
 
 def complete_team(draft: PlanDraft, floor: Environment) -> DraftTeam:
     """The team of a draft on its floor."""
-    return _complete(floor, kind_of(draft), draft.count, draft.base, draft.start)
+    kind = kind_of(draft)
+    team = _complete(floor, kind, draft.count, draft.base, draft.start)
+    return replace(team, heeds=draft.heeds or kind.is_slow, is_slow=kind.is_slow)
 
 
 @lru_cache(maxsize=8)

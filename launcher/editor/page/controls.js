@@ -5,8 +5,18 @@ import { fill, keep, part, setText } from "./lists.js";
 import { beside, instruct, isOpen, ORDER, STEPS } from "./steps.js";
 import { listed, sentence } from "./words.js";
 
-/** @import {Draft, Reading, Team, Work} from "./drafts.js" */
+/** @import {Draft, Reading, Remedy, Sizing, Team, Work} from "./drafts.js" */
 /** @import {Editor} from "./editor.js" */
+
+/** The text of each remedy's button. */
+const REMEDIES = {
+  heeds: "Try with a person who waits",
+  faster: "Choose faster robots",
+  base: "Move the base station",
+  doors: "Check the doors",
+  smaller: "Choose smaller robots",
+  full: "Search with full tours",
+};
 
 /** @param {string} id of an input, a select or a button */
 export function field(id) {
@@ -31,6 +41,18 @@ export function showControls(editor) {
   showReadings(editor);
   if (draft?.team) showTeam(editor, draft.team);
   if (work) showWork(work, draft?.team ?? null);
+  showRemedies(editor);
+}
+
+/**
+ * The positions that the search has chosen, if the draft has its base station elsewhere.
+ * @param {Sizing | null | undefined} sizing
+ * @param {Team | null | undefined} team
+ */
+export function betterPlace(sizing, team) {
+  return sizing?.places.find(
+    ({ chosen, suggested, position }) => chosen && !suggested && String(position) !== String(team?.base),
+  );
 }
 
 /**
@@ -176,6 +198,7 @@ function showTeam(editor, team) {
   });
   showLines("warnings", team.warnings, "warning");
   if (document.activeElement !== part("count")) field("count").value = String(team.count);
+  Object.assign(field("heeds"), { checked: team.heeds, disabled: team.is_slow });
   const rough = `The shape of the floor suggests ${team.rough_count}. “How many robots?” in the next step tests that.`;
   setText(part("rough"), team.rough_count ? rough : "");
 }
@@ -208,8 +231,22 @@ function showWork({ busy, compiling, folder, saved, in_the_way, mission, sizing,
   part("progress").setAttribute("value", String(sizing.progress));
   setText(part("headline"), sizing.headline || "Looking at the floor …");
   showLines("remarks", sizing.remarks);
-  part("adopt").hidden = !sizing.finished || !sizing.robots || sizing.robots === team?.count;
-  setText(part("adopt"), `Take ${sizing.robots}, not ${team?.count}`);
+  const [moves, differs] = [Boolean(betterPlace(sizing, team)), sizing.robots !== team?.count];
+  part("adopt").hidden = !sizing.finished || !sizing.robots || !(moves || differs);
+  const number = `Take ${sizing.robots}, not ${team?.count}${moves ? ", and move the base station" : ""}`;
+  setText(part("adopt"), differs ? number : "Move the base station there");
+}
+
+/** A button for each remedy that the remarks name. @param {Editor} editor */
+function showRemedies(editor) {
+  const { sizing, busy } = editor.work ?? {};
+  const label = (/** @type {Remedy} */ { kind, time_s }) =>
+    kind === "time" ? `Try ${(time_s ?? 0) / 60} minutes` : REMEDIES[kind];
+  keep(part("remedies"), sizing?.remedies ?? [], label, (entry, remedy) => {
+    const button = buttonOf(entry, () => editor.apply(remedy));
+    Object.assign(button, { className: "plain", disabled: Boolean(busy) });
+    setText(button, label(remedy));
+  });
 }
 
 /** @param {string} id of a list @param {string[]} lines @param {string} look */

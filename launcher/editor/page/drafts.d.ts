@@ -41,6 +41,8 @@ export interface Team {
   kinds: [name: string, label: string][];
   robot: string;
   count: number;
+  heeds: boolean;
+  is_slow: boolean;
   rough_count: number | null;
   base: Point | null;
   start: Point | null;
@@ -68,6 +70,11 @@ export interface Draft {
   team: Team | null;
 }
 
+export interface Remedy {
+  kind: "heeds" | "faster" | "base" | "doors" | "smaller" | "full" | "time";
+  time_s: number | null;
+}
+
 export interface Sizing {
   progress: number;
   finished: boolean;
@@ -75,6 +82,9 @@ export interface Sizing {
   headline: string;
   remarks: string[];
   weak_places: { number: number; position: Point }[];
+  quick: boolean;
+  places: { position: Point; start: Point; suggested: boolean; chosen: boolean }[];
+  remedies: Remedy[];
 }
 
 export interface Work {

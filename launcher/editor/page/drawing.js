@@ -54,6 +54,12 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing,
     const common = { gap: 15, weight: 700, needed: true };
     if (base) labels.push({ ...common, text: "base station", at: view.toScreen(base), colour: colours.ink });
     if (start) labels.push({ ...common, text: "person", at: view.toScreen(start), colour: colours.person });
+    const better = step === "run" && sizing?.places.find(({ chosen, suggested }) => chosen && !suggested);
+    if (better && String(better.position) !== String(base)) {
+      const at = view.toScreen(better.position);
+      drawBase(context, at, colours);
+      labels.push({ ...common, text: "recommended base station", at, colour: colours.ink });
+    }
   }
   for (const { number, position } of (step === "run" && sizing?.weak_places) || []) {
     drawTag(context, String(number), view.toScreen(position), colours.broken, colours["on-solid"]);

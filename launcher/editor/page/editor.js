@@ -1,6 +1,6 @@
 /** The editor's page. The server keeps the draft; the page keeps only the step, the view and unfinished gestures. */
 
-import { field, fillForms, readingField, showControls } from "./controls.js";
+import { betterPlace, field, fillForms, readingField, showControls } from "./controls.js";
 import { Doubts } from "./doubts.js";
 import { drawDraft } from "./drawing.js";
 import { Feed } from "./feed.js";
@@ -11,7 +11,7 @@ import { beside, firstStep, isOpen, ORDER, STEPS, showsTeam } from "./steps.js";
 import { upload } from "./upload.js";
 import { sentence } from "./words.js";
 
-/** @import {Draft, EditorFrame, Option, Step, Tool, Work} from "./drafts.js" */
+/** @import {Draft, EditorFrame, Option, Remedy, Step, Tool, Work} from "./drafts.js" */
 /** @import {Answer, Point} from "./types.js" */
 
 /** A refusal is shown for so long, or until the next request. */
@@ -47,6 +47,8 @@ export class Editor {
   #naming = null;
   /** @type {"watch" | "size" | null} what was to follow the last saving */
   #then = null;
+  /** Whether the last search was to make full tours only. */
+  #full = false;
   #asksTeam = false;
 
   begin() {
@@ -81,6 +83,27 @@ export class Editor {
     const kept = this.draft.options.filter(([key]) => !chosen.some(([other]) => other === key));
     const options = [...kept, ...chosen.filter(([, value]) => value)];
     this.send({ kind: "reading", level: field("level").value || this.draft.level, options });
+  }
+
+  /** Search again with a remedy, or go to the step in which the user applies it. @param {Remedy} remedy */
+  async apply({ kind, time_s }) {
+    if (kind === "faster" || kind === "smaller") return this.goTo("robots");
+    if (kind === "base") return this.goTo("places");
+    if (kind === "doors") return this.goTo("floor");
+    if (kind === "heeds" && !(await this.send({ kind: "robots", heeds: true }))) return;
+    if (time_s) {
+      const known = part("time").querySelector(`[value="${time_s}"]`);
+      if (!known) part("time").append(new Option(`${time_s / 60} min`, String(time_s)));
+      field("time").value = String(time_s);
+    }
+    this.#save("size", [], this.#full || kind === "full");
+  }
+
+  /** Take the recommended number of robots, and the position of the base station that it holds for. */
+  async #adopt() {
+    const [count, place] = [this.work?.sizing?.robots ?? null, betterPlace(this.work?.sizing, this.draft?.team)];
+    const request = place ? { kind: "answer", base: place.position, start: place.start } : { kind: "robots" };
+    if (await this.send({ ...request, count })) this.#save(null, [], this.#full);
   }
 
   /** @param {Pick<Answer, "accepted" | "text">} answer */
@@ -209,14 +232,14 @@ export class Editor {
     if (isOpened && this.draft) this.goTo(firstStep(this.draft));
   }
 
-  /** @param {"watch" | "size" | null} then @param {string[]} replaces */
-  async #save(then, replaces = []) {
+  /** @param {"watch" | "size" | null} then @param {string[]} replaces @param {boolean} full */
+  async #save(then, replaces = [], full = false) {
     if (!field("name").reportValidity()) return;
-    this.#then = then;
+    [this.#then, this.#full] = [then, full];
     // Browsers open a tab only at once after a click, so the tab waits for the console.
     const tab = then === "watch" ? window.open("starting.html") : null;
     const [name, time_s] = [field("name").value, Number(field("time").value)];
-    const isDone = await this.send({ kind: "save", name, then, time_s, replaces });
+    const isDone = await this.send({ kind: "save", name, then, time_s, full, replaces });
     if (isDone && this.work?.mission) tab?.location.replace(this.work.mission);
     else tab?.close();
   }
@@ -251,9 +274,9 @@ export class Editor {
     part("back").onclick = () => this.goTo(beside(this.step, -1, this.draft));
     part("watch").onclick = () => this.#save("watch");
     part("size-team").onclick = () => this.#save("size");
-    part("replace").onclick = () => this.#save(this.#then, this.work?.in_the_way);
+    part("replace").onclick = () => this.#save(this.#then, this.work?.in_the_way, this.#full);
     part("finish").onclick = () => this.send({ kind: "do", what: "finish" });
-    part("adopt").onclick = async () => (await this.#setCount(this.work?.sizing?.robots ?? null)) && this.#save(null);
+    part("adopt").onclick = () => this.#adopt();
     window.onkeydown = ({ key, ctrlKey, metaKey, target }) => {
       if (key === "Escape") this.#endName(false);
       if (key === "z" && (ctrlKey || metaKey) && !(target instanceof HTMLInputElement)) part("undo").click();
@@ -272,6 +295,7 @@ export class Editor {
     onSubmit("saving", () => this.#save(null));
     part("room-name").onblur = () => this.#endName(true);
     part("level").onchange = () => this.#readAgain();
+    part("heeds").onchange = () => this.send({ kind: "robots", heeds: field("heeds").checked });
     part("count").onchange = () =>
       field("count").reportValidity() && this.#setCount(field("count").valueAsNumber || null);
   }

@@ -22,10 +22,12 @@ from launcher.editor.messages import (
     PlaceSomebody,
     SetScale,
     SettleDoubts,
+    TakeAnswer,
 )
 from launcher.editor.reading import read_draft
 from launcher.editor.saving import SavedFiles
 from launcher.editor.strokes import shape_of
+from launcher.scenario_file.scenario import parse_scenario
 from planning.environment import Environment
 from tests.planning.map_files.printed_plans import SHEET_M, Style, doubtful, draw
 from tests.planning.map_files.printed_plans import floor_of as printed_floor
@@ -199,3 +201,19 @@ def test_the_warning_of_a_small_floor_goes_when_its_rooms_have_doors(tmp_path: P
     draft = edit_draft(draft, SettleDoubts(numbers=tuple(doubt.number for doubt in before.doubts), answer="floor"))
     assert floor_of(draft).area == pytest.approx(5 * 3.85 * 4.7, rel=0.03)
     assert not view_draft(draft, with_team=False).refusal
+
+
+def test_a_saved_position_stays_a_suggestion_until_the_user_takes_one(hall: PlanDraft, tmp_path: Path) -> None:
+    def saved(draft: PlanDraft) -> tuple[bool, bool, int]:
+        files = make_files(draft, "saved", tmp_path)
+        SavedFiles(tmp_path).write(files)
+        scenario = parse_scenario(files["saved.toml"].decode(), tmp_path / "saved.toml")
+        return scenario.base.is_suggested, scenario.agent.heeds, scenario.robot_count
+
+    assert saved(edit_draft(hall, ChooseRobots(count=2, heeds=True))) == (True, True, 2)
+    again = edit_draft(opened(tmp_path / "saved.json"), ChooseRobots(count=3))
+    assert saved(again) == (True, True, 3)
+    assert saved(edit_draft(again, ChooseRobots(heeds=False))) == (True, False, 3)
+    assert saved(edit_draft(again, TakeAnswer(count=1, base=(6.0, 3.0), start=(9.0, 3.0)))) == (False, True, 1)
+    with pytest.raises(EditRefused, match="outside the floor"):
+        edit_draft(again, TakeAnswer(count=1, base=(20.0, 3.0), start=(9.0, 3.0)))
