@@ -215,3 +215,18 @@ def test_a_policy_that_fails_later_is_marked_and_the_order_stays_as_asked(tmp_pa
     rows = [line for line in done.output.splitlines() if line.startswith("tour+announces")]
     assert [(row.split()[1], "1 failed" in row) for row in rows[:2]] == [("late:Late", True), ("convoy", False)]
     assert "late.py, line 4: the policy late:Late raised KeyError: 'oops'" in done.output
+
+
+@pytest.mark.long
+def test_quick_and_full_missions_in_one_folder_are_never_taken_for_each_other(tmp_path: Path) -> None:
+    for words, stored in ((["--quick"], [True]), ([], [True, False]), (["--quick"], [True, False])):
+        done = evaluate(tmp_path, "room1", "--seeds", "1", *words)
+        assert done.exit_code == 0, done.output
+        assert [one.quick for one in OutcomeFile(tmp_path / "missions.jsonl").read().values()] == stored
+        for text in (done.output, (tmp_path / "report.html").read_text()):
+            assert ("were quick tours" in text) == bool(words)
+        for table in ("missions.csv", "cells.csv"):
+            head, row = (tmp_path / table).read_text().splitlines()
+            assert head.endswith(",quick") and row.endswith(f",{len(words)}")
+    (tmp_path / "missions.jsonl").write_text(re.sub(',"quick":[a-z]+', "", (tmp_path / "missions.jsonl").read_text()))
+    assert [one.quick for one in OutcomeFile(tmp_path / "missions.jsonl").read().values()] == [False, False]

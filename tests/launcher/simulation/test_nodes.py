@@ -36,7 +36,9 @@ def test_one_robot_with_a_node_does_for_two(motion: str) -> None:
     assert figures.whole_run.chain_connected > 0.95
     (node,) = trace.routers
     assert node.times_s[0] > LONG_S
-    assert NodeDrops(MISSION.nodes, MISSION.routers, last).routers == {"robot1_node1": last.nodes[0].position}, "the next leader knows"
+    assert NodeDrops(MISSION.nodes, MISSION.routers, last).routers == {"robot1_node1": last.nodes[0].position}, (
+        "the next leader knows"
+    )
 
 
 @pytest.mark.long
