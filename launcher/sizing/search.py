@@ -316,10 +316,10 @@ class SizeSearch:
 
     def _describe_site(self, site: BaseSite) -> BasePlace:
         scenario, own = site.opened.scenario, self._at_sites.get(site, [])
-        is_chosen = site is self._site
+        is_chosen, is_compared = site is self._site, sum(map(bool, self._at_sites.values())) > 1
         return BasePlace(
             position=site.position, start=scenario.agent.start, suggested=site is self._given, chosen=is_chosen,
-            chain=site.rough.chain, in_swing=site.in_swing, team=sum_up(own)[0] if own else None,
+            chain=site.rough.chain, in_swing=site.in_swing, team=sum_up(own)[0] if own and is_compared else None,
             gain=None if is_chosen else compare_teams(self._at_sites.get(self._site, []), own),
         )  # fmt: skip
 

@@ -222,7 +222,7 @@ def _judge_check(answer: SizeAnswer) -> Iterator[str]:
     """What full tours say about the figure of quick ones."""
     if (check := answer.check) is None:
         if answer.quick and answer.finished:
-            yield "No full tour has checked this figure."
+            yield f"No full tour has checked this figure{', for lack of time' * (answer.ended_by == 'time')}."
         return
     verdict = {
         "agree": "The two agree.",

@@ -233,8 +233,8 @@ function showWork({ busy, compiling, folder, saved, in_the_way, mission, sizing,
   showLines("remarks", sizing.remarks);
   const [moves, differs] = [Boolean(betterPlace(sizing, team)), sizing.robots !== team?.count];
   part("adopt").hidden = !sizing.finished || !sizing.robots || !(moves || differs);
-  const number = `Take ${sizing.robots}, not ${team?.count}${moves ? ", and move the base station" : ""}`;
-  setText(part("adopt"), differs ? number : "Move the base station there");
+  const number = `Take ${sizing.robots}, not ${team?.count}${moves ? ", and that position" : ""}`;
+  setText(part("adopt"), differs ? number : "Take that position");
 }
 
 /** A button for each remedy that the remarks name. @param {Editor} editor */
