@@ -28,6 +28,7 @@ PARTS: tuple[str, ...] = (
     "planning.mission",
     "estimation.mission",
     "planning.steering",
+    "planning.stages",
     "planning.itineraries",
     "planning.crews",
     "planning.scans",
@@ -54,6 +55,7 @@ def parts_for(
     own_policy: bool = False,
     scans: bool = False,
     crew: bool = False,
+    stages: bool = False,
 ) -> list[str]:
     """The parts that a mission needs.
 
@@ -63,10 +65,12 @@ def parts_for(
         own_policy: whether Sightline's own policy plans, and neither a reference policy nor the user's.
         scans: whether robots may have scanners.
         crew: whether there are several persons, of whom any may announce.
+        stages: whether the robots drive in certified stages, as in the thesis.
     """
     needed = {
         "planning.mission": True,
         "planning.steering": True,
+        "planning.stages": stages,
         "planning.itineraries": (announces or crew) and placements == "points",
         "planning.crews": crew,
         "planning.cells": placements == "cells",
@@ -76,6 +80,10 @@ def parts_for(
         "estimation.references": not (announces or own_policy),
     }
     return [part for part, is_needed in needed.items() if is_needed]
+
+
+DEMO_PARTS: Final = parts_for("points", announces=False, own_policy=True, scans=True)
+"""These are compiled during the installation, and in one go: each new process compiles numba's own functions again."""
 
 
 def warm_up(announce: Callable[[str], None] = lambda _: None, parts: Sequence[str] = ()) -> bool:
@@ -140,6 +148,7 @@ def run_steps(parts: Sequence[str], queue: int) -> None:
         parts: whose steps are to be run.
         queue: file descriptor that other processes read from too: a byte for each step that is left.
     """
+    from maps.compilation.callee import treat_numpy_as_callees
     from maps.compilation.kernel_cache import observers
 
     part = ""
@@ -151,6 +160,7 @@ def run_steps(parts: Sequence[str], queue: int) -> None:
     observers.append(tell)
     _shorten_errors()
     _optimise_once()
+    treat_numpy_as_callees()
     steps = list(_steps(parts))
     while number := os.read(queue, 1):
         part, step = steps[number[0]]
@@ -310,4 +320,4 @@ def _digest(part: str) -> str:
 
 
 if __name__ == "__main__":
-    warm_up(lambda text: print(text, flush=True), ["planning.mission", "estimation.mission"])
+    warm_up(lambda text: print(text, flush=True), DEMO_PARTS)
