@@ -43,6 +43,8 @@ def describe_gain(gain: TeamGain) -> str:
     """The interval of a gain, in points. No end is rounded to zero, because its sign tells teams apart."""
     if gain.tours < 2:
         return "a single tour"
+    if gain.low == gain.high:  # no scatter, usually for lack of breaks, gives no interval
+        return "the same on each tour"
     ends = (
         f"{100.0 * end:+.1f}" if abs(end) >= 0.0005 or not end else f"{100.0 * end:+.1g}"
         for end in (gain.low, gain.high)
