@@ -23,7 +23,7 @@ MOST_CHECK_SHARE: Final = 1 / 3
 MOST_CHECKS: Final = 12
 """No time is kept for more full tours."""
 
-FULL_COST: Final = 4.0
+FULL_COST: Final = 1.8
 """Until a full tour has ended, it is expected to take as long as so many quick ones."""
 
 OVERTIME: Final = 0.25
