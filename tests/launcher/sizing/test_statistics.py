@@ -208,7 +208,9 @@ def test_tours_overrule_the_ranking_of_positions_only_if_they_are_clear() -> Non
     assert choose_site([first, tours_of(5, 1.0, 0.85), tours_of(5, 0.9, 1.0, 0.81)]) == 2
 
 
-@pytest.mark.parametrize(("tour_s", "sites", "kept_s"), [(1.0, [8, 8], 24.0), (9.0, [2, 2], 36.0), (30.0, [], 0.0)])
+@pytest.mark.parametrize(
+    ("tour_s", "sites", "kept_s"), [(1.0, [8, 8], 10.8), (9.0, [2, 2], 24.0), (30.0, [], 40.0), (45.0, [], 0.0)]
+)
 def test_dear_tours_leave_no_time_for_other_positions_or_a_check(tour_s: float, sites: list, kept_s: float) -> None:
     budget = TimeBudget(120.0, 2)
     budget.note(tour_s, 1.0, is_check=False)
