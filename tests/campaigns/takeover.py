@@ -25,7 +25,7 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.records import AnyRecord, Decision, Ordered, Track
+from agents.records import AnyRecord, Decision, Track
 from launcher.review.recordings import read_records
 from launcher.scenario_file.fault_timetable import Fault, Kill, Loss, Partition, Pause, Timetable
 from launcher.scenario_file.run_folder import RunFolder
@@ -152,7 +152,7 @@ def _take_over(
 
 
 def lose_robots(outcome: Outcome, run_team: Callable[[Sequence[Fault], float], Run], trials: int) -> None:
-    """A robot is killed; how long until the others have a motion without it."""
+    """A robot is killed; how long until the others have a deployment without it."""
     robots = [f"robot{1 + trial % 4}" for trial in range(trials)]
     done = run_team(_spread([Kill(at_s=0.0, for_s=2.0, who=robot) for robot in robots], 11.0), BEGIN_S + 11.0 * trials)
     outcome.missed += done.terms.broken
@@ -162,19 +162,19 @@ def lose_robots(outcome: Outcome, run_team: Callable[[Sequence[Fault], float], R
         if mishap.text.startswith("nothing done"):
             outcome.void += 1
         else:
-            re_formed_s = find_motion_without(done.records, mishap.who[0], at_s)
+            re_formed_s = find_deployment_without(done.records, mishap.who[0], at_s)
             if re_formed_s is None:
-                outcome.missed.append(f"{mishap.text} at {at_s:.2f} s, and no motion without it")
+                outcome.missed.append(f"{mishap.text} at {at_s:.2f} s, and no deployment without it")
             else:
                 outcome.took_s.append(re_formed_s - at_s)
 
 
-def find_motion_without(records: Records, robot: str, from_s: float) -> float | None:
-    """When the first motion was ordered in which a robot has no part, though its body may be in the way."""
+def find_deployment_without(records: Records, robot: str, from_s: float) -> float | None:
+    """When the leader first decided on a deployment in which a robot has no part."""
     for time_s, _, record in records:
-        if not isinstance(record, Ordered) or time_s < from_s:
+        if not isinstance(record, Decision) or time_s < from_s:
             continue
-        if all(way.member != robot or not way.scheduled for way in record.motion.ways):
+        if all(one.robot != robot for one in record.deployment.placements):
             return time_s
     return None
 

@@ -41,9 +41,7 @@ def with_scanners(text: str) -> str:
 def with_companion(text: str) -> str:
     """A second person starts at the base station's side of the first, and stays with them."""
     start = re.search(r"(?m)^start = .*$", text)[0]
-    companion = (
-        f'[agents.second]\n{start}\nbehaviour = "tour"\nstays_with = "first"\nannounces = false\nspeed_m_s = 1.3\n'
-    )
+    companion = f'[agents.second]\n{start}\nstays_with = "first"\nannounces = false\nspeed_m_s = 1.3\n'
     return text.replace("[agent]", "[agents.first]").replace("[robots]", f"{companion}[robots]")
 
 
