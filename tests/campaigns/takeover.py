@@ -25,7 +25,7 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.records import AnyRecord, Decision, Track
+from agents.records import AnyRecord, Decision, Planned, Track
 from launcher.review.recordings import read_records
 from launcher.scenario_file.fault_timetable import Fault, Kill, Loss, Partition, Pause, Timetable
 from launcher.scenario_file.run_folder import RunFolder
@@ -170,11 +170,9 @@ def lose_robots(outcome: Outcome, run_team: Callable[[Sequence[Fault], float], R
 
 
 def find_deployment_without(records: Records, robot: str, from_s: float) -> float | None:
-    """When the leader first decided on a deployment in which a robot has no part."""
+    """When the leader first planned without a robot. Its order follows at once; a decision would ignore spares."""
     for time_s, _, record in records:
-        if not isinstance(record, Decision) or time_s < from_s:
-            continue
-        if all(one.robot != robot for one in record.deployment.placements):
+        if isinstance(record, Planned) and time_s >= from_s and record.costs and robot not in record.costs:
             return time_s
     return None
 
