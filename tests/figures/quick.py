@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-import re
 import time
+import tomllib
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from statistics import mean
@@ -39,9 +39,10 @@ def with_scanners(text: str) -> str:
 
 
 def with_companion(text: str) -> str:
-    """A second person starts at the base station's side of the first, and stays with them."""
-    start = re.search(r"(?m)^start = .*$", text)[0]
-    companion = f'[agents.second]\n{start}\nstays_with = "first"\nannounces = false\nspeed_m_s = 1.3\n'
+    """A second person starts halfway between the base station and the first, and stays with them."""
+    scenario = tomllib.loads(text)
+    start = [(a + b) / 2 for a, b in zip(scenario["base"]["position"], scenario["agent"]["start"], strict=True)]
+    companion = f'[agents.second]\nstart = {start}\nstays_with = "first"\nannounces = false\nspeed_m_s = 1.3\n'
     return text.replace("[agent]", "[agents.first]").replace("[robots]", f"{companion}[robots]")
 
 
