@@ -143,6 +143,13 @@ class Driver(Protocol):
         """
         return {}
 
+    def signal_strengths(self) -> Mapping[str, float]:
+        """Name of a peer → the power with which its radio has received that peer within the last half second, dBm.
+
+        With links by radio, the team learns its building from these.
+        """
+        return {}
+
     def laser_scan(self) -> Scan | None:
         """The newest scan, if there is a new one. After the first, the robot drives only while scans keep coming."""
         return None
@@ -242,6 +249,10 @@ class MeasuringDriver(Protocol):
     @property
     def link_qualities(self) -> Mapping[str, float]:
         """The last valid answer of :meth:`Driver.link_qualities`."""
+
+    @property
+    def signal_strengths(self) -> Mapping[str, float]:
+        """The last valid answer of :meth:`Driver.signal_strengths`."""
 
 
 @runtime_checkable

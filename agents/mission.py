@@ -242,7 +242,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Spacing of the grid of points; None: one that suits the map."""
     weights: Literal["normalised", "radio"] = "normalised"
     """What links cost: as they are in :mod:`planning.placements.placement_graph`, or in
-    :mod:`planning.radio.radio_weights`."""
+    :mod:`planning.placements.radio_weights`."""
     redundancy: int = 1
     """2: spares make a second chain to the person, which shares no relay with the chain."""
     search: Literal["chain", "exact", "one-edge", "fixed"] = "chain"

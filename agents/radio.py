@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
+from planning.links.radio_links import KEPT, PLANNED, Caution, RadioLinks
 from planning.radio.radio_model import RadioModel
 from planning.radio.reach import nominal_reach_m, reliable_reach_m
 from protocol.messages import DeploymentOrder, Point
@@ -32,18 +34,35 @@ class Radio:
         """Whether a peer out of all others' sight may be unheard."""
         return self.model.model != "ideal"
 
+    @property
+    def links_by_radio(self) -> bool:
+        """Whether a link needs packets that get through, and no line of sight."""
+        return self.model.links == "radio"
+
     @cached_property
     def planned_reach_m(self) -> float:
         """The greatest length of a planned link. It holds wherever both ends are within their margins."""
-        return max(reliable_reach_m(self.model, weighed=self.weighs_links) - 2.0 * self.margin_m, 0.0)
+        reach_m = reliable_reach_m(self.model, weighed=self.weighs_links)
+        if self.links_by_radio:
+            reach_m = min(self.model.max_link_m or math.inf, RadioLinks(self.model, self.model.known, PLANNED).reach_m)
+        return max(reach_m - 2.0 * self.margin_m, 0.0)
 
     def planned_links(self, sight: Environment) -> LinkModel:
         """The links that plans, motions and trees rely on, on a map whose walls are grown by a margin."""
+        if self.links_by_radio:
+            return self._radio_links(sight, PLANNED, 2.0 * self.margin_m)
         return LinkModel(sight, self.planned_reach_m, tuple(self.routers.items()))
 
     def nominal_links(self, floor: Environment) -> LinkModel:
         """The links that are expected to carry anything, on the map as drawn. Reports and estimates go by them."""
+        if self.links_by_radio:
+            return self._radio_links(floor, KEPT, 0.0)
         return LinkModel(floor, nominal_reach_m(self.model), tuple(self.routers.items()))
+
+    def _radio_links(self, floor: Environment, caution: Caution, shorter_m: float) -> LinkModel:
+        longest_m = (self.model.max_link_m or math.inf) - shorter_m
+        radio = RadioLinks(self.model, self.model.known, caution)
+        return LinkModel(floor, longest_m, tuple(self.routers.items()), radio=radio)
 
     def known_routers(self, order: DeploymentOrder | None) -> dict[str, Point]:
         """The routers, and the nodes that robots have left behind as far as the last order says."""

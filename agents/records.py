@@ -14,6 +14,7 @@ from maps.former_names import add_former_classes
 from protocol.messages import (
     AlarmReport,
     ChainReport,
+    CoverageReport,
     DeploymentOrder,
     DrivingReport,
     EstimateReport,
@@ -236,7 +237,16 @@ class Hearing(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
 class Told(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="told"):
     """The recording peer has told operators how the mission stands, or has answered one."""
 
-    body: ChainReport | EstimateReport | AlarmReport | OrderReply | GoalReply | MapCorrections | ReliefReport
+    body: (
+        ChainReport
+        | EstimateReport
+        | AlarmReport
+        | OrderReply
+        | GoalReply
+        | MapCorrections
+        | ReliefReport
+        | CoverageReport
+    )
 
 
 class Advised(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="advised"):

@@ -52,6 +52,8 @@ class Woken(msgspec.Struct, frozen=True):
     """Counter-clockwise from the x axis; None: the driver does not say."""
     wheels: WheelLimits | None = None
     """What the body can do if its driver takes velocities; None: it takes none."""
+    signals_dbm: Mapping[str, float] | None = None
+    """What the driver says of its radio's signals (:meth:`agents.driver.Driver.signal_strengths`); None: nothing."""
 
 
 class Heard(msgspec.Struct, frozen=True):

@@ -63,6 +63,20 @@ def measure_paths() -> None:
     distances(POINTS, POINTS)
 
 
+def pass_walls() -> None:
+    """Count the walls on some links, and find which of them a radio carries."""
+    from planning.environment.walls_crossed import walls_crossed
+    from planning.links.link_model import LinkModel
+    from planning.links.radio_links import KEPT, RadioLinks
+    from planning.radio.radio_model import RadioModel
+
+    rooms, radio = _rooms(), RadioModel()
+    walls_crossed(rooms, [(1.0, 1.0)], [(17.0, 1.0)])
+    links = LinkModel(rooms, radio=RadioLinks(radio, radio.known, KEPT))
+    links.matrix(POINTS)
+    links.spare_db(POINTS, POINTS)
+
+
 def hold_chains() -> None:
     """Find when a chain holds."""
     from planning.links.chain_holds import chain_holds
@@ -330,7 +344,7 @@ def _weights() -> np.ndarray[tuple[int, int], np.dtype[np.float64]]:
 
 PARTS: Final = {
     # for a team whose relays stand at points
-    "mission": (look, find_ways, weigh_moves, time_sight, check_view, measure_paths),
+    "mission": (look, find_ways, weigh_moves, time_sight, check_view, pass_walls, measure_paths),
     # for such a team, if its robots steer themselves
     "steering": (roll_out_motions, stop_in_time),
     # for such a team, if it drives in the certified stages of the thesis

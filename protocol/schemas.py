@@ -32,6 +32,7 @@ from protocol.messages import (
     AlarmReport,
     Auction,
     ChainReport,
+    CoverageReport,
     DeploymentOrder,
     Envelope,
     EstimateReport,
@@ -88,6 +89,7 @@ SPEAKERS: Final = {
     "order": ("an operator", "once, then repeated until the leader replies"),
     "order_reply": ("the leader", "for each order"),
     "links": ("base station, robots", "with every change and every 1.5 s, if it measures any link"),
+    "coverage": ("the leader; any voter that knows more", "every 2 s, if links are by radio"),
     "advice": (
         "the leader; the person's peer repeats it, or gives its own",
         "with every change; four times a second while anybody moves, else once",
@@ -222,7 +224,7 @@ def _speaker(body: MessageBody) -> str:
             return "ada"
         case Intent() | GoalReply() | RangeReply():
             return "agent"
-        case DeploymentOrder() | Advice() | ReliefReport():
+        case DeploymentOrder() | Advice() | ReliefReport() | CoverageReport():
             return "base"
         case VoteRequest() | Topology() | Auction() | EstimateReport() | ChainReport() | AlarmReport() | OrderReply():
             return "robot2"

@@ -26,11 +26,12 @@ MAY_USE = {
     "planning/cells": "planning planning/environment",
     "planning/paths": "planning planning/environment",
     "planning/trees": "planning",
-    "planning/links": "planning planning/environment",
+    "planning/radio": "planning planning/environment",
+    "planning/links": "planning planning/environment planning/radio",
     "planning/world": "planning planning/environment planning/mapping planning/placements",
     "planning/mapping": "planning planning/environment",
-    "planning/placements": "planning planning/environment planning/cells planning/links planning/paths planning/trees",
-    "planning/radio": "planning planning/environment planning/placements",
+    "planning/placements": "planning planning/environment planning/cells planning/links planning/paths planning/trees"
+    " planning/radio",
     "planning/lookouts": "planning planning/environment planning/paths planning/placements",
     "planning/readiness": "planning planning/environment planning/links planning/paths planning/placements",
     "planning/steering": "planning planning/environment planning/links planning/paths",
@@ -71,7 +72,7 @@ MAY_USE = {
     " protocol/election protocol/messages protocol/tree",
     "agents/leading": "agents agents/hardware agents/policies agents/situation agents/steering agents/team"
     " agents/thesis agents/tracking planning/environment planning/links planning/paths"
-    " planning/placements planning/world protocol/election protocol/messages",
+    " planning/placements planning/radio planning/world protocol/election protocol/messages",
     "agents/policies": "agents agents/sensing agents/team agents/thesis agents/tracking planning/environment"
     " planning/links planning/paths planning/placements planning/radio planning/readiness"
     " planning/trees planning/world protocol/messages",
@@ -83,8 +84,8 @@ MAY_USE = {
     " protocol/election protocol/messages protocol/relaying",
     "agents/peer": "agents agents/hardware agents/leading agents/mapping agents/policies agents/sensing"
     " agents/simulated agents/situation agents/steering agents/team agents/thesis agents/tracking"
-    " estimation/measurements planning/environment planning/world protocol protocol/buses protocol/carrying"
-    " protocol/credentials protocol/election protocol/messages protocol/relaying",
+    " estimation/measurements planning/environment planning/links planning/world protocol protocol/buses"
+    " protocol/carrying protocol/credentials protocol/election protocol/messages protocol/relaying",
     "agents/simulated": "agents agents/hardware agents/sensing agents/situation agents/team planning/environment"
     " planning/paths planning/radio planning/world protocol protocol/carrying protocol/messages",
     "agents/thesis": "agents agents/hardware agents/leading agents/policies agents/steering agents/team"

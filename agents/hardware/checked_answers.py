@@ -81,21 +81,32 @@ def checked_obstacle(answer: Any) -> str:
 
 def checked_qualities(answer: Any, peers: Collection[str]) -> tuple[dict[str, float], str]:
     """An answer of :meth:`agents.driver.Driver.link_qualities` in plain numbers, and what is wrong with it."""
+    return _checked_links("link_qualities()", answer, peers, (0.0, 1.0), "a share from 0 to 1")
+
+
+def checked_signals(answer: Any, peers: Collection[str]) -> tuple[dict[str, float], str]:
+    """An answer of :meth:`agents.driver.Driver.signal_strengths` in plain numbers, and what is wrong with it."""
+    return _checked_links("signal_strengths()", answer, peers, (-130.0, 0.0), "a power from -130 to 0 dBm")
+
+
+def _checked_links(
+    method: str, answer: Any, peers: Collection[str], bounds: tuple[float, float], wanted: str
+) -> tuple[dict[str, float], str]:
     if isinstance(answer, Wrong):
         return {}, answer
     if not isinstance(answer, Mapping):
         is_missing = isinstance(answer, tuple) and not answer
-        return {}, "" if is_missing else f"link_qualities() returned {_kind(answer)} instead of a dict"
+        return {}, "" if is_missing else f"{method} returned {_kind(answer)} instead of a dict"
     try:
-        qualities = {str(name): float(share) for name, share in answer.items()}
+        values = {str(name): float(value) for name, value in answer.items()}
     except (TypeError, ValueError):
-        return {}, f"link_qualities() returned values that are not numbers: {str(answer)[:200]}"
-    for name, share in qualities.items():
+        return {}, f"{method} returned values that are not numbers: {str(answer)[:200]}"
+    for name, value in values.items():
         if name not in peers:
-            return {}, f"link_qualities() named {name[:32]!r}, which is not another peer of the team"
-        if not 0.0 <= share <= 1.0:
-            return {}, f"link_qualities() returned {share:g} for {name}, which is not a share from 0 to 1"
-    return qualities, ""
+            return {}, f"{method} named {name[:32]!r}, which is not another peer of the team"
+        if not bounds[0] <= value <= bounds[1]:
+            return {}, f"{method} returned {value:g} for {name}, which is not {wanted}"
+    return values, ""
 
 
 class RangeCheckpoint:

@@ -38,6 +38,7 @@ from agents.hardware.checked_answers import (
     checked_obstacle,
     checked_pose,
     checked_qualities,
+    checked_signals,
     said,
 )
 from agents.hardware.checked_battery import checked_battery
@@ -103,6 +104,7 @@ class _Look:
     ranges: Any
     blocked: Any
     link_qualities: Any
+    signal_strengths: Any
     laser_scan: Any
     battery: Any
     caveat: Any
@@ -136,6 +138,8 @@ class GuardedDriver:
         """Whether nobody knows where the body is now."""
         self.link_qualities: dict[str, float] = {}
         """What the driver has last said of its links; empty while it hangs."""
+        self.signal_strengths: dict[str, float] = {}
+        """The same for its signals, dBm."""
         self.battery: Battery | None = None
         """What it has last said of its battery; None if that is long ago."""
         self._battery_s = -math.inf
@@ -190,7 +194,7 @@ class GuardedDriver:
                 wait([self._look], VIRTUALLY_HANGS_S if self._virtual else LOOKS_S)
                 self._take_look()
         if self._look is not None and (self._virtual or now_s - self._looked_s > self._patience_s):
-            self.link_qualities = {}
+            self.link_qualities, self.signal_strengths = {}, {}
             self._lose(f"{self._does}() does not return")
 
     def place_at(self, _time_s: float) -> Point:
@@ -341,6 +345,8 @@ class GuardedDriver:
         self._troubles.judge("blocked", obstacle, now_s)
         self.link_qualities, wrong = checked_qualities(seen.link_qualities, self._others)
         self._troubles.judge("links", f"{wrong}; the answer is ignored" if wrong else "", now_s)
+        self.signal_strengths, wrong = checked_signals(seen.signal_strengths, self._others)
+        self._troubles.judge("signals", f"{wrong}; the answer is ignored" if wrong else "", now_s)
         self._take_battery(seen.battery)
         self._troubles.judge("caveat", _sentence(seen.caveat), now_s)
 

@@ -69,7 +69,7 @@ class ZenohDriver(Driver):
         self._ranges: deque[BodyRange] = deque(maxlen=MOST_RANGES)
         self._scans: deque[BodyScan] = deque(maxlen=1)
         self._batteries: deque[BodyBattery] = deque(maxlen=1)
-        self._links: dict[str, tuple[float, float]] = {}
+        self._links: dict[str, tuple[BodyLink, float]] = {}
         """Peer → the quality of the link to it, and when that was said."""
         self._wrong: dict[str, str] = {}
         """Kind of message → why the last one that could not be read was none."""
@@ -135,7 +135,12 @@ class ZenohDriver(Driver):
         if wrong := self._wrong.pop("link", ""):
             raise ValueError(wrong)
         since_s = time.monotonic() - SILENT_S
-        return {peer: share for peer, (share, said_s) in self._links.items() if said_s >= since_s}
+        return {peer: link.delivery for peer, (link, said_s) in self._links.items() if said_s >= since_s}
+
+    def signal_strengths(self) -> dict[str, float]:
+        """The signals that the program has given with these links, dBm."""
+        links = (link for link, said_s in self._links.values() if said_s >= time.monotonic() - SILENT_S)
+        return {link.to: link.signal_dbm for link in links if link.signal_dbm is not None}
 
     def laser_scan(self) -> Scan | None:
         """The newest scan that has been said since the last call.
@@ -222,7 +227,7 @@ class ZenohDriver(Driver):
         link, now_s = self._read(sample, "link", BodyLink), time.monotonic()
         if link is not None:
             fresh = {peer: said for peer, said in self._links.items() if said[1] >= now_s - SILENT_S}
-            self._links = fresh | {link.to: (link.delivery, now_s)}  # replaced whole, as another thread reads it
+            self._links = fresh | {link.to: (link, now_s)}  # replaced whole, as another thread reads it
 
     def _read(self, sample: Any, kind: str, form: type[Any]) -> Any:
         """The message, in a thread of zenoh; None if it is none."""

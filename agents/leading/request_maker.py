@@ -64,9 +64,8 @@ class RequestMaker:
         for one, other in links.dead:
             if (one, other) not in before.dead:
                 places = f"{describe_place(one)} and {describe_place(other)}"
-                yield _warning(
-                    f"no radio contact between {places} despite line of sight: plans avoid this link where possible"
-                )
+                despite = "despite line of sight" if links.radio is None else "although the radio should carry"
+                yield _warning(f"no radio contact between {places} {despite}: plans avoid this link where possible")
 
 
 def _warning(text: str) -> Effect:

@@ -180,7 +180,7 @@ class MapTables:
     def particle_filter(self, person: str) -> ParticleFilter:
         """The filter for a person's track. Its tables take long to build at first."""
         speed_m_s, period_s = self._team.persons[person].speed_m_s, 1.0 / self._atlas.briefing.ranging.rate_hz
-        return ParticleFilter(self.likely_links, self.roadmap.destinations, speed_m_s, period_s)
+        return ParticleFilter(self.likely_links.in_sight, self.roadmap.destinations, speed_m_s, period_s)
 
     @cached_property
     def expectation(self) -> Expectation:

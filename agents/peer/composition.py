@@ -183,12 +183,14 @@ class Casting:
         ]
 
     def _with_radios(self, briefing: Briefing, name: str, voter: VoterParts) -> list[Part]:
-        """A voter's components, and before each ranger the simulated radio that it reads."""
+        """A voter's components, and before its meter and each ranger the simulated radio that it reads."""
         (parts, rangers, meter, reports), persons = voter, briefing.team.persons
         simulated = [persons[person] for person in rangers if persons[person].simulated]
         if simulated and not briefing.radio.is_relayed:  # else peers know their links by what they hear
             answers = self.truth.teammate_answers(self._mission, name, meter, reports.state)
             parts.insert(parts.index(rangers[simulated[0].name]), answers)
+        before = parts.index(meter)
+        parts[before:before] = self.truth.signal_strengths(self._mission, name, meter)
         for person in simulated:
             before = parts.index(rangers[person.name])
             parts[before:before] = self.truth.radio(self._mission, name, person, rangers[person.name])

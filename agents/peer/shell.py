@@ -52,6 +52,7 @@ from protocol.messages import (
     AlarmReport,
     AnyBody,
     ChainReport,
+    CoverageReport,
     Envelope,
     EstimateReport,
     GoalReply,
@@ -79,7 +80,9 @@ MAXIMUM_KEYS: Final = 1024
 TELLS_S: Final = 1.0
 """How often a peer says whom it hears straight."""
 
-OPERATORS_HEAR: Final = (ChainReport, EstimateReport, AlarmReport, OrderReply, GoalReply, MapCorrections, ReliefReport)
+OPERATORS_HEAR: Final = (
+    ChainReport, EstimateReport, AlarmReport, OrderReply, GoalReply, MapCorrections, ReliefReport, CoverageReport,
+)  # fmt: skip
 """Messages that go into the recording as they are."""
 
 Placed = TypeVar("Placed", Track, RangeRequest)
@@ -275,7 +278,10 @@ class PeerShell:
         measuring, pose = self._measuring, self._driver.pose()
         qualities, battery = (None, None) if measuring is None else (measuring.link_qualities, measuring.battery)
         lost, heading_rad = self._fallible.lost, self._fallible.heading_rad
-        return Woken(pose, lost, self._hears(), self._delivery(), qualities, blocked, battery, heading_rad, wheels)
+        signals_dbm = None if measuring is None else measuring.signal_strengths
+        return Woken(
+            pose, lost, self._hears(), self._delivery(), qualities, blocked, battery, heading_rad, wheels, signals_dbm
+        )
 
     def _listen(self, key: str) -> Address | None:
         """The address of a new key, if its messages are for this peer."""

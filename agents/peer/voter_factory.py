@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -12,6 +13,7 @@ from agents.leading.batteries.relief_desk import ReliefDesk
 from agents.leading.ground_desk import GroundDesk
 from agents.leading.leadership import Leadership
 from agents.leading.mayday_relay import MaydayRelay
+from agents.leading.radio_survey import RadioSurvey
 from agents.leading.request_maker import RequestMaker
 from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_maker import MapMaker
@@ -31,6 +33,7 @@ from agents.steering.steered_robot import SteeredRobot
 from agents.team.allegiance import Allegiance
 from agents.team.base_station import BaseStation
 from agents.team.data_routes import DataRoutes
+from agents.team.known_radio import KnownRadio
 from agents.team.latest_reports import LatestReports
 from agents.team.link_meter import LinkMeter
 from agents.team.link_watch import LinkWatch
@@ -41,6 +44,7 @@ from agents.team.topology import TeamTree
 from agents.tracking.attendance import Attendance
 from agents.tracking.crew_tracker import CrewTracker
 from agents.tracking.tracker import RangedTracker
+from planning.links.link_model import LinkModel
 from planning.world.start_floor import has_plan
 from protocol.messages import GroundReport, Instruction, Point
 
@@ -116,7 +120,10 @@ class VoterBuilder:
             estimate.is_wanted = partial(self.attendance.may_be_near, person)
         self.meter = LinkMeter(team, briefing.ranging, name, self.needs_sight)
         self.team_links = TeamLinks(name, self.meter)
-        self.link_watch = LinkWatch([*team.starts], reports.neighbours, self.team_links.between)
+        self.known_radio = KnownRadio(radio, team.voters.voters, now_s)
+        self.link_watch = LinkWatch(
+            [*team.starts], reports.neighbours, self.team_links.between, self.known_radio.inform
+        )
         routes = DataRoutes(
             team, radio, briefing.channels, name, self.team_links,
             lambda: () if orders.latest is None else orders.latest.edges,
@@ -130,6 +137,7 @@ class VoterBuilder:
         self.knowing: list[Part] = [allegiance, orders, reports, *([self.team_map] if self.steers else [])]
         self.knowing += [part for one in senses.values() for part in one.parts]
         self.knowing += [self.attendance, self.meter, self.team_links, routes]
+        self.knowing += [self.known_radio] if radio.links_by_radio else []
         if self.steers:
             self.held = HeldGround(name, incarnation, lambda: allegiance.followed, is_restarted=allegiance.is_restarted)
             self.knowing.append(self.held)
@@ -142,6 +150,16 @@ class VoterBuilder:
     def tables(self) -> MapTables:
         """The tables of the present map. Every component reads the map through this method."""
         return self.team_map.tables
+
+    def nominal_links(self) -> LinkModel:
+        """The links that are expected to carry anything, on the present map and by what is known of the radio."""
+        return self.known_radio.inform(self.tables().nominal_links)
+
+    def planned_links(self) -> LinkModel:
+        """The links that plans rely on, likewise, with the routers and the nodes."""
+        links = self.tables().roadmap.links
+        routers = tuple(self.briefing.radio.known_routers(self.orders.latest).items())
+        return self.known_radio.inform(links if routers == links.routers else replace(links, routers=routers))
 
     def instructions(self) -> Sequence[Instruction]:
         """The operators' instructions that stand."""
@@ -170,7 +188,7 @@ class VoterBuilder:
         briefing, team, name = self.briefing, self.briefing.team, self.allegiance.name
         if name == team.base:
             base = BaseStation(
-                team, briefing.rates, briefing.radio, lambda: self.tables().nominal_links,
+                team, briefing.rates, briefing.radio, self.nominal_links,
                 lambda: self.team_map.revision, self.orders, self.reports, self.now_s, self.own_ground,
             )  # fmt: skip
             return [base]
@@ -211,8 +229,8 @@ class VoterBuilder:
         """The component that agrees with the others on the team's tree. Call :meth:`moving` first."""
         team, allegiance, orders, reports = self.briefing.team, self.allegiance, self.orders, self.reports
         surroundings = Surroundings(
-            team, self.briefing.radio, lambda: self.tables().roadmap.links, allegiance.name, orders, reports,
-            self.robot, self.estimates, steers=self.steers,
+            team, self.briefing.radio, lambda: self.known_radio.inform(self.tables().roadmap.links.strained),
+            allegiance.name, orders, reports, self.robot, self.estimates, steers=self.steers,
         )  # fmt: skip
         return TeamTree(team, allegiance, orders, reports, surroundings)
 
@@ -236,6 +254,12 @@ class VoterBuilder:
             self.now_s, relief, self.held,
         )  # fmt: skip
         parts += [self.map_maker, batteries, relief] if self.steers else []
+        if radio.links_by_radio:
+            survey = RadioSurvey(
+                team, radio, allegiance, self.known_radio, self.meter, self.planned_links,
+                lambda: self.tables().nominal_links.sight, self.position_of,
+            )  # fmt: skip
+            parts.append(survey)
         if name == team.base:
             parts.append(MaydayRelay(team.named_persons, self.instructions, leadership.note_mayday))
         parts += [leadership, *self._telling(leadership, advised)]
@@ -249,12 +273,13 @@ class VoterBuilder:
         situation = SituationReports(
             team, self.briefing.rates, radio, self.tables, self.allegiance, self.orders, self.reports,
             {person: one.in_view for person, one in self.senses.items()}, leadership, self.robot, self.link_watch,
-            self.now_s, self.team_links, attendance.is_inside,
+            self.now_s, self.team_links, attendance.is_inside, self.known_radio.inform,
         )  # fmt: skip
         advisors = (
             Advisor(
                 team, one.person, radio, self.tables, self.allegiance, self.orders, self.reports, one.tracker,
                 self.robot, partial(situation.holds, person), partial(attendance.is_inside, person),
+                self.known_radio.inform,
             )
             for person, one in self.senses.items()
             if person in advised

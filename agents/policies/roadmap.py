@@ -16,7 +16,7 @@ from agents.policies.reachable_ways import ReachableWays
 from agents.policies.search_party import SearchParty
 from agents.tracking.samples import spread
 from agents.tracking.search_map import SearchMaps
-from planning.arrays import Ints
+from planning.arrays import Floats, Ints
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
@@ -103,7 +103,7 @@ class Roadmap:
     @cached_property
     def search_maps(self) -> SearchMaps:
         """Tells where a person may be whom nobody ranges."""
-        return SearchMaps(self.links, self.destinations, self.team.person_speed_m_s)
+        return SearchMaps(self.links.in_sight, self.destinations, self.team.person_speed_m_s)
 
     @cached_property
     def search_party(self) -> SearchParty:
@@ -117,7 +117,7 @@ class Roadmap:
     def reachable_ways(self) -> ReachableWays:
         """Gives the whereabouts of a person who is only ranged, for policies that read them."""
         team, table = self.team, self.destinations
-        return ReachableWays(table.geodesics, team.person_speed_m_s, self.links, team.base_position, table)
+        return ReachableWays(table.geodesics, team.person_speed_m_s, self.links.in_sight, team.base_position, table)
 
     @property
     def deployments(self) -> DeploymentPlanner:
@@ -128,17 +128,21 @@ class Roadmap:
 
     def relays_needed(self, points: ArrayLike) -> Ints:
         """The fewest relays for a person at each of ``points`` (m, 2), metres: (m,) int; NO_CHAIN if none will do."""
-        graph, base = self._linked_graph, self.team.base_position
         positions = np.array(points, dtype=np.float64).reshape(-1, 2)
         if self._robots.margin_m:  # a person may be nearer to a wall than sight is planned
             positions = pulled_inside(self.links.sight, positions)
-        needed = graph.relays_to(base, positions)
-        return np.where(self.links.sight.contains(positions), needed, NO_CHAIN)
+        return np.where(self.links.sight.contains(positions), self._count_relays(positions), NO_CHAIN)
 
     def most_relays_needed(self) -> int:
         """The fewest relays that suffice wherever the person goes, as far as chains reach."""
-        graph = self._linked_graph
-        return int(graph.relays_to(self.team.base_position, graph.probes).max())
+        return int(self._count_relays(self.graph.probes).max())
+
+    def _count_relays(self, positions: Floats) -> Ints:
+        """A chain by radio to a person who announces nothing ends at a member that sees the person, and ranges them."""
+        graph, base = self._linked_graph, self.team.base_position
+        if self.links.radio is None or self.team.all_announce:
+            return graph.relays_to(base, positions)
+        return limit_links(self.graph, self.links.in_sight).relays_to(base, positions, over=graph)
 
     @cached_property
     def _linked_graph(self) -> PlacementGraph:
@@ -180,7 +184,7 @@ class Roadmap:
         if self._planning.spacing_m is not None or not self.links.is_limited:
             return self._planning.spacing_m
         free = self._compiled.free
-        wanted_m = max(self.links.max_length_m / PLACEMENTS_PER_LINK, math.sqrt(free.area / (HEXAGON * MOST_GRID)))
+        wanted_m = max(self._radio.planned_reach_m / PLACEMENTS_PER_LINK, math.sqrt(free.area / (HEXAGON * MOST_GRID)))
         return wanted_m if wanted_m < choose_spacing(self.links.sight, free) else None
 
     def _build_deployments(self) -> DeploymentPlanner:
@@ -206,5 +210,6 @@ class Roadmap:
             redundancy=self._planning.redundancy,
             spares_joined=self._radio.ends_at_walls,
             max_link_m=self.links.max_length_m,
+            radio_links=self.links.radio,
             lanes=self.world.lanes(self.team.door_radii, self._robots.clear_radius_m),
         )

@@ -58,7 +58,7 @@ class SearchParty:
     @cached_property
     def _sees(self) -> Bools:
         """(N, n) bool: what is seen from where."""
-        return self._links.between(self._graph.positions, self._hides)
+        return self._links.in_sight.between(self._graph.positions, self._hides)
 
     def places(
         self,

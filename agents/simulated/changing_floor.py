@@ -18,6 +18,7 @@ from agents.simulated.scenery import Thing
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.polygon_validation import InvalidEnvironment
+from planning.radio.coverage import Coverage, LossyThings
 
 CHINK_M: Final = 5e-4
 """Width of the chink between a thing and a wall."""
@@ -45,6 +46,7 @@ class ChangingFloor:
         ]
         self._floors = {frozenset[int](): bare}
         self._sights: dict[int, Environment] = {}
+        self._radio: dict[int, tuple[Environment, LossyThings]] = {}
         self._walls: dict[int, Floats] = {}
 
     def period(self, time_s: float) -> int:
@@ -56,11 +58,21 @@ class ChangingFloor:
         return self._present[self.period(time_s)]
 
     def sight(self, time_s: float) -> Environment:
-        """The floor as radio and ranges find it at a time."""
+        """The floor as ranges and lines of sight find it at a time."""
         period = self.period(time_s)
         if period not in self._sights:
             self._sights[period] = self.among(one for one in self._present[period] if self.things[one].stops_sight)
         return self._sights[period]
+
+    def cover(self, coverage: Coverage, time_s: float) -> Coverage:
+        """What the same radios carry on the floor of a time. A thing with a loss of its own is no wall to them."""
+        period = self.period(time_s)
+        if period not in self._radio:
+            present = [(index, self.things[index]) for index in sorted(self._present[period])]
+            floor = self.among(index for index, one in present if one.stops_sight and one.loss_db is None)
+            lossy = tuple((self.shapes[index], one.loss_db) for index, one in present if one.loss_db is not None)
+            self._radio[period] = floor, lossy
+        return coverage.on(*self._radio[period])
 
     def walls(self, time_s: float) -> Floats:
         """All that a scanner can hit at a time: (w, 2, 2) float, metres, with free space on the left."""

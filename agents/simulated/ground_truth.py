@@ -28,6 +28,7 @@ from agents.simulated.person.tracked_agent import TrackedAgent
 from agents.simulated.person_ranges import PersonRanges
 from agents.simulated.physics import Physics
 from agents.simulated.scenery import BYSTANDER_RADIUS_M, NO_SCENERY, Scenery
+from agents.simulated.signal_strengths import SignalStrengths
 from agents.simulated.stage import Stage
 from agents.simulated.teammate_answers import TeammateAnswers
 from agents.simulated.teammate_ranges import TeammateRanges
@@ -40,6 +41,7 @@ from agents.team.link_meter import LinkMeter
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
+from planning.radio.coverage import Coverage
 from planning.world.world import World
 from protocol.messages import Point, State
 
@@ -104,6 +106,11 @@ class GroundTruth:
     def floor(self) -> Environment:
         """The true floor without things: its walls stop bodies, ranges and radio."""
         return self._world.free
+
+    def coverage(self, mission: Mission) -> Coverage:
+        """What the radios truly carry on the floor without things; :meth:`ChangingFloor.cover` adds these."""
+        sees = None if self._stage.physics is None else self._stage.physics.sees
+        return Coverage(self.scenery.true_radio(mission.radio), self.floor, mission.seed, sees)
 
     def room(self, radius_m: float, start: Point) -> Environment:
         """Where the centre of a body can be that has this radius and begins here; metres, map frame."""
@@ -219,6 +226,13 @@ class GroundTruth:
         return TeammateAnswers(
             briefing.team, briefing.ranging, name, self.transponder(mission, "", name), meter, state_of
         )
+
+    def signal_strengths(self, mission: Mission, name: str, meter: LinkMeter) -> list[Part]:
+        """The component that gives a voter's meter its signals; none if radios are real, or their signals unused."""
+        if mission.radio.links == "sight" or mission.meeting or not self.scenery.gives_signal:
+            return []
+        others = [voter for voter in mission.voters.voters if voter != name]
+        return [SignalStrengths(name, others, self.coverage(mission), self.changing, self._stage, meter, mission.seed)]
 
     def radio(self, mission: Mission, name: str, person: Person, ranger: Ranger) -> list[Part]:
         """The components that play a voter's ranges to a person. They have to come just before the ranger."""

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import math
+from dataclasses import replace
 from typing import Any, Final
 
 import msgspec
 
+from planning.radio.radio_model import RadioModel
 from protocol.messages import Point
 
 BYSTANDER_RADIUS_M: Final = 0.2
@@ -25,6 +27,8 @@ class Thing(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """Whether it also stops radio and ranges, as a wall does."""
     stops_scans: bool = True
     """Whether it also stops the rays of scanners."""
+    loss_db: float | None = None
+    """What it costs a radio link that passes through it, in the place of a wall's loss."""
 
     @property
     def span_s(self) -> tuple[float, float]:
@@ -53,9 +57,18 @@ class Scenery(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     kept."""
     simulator: SimulatorChoice | None = None
     """None: Sightline moves the robots itself."""
+    radio: dict[str, float] = {}
+    """The fields of :class:`~planning.radio.radio_model.RadioModel` whose true values differ from the team's."""
+    gives_signal: bool = True
+    """Whether the simulated radios tell their peers how strong each signal is."""
 
     def __bool__(self) -> bool:
-        return bool(self.things or self.bystanders or self.simulator)
+        return bool(self.things or self.bystanders or self.simulator or self.radio or not self.gives_signal)
+
+    def true_radio(self, believed: RadioModel) -> RadioModel:
+        """The radio as it truly is."""
+        differences: dict[str, Any] = self.radio
+        return replace(believed, **differences)
 
 
 NO_SCENERY: Final = Scenery()

@@ -65,7 +65,7 @@ def chain_concerns(
     if chain.dead:
         links = ", ".join(" and ".join(ends) for ends in chain.dead)
         remedy = "check what blocks the radio between them; the team uses another link if there is one"
-        concerns.append(Concern("link_dead", f"{links} have line of sight, but no radio contact", remedy))
+        concerns.append(Concern("link_dead", f"{links} should be linked by the map, but have no radio contact", remedy))
     if chain.silent:
         remedy = "check that it has power; the team avoids it where possible"
         concerns.append(Concern("router_silent", f"no messages arrive via {', '.join(chain.silent)}", remedy))

@@ -99,6 +99,7 @@ class SituationReports:
         now_s: the present time.
         team_links: what the peers measure of their links; None: nothing.
         is_inside: says whether a person is in the building at a time.
+        inform: gives a link model what the team has learned of its radio.
     """
 
     hears = frozenset[str]()
@@ -119,6 +120,7 @@ class SituationReports:
         now_s: float,
         team_links: TeamLinks | None = None,
         is_inside: Callable[[str, float], bool] = lambda *_: True,
+        inform: Callable[[LinkModel], LinkModel] = lambda links: links,
     ) -> None:
         self._team, self._rates, self._radio, self._tables = team, rates, radio, tables
         self._environment = tables().nominal_links.sight
@@ -128,7 +130,9 @@ class SituationReports:
         self._base, self._robots = team.base, tuple(team.robots)
         self._team_links, self._changes = team_links, 0
         self._watches = {
-            name: PersonWatch(team, team.persons[name], lambda: tables().nominal_links, one, link_watch, team_links)
+            name: PersonWatch(
+                team, team.persons[name], lambda: inform(tables().nominal_links), one, link_watch, team_links
+            )
             for name, one in in_view.items()
         }
         self._inside = list(self._watches.values())

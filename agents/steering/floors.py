@@ -22,8 +22,8 @@ def steered_floor(team: Team, radio: Radio, world: World, routes: GeodesicMap) -
     """The floor of a robot whose centre has these shortest paths. It takes some milliseconds."""
     walls = (world.drivable or world.free).walls.reshape(-1, 4)
     spare_m = min(LINK_SPARE_M, 0.6 * team.envelope.clear_radius_m)
-    links, mate_links = (radio.planned_links(world.sight(m)) for m in (spare_m, min(spare_m, radio.margin_m)))
-    person_links = replace(links if team.all_announce else links.without_routers, sight=world.likely)
+    links, mate_links = (radio.planned_links(world.sight(m)).strained for m in (spare_m, min(spare_m, radio.margin_m)))
+    person_links = replace(links if team.all_announce else links.in_sight.without_routers, sight=world.likely)
     _ = links.tables, mate_links.tables, person_links.tables, routes.paths, world.possible.triangles
     capsules = np.column_stack([walls, np.zeros(len(walls))])
     return SteeredFloor(capsules, routes, links, mate_links, person_links, world.possible, list_corners(world.possible))

@@ -45,10 +45,11 @@ class SteeredFloor:
     """(r, 3, 2): its reflex vertices, each between its neighbours."""
 
     def as_measured(self, team_links: LinkModel) -> SteeredFloor:
-        """The same floor with these ``team_links``, and with their routers and dead links in the other two models."""
+        """The same floor with these ``team_links``, and with all that they know in the other two models."""
         dead, silent = team_links.dead, team_links.silent_routers
         mate_links = replace(team_links, sight=self.mate_links.sight)
-        person_links = replace(self.person_links, dead=dead, silent_routers=silent)
+        radio = self.person_links.radio and team_links.radio
+        person_links = replace(self.person_links, dead=dead, silent_routers=silent, radio=radio)
         return replace(self, team_links=team_links, mate_links=mate_links, person_links=person_links)
 
 

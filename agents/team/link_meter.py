@@ -7,6 +7,8 @@ Each link is judged by the first of these that covers it:
 3. The messages that are heard directly, where peers relay.
 4. Ranges to that peer, if they need line of sight and the radio has measured them steadily.
 
+A link also has the strength of its signal, where the radio gives it.
+
 Ranges to the person need no report, because every peer has them (:mod:`agents.situation.agent_in_view`).
 """
 
@@ -16,6 +18,8 @@ import math
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping
 from typing import Final
+
+from msgspec import structs
 
 from agents.briefing import Ranging, Team
 from agents.role import Effect, Event, Publish, Ranged, Woken
@@ -67,6 +71,8 @@ class LinkMeter:
         self._steady: set[str] = set()
         self._named: set[str] = set()
         """The peers of whose links the driver has ever said something."""
+        self.built_in_signals_dbm: Mapping[str, float] = {}
+        """What the built-in radio has last said of its signals. A driver's answer goes before it."""
         self._inputs: object = None
         self._told: frozenset[str] | None = None
         """The peers that the last report gave a link that holds."""
@@ -79,8 +85,12 @@ class LinkMeter:
         if not isinstance(event, Woken):
             return ()
         ranged = self._ranged(now_s) if self._steady and event.delivery is None and self._needs_sight() else {}
-        if (inputs := (event.delivery, event.link_qualities, ranged)) != self._inputs:
-            self._inputs, self.links = inputs, self._judge(event.delivery, event.link_qualities or {}, ranged)
+        signals_dbm = event.signals_dbm or self.built_in_signals_dbm
+        if (inputs := (event.delivery, event.link_qualities, ranged, signals_dbm)) != self._inputs:
+            links = self._judge(event.delivery, event.link_qualities or {}, ranged)
+            for other in links.keys() & signals_dbm.keys():
+                links[other] = structs.replace(links[other], signal_dbm=float(round(signals_dbm[other])))
+            self._inputs, self.links = inputs, links
             holding = self._holding()
             if self.links and holding != self._told:
                 is_lost = self._told is None or not self._told <= holding

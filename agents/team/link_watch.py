@@ -1,4 +1,4 @@
-"""Notices dead links: two peers see each other, and yet one does not hear the other straight.
+"""Notices dead links: two peers should be linked, and yet one does not hear the other straight.
 
 Others may pass on the words of both, so nobody is missing. Ranges and drivers' reports count as hearing does
 (:mod:`agents.team.link_meter`). Where nothing is measured, no link is dead. Every voter watches the chain's links, so
@@ -57,6 +57,7 @@ class LinkWatch:
         peers: names on the roster. Links of routers are watched by :attr:`routers`.
         hears: says whom a peer hears straight; None: it has not said so.
         measured: says what has been measured of the link between two peers by a time; None: nothing.
+        inform: gives a link model what the team has learned of its radio.
     """
 
     def __init__(
@@ -64,8 +65,9 @@ class LinkWatch:
         peers: Collection[str],
         hears: Callable[[str], frozenset[str] | None],
         measured: Callable[[str, str, float], LinkFinding | None] = lambda *_: None,
+        inform: Callable[[LinkModel], LinkModel] = lambda links: links,
     ) -> None:
-        self._peers, self._hears, self._measured = frozenset(peers), hears, measured
+        self._peers, self._hears, self._measured, self._inform = frozenset(peers), hears, measured, inform
         self.routers = RouterWatch(peers, hears)
         self._silences: dict[frozenset[str], _Silence] = {}
         self._found_s: dict[PlacePair, float] = {}
@@ -107,6 +109,7 @@ class LinkWatch:
 
     def measure(self, links: LinkModel, routers: Mapping[str, Point], now_s: float) -> LinkModel:
         """A link model with these routers and what is measured now; the same object, with its tables, if it has all."""
+        links = self._inform(links)
         known = tuple(routers.items()), self.places(now_s), self.routers.silent(now_s)
         if known == (links.routers, links.dead, links.silent_routers):
             return links

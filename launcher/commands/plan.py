@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 GREATEST = 1e9
 """Upper bound of all weights."""
 
-USUAL_BUDGET_DB = RadioModel().power_dbm - RadioModel().sensitivity_dbm
+USUAL_BUDGET_DB = RadioModel().budget_db
 
 _PLACES = "Where robots may stand"
 _WEIGHTS = "Link weights"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -11,6 +11,9 @@ from launcher.commands.ending import conclude_with_report, print_failures, print
 from launcher.commands.options import AsJson, check_folder, check_page
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, out, plainly, print_json, tell
+
+if TYPE_CHECKING:
+    from launcher.trace.mission_trace import MissionTrace
 
 
 def review(
@@ -45,6 +48,14 @@ def review(
             "FILE.json is Sightline's own format.",
         ),
     ] = None,
+    learned_file: Annotated[
+        Path | None,
+        typer.Option(
+            "--learned",
+            metavar="FILE.toml",
+            help="Save what the team has learned of radio in the building, for the next mission; see docs/radio.md.",
+        ),
+    ] = None,
 ) -> None:
     """Print all figures of a run, and open its recording or write a page about it."""
     from launcher.scenario_file.run_folder import RECORDINGS, RunFolder
@@ -52,11 +63,12 @@ def review(
     with plainly():
         check_page(report)
         check_map_file(map_file)
+        if learned_file is not None:
+            check_folder(learned_file, "--learned")
         if run is not None and Path(run).suffix == ".rrd" and Path(run).is_file():
             if not RunFolder(Path(run).parent).owns(Path(run)):
-                _open_alone(
-                    Path(run), needs_run=bool(others or as_json or report or map_file or console or show is False)
-                )
+                writes = report or map_file or learned_file
+                _open_alone(Path(run), needs_run=bool(others or as_json or writes or console or show is False))
                 return
             run = str(Path(run).parent)
         folder = RunFolder.find(run)
@@ -82,7 +94,10 @@ def review(
 
             _, last = reviewed.trace.corrections[-1] if reviewed.trace.corrections else (0.0, MapCorrections())
             save_corrected_map(reviewed.environment, last, map_file, reviewed.mission.base_station.start)
-        files = [(name, str(file)) for name, file in (("Report", report), ("Map", map_file)) if file is not None]
+        if learned_file is not None:
+            _save_learned(reviewed.trace, learned_file)
+        asked = {"Report": report, "Map": map_file, "Learned": learned_file}
+        files = [(name, str(file)) for name, file in asked.items() if file is not None]
         recording = folder.recording if merged else folder.path / RECORDINGS
         if as_json:
             print_json({"run": str(folder.path), "recording": str(recording)}, metrics)
@@ -117,6 +132,17 @@ def check_map_file(file: Path | None) -> None:
     if file.suffix.lower() not in {".json", ".yaml", ".yml"}:
         raise ScenarioFault(f"--map {file}: cannot write '{file.suffix}'; use .yaml for Nav2, or .json")
     check_folder(file, "--map")
+
+
+def _save_learned(trace: MissionTrace, file: Path) -> None:
+    from launcher.scenario_file.learned_radio import save_learned
+
+    if trace.learned is None:
+        raise ScenarioFault(
+            f"--learned {file}: this team has learned nothing of its radio; a team learns while it has a leader and "
+            'links = "radio" in [radio]'
+        )
+    save_learned(file, trace.learned, trace.radio.frequency_ghz)
 
 
 def _open_alone(recording: Path, *, needs_run: bool) -> None:

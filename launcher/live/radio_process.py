@@ -22,11 +22,11 @@ from agents.mission import Mission
 from agents.peer.mission_clock import MissionClock
 from agents.runtime import call_oneself, tie_to
 from agents.simulated.body_places import BODIES, BodyPlaces
-from agents.simulated.changing_floor import ChangingFloor
+from agents.simulated.ground_truth import GroundTruth
 from launcher.hosts.places import address_of, endpoint
 from launcher.live.forwarded_links import ForwardedLink
 from launcher.live.processes import leave_launcher
-from planning.radio.coverage import LIVE_SHARE, Coverage
+from planning.radio.coverage import LIVE_SHARE
 
 NAME: Final = "sightline-radio"
 """Name of the process in ``ps``; the kernel keeps 15 characters."""
@@ -65,11 +65,11 @@ class RadioProcess:
         self.mission = structs.replace(mission, dials={name: tuple(ports) for name, ports in dials.items()})
         """The same mission, whose peers dial this process."""
 
-    def start(self, floor: ChangingFloor, mission: Mission, folder: Path) -> None:
+    def start(self, truth: GroundTruth, mission: Mission, folder: Path) -> None:
         """Fork the process.
 
         Args:
-            floor: the true floor.
+            truth: has the true floor and the true radio.
             mission: as written for the peers.
             folder: of the run, with the places of the bodies.
         """
@@ -82,7 +82,7 @@ class RadioProcess:
                 tie_to(launcher)
                 leave_launcher(log)
                 call_oneself(NAME)
-                asyncio.run(_carry(mission, floor, folder, self._doors))
+                asyncio.run(_carry(mission, truth, folder, self._doors))
             finally:
                 os._exit(1)  # whatever happens, this is not the launcher any more
         self._pid = pid
@@ -102,12 +102,12 @@ class RadioProcess:
 
 
 async def _carry(
-    mission: Mission, floor: ChangingFloor, folder: Path, doors: dict[tuple[str, str], socket.socket]
+    mission: Mission, truth: GroundTruth, folder: Path, doors: dict[tuple[str, str], socket.socket]
 ) -> None:
     """Forward connections as the bodies move, for ever."""
     bodies = BodyPlaces(folder / BODIES, mission.bodies)
     nodes = mission.bodies[len(mission.roster) :]
-    coverage = Coverage(mission.radio, floor.bare, mission.seed)
+    coverage = truth.coverage(mission)
     clock = MissionClock(folder, mission.epoch_unix_s)
     links = [ForwardedLink(door, *address_of(mission.entry(other).endpoint)) for (_, other), door in doors.items()]
     for link in links:
@@ -115,7 +115,7 @@ async def _carry(
     while True:
         places = {entry.name: bodies.get(entry.name) or entry.start for entry in mission.processes}
         coverage = coverage.among([place for node in nodes if (place := bodies.get(node)) is not None])
-        coverage = coverage.on(floor.sight(clock.now_s()))
+        coverage = truth.changing.cover(coverage, clock.now_s())
         starts, ends = ([places[pair[side]] for pair in doors] for side in (0, 1))
         for link, share in zip(links, coverage.shares(starts, ends), strict=True):
             link.set_up(bool(share >= LIVE_SHARE))

@@ -148,7 +148,7 @@ def run(
         begin(meeting, mission, folder.path.name, clock, links, bodies)
     stop = asyncio.Event()
     if radio is not None:
-        radio.start(preparation.casting.truth.changing, mission, folder.path)
+        radio.start(preparation.casting.truth, mission, folder.path)
     _launch(supervisor, stop)
     tell("Processes: " + ", ".join(f"{peer.name} {peer.pid}" for peer in supervisor.peers.values()), console)
     peers = supervisor if meeting is None else AllPeers(supervisor, meeting)

@@ -96,8 +96,8 @@ def place(
         points = compiled.point_placements(options.spacing_m)
         if options.budget_db is None:
             return points, None
+        from planning.placements.radio_weights import weighed_by_radio
         from planning.radio.radio_model import RadioModel
-        from planning.radio.radio_weights import weighed_by_radio
 
         return weighed_by_radio(points, RadioModel(power_dbm=options.budget_db, sensitivity_dbm=0.0)), None
     from planning.cells.forecast import forecast_cells

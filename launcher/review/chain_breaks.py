@@ -60,6 +60,8 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     """Whether the two still saw each other, and their link carried nothing."""
     gone: tuple[str, ...] = ()
     """The ends of the link whose processes were down, or that reported no position."""
+    by_radio: bool = False
+    """Whether the mission's links are by radio, so that the link grew too weak. Then no robot is named as late."""
     shut: bool = False
     """Whether a thing appeared between the two, which would have stayed linked without it."""
     agent: str = AGENT
@@ -114,7 +116,7 @@ def find_breaks(
         rows = np.unique(np.linspace(now, after - 1, MOMENTS).round().astype(int))
         found = (
             _find_late(trails, there[row], places[row], sights[row], base, agent, links.at(times_s[row]))
-            for row in rows
+            for row in (rows if links.needs_sight else ())
         )
         late = max(filter(None, found), key=lambda one: one[1], default=None)
         stood_s = None
@@ -130,6 +132,7 @@ def find_breaks(
             short_m=None if late is None else late[1],
             stood_s=stood_s,
             in_sight=bool(moved) and bool(then.floor.line_of_sight(places[now, a], places[now, b])),
+            by_radio=not links.needs_sight,
             gone=tuple(trails[index].peer for index in (a, b) if not there[now, index]),
             shut=bool(moved) and bool(before.direct(*ends)[0] and not then.direct(*ends)[0]),
             agent=trails[agent].peer,
@@ -225,6 +228,8 @@ def _describe_link(one: ChainBreak) -> str:
         return f"{a} or {b} was down"
     if one.shut:
         return f"a thing appeared between {a} and {b}"
+    if one.by_radio:
+        return f"the radio between {a} and {b} grew too weak"
     if one.in_sight:
         return f"{a} and {b} saw each other, but their link carried no messages"
     if len(one.moved) == 2:
@@ -235,7 +240,9 @@ def _describe_link(one: ChainBreak) -> str:
 
 def describe_break(one: ChainBreak) -> str:
     """When and why the chain broke, which robot was late, what held robots up, and what the team believed."""
-    if one.short_m is None:
+    if one.by_radio:
+        missing = "no other link made up for it"
+    elif one.short_m is None:
         missing = "no single robot could have closed the gap"
     else:
         short = f"{one.short_m:.1f} m" if one.short_m >= 0.05 else "less than 0.1 m"

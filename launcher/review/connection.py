@@ -30,9 +30,11 @@ class Shares(msgspec.Struct, frozen=True, kw_only=True):
     agent_visible: float | None
     """A robot or the base station sees the agent."""
     chain_connected: float | None
-    """Peers and routers that see each other join the agent to the base station."""
+    """Links of the mission's kind, between peers and routers, join the agent to the base station."""
     team_connected: float | None
     """They join the agent and every robot to the base station."""
+    chain_in_sight: float | None = None
+    """Links that have a line of sight join the agent to the base station. None if all links of the mission need one."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -51,15 +53,21 @@ class ContactSeries:
     """Whether the person has been seen or joined by then."""
     two_ways: Bools | None
     """Whether the chain would have outlived the loss of any one relay; None if the mission did not ask for it."""
+    chain_in_sight: Bools | None = None
+    """None if all links of the mission need a line of sight."""
 
     @classmethod
-    def of(cls, trace: MissionTrace, sights: Bools, edges_s: Floats) -> ContactSeries:
-        """Judge the trace of one person, given who was linked with whom: (t, n, n), its trails and then its routers."""
+    def of(cls, trace: MissionTrace, sights: Bools, edges_s: Floats, in_sight: Bools | None = None) -> ContactSeries:
+        """Judge the trace of one person, given who was linked with whom: (t, n, n), its trails and then its routers.
+
+        With links by radio, ``in_sight`` has those of them that had a line of sight.
+        """
         roles = [trail.role for trail in trace.trails]
         base, agent, peers = roles.index("base_station"), roles.index("tracked_agent"), len(roles)
         inside = trace.persons[trace.first_person].is_inside(0.5 * (edges_s[1:] + edges_s[:-1]))
         reached = _reached(sights, base) & inside[:, None]
-        visible = np.delete(sights[:, agent, :peers], agent, axis=1).any(axis=1) & inside
+        seen = sights if in_sight is None else in_sight
+        visible = np.delete(seen[:, agent, :peers], agent, axis=1).any(axis=1) & inside
         chain = reached[:, agent]
         return cls(
             edges_s=edges_s,
@@ -70,6 +78,7 @@ class ContactSeries:
             team=np.asarray(reached[:, :peers].all(axis=1)),
             found=np.logical_or.accumulate(visible | chain) & inside,
             two_ways=chain & _outlives(sights, base, agent) if trace.redundancy > 1 else None,
+            chain_in_sight=None if in_sight is None else _reached(in_sight, base)[:, agent] & inside,
         )
 
     @classmethod
@@ -81,6 +90,7 @@ class ContactSeries:
             return np.asarray((np.array(flags) | ~inside).all(axis=0) & inside.any(axis=0))
 
         two_ways = [one.two_ways for one in persons if one.two_ways is not None]
+        in_sight = [one.chain_in_sight for one in persons if one.chain_in_sight is not None]
         return cls(
             edges_s=persons[0].edges_s,
             is_known=all(one.is_known for one in persons),
@@ -90,6 +100,7 @@ class ContactSeries:
             team=everybody([one.team for one in persons]),
             found=everybody([one.found for one in persons]),
             two_ways=everybody(two_ways) if two_ways else None,
+            chain_in_sight=everybody(in_sight) if in_sight else None,
         )
 
     @property
@@ -120,7 +131,12 @@ class ContactSeries:
         # Rounding must not make a share greater than 1.
         shares = np.minimum(judged.T @ lengths_s / seconds, 1.0) if seconds > 0.0 else np.zeros(3)
         visible, chain, team = shares.tolist()
-        return Shares(seconds=seconds, agent_visible=visible, chain_connected=chain, team_connected=team)
+        in_sight = None
+        if self.chain_in_sight is not None:
+            in_sight = min(float(self.chain_in_sight @ lengths_s) / seconds, 1.0) if seconds > 0.0 else 0.0
+        return Shares(
+            seconds=seconds, agent_visible=visible, chain_connected=chain, team_connected=team, chain_in_sight=in_sight
+        )
 
     def since_found(self, deployed_s: float | None) -> Shares | None:
         """The shares since the person was found; None unless that was after both entering and the first deployment."""

@@ -52,6 +52,8 @@ def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
         *((f"{name} in contact", one, "chain_connected") for name, one in metrics.persons.items()),
         ("whole team connected", metrics, "team_connected"),
     ]
+    if metrics.whole_run.chain_in_sight is not None:
+        rows.insert(2, ("in contact by lines of sight alone", metrics, "chain_in_sight"))
     return [(title, _percent(of.whole_run, key), _percent(of.since_first_deployment, key)) for title, of, key in rows]
 
 

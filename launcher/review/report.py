@@ -206,13 +206,17 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     standing, everywhere = add_routers(trace, there, places, middles_s)
     links = TrueLinks(trace, environment)
     sights = links.over_time(everywhere, standing, middles_s)
+    seen = None
+    if not links.needs_sight:
+        seen = TrueLinks(trace, environment, in_sight=True).over_time(everywhere, standing, middles_s)
     views = {name: trace.for_person(name) for name in trace.persons}
     connections: dict[str, ContactSeries] = {}
     breaks: dict[str, list[ChainBreak]] = {}
     for name, view in views.items():
         members = members_with(trace, name)
         own = sights[:, members][:, :, members]
-        connections[name] = ContactSeries.of(view, own, edges_s)
+        in_sight = None if seen is None else seen[:, members][:, :, members]
+        connections[name] = ContactSeries.of(view, own, edges_s, in_sight)
         rows = connections[name].inside & view.are_persons_known
         found = find_breaks(
             (*view.trails, *view.routers), standing[rows][:, members], everywhere[rows][:, members], own[rows],

@@ -1,4 +1,8 @@
-"""Which links truly held in a mission: in sight on the true floor, within reach, and carrying messages."""
+"""Which links truly held in a mission, on the true floor.
+
+A link by sight held if it was in sight, within reach, and carried any messages. A link by radio held if at least half
+of its packets got through.
+"""
 
 from __future__ import annotations
 
@@ -24,17 +28,23 @@ class TrueLinks:
     Args:
         trace: of the mission.
         environment: the team's map, which is the true floor unless the trace has one.
+        in_sight: whether a link needs a line of sight, although the mission's links are by radio.
     """
 
-    def __init__(self, trace: MissionTrace, environment: Environment) -> None:
+    def __init__(self, trace: MissionTrace, environment: Environment, *, in_sight: bool = False) -> None:
+        radio = trace.scenery.true_radio(trace.radio)
+        self.needs_sight = in_sight or radio.links == "sight"
+        self._least = LIVE_SHARE if trace.is_live or radio.links == "radio" else LEAST_SHARE
         self._floors = ChangingFloor(trace.true_floor or environment, trace.scenery.things)
         self.floor = self._floors.sight(0.0)
         """The floor that :meth:`direct` goes by: that of the first moment, or of the time given to :meth:`at`."""
-        self.reach_m = nominal_reach_m(trace.radio)
+        self.reach_m = nominal_reach_m(radio)
         """How far a link carries where nothing shadows it, metres."""
         self._trace = trace
         self._model = LinkModel(self.floor, trace.radio.max_link_m or math.inf)
-        self._coverage = Coverage(trace.radio, self.floor, trace.seed) if trace.radio.model == "path-loss" else None
+        self._coverage = None
+        if radio.model == "path-loss":
+            self._coverage = self._floors.cover(Coverage(radio, self.floor, trace.seed), 0.0)
 
     def at(self, time_s: float) -> TrueLinks:
         """The links on the floor of a mission time."""
@@ -42,18 +52,18 @@ class TrueLinks:
         other.floor = self._floors.sight(time_s)
         if other.floor is not self.floor:
             other._model = LinkModel(other.floor, self._trace.radio.max_link_m or math.inf)
-            other._coverage = self._coverage and self._coverage.on(other.floor)
+        other._coverage = self._coverage and self._floors.cover(self._coverage, time_s)
         return other
 
     def direct(self, p: Floats, q: Floats) -> Bools:
         """Whether ``p[i]`` and ``q[i]``, each (n, 2) metres, were linked, unless a fault cut the link: (n,) bool."""
-        return self._carrying(np.array(self._model.direct(p, q)), p, q)
+        seen = np.array(self._model.direct(p, q)) if self.needs_sight else np.ones(len(p), dtype=np.bool_)
+        return self._carrying(seen, p, q)
 
     def _carrying(self, linked: Bools, p: Floats, q: Floats) -> Bools:
         """Those of some pairs in sight and within reach whose radios carried."""
         if self._coverage is not None and linked.any():
-            least = LIVE_SHARE if self._trace.is_live else LEAST_SHARE
-            linked[linked] = self._coverage.direct_shares(p[linked], q[linked]) >= least
+            linked[linked] = self._coverage.direct_shares(p[linked], q[linked]) >= self._least
         return linked
 
     def over_time(self, places: Floats, there: Bools, times_s: Floats) -> Bools:
@@ -84,7 +94,7 @@ class TrueLinks:
     def _testify(self, linked: Bools, places: Floats, there: Bools, times_s: Floats) -> None:
         """Replace the links between peers by those that a simulator has seen at the nearest time."""
         testimony = self._trace.testimony
-        if testimony is None or not testimony.times_s:
+        if testimony is None or not testimony.times_s or not self.needs_sight:
             return
         rows = np.interp(times_s, testimony.times_s, np.arange(len(testimony.times_s))).round().astype(int)
         sights, longest_m = np.array(testimony.sights)[rows], self._trace.radio.max_link_m or math.inf

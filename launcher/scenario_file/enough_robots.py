@@ -11,7 +11,6 @@ from agents.policies.roadmap import Roadmap
 from launcher.scenario_file.ground import named
 from launcher.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.wording import counted, text_of
-from planning.radio.reach import reliable_reach_m
 from planning.trees.deployment import NO_CHAIN
 from protocol.messages import Point
 
@@ -87,12 +86,15 @@ def check_robots_suffice(
 
 def _is_by_key(mission: Mission) -> bool:
     """Whether ``max_link_m`` limits the links, and not the radio's power."""
-    return reliable_reach_m(mission.radio, weighed=mission.weights == "radio") == mission.radio.max_link_m
+    radio, longest_m = brief(mission).radio, mission.radio.max_link_m
+    return longest_m is not None and radio.planned_reach_m >= longest_m - 2.0 * radio.margin_m
 
 
 def _describe_reach(mission: Mission) -> str:
     source = f"radio.max_link_m = {mission.radio.max_link_m:g}" if _is_by_key(mission) else "this radio"
-    return f"with {source} links are planned up to {brief(mission).radio.planned_reach_m:.1f} m"
+    radio = brief(mission).radio
+    walls = " in sight, and shorter through walls" if radio.links_by_radio else ""
+    return f"with {source} links are planned up to {radio.planned_reach_m:.1f} m{walls}"
 
 
 def _longer(mission: Mission) -> str:

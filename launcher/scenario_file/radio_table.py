@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Annotated, Final, Literal
 
 import msgspec
 from msgspec import Meta
 
+from agents.team.known_radio import map_of
+from launcher.scenario_file.learned_radio import read_learned
+from launcher.scenario_file.planning_table import Planning
 from planning.radio.radio_model import RadioModel
-from protocol.messages import Point
+from protocol.messages import LearnedRadio, Point
 
 USUAL = RadioModel()
 
@@ -16,24 +20,57 @@ MOST_ROUTERS: Final = 20
 """A motion names every robot and router, and has room for 64."""
 
 
+Gigahertz = Annotated[float, Meta(ge=2.4, le=7.2)]
+Power = Annotated[float, Meta(ge=-30, le=36)]
+Sensitivity = Annotated[float, Meta(ge=-120, le=-40)]
+Loss = Annotated[float, Meta(ge=0, le=100)]
+Shadowing = Annotated[float, Meta(ge=0, le=20)]
+
+LOSS_KEYS: Final = ("frequency_ghz", "power_dbm", "sensitivity_dbm", "wall_db", "shadowing_db")
+"""The keys of the path loss."""
+
+
 class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """``[radio]``: what air and walls do to messages. The keys in GHz, dBm and dB are for ``path-loss``."""
 
     model: Literal["ideal", "sight", "path-loss"] = USUAL.model
-    frequency_ghz: Annotated[float, Meta(ge=2.4, le=7.2)] = USUAL.frequency_ghz
-    power_dbm: Annotated[float, Meta(ge=-30, le=36)] = USUAL.power_dbm
-    sensitivity_dbm: Annotated[float, Meta(ge=-120, le=-40)] = USUAL.sensitivity_dbm
-    wall_db: Annotated[float, Meta(ge=0, le=100)] = USUAL.wall_db
-    shadowing_db: Annotated[float, Meta(ge=0, le=20)] = USUAL.shadowing_db
+    links: Literal["sight", "radio"] = USUAL.links
+    """What a link needs: a line of sight, or packets that get through."""
+    frequency_ghz: Gigahertz = USUAL.frequency_ghz
+    power_dbm: Power = USUAL.power_dbm
+    sensitivity_dbm: Sensitivity = USUAL.sensitivity_dbm
+    wall_db: Loss = USUAL.wall_db
+    shadowing_db: Shadowing = USUAL.shadowing_db
     routers: tuple[Point, ...] = ()
     """Places of routers, which are relays from the start."""
     max_link_m: Annotated[float, Meta(ge=0.5, le=1e5)] | None = None
     """Greatest length of a link, and of a range. With ``path-loss`` the radio's own reach counts, too."""
+    learned: LearnedRadio | None = None
+    """What an earlier mission has learned. The file has a path here, and this is what that file holds."""
 
 
 def radio_model(table: Radio) -> RadioModel:
     """The model that the table describes."""
-    return RadioModel(**msgspec.structs.asdict(table))
+    return RadioModel(**msgspec.structs.asdict(table) | {"learned": table.learned and map_of(table.learned)})
+
+
+def with_learned(raw: object, file: Path, fault: type[ValueError]) -> object:
+    """The table as TOML gives it, with the content of the file that ``learned`` names beside the scenario's file.
+
+    Raises:
+        ValueError: as ``fault``, with one sentence.
+    """
+    if not isinstance(raw, dict) or "learned" not in raw:
+        return raw
+    if not isinstance(raw["learned"], str):
+        raise fault(f"{file}: radio.learned is no path; name a file that `sightline review --learned` has saved")
+    if raw.get("links") != "radio":
+        raise fault(f'{file}: radio.learned has no effect on links by sight; set links = "radio", or remove learned')
+    frequency_ghz = raw.get("frequency_ghz", USUAL.frequency_ghz)
+    if not isinstance(frequency_ghz, int | float):
+        return {**raw, "learned": None}  # the table is refused for its frequency
+    learned = read_learned(file.parent / raw["learned"], frequency_ghz, fault)
+    return {**raw, "learned": msgspec.to_builtins(learned)}
 
 
 def misheard(radio: Radio, *, through_walls: bool, weighed: bool) -> str:
@@ -44,7 +81,12 @@ def misheard(radio: Radio, *, through_walls: bool, weighed: bool) -> str:
         through_walls: whether simulated ranges are to pass walls.
         weighed: whether links cost what radio makes of them, whatever the model.
     """
-    for key in ("frequency_ghz", "power_dbm", "sensitivity_dbm", "wall_db", "shadowing_db"):
+    if radio.links == "radio" and radio.model != "path-loss":
+        return (
+            f"radio.links is 'radio' and radio.model is '{radio.model}', which does not say how far the radio carries; "
+            'set model = "path-loss", or remove links'
+        )
+    for key in LOSS_KEYS:
         value = getattr(radio, key)
         if radio.model != "path-loss" and not weighed and value != getattr(USUAL, key):
             return (
@@ -57,4 +99,15 @@ def misheard(radio: Radio, *, through_walls: bool, weighed: bool) -> str:
             "ranging.simulated.through_walls is true and radio.model is 'sight'; simulated ranges are messages, and "
             'none would pass a wall: set model = "path-loss", or remove through_walls'
         )
+    return ""
+
+
+def mislinked(radio: Radio, planning: Planning) -> str:
+    """Say what in ``[planning]`` needs lines of sight although links are by radio; empty if nothing does."""
+    for key, value in (("motion", "stages"), ("placements", "cells")):
+        if radio.links == "radio" and getattr(planning, key) == value:
+            return (
+                f"radio.links is 'radio' and planning.{key} is '{value}', which knows only lines of sight; remove one "
+                "of the two"
+            )
     return ""

@@ -27,7 +27,7 @@ from launcher.scenario_file.network_table import Network, misplaced
 from launcher.scenario_file.person_tables import Agent as Agent
 from launcher.scenario_file.person_tables import miscast, misnamed, tables_of, with_real_speed
 from launcher.scenario_file.planning_table import Planning, misplanned
-from launcher.scenario_file.radio_table import Radio, misheard
+from launcher.scenario_file.radio_table import Radio, misheard, mislinked, with_learned
 from launcher.scenario_file.ranging_tables import Ranging, misread
 from launcher.scenario_file.robot_tables import (
     Metres,
@@ -40,7 +40,7 @@ from launcher.scenario_file.robot_tables import (
     with_profile,
 )
 from launcher.scenario_file.toml_file import read_toml
-from launcher.scenario_file.world_table import ThingTable, TrueWorld, misbuilt
+from launcher.scenario_file.world_table import ThingTable, TrueWorld, misbuilt, mistuned
 from launcher.wording import counted, misfit
 from planning.map_files.other_kinds import kind_by_name
 from planning.map_files.text_file import split_level
@@ -309,6 +309,8 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
                 own[name] = msgspec.convert(with_profile(robots.pop(name), robots), OwnTable)
         if "robots" in raw:
             raw["robots"] = with_profile(robots)
+        if "radio" in raw:
+            raw["radio"] = with_learned(raw["radio"], path, ScenarioFault)
         agents = {}
         if "agents" in raw:
             if fault := misnamed(raw):
@@ -364,6 +366,8 @@ def _contradiction(scenario: Scenario) -> str:
         return fault
     through_walls, weighed = scenario.ranging.simulated.through_walls, scenario.planning.weights == "radio"
     if fault := misheard(scenario.radio, through_walls=through_walls, weighed=weighed):
+        return fault
+    if fault := mislinked(scenario.radio, scenario.planning) or mistuned(scenario.world, scenario.radio):
         return fault
     if fault := misplaced(scenario.network, scenario.processes) or misdeclared(scenario.channels):
         return fault

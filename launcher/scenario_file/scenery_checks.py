@@ -32,6 +32,8 @@ def scenery_of(file: Path, scenario: Scenario, mission: Mission) -> Scenery:
         bystanders=world.bystanders,
         starts=tuple(entry.start for entry in mission.roster),
         simulator=simulator,
+        radio=world.radio.differences,
+        gives_signal=world.radio.gives_signal,
     )
 
 

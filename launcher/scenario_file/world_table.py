@@ -8,6 +8,7 @@ import msgspec
 from msgspec import Meta
 
 from agents.simulated.scenery import Thing
+from launcher.scenario_file.radio_table import LOSS_KEYS, Gigahertz, Loss, Power, Radio, Sensitivity, Shadowing
 from protocol.messages import Point
 
 MOST_THINGS: Final = 1000
@@ -31,6 +32,7 @@ class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
     until_s: MissionSeconds | None = None
     stops_sight: bool = True
     stops_scans: bool = True
+    loss_db: Loss | None = None
 
     @property
     def thing(self) -> Thing:
@@ -45,7 +47,25 @@ class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
             until_s=self.until_s,
             stops_sight=self.stops_sight,
             stops_scans=self.stops_scans,
+            loss_db=self.loss_db,
         )
+
+
+class TrueRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """``[world.radio]``: the path loss as it truly is. A key that is not given is as ``[radio]`` believes."""
+
+    frequency_ghz: Gigahertz | None = None
+    power_dbm: Power | None = None
+    sensitivity_dbm: Sensitivity | None = None
+    wall_db: Loss | None = None
+    shadowing_db: Shadowing | None = None
+    gives_signal: bool = True
+    """Whether the radios tell their peers how strong each signal is."""
+
+    @property
+    def differences(self) -> dict[str, float]:
+        """The keys of the path loss that are given, with their values."""
+        return {key: value for key in LOSS_KEYS if (value := getattr(self, key)) is not None}
 
 
 class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -55,6 +75,7 @@ class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     """The true floor, named as the team's map is, and in the same frame. If not given, the team's map is true."""
     things: tuple[ThingTable, ...] = ()
     bystanders: Annotated[int, Meta(ge=0, le=50)] = 0
+    radio: TrueRadio = TrueRadio()
     simulator: str | None = None
     """Somebody else's physics: ``package.module:Class``, or ``mujoco``."""
     options: dict[str, Any] = {}
@@ -73,6 +94,20 @@ def misbuilt(world: TrueWorld) -> str:
     changes = len({time_s for table in world.things for time_s in (table.from_s, table.until_s) if time_s})
     if changes > MOST_CHANGES:
         return f"world.things come and go at {changes} different times; use at most {MOST_CHANGES}"
+    return ""
+
+
+def mistuned(world: TrueWorld, radio: Radio) -> str:
+    """Say what the table gives of the true radio that the model of ``[radio]`` cannot show; empty if nothing."""
+    if not world.radio.gives_signal and radio.links != "radio":
+        return 'world.radio.gives_signal has no effect on links by sight; set links = "radio" in [radio], or remove it'
+    lossy = [f"things[{index}].loss_db" for index, table in enumerate(world.things) if table.loss_db is not None]
+    given = [*(f"radio.{key}" for key in world.radio.differences), *lossy]
+    if given and radio.model != "path-loss":
+        return (
+            f"world.{given[0]} is given and radio.model is '{radio.model}'; set model = \"path-loss\" in [radio], or "
+            "remove that key"
+        )
     return ""
 
 

@@ -27,7 +27,7 @@ from launcher.simulation.simulated_peer import draw_phases_s, run_job
 from launcher.simulation.simulated_radio import LOOK_S
 from planning.arrays import Floats
 from planning.environment.connectivity import component_labels
-from planning.radio.coverage import LIVE_SHARE, Coverage
+from planning.radio.coverage import LIVE_SHARE
 from protocol.buses.simulated_bus import VirtualTime
 from protocol.election import LEASE_S
 from protocol.messages import Point
@@ -120,8 +120,8 @@ class QuickTeam:
         if mission.radio.model == "ideal":
             self._majority_s = math.inf
         else:
-            self._coverage = Coverage(mission.radio, casting.truth.floor, mission.seed)
-            self._floor_at, self._shares = casting.truth.changing.sight, np.empty((0, 0))
+            self._coverage = casting.truth.coverage(mission)
+            self._floor, self._shares = casting.truth.changing, np.empty((0, 0))
             time.call_at(0.0, self._look)
         for name, peer in self.peers.items():
             time.call_at(phases_s[name], peer.do, peer.shell.start)
@@ -150,7 +150,7 @@ class QuickTeam:
         now_s, names = self.time.now_s, [*self.peers]
         self.time.call_at(now_s + LOOK_S, self._look)
         places, (ones, others) = np.array([peer.place for peer in self.peers.values()]), np.triu_indices(len(names), 1)
-        self._coverage = self._coverage.among([*self.nodes]).on(self._floor_at(now_s))
+        self._coverage = self._floor.cover(self._coverage.among([*self.nodes]), now_s)
         shares = np.zeros((len(names), len(names)))
         shares[ones, others] = shares[others, ones] = self._coverage.shares(places[ones], places[others]).round(2)
         if not np.array_equal(shares, self._shares) or self._majority_s < now_s - 1.5 * LOOK_S:

@@ -182,6 +182,11 @@ class TrueGuardedBody(TrueWayBody):
         return self._guarded.link_qualities
 
     @property
+    def signal_strengths(self) -> dict[str, float]:
+        """What the driver has last said of its signals, dBm."""
+        return self._guarded.signal_strengths
+
+    @property
     def battery(self) -> Battery | None:
         """What the driver has last said of its battery."""
         return self._guarded.battery

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from itertools import combinations
 from typing import Final
 
+from agents.simulated.changing_floor import ChangingFloor
 from launcher.simulation.simulated_peer import SimulatedPeer
-from planning.environment import Environment
 from planning.radio.coverage import Coverage
 from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
 
@@ -26,7 +26,7 @@ class SimulatedRadio:
         network: of the team.
         peers: by name.
         coverage: what radios carry, in true places.
-        floor_at: returns the floor at a true time; None: it does not change.
+        floor: the true floor at each time.
     """
 
     def __init__(
@@ -35,9 +35,9 @@ class SimulatedRadio:
         network: SimulatedNetwork,
         peers: Mapping[str, SimulatedPeer],
         coverage: Coverage,
-        floor_at: Callable[[float], Environment] | None = None,
+        floor: ChangingFloor,
     ) -> None:
-        self._floor_at = floor_at
+        self._floor = floor
         self._time, self._network, self._peers, self._coverage = time, network, peers, coverage
         self._pairs = tuple(combinations(peers, 2))
         self._shares = [1.0] * len(self._pairs)
@@ -48,9 +48,7 @@ class SimulatedRadio:
         """Set what has changed, and come back. O(n²) for n peers."""
         now_s, places = self._time.now_s, {name: peer.place for name, peer in self._peers.items()}
         nodes = [place for peer in self._peers.values() for place in peer.nodes.values()]
-        self._coverage = self._coverage.among(nodes)
-        if self._floor_at is not None:
-            self._coverage = self._coverage.on(self._floor_at(now_s))
+        self._coverage = self._floor.cover(self._coverage.among(nodes), now_s)
         starts, ends = ([places[pair[side]] for pair in self._pairs] for side in (0, 1))
         shares = self._coverage.shares(starts, ends).round(2).tolist()  # few small changes, and 1 for hardly any loss
         for pair, before, share in zip(self._pairs, self._shares, shares, strict=True):

@@ -22,7 +22,6 @@ from launcher.simulation.simulated_radio import SimulatedRadio
 from launcher.simulation.simulator_clock import keep_step
 from launcher.trace.mission_trace import MissionTrace
 from planning.environment import Environment
-from planning.radio.coverage import Coverage
 from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
 
 if TYPE_CHECKING:
@@ -101,8 +100,7 @@ class SimulatedTeam:
                 lambda: [peer.place for peer in self.peers.values()],
             )
         if mission.radio.model != "ideal":
-            coverage = Coverage(mission.radio, casting.truth.floor, mission.seed, physics.sees if physics else None)
-            SimulatedRadio(time, self.network, self.peers, coverage, casting.truth.changing.sight)
+            SimulatedRadio(time, self.network, self.peers, casting.truth.coverage(mission), casting.truth.changing)
         self.breaches: Mapping[tuple[str, str], str] = {}
         """Robot and rule → how it has first broken the argument against collisions, so far."""
         if mission.motion == "steering":

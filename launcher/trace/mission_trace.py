@@ -34,7 +34,15 @@ from launcher.trace.person_trace import PersonTrace
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
-from protocol.messages import ChainReport, EstimateReport, MapCorrections, ReliefReport, RoleName
+from protocol.messages import (
+    ChainReport,
+    CoverageReport,
+    EstimateReport,
+    LearnedRadio,
+    MapCorrections,
+    ReliefReport,
+    RoleName,
+)
 
 
 @dataclass(frozen=True, eq=False)
@@ -99,6 +107,8 @@ class MissionTrace:
     """What the team has reported of its contact."""
     corrections: tuple[tuple[float, MapCorrections], ...] = ()
     """The revisions of the team's map in rising order, each with the time at which it was first told."""
+    coverages: tuple[tuple[float, CoverageReport], ...] = ()
+    """What the team has known of its radio, and where it has reached; empty with links by sight."""
     has_hosts: bool = False
     """Whether the peers ran on several hosts, whose radios no model knows."""
     scenery: Scenery = NO_SCENERY
@@ -127,6 +137,11 @@ class MissionTrace:
     def are_persons_known(self) -> bool:
         """Whether the true tracks of all persons are known. The trail of a real person is empty."""
         return all(person.is_known for person in self.persons.values())
+
+    @property
+    def learned(self) -> LearnedRadio | None:
+        """The most that the team has known of its radio; None if it has said nothing of that."""
+        return max((told.learned for _, told in self.coverages[::-1]), key=lambda one: one.readings, default=None)
 
     def for_person(self, name: str) -> MissionTrace:
         """The trace as if this person had been the only one; for all code that is about one person."""
@@ -200,6 +215,11 @@ class MissionTrace:
                 if isinstance(record, Told) and isinstance(record.body, ChainReport)
             ),
             corrections=_revisions(ordered),
+            coverages=tuple(
+                (time_s, record.body)
+                for time_s, _, record in ordered
+                if isinstance(record, Told) and isinstance(record.body, CoverageReport)
+            ),
             charges=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Charge)),
             reliefs=tuple(
                 (time_s, record.body)

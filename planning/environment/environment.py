@@ -32,6 +32,7 @@ from planning.environment.polygon_validation import (
 )
 from planning.environment.tiles import KEPT_TILES, Tile, crop, tile_around
 from planning.environment.triangulation import Triangulation, points_are_free, triangulate
+from planning.environment.wall_grid import sort_walls
 
 _SEAM_M = 1e-6
 """See-through areas overlap the floor by so much, or rounding would leave a wall between them."""
@@ -191,6 +192,11 @@ class Environment:
     def walls(self) -> Floats:
         """(V, 2, 2) float: wall i runs from vertex i to the next of its ring, free space on its left."""
         return _freeze(np.stack([self.vertices, self.vertices[self.successors]], axis=1))
+
+    @cached_property
+    def wall_grid(self) -> Floats:
+        """The walls as :func:`planning.environment.wall_grid.count_walls` takes them. Read only."""
+        return sort_walls(self.walls)
 
     @cached_property
     def successors(self) -> Ints:

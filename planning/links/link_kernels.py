@@ -1,11 +1,12 @@
 """The kernels that decide whether two positions are linked. :class:`~planning.links.link_model.LinkModel` calls them.
 
 Two positions are linked *directly* if they see each other and the link *carries*: it is not too long, and it is not
-like a dead link. They are *linked* if they are linked directly, or if each is linked directly to one group of routers.
+like a dead link. With links by radio, a margin takes the place of sight (:mod:`planning.links.radio_links`). Two
+positions are *linked* if they are linked directly, or if each is linked directly to one group of routers.
 
-A dead link is in sight and was measured to carry nothing. It is too long, or something on it stops radio, and nobody
-knows where. So a link that runs along the middle of a dead one is taken for dead, too. Two links that meet there are
-worth a try.
+A dead link was expected to hold, and was measured to carry nothing. It is too long, or something on it stops radio, and
+nobody knows where. So a link that runs along the middle of a dead one is taken for dead, too. Two links that meet there
+are worth a try.
 
 All positions are metres in the map frame.
 """
@@ -21,14 +22,16 @@ from planning.arrays import Bools, Floats
 from planning.environment.line_of_sight import sees_from
 from planning.environment.triangulation import Triangulation, find_triangle
 from planning.kernel import callee, kernel
+from planning.links.radio_links import spare_db
 
-LinkTables: TypeAlias = tuple[Triangulation, float, Floats, Floats]
+LinkTables: TypeAlias = tuple[Triangulation, float, Floats, Floats, Floats, Floats]
 """A link model as plain data, which kernels can take.
 
 - ``triangles``: of the map in which the ends of a link must see each other.
 - ``max_length``: of a link, metres; inf if any length will do.
 - ``dead`` (L, 4) float: x and y of both ends of each dead link.
 - ``routers`` (R, 3) float: x and y of each router, and the number of its group, from 0 to 62.
+- ``walls`` and ``radio``: the last arguments of :func:`~planning.links.radio_links.spare_db`; empty for links by sight.
 """
 
 ALONG: Final = 1.0 / 3.0
@@ -71,11 +74,13 @@ def locate(x: float, y: float, links: LinkTables) -> tuple[int, int]:
 
     O(R) lines of sight for R routers.
     """
-    triangles, max_length, dead, routers = links
+    triangles, max_length, dead, routers, walls, radio = links
     triangle, groups = find_triangle(x, y, triangles[0], triangles[2], triangles[3]), 0
     for row in range(len(routers)):
         u, v = routers[row, 0], routers[row, 1]
-        if carries(x, y, u, v, max_length, dead) and sees_from(triangle, x, y, u, v, triangles):
+        if carries(x, y, u, v, max_length, dead) and (
+            spare_db(x, y, u, v, walls, radio) >= 0.0 if len(radio) else sees_from(triangle, x, y, u, v, triangles)
+        ):
             groups |= 1 << int(routers[row, 2])
     return triangle, groups
 
@@ -84,7 +89,11 @@ def locate(x: float, y: float, links: LinkTables) -> tuple[int, int]:
 def linked_from(located: tuple[int, int], px: float, py: float, qx: float, qy: float, links: LinkTables) -> bool:
     """Whether p, which :func:`locate` has described, is linked with q, directly or over routers."""
     triangle, groups = located
-    if carries(px, py, qx, qy, links[1], links[2]) and sees_from(triangle, px, py, qx, qy, links[0]):
+    if carries(px, py, qx, qy, links[1], links[2]) and (
+        spare_db(px, py, qx, qy, links[4], links[5]) >= 0.0
+        if len(links[5])
+        else sees_from(triangle, px, py, qx, qy, links[0])
+    ):
         return True
     return groups != 0 and groups & locate(qx, qy, links)[1] != 0
 

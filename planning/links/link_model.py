@@ -19,6 +19,9 @@ from planning.environment import Environment
 from planning.environment.connectivity import component_labels
 from planning.environment.places_in_view import visible_places
 from planning.links.link_kernels import LinkTables, pairs_carry
+from planning.links.radio_links import KEPT, RadioLinks, heard_places, pairs_spare_db
+from planning.radio.path_loss import fading_margin_db, surviving_share
+from planning.radio.radio_map import RadioMap
 
 Position: TypeAlias = tuple[float, float]
 """Metres, map frame."""
@@ -32,11 +35,12 @@ class LinkModel:
     :mod:`planning.links.link_kernels`.
 
     Attributes:
-        sight: the map in which the ends of a link must see each other.
+        sight: the map in which the ends of a link must see each other, or whose walls weaken the radio.
         max_length_m: greatest length of a link.
         routers: name and position of each relay that is no robot; at most 63.
-        dead: both ends of each link that is in sight and was measured to carry nothing.
+        dead: both ends of each link that was expected to hold, and was measured to carry nothing.
         silent_routers: names of the routers that were measured to pass nothing on.
+        radio: decides on links in the place of sight; None: a link needs a line of sight.
     """
 
     sight: Environment
@@ -44,6 +48,7 @@ class LinkModel:
     routers: tuple[tuple[str, Position], ...] = ()
     dead: tuple[tuple[Position, Position], ...] = ()
     silent_routers: frozenset[str] = frozenset()
+    radio: RadioLinks | None = None
 
     @classmethod
     def of(cls, links: Environment | LinkModel) -> LinkModel:
@@ -53,7 +58,7 @@ class LinkModel:
     @property
     def is_limited(self) -> bool:
         """Whether some lines of sight are no links."""
-        return self.max_length_m < math.inf or bool(self.dead)
+        return self._refuses or self.radio is not None
 
     @property
     def unmeasured(self) -> LinkModel:
@@ -65,6 +70,32 @@ class LinkModel:
         """The same model with direct links only."""
         return replace(self, routers=(), silent_routers=frozenset()) if self.routers else self
 
+    @property
+    def in_sight(self) -> LinkModel:
+        """The model of the links that have a line of sight, which is what ranging needs."""
+        return self if self.radio is None else self._in_sight
+
+    @cached_property
+    def _in_sight(self) -> LinkModel:
+        assert self.radio is not None
+        reach_m = replace(self.radio, known=self.radio.radio.known).reach_m  # the same while the team learns
+        return replace(self, max_length_m=min(self.max_length_m, reach_m), radio=None)
+
+    @property
+    def strained(self) -> LinkModel:
+        """The same model with no more margin than the team needs to keep a link by radio."""
+        return self if self.radio is None or self.radio.caution == KEPT else self._strained
+
+    @cached_property
+    def _strained(self) -> LinkModel:
+        return replace(self, radio=self.radio and replace(self.radio, caution=KEPT))
+
+    def knowing(self, known: RadioMap) -> LinkModel:
+        """The same model with what has been learned of the building; this object if that changes nothing."""
+        if self.radio is None or self.radio.known is known:
+            return self
+        return replace(self, radio=replace(self.radio, known=known))
+
     @cached_property
     def working_routers(self) -> dict[str, Position]:
         """Name → position of each router that is not silent. Read only."""
@@ -75,16 +106,40 @@ class LinkModel:
         """The model as plain data for kernels."""
         positions = _read(list(self.working_routers.values()))
         groups = component_labels(self.matrix(positions)) if len(positions) else np.zeros(0)
-        return self.sight.triangles, float(self.max_length_m), self._dead_ends, np.column_stack([positions, groups])
+        routers: Floats = np.column_stack([positions, groups])
+        return self.sight.triangles, float(self.max_length_m), self._dead_ends, routers, *self._radio_tables
+
+    @cached_property
+    def _radio_tables(self) -> tuple[Floats, Floats]:
+        if self.radio is None:
+            return np.empty(0), np.empty(0)
+        return self.sight.wall_grid, self.radio.table(self.sight.bounds)
 
     @cached_property
     def _dead_ends(self) -> Floats:
         return np.array(self.dead, dtype=np.float64).reshape(-1, 4)
 
+    @property
+    def _refuses(self) -> bool:
+        """Whether :meth:`carries` refuses any link."""
+        return self.max_length_m < math.inf or bool(self.dead)
+
+    def spare_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
+        """What links by radio from p to q have beyond their margin, dB; below 0 if they lack it. Shapes broadcast."""
+        starts, ends = np.broadcast_arrays(np.asarray(p, dtype=np.float64), np.asarray(q, dtype=np.float64))
+        assert self.radio is not None
+        found: Floats = pairs_spare_db(_read(starts), _read(ends), *self._radio_tables)
+        return found.reshape(starts.shape[:-1])
+
+    def sure_share(self, p: ArrayLike, q: ArrayLike) -> Floats:
+        """The share of packets that links by radio from p to q deliver if they are as bad as the margin allows for."""
+        assert self.radio is not None
+        return surviving_share(np.maximum(self.spare_db(p, q), 0.0) + fading_margin_db(self.radio.caution.share))
+
     def carries(self, p: ArrayLike, q: ArrayLike) -> Bools:
         """Whether links from p to q would carry messages if no wall were in their way. p and q, (..., 2), broadcast."""
         starts, ends = np.broadcast_arrays(np.asarray(p, dtype=np.float64), np.asarray(q, dtype=np.float64))
-        if not self.is_limited:
+        if not self._refuses:
             return np.ones(starts.shape[:-1], dtype=np.bool_)
         found: Bools = pairs_carry(_read(starts), _read(ends), float(self.max_length_m), self._dead_ends)
         return found.reshape(starts.shape[:-1])
@@ -95,26 +150,41 @@ class LinkModel:
     def direct(self, p: ArrayLike, q: ArrayLike) -> bool | Bools: ...
     def direct(self, p: ArrayLike, q: ArrayLike) -> bool | Bools:
         """Whether p and q are linked without a router. Shapes as in :meth:`Environment.line_of_sight`."""
-        seen = self.sight.line_of_sight(p, q)
-        if not self.is_limited or not np.any(seen):
+        if self.radio is None:
+            seen = self.sight.line_of_sight(p, q)
+        else:
+            seen = self.spare_db(p, q) >= 0.0
+            seen = seen if np.ndim(seen) else bool(seen)
+        if not self._refuses or not np.any(seen):
             return seen
         return bool(self.carries(p, q)) if isinstance(seen, bool) else seen & self.carries(p, q)
 
     def matrix(self, points: ArrayLike) -> Bools:
         """Which of ``points`` (n, 2) are linked without a router: (n, n) bool, symmetric, True on the diagonal."""
         positions = _read(points)
-        linked = self.restrict(self.sight.visibility_matrix(positions), positions, positions)
+        if self.radio is None:
+            seen = self.sight.visibility_matrix(positions)
+        else:
+            seen = heard_places(positions, positions, *self._radio_tables, True)
+        linked = self._carrying(seen, positions, positions)
         np.fill_diagonal(linked, True)
         return linked
 
     def between(self, points: ArrayLike, others: ArrayLike) -> Bools:
         """Which of ``points`` (m, 2) are linked without a router with which ``others`` (n, 2): (m, n) bool."""
         rows, columns = _read(points), _read(others)
-        return self.restrict(visible_places(rows, columns, self.sight.triangles), rows, columns)
+        if self.radio is None:
+            return self._carrying(visible_places(rows, columns, self.sight.triangles), rows, columns)
+        return self._carrying(heard_places(rows, columns, *self._radio_tables, False), rows, columns)
 
     def restrict(self, seen: Bools, points: Floats, others: Floats) -> Bools:
-        """The direct links (m, n) among known lines of sight (m, n) between ``points`` (m, 2) and ``others`` (n, 2)."""
-        if not self.is_limited:
+        """The direct links (m, n) between ``points`` (m, 2) and ``others`` (n, 2), given which see each other."""
+        if self.radio is None:
+            return self._carrying(seen, points, others)
+        return self.matrix(points) if points is others else self.between(points, others)
+
+    def _carrying(self, seen: Bools, points: Floats, others: Floats) -> Bools:
+        if not self._refuses:
             return seen
         rows, columns = np.nonzero(seen)
         linked = np.zeros_like(seen)

@@ -1,4 +1,4 @@
-"""A graph of placements without the lines of sight that a link model refuses: those that are too long, or dead."""
+"""A graph of placements with the links of a link model: without those that are too long or dead, or with radio's."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import numpy as np
 from planning.arrays import Bools, Floats, Ints
 from planning.links.link_model import LinkModel
 from planning.placements.placement_graph import PlacementGraph
-from planning.placements.placement_sight import PlacementSight
+from planning.placements.placement_sight import PlacementSight, PointSight
 
 
 @dataclass(frozen=True, eq=False)
@@ -54,10 +54,65 @@ class CarryingSight:
         return self.sight.outlines
 
 
+@dataclass(frozen=True, eq=False)
+class HeardPlacements:
+    """Links by radio of N placements on points. Each weighs as a line of sight of its length does."""
+
+    sight: PointSight
+    links: LinkModel
+
+    def weights(self, point: Floats) -> Floats:
+        """By radio. O(N) links."""
+        return self.direct(point, self.sight.positions)
+
+    def sees_all(self, points: Floats) -> Bools:
+        """Which placements are linked with all of the points. O(m N) links."""
+        return np.asarray(self.links.between(points, self.sight.positions).all(axis=0))
+
+    def first_to_see(self, points: Floats, order: Ints) -> Ints:
+        """The first that is linked. O(m k) links at worst; most points are linked with one of the first."""
+        found = np.full(len(points), -1)
+        for placement in order.tolist():
+            if not len(rows := np.flatnonzero(found < 0)):
+                break
+            found[rows[self.links.between(self.sight.positions[placement], points[rows])[0]]] = placement
+        return found
+
+    def direct(self, p: Floats, points: Floats) -> Floats:
+        """By radio. O(m) links."""
+        return np.where(self.links.between(p, points)[0], self.sight.weigh(np.hypot(*(points - p).T)), np.inf)
+
+    @property
+    def probes(self) -> Floats:
+        """As by sight."""
+        return self.sight.probes
+
+    @property
+    def outlines(self) -> tuple[Floats, ...]:
+        """None."""
+        return ()
+
+
 def limit_links(graph: PlacementGraph, links: LinkModel) -> PlacementGraph:
-    """The same placements with only those direct links that carry messages; routers are not added. O(L N²)."""
+    """The same placements with only those direct links that carry messages; routers are not added. O(L N²).
+
+    Raises:
+        ValueError: the links are by radio, and the placements are cells.
+    """
     if not links.is_limited:
         return graph
+    if links.radio is not None:
+        return _link_by_radio(graph, links)
     kept = links.restrict(graph.visible, graph.positions, graph.positions)
     np.fill_diagonal(kept, True)
     return graph.relinked(CarryingSight(graph.sight, graph.positions, links), np.where(kept, graph.weights, np.inf))
+
+
+def _link_by_radio(graph: PlacementGraph, links: LinkModel) -> PlacementGraph:
+    sight = graph.sight.sight if isinstance(graph.sight, HeardPlacements) else graph.sight
+    if not isinstance(sight, PointSight):
+        raise ValueError("links by radio join points, and these placements are cells: use points")
+    lengths_m = np.hypot(*(graph.positions[:, None] - graph.positions).transpose(2, 0, 1))
+    weights = np.where(links.matrix(graph.positions), sight.weigh(lengths_m), np.inf)
+    np.fill_diagonal(weights, 0.0)
+    return graph.relinked(HeardPlacements(sight, links), weights)

@@ -252,9 +252,12 @@ class PlacementGraph:
         links = count_links(self.visible, self.sees(point))
         return np.where(links < 0, NO_CHAIN, links + 1)
 
-    def relays_to(self, start: ArrayLike, points: ArrayLike) -> Ints:
-        """The fewest relays between a start (2,) and each of ``points`` (m, 2), metres: (m,) int; or NO_CHAIN."""
-        relays = self.relays_from(start)
+    def relays_to(self, start: ArrayLike, points: ArrayLike, over: PlacementGraph | None = None) -> Ints:
+        """The fewest relays between a start (2,) and each of ``points`` (m, 2), metres: (m,) int; or NO_CHAIN.
+
+        With ``over``, which has the same placements, all links but the last are of that graph.
+        """
+        relays = (self if over is None else over).relays_from(start)
         fewest_first = np.argsort(relays, kind="stable")
         last = self.first_to_see(points, fewest_first[relays[fewest_first] != NO_CHAIN])
         needed = np.where(last >= 0, relays[last], NO_CHAIN)

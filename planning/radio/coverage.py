@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from copy import copy
-from typing import Final
+from typing import Final, TypeAlias
 
 import numpy as np
+import shapely
 from numpy.typing import ArrayLike
 
 from planning.arrays import Floats
@@ -21,6 +22,9 @@ LEAST_SHARE: Final = 0.1
 
 LIVE_SHARE: Final = 0.5
 """In a live run a modelled link is either up or down. It is up if it carries this share of packets."""
+
+LossyThings: TypeAlias = tuple[tuple[shapely.Polygon, float], ...]
+"""The outline of each thing that has a loss of its own, metres, and that loss in dB."""
 
 
 class Coverage:
@@ -43,6 +47,7 @@ class Coverage:
         self._sees = sees
         self._radio, self._free = radio, environment.unwalled or environment
         self._nodes: Sequence[tuple[float, float]] = ()
+        self._lossy: LossyThings = ()
         self._shadowing = None if seed is None else Shadowing(seed, radio.shadowing_db)
         self._count_with(radio.routers)
 
@@ -64,13 +69,13 @@ class Coverage:
         other._count_with([*self._radio.routers, *nodes])
         return other
 
-    def on(self, environment: Environment) -> Coverage:
+    def on(self, environment: Environment, lossy: LossyThings = ()) -> Coverage:
         """The same on another floor: the true floor at a later time."""
         free = environment.unwalled or environment
-        if free is self._free:
+        if free is self._free and lossy == self._lossy:
             return self
         other = copy(self)
-        other._free = free
+        other._free, other._lossy = free, lossy
         other._count_with(self._routers)
         return other
 
@@ -113,15 +118,23 @@ class Coverage:
             case "sight":
                 return np.asarray(self._free.line_of_sight(starts, ends), dtype=np.float64).reshape(-1)
             case "path-loss":
-                budget_db = self._radio.power_dbm - self._radio.sensitivity_dbm
-                share = surviving_share(budget_db - self.losses_db(starts, ends))
+                share = surviving_share(self._radio.budget_db - self.losses_db(starts, ends))
                 return np.where(share >= LEAST_SHARE, share, 0.0)
 
+    def signals_dbm(self, p: ArrayLike, q: ArrayLike) -> Floats:
+        """The power that arrives straight from ``p[i]`` at ``q[i]``: (n,) dBm; minus infinity if it is too little."""
+        losses_db = self.losses_db(p, q)
+        is_heard = surviving_share(self._radio.budget_db - losses_db) >= LEAST_SHARE
+        return np.where(is_heard, self._radio.power_dbm - losses_db, -np.inf)
+
     def losses_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
-        """Loss between ``p[i]`` and ``q[i]`` by distance, walls and shadowing, whatever the model: (n,) dB."""
+        """Loss between ``p[i]`` and ``q[i]`` by distance, walls, things and shadowing, whatever the model: (n,) dB."""
         starts, ends = _points(p), _points(q)
         distance_m = np.hypot(*(ends - starts).T)
         loss_db = path_loss_db(self._radio, distance_m, walls_crossed(self._free, starts, ends))
+        if self._lossy:
+            lines = shapely.linestrings(np.stack([starts, ends], axis=1))
+            loss_db += sum(its_db * shapely.intersects(lines, shape) for shape, its_db in self._lossy)
         return loss_db if self._shadowing is None else loss_db + self._shadowing.between(starts, ends)
 
 

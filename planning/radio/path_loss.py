@@ -7,6 +7,7 @@ The loss is that of the enterprise scenario by which IEEE 802.11ax was judged (T
 
 from __future__ import annotations
 
+import math
 from typing import Final
 
 import numpy as np
@@ -18,6 +19,8 @@ NEAREST_M: Final = 1.0
 """Nearer antennas lose no less."""
 BREAK_M: Final = 10.0
 """Up to here radio spreads as in free space."""
+NEAR_DB, FAR_DB = 20.0, 35.0
+"""What ten times the distance costs, before and beyond that."""
 
 
 def first_metre_db(radio: RadioModel) -> float:
@@ -34,9 +37,22 @@ def path_loss_db(radio: RadioModel, distance_m: Floats, walls: Ints) -> Floats:
         walls: number of walls between them, the same shape.
     """
     far_m = np.maximum(distance_m, NEAREST_M)
-    free_db = first_metre_db(radio) + 20.0 * np.log10(np.minimum(far_m, BREAK_M))
-    loss_db: Floats = free_db + 35.0 * np.log10(np.maximum(far_m / BREAK_M, 1.0)) + radio.wall_db * walls
+    free_db = first_metre_db(radio) + NEAR_DB * np.log10(np.minimum(far_m, BREAK_M))
+    loss_db: Floats = free_db + FAR_DB * np.log10(np.maximum(far_m / BREAK_M, 1.0)) + radio.wall_db * walls
     return loss_db
+
+
+def distance_in_sight_m(radio: RadioModel, loss_db: float) -> float:
+    """The distance in sight that has this median loss: the inverse of :func:`path_loss_db`."""
+    beyond_db, at_break_db = loss_db - first_metre_db(radio), NEAR_DB * math.log10(BREAK_M / NEAREST_M)
+    if beyond_db <= at_break_db:
+        return NEAREST_M * math.pow(10.0, beyond_db / NEAR_DB)
+    return BREAK_M * math.pow(10.0, (beyond_db - at_break_db) / FAR_DB)
+
+
+def fading_margin_db(share: float) -> float:
+    """The margin at which this share of packets arrives: the inverse of :func:`surviving_share`."""
+    return -10.0 * math.log10(-math.log(share))
 
 
 def surviving_share(margin_db: Floats) -> Floats:

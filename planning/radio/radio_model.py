@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Literal
+
+from planning.radio.radio_map import RadioMap
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -26,3 +29,17 @@ class RadioModel:
     """Where routers stand that pass on what they hear, metres, map frame; with every model."""
     max_link_m: float | None = None
     """Greatest length of a link, metres; with every model. None: only the model limits it."""
+    links: Literal["sight", "radio"] = "sight"
+    """What a link needs. ``sight``: a line of sight. ``radio``: that packets get through; only with ``path-loss``."""
+    learned: RadioMap | None = None
+    """What an earlier mission has learned of the building."""
+
+    @property
+    def budget_db(self) -> float:
+        """The loss at which a packet has just the power that it needs, on average."""
+        return self.power_dbm - self.sensitivity_dbm
+
+    @cached_property
+    def known(self) -> RadioMap:
+        """What is known of the building when a mission begins."""
+        return self.learned or RadioMap.believed(self.wall_db, self.shadowing_db)

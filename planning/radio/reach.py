@@ -6,7 +6,7 @@ import math
 from typing import Final
 
 from planning.radio.coverage import LEAST_SHARE
-from planning.radio.path_loss import BREAK_M, NEAREST_M, first_metre_db
+from planning.radio.path_loss import distance_in_sight_m, fading_margin_db
 from planning.radio.radio_model import RadioModel
 
 RELIABLE_SHARE: Final = 0.5
@@ -32,10 +32,5 @@ def nominal_reach_m(radio: RadioModel) -> float:
 
 
 def _distance_m(radio: RadioModel, share: float, further_loss_db: float) -> float:
-    """The distance in sight at which this share of packets arrives: the inverse of :mod:`planning.radio.path_loss`."""
-    margin_db = -10.0 * math.log10(-math.log(share))
-    spare_db = radio.power_dbm - radio.sensitivity_dbm - further_loss_db - margin_db - first_metre_db(radio)
-    at_break_db = 20.0 * math.log10(BREAK_M / NEAREST_M)
-    if spare_db <= at_break_db:
-        return NEAREST_M * math.pow(10.0, spare_db / 20.0)
-    return BREAK_M * math.pow(10.0, (spare_db - at_break_db) / 35.0)
+    """The distance in sight at which this share of packets arrives."""
+    return distance_in_sight_m(radio, radio.budget_db - further_loss_db - fading_margin_db(share))

@@ -20,6 +20,7 @@ from protocol.messages.bodies import (
     body_key,
 )
 from protocol.messages.contact import Advice, LinkReport, Mayday, MeasuredLink
+from protocol.messages.coverage import CoverageReport, LearnedRadio
 from protocol.messages.envelope import (
     BODIES,
     LASTING_KINDS,
@@ -183,6 +184,7 @@ __all__ = [
     "Coordinate",
     "Correlation",
     "Count",
+    "CoverageReport",
     "DeploymentOrder",
     "DrivingReport",
     "Duty",
@@ -202,6 +204,7 @@ __all__ = [
     "Intent",
     "KnownRadios",
     "LastHeard",
+    "LearnedRadio",
     "LinkReport",
     "LinkVerdict",
     "LinkView",

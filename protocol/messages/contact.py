@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 
 import msgspec
 
-from protocol.messages.wire_types import Count, Evidence, MessageBody, Name, Point, Seconds, Share, Text
+from protocol.messages.wire_types import Count, Evidence, MessageBody, Name, Point, Seconds, Share, Signal, Text
 
 
 class MeasuredLink(msgspec.Struct, frozen=True, kw_only=True):
@@ -18,6 +18,8 @@ class MeasuredLink(msgspec.Struct, frozen=True, kw_only=True):
     """How the link is measured; never ``map``."""
     delivery: Share
     """The share of recent messages or ranges that got through; 0: the link does not hold."""
+    signal_dbm: Signal | None = None
+    """The power with which this end receives the other; null: its radio does not say."""
 
 
 class LinkReport(MessageBody, frozen=True, kw_only=True, tag="links"):

@@ -17,6 +17,7 @@ import msgspec
 from protocol.keys import AGENT
 from protocol.messages.batteries import BatteryReport, ReliefReport
 from protocol.messages.contact import Advice, LinkReport, Mayday
+from protocol.messages.coverage import CoverageReport
 from protocol.messages.ground import Grants
 from protocol.messages.leading import Vote, VoteRequest
 from protocol.messages.mapping import MapCorrections, MapObservation, MapPatch
@@ -59,6 +60,7 @@ AnyBody: TypeAlias = (
     | OperatorOrder
     | OrderReply
     | LinkReport
+    | CoverageReport
     | Advice
     | Mayday
     | BatteryReport
@@ -96,6 +98,7 @@ BODIES: dict[str, type[MessageBody]] = {
         OperatorOrder,
         OrderReply,
         LinkReport,
+        CoverageReport,
         Advice,
         Mayday,
         BatteryReport,
@@ -114,7 +117,7 @@ PERIODIC_KINDS: Final = frozenset(
     {
         "heartbeat", "state", "intent", "vote_request", "topology", "confirmation", "auction", "bid", "range_request",
         "range_digest", "range_base", "estimate", "chain", "alarm", "links", "advice", "mayday", "battery", "relief",
-        "grants",
+        "grants", "coverage",
     }
 )  # fmt: skip
 """Kinds of which only the latest message matters: it replaces all earlier ones."""

@@ -28,6 +28,7 @@ from protocol.messages import (
     ChainReport,
     Confirmation,
     ConvexPiece,
+    CoverageReport,
     DeploymentOrder,
     EstimateReport,
     Goal,
@@ -38,6 +39,7 @@ from protocol.messages import (
     Holding,
     Intent,
     LastHeard,
+    LearnedRadio,
     LinkReport,
     LinkView,
     MapArea,
@@ -314,7 +316,25 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
     OperatorOrder(what="leave", robot="robot3", correlation="77d0e1"),
     OrderReply(correlation="77d0e1", accepted=True),
     LinkReport(
-        links=(MeasuredLink(to="base", by="heard", delivery=0.96), MeasuredLink(to="robot5", by="heard", delivery=0.0))
+        links=(
+            MeasuredLink(to="base", by="heard", delivery=0.96, signal_dbm=-68.0),
+            MeasuredLink(to="robot5", by="heard", delivery=0.0),
+        )
+    ),
+    CoverageReport(
+        epoch=3,
+        learned=LearnedRadio(
+            offset_db=0.8,
+            offset_doubt_db=1.1,
+            wall_db=11.6,
+            wall_doubt_db=0.6,
+            correlation=-0.4,
+            spread_db=5.2,
+            places=((9.75, 5.25, 14.5),),
+            readings=412,
+        ),
+        pitch_m=1.0,
+        covered=((0.0, 9.0, 0.5), (0.0, 12.0, 1.5)),
     ),
     Advice(epoch=3, what="wait", for_s=3.0, valid_for_s=0.8, text="Wait here for about 3 s."),
     Mayday(agents=("anna",)),

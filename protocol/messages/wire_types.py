@@ -33,6 +33,9 @@ Seconds: TypeAlias = Annotated[float, msgspec.Meta(ge=0.0)]
 Share: TypeAlias = Annotated[float, msgspec.Meta(ge=0.0, le=1.0)]
 """A fraction from 0 to 1."""
 
+Signal: TypeAlias = Annotated[float, msgspec.Meta(ge=-130.0, le=0.0)]
+"""A received power in dBm."""
+
 Extent: TypeAlias = Annotated[float, msgspec.Meta(ge=0.0, le=1e7)]
 """A quantity that cannot be negative, such as a distance, an area or a speed."""
 

@@ -30,6 +30,7 @@ from agents.peer.shell import MAXIMUM_OPERATORS, PeerShell
 from agents.records import AnyRecord, LogLine, TermChange
 from agents.role import Compute, Effect, Event, Heard, JobDone, Persist, Written
 from planning.environment import Environment
+from planning.radio.radio_model import RadioModel
 from protocol.buses.bus import BusEvent, Received
 from protocol.keys import Address
 from protocol.messages import Point, TreeMethod, addressee_of, decode, kind_of
@@ -153,12 +154,14 @@ class Life:
 
 
 def make_castings() -> tuple[Casting, ...]:
-    """Who makes the peers of both kinds of teams; the planners are compiled once.
+    """Who makes the peers of all kinds of teams; the planners are compiled once.
 
-    One agent announces its way, and its robots steer themselves. The other is measured, its trees are auctioned, and
-    its robots drive in stages.
+    One agent announces its way, and its robots steer themselves. The second is measured, its trees are auctioned, and
+    its robots drive in stages. The third team is the first with links by radio.
     """
-    missions = msgspec.structs.replace(make_team(), motion="steering"), make_team(announces=False, topology="auction")
+    steering = msgspec.structs.replace(make_team(), motion="steering")
+    by_radio = msgspec.structs.replace(steering, radio=RadioModel(model="path-loss", links="radio"))
+    missions = steering, make_team(announces=False, topology="auction"), by_radio
     castings = tuple(Casting(mission, ROOMS) for mission in missions)
     for casting in castings:
         casting.team_planner()

@@ -2,7 +2,8 @@
 
 Somebody is always with each person: the nearest robot escorts them, unless the policy needs it elsewhere or it cannot
 keep up. Further robots that the policy leaves near the person follow in a file. All others drive to their goals.
-A person who announces routes needs no escort while they stand, nor does one whom the policy attends to.
+A person who announces routes needs no escort while they stand, and none at all where links are by radio. Nor does a
+person whom the policy attends to.
 """
 
 from __future__ import annotations
@@ -63,7 +64,8 @@ def make_tasks(
         needed |= {one.robot for one in own.relays}
         if target.is_meeting_place or (own.why is not None and own.why.searches) or target.position is None:
             continue
-        if len(target.announced_path) == 1 or target.name in attended:
+        is_heard = bool(target.announced_path) and request.links.radio is not None
+        if is_heard or len(target.announced_path) == 1 or target.name in attended:
             continue
         able = [
             one.robot

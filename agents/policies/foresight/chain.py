@@ -16,12 +16,12 @@ from msgspec import structs
 
 from agents.policies.constants import DEPLOYMENTS
 from agents.policies.foresight.constants import FORESIGHT_COSTS
+from agents.policies.foresight.link_terms import count_repeats
 from agents.policies.foresight.scene import MoveScene
 from agents.policies.request import PlanRequest
 from agents.team.link_sight import places_on
 from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
-from planning.radio.radio_weights import transmissions
 from protocol.messages import Branch, ChainReason, NamedEdge, Placement, Plan, Point, Router
 
 
@@ -112,7 +112,7 @@ class ChainReader:
                 costs[row, -1] = FORESIGHT_COSTS.unseen * (is_deaf + float(chances @ ~links.direct(position, likely)))
         if scene.radio is not None:
             nodes = np.vstack([positions, chances @ likely])
-            costs += transmissions(scene.radio, np.linalg.norm(nodes[:, None] - nodes, axis=2)) - 1.0
+            costs += count_repeats(scene.radio, links, nodes, nodes)
         return costs
 
     def _find_new(self, standing: Collection[NamedEdge]) -> Floats:

@@ -8,6 +8,7 @@ Features are no special cases here:
 ==================  ==========================================================================
 router, node        a link of the link model
 dead link, reach    a link that the link model refuses
+links by radio      another link model; only the link to a ranged person needs sight
 radio quality       a cost term
 second chain        a cost term
 meeting place       a target that stands and is not ranged
@@ -157,7 +158,7 @@ class Foresight:
             name, search_map = view.target.name, view.memory.search_map
             if search_map is not None and self._is_sought(view):
                 start = self._team.starts[name]
-                is_unseen = not view.links.linked([*view.onset.places.values()], [start]).any()
+                is_unseen = not view.links.in_sight.linked([*view.onset.places.values()], [start]).any()
                 if view.target.position is None and view.lost_for_s < self.abilities.pursues_s and is_unseen:
                     hideouts[name] = start  # a person who was never ranged is most likely still there
                     continue

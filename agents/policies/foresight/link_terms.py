@@ -11,8 +11,8 @@ from agents.policies.foresight.outlook import NEVER_S
 from agents.policies.foresight.scene import MoveScene
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
+from planning.placements.radio_weights import transmissions
 from planning.radio.radio_model import RadioModel
-from planning.radio.radio_weights import transmissions
 from planning.readiness.moves import price_breaks
 
 
@@ -29,8 +29,8 @@ class BrokenLinks(CostTerm):
         self._broken = np.concatenate(
             [one.weight * scene.model.step_s * one.urgency.broken * one.soon.chances for one in scene.crew]
         )
-        # A router ends no chain to a ranged person. With one such person in the crew, it ends none.
-        self._target_links = min((one.network.target_links for one in scene.crew), key=lambda links: len(links.routers))
+        # Only a member in sight ends the chain to a ranged person. With one such person in the crew, that goes for all.
+        self._target_links = min(scene.crew, key=lambda one: bool(one.target.announced_path)).network.target_links
 
     def cost(self, robot: RobotMoves) -> Floats:
         """Exact for the move that is cheapest in all; the others are only added up until they are dearer."""
@@ -58,7 +58,7 @@ class Rejoining(CostTerm):
 
 
 class LinkQuality(CostTerm):
-    """The packets that the best chain loses after the move, because its links are long for the radio."""
+    """The packets that the best chain loses after the move, because its links are hard for the radio."""
 
     name = "link_quality"
     scope = "branch"
@@ -86,5 +86,11 @@ class LinkQuality(CostTerm):
 
 def _repeats(radio: RadioModel, links: LinkModel, starts: Floats, ends: Floats) -> Floats:
     """How often a packet is sent again between positions (m, 2) and (n, 2): (m, n); inf without a direct link."""
-    lengths_m = np.linalg.norm(starts[:, None] - ends, axis=2)
-    return np.where(links.between(starts, ends), transmissions(radio, lengths_m) - 1.0, np.inf)
+    return np.where(links.between(starts, ends), count_repeats(radio, links, starts, ends), np.inf)
+
+
+def count_repeats(radio: RadioModel, links: LinkModel, starts: Floats, ends: Floats) -> Floats:
+    """The same for any two positions, as if they had a link. One by radio counts as bad as its margin allows for."""
+    if links.radio is not None:
+        return 1.0 / links.sure_share(starts[:, None], ends) - 1.0
+    return transmissions(radio, np.linalg.norm(starts[:, None] - ends, axis=2)) - 1.0

@@ -20,13 +20,15 @@ class StopNetwork:
         stops: the base station is the first.
         links: between members of the team.
         target_links: between a member and the target.
+        direct: the attribute of that name, if it is known.
     """
 
-    def __init__(self, stops: Stops, links: LinkModel, target_links: LinkModel) -> None:
+    def __init__(self, stops: Stops, links: LinkModel, target_links: LinkModel, direct: Bools | None = None) -> None:
         self.stops, self.links, self.target_links = stops, links, target_links
-        self.direct: Bools = links.restrict(stops.visible, stops.positions, stops.positions)
+        ends = stops.positions
+        self.direct: Bools = links.restrict(stops.visible, ends, ends) if direct is None else direct
         """(n, n): which stops are linked without a router."""
-        self.linked: Bools = links.add_routers(self.direct, stops.positions, stops.positions)
+        self.linked: Bools = links.add_routers(self.direct, ends, ends)
         """(n, n): which stops are linked, directly or over routers."""
 
     @cached_property

@@ -112,9 +112,9 @@ class Outlook:
         missing = count_missing(self._network.linked, self.reaches, chain, len(spares))
         drives_s = _time_s(efforts_to_see(np.array([costs[chosen] for costs, chosen in spares]), self.reaches))
         prices = []
-        along_m = follow_chain(
-            self._places, self._network.direct, self._network.linked[chain], self._last_leg_m, FORESIGHT_COSTS.astray
-        )
+        network = self._network
+        straight = network.direct if network.links.radio is None else network.stops.visible
+        along_m = follow_chain(self._places, straight, network.linked[chain], self._last_leg_m, FORESIGHT_COSTS.astray)
         along_s = np.minimum((along_m + FORESIGHT_COSTS.set_off_m) / self._speed_m_s, NEVER_S)
         for (costs, chosen), moments in zip(
             spares, call_up(missing[self._which], drives_s[:, self._which]), strict=True

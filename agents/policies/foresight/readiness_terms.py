@@ -125,11 +125,11 @@ class SecondChain(CostTerm):
         if scene.target.chains < 2 or not (scene.team.relays or scene.standing_routers):
             return
         self._spares = [robot for robot in scene.members if robot.row not in scene.team.relays]
-        models = (
-            replace(links, silent_routers=links.silent_routers | scene.standing_routers)
-            for links in (scene.network.links, scene.network.target_links)
+        links, target_links = (
+            replace(one, silent_routers=one.silent_routers | scene.standing_routers)
+            for one in (scene.network.links, scene.network.target_links)
         )
-        network = StopNetwork(scene.network.stops, *models)
+        network = StopNetwork(scene.network.stops, links, target_links, scene.network.direct)
         efforts_s2 = [spare.efforts_s2[spare.chosen] for spare in reversed(self._spares)]
         efforts = np.array(efforts_s2, dtype=np.float32).reshape(-1, len(network.linked))
         self._efforts = ChainEfforts(network.linked, network.reaching(scene.soon.places[:, -1]), efforts)

@@ -22,8 +22,10 @@ from agents.policies.request import PlanRequest
 from agents.policies.site import Site
 from agents.tracking.forecast import Forecaster, PathForecast
 from agents.tracking.target import Target
+from planning.arrays import Bools
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
+from planning.links.link_memory import LinkMemory
 from planning.links.link_model import LinkModel
 from protocol.messages import Point
 
@@ -66,6 +68,7 @@ class SceneMaker:
             fleet=site.roadmap.fleet,
         )
         self._itinerary_maker = lru_cache(KEPT_MODELS)(self._build_itinerary_maker)
+        self._link_memory = lru_cache(KEPT_MODELS)(partial(LinkMemory, self.model.graph.positions))
 
     def stage(
         self,
@@ -137,10 +140,11 @@ class SceneMaker:
     ) -> list[Expected]:
         """For each target, the links to plan with and the fewest relays that it needs.
 
-        Dead links and silent routers are avoided, unless the robots can reach a person only over them.
+        Links with little margin, dead links and silent routers are avoided, unless the robots can reach a person only
+        over them.
         """
-        for links in dict.fromkeys((request.links, request.links.unmeasured)):
-            network_to = cache(partial(StopNetwork, stops, links))
+        for links in dict.fromkeys((request.links, request.links.strained, request.links.strained.unmeasured)):
+            network_to = cache(partial(StopNetwork, stops, links, direct=self._link_by_radio(stops, links)))
             crew = []
             for target, forecast in zip(request.targets, forecasts, strict=True):
                 network = network_to(_links_to(target, links, request.world.likely))
@@ -149,6 +153,12 @@ class SceneMaker:
             if all(one.relays_needed is not None and one.relays_needed <= robots for one in crew):
                 break
         return crew
+
+    def _link_by_radio(self, stops: Stops, links: LinkModel) -> Bools | None:
+        """The direct links among the stops; None if they follow from the lines of sight, which the stops have."""
+        if links.radio is None:
+            return None
+        return self._link_memory(links.without_routers).matrix(stops.positions[: -len(self.model.graph)])
 
     def _speed_m_s(self, target: Target) -> float:
         return self._team.persons[target.name].speed_m_s
@@ -173,8 +183,8 @@ def keep(scene: MoveScene, chosen: Mapping[str, ChosenMove]) -> Itinerary | Rang
 
 
 def _links_to(target: Target, links: LinkModel, floor: Environment) -> LinkModel:
-    """The same links on the map as drawn. A router ranges nobody, so it cannot end the chain to a ranged person."""
-    return replace(links if target.announced_path else links.without_routers, sight=floor)
+    """The same links on the map as drawn. The chain to a ranged person ends at a member in sight, and at no router."""
+    return replace(links if target.announced_path else links.in_sight.without_routers, sight=floor)
 
 
 def _keeps_off_m(team: Team, rates: Rates, ranging: Ranging) -> float:

@@ -113,6 +113,7 @@ class Advisor:
         body: this peer's own body, if it is a robot.
         holds: says whether the chain holds; None: unknown.
         is_inside: says whether the person is in the building at a time.
+        inform: gives a link model what the team has learned of its radio.
     """
 
     hears = frozenset[str]()
@@ -131,7 +132,9 @@ class Advisor:
         body: OwnBody | None,
         holds: Callable[[], bool | None],
         is_inside: Callable[[float], bool] = lambda _: True,
+        inform: Callable[[LinkModel], LinkModel] = lambda links: links,
     ) -> None:
+        self._inform = inform
         self._team, self._person, self._radio, self._job = team, person, radio, f"{ADVISING} {person.name}"
         self._tables, self._links, self._allegiance, self._orders = tables, tables().nominal_links, allegiance, orders
         self._reports, self._tracker, self._body, self._holds, self._is_inside = (
@@ -233,7 +236,7 @@ class Advisor:
         return AdviceRequest(
             person=person, walked_m=walked_m, pace=1.0 if ignores else given.mean_pace(now_s - REACTS_S, now_s),
             reacts_s=REACTS_S + LAG_S, robot_speed_m_s=self._team.envelope.speed_m_s, members=members,
-            links=self._links,
+            links=self._inform(self._links),
         )  # fmt: skip
 
     def _advise(self, chosen: ChosenPace, request: AdviceRequest, now_s: float) -> Iterable[Effect]:

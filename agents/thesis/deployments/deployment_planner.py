@@ -44,11 +44,12 @@ from planning.cells.mutual_visibility import TooManyCells
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
+from planning.links.radio_links import RadioLinks
 from planning.placements.compiled_map import CompiledMap
 from planning.placements.edge_weights import NORMALISED_PENALTY
 from planning.placements.limited_links import limit_links
+from planning.placements.radio_weights import transmissions, weighed_by_radio
 from planning.radio.radio_model import RadioModel
-from planning.radio.radio_weights import transmissions, weighed_by_radio
 from planning.trees.deployment import NO_CHAIN, NoChain
 from planning.trees.redeployment import Search
 from protocol.messages import ChainReason, Offer, Placement, Plan, Point, Router
@@ -91,6 +92,7 @@ class DeploymentPlanner:
         redundancy: 2: spares make a second way to the person, which shares no relay with the chain.
         spares_joined: whether spares wait in sight of the chain, as radio ends at walls.
         max_link_m: greatest length of a link.
+        radio_links: decides on links in the place of sight; needs points.
         lanes: where robots can be in narrow doors (:mod:`planning.world.door_lanes`).
 
     Raises:
@@ -123,6 +125,7 @@ class DeploymentPlanner:
         spares_joined: bool = False,
         max_link_m: float = math.inf,
         lanes: BaseGeometry | None = None,
+        radio_links: RadioLinks | None = None,
     ) -> None:
         if not environment.contains([base])[0]:
             raise NoChain(f"{describe_place(base)} is outside the map")
@@ -136,13 +139,13 @@ class DeploymentPlanner:
         self._radio, self._redundancy = radio, redundancy
         if radio is not None:
             self.graph = weighed_by_radio(self.graph, radio)
-        self.links = LinkModel(environment, max_link_m)
+        self.links = LinkModel(environment, max_link_m, radio=radio_links)
         """Says which positions are linked without a router."""
         self.graph = limit_links(self.graph, self.links)
         self._geodesics = self.graph.geodesics
         apart_m = 2 * (robot_radius_m + margin_m) + constants.DEPLOYMENTS.apart_m
         self._range = partial(
-            RangingPlaces, self.links, self._geodesics, apart_m=apart_m, agent_speed_m_s=agent_speed_m_s,
+            RangingPlaces, self.links.in_sight, self._geodesics, apart_m=apart_m, agent_speed_m_s=agent_speed_m_s,
             bound_m=range_bound_m, joined=spares_joined,
         )  # fmt: skip
         self._route = partial(

@@ -27,8 +27,8 @@ from planning.links.chain_holds import chain_holds
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import walk
 from planning.placements.placement import reachable_positions
+from planning.placements.radio_weights import transmissions
 from planning.radio.radio_model import RadioModel
-from planning.radio.radio_weights import transmissions
 from planning.trees.deployment import NoChain
 from protocol.messages import ChainReason, Plan, Point
 

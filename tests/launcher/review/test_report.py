@@ -64,7 +64,7 @@ def shown(metrics: Metrics) -> str:
 def test_everybody_at_home_is_connected_all_the_time() -> None:
     records = [entry for peer in ("base", "agent", "robot1", "robot2") for entry in tracks(peer, (1.0, 1.0))]
     metrics = judge(records)
-    assert msgspec.structs.astuple(metrics.whole_run) == (10.0, 1.0, 1.0, 1.0)
+    assert msgspec.structs.astuple(metrics.whole_run) == (10.0, 1.0, 1.0, 1.0, None)
     assert metrics.since_first_deployment is None
     assert metrics.total_distance_m == 0.0
 

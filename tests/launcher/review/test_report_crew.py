@@ -49,7 +49,7 @@ def test_no_chain_runs_over_another_person() -> None:
     anna, ben = metrics.persons.values()
     assert (anna.whole_run.chain_connected, anna.chain_breaks) == (1.0, ())
     for shares in (ben.whole_run, metrics.whole_run):
-        assert structs.astuple(shares) == pytest.approx((10.0, 0.6, 0.6, 0.6), abs=0.011)
+        assert structs.astuple(shares) == pytest.approx((10.0, 0.6, 0.6, 0.6, None), abs=0.011)
     assert [(one.agent, one.link) for one in metrics.chain_breaks] == [("ben", ("robot1", "ben"))]
     verdict = dict(tell_verdict({1: metrics}))
     assert verdict["anna"] == "in contact 100.0 %, no break"

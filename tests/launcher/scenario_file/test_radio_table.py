@@ -47,6 +47,12 @@ def test_the_table_becomes_the_model(tmp_path: Path) -> None:
         (f"[radio]\nrouters = {[[1, 1]] * 21}", "radio.routers has 21 positions; a team can use at most 20"),
         ('[planning]\nweights = "radio"\nplacements = "cells"', "only points have links of known length"),
         ('[radio]\nmodel = "sight"\n[ranging.simulated]\nthrough_walls = true', "none would pass a wall"),
+        ('[radio]\nmodel = "sight"\nlinks = "radio"', 'how far the radio carries; set model = "path-loss"'),
+        ('[radio]\nmodel = "path-loss"\nlinks = "radio"\n[planning]\nmotion = "stages"', "knows only lines of sight"),
+        ("[world.radio]\nwall_db = 12", "world.radio.wall_db is given and radio.model is 'ideal'"),
+        ("[world.radio]\nwal_db = 12", r"unknown key 'wal_db' in \[world.radio\]; did you mean 'wall_db'"),
+        ("[[world.things]]\nbox = [0, 0, 1, 1]\nloss_db = 20", r"world.things\[0\].loss_db is given"),
+        ('[radio]\nmodel = "path-loss"\n[world.radio]\ngives_signal = false', "no effect on links by sight"),
     ],
 )
 def test_each_fault_is_a_sentence_with_its_remedy(tmp_path: Path, tables: str, message: str) -> None:

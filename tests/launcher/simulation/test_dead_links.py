@@ -9,7 +9,8 @@ import pytest
 
 from agents.peer.composition import Casting
 from agents.records import AnyRecord, Decision
-from launcher.simulation import SimulatedTeam, simulation
+from agents.simulated import ground_truth
+from launcher.simulation import SimulatedTeam
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.radio.coverage import Coverage
@@ -72,7 +73,7 @@ class Team:
 
 @pytest.fixture(autouse=True)
 def window(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(simulation, "Coverage", Windowed)
+    monkeypatch.setattr(ground_truth, "Coverage", Windowed)
 
 
 @pytest.mark.parametrize("motion", ["steering", "stages"])

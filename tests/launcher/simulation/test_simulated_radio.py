@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 import pytest
 
 from agents.peer.composition import Casting
+from agents.simulated.changing_floor import ChangingFloor
 from launcher.simulation.simulated_radio import LEASE_S, LOOK_S, SimulatedRadio
 from launcher.simulation.simulation import SimulatedTeam
 from planning.environment import Environment
@@ -43,7 +44,7 @@ def test_with_sight_only_those_hear_each_other_who_see_each_other() -> None:
     heard: list[tuple[float, BusEvent]] = []
     walker = Walker(time)
     coverage = Coverage(RadioModel(model="sight"), CORNER)
-    SimulatedRadio(time, network, {"walker": walker, "stander": Stander()}, coverage)  # type: ignore[dict-item]
+    SimulatedRadio(time, network, {"walker": walker, "stander": Stander()}, coverage, ChangingFloor(CORNER))  # type: ignore[dict-item]
     time.run_until(0.0)
     network.attach("stander", lambda event: heard.append((time.now_s, event)))
     bus = network.attach("walker", lambda _: None)
@@ -77,7 +78,7 @@ def test_over_a_node_they_hear_each_other_from_the_moment_when_it_is_dropped() -
     network = SimulatedNetwork(time, 1)
     one, other = Stander((1.0, 10.0)), Stander((10.0, 1.0))
     coverage = Coverage(RadioModel(model="sight"), CORNER)
-    SimulatedRadio(time, network, {"one": one, "other": other}, coverage)  # type: ignore[dict-item]
+    SimulatedRadio(time, network, {"one": one, "other": other}, coverage, ChangingFloor(CORNER))  # type: ignore[dict-item]
     time.run_until(1.0)
     assert network._link("one", "other").faults.cut
     one.nodes["one_node1"] = (1.5, 1.5)

@@ -8,7 +8,8 @@ import shapely
 
 import maps
 from planning.environment import Environment
-from planning.environment.walls_crossed import ROOM_M, walls_crossed
+from planning.environment.wall_grid import ROOM_M
+from planning.environment.walls_crossed import walls_crossed
 
 ROOMS = Environment(
     [(0, 0), (20, 0), (20, 10), (0, 10)],

@@ -25,7 +25,7 @@ GREATEST: Final = 100.0
 def transmissions(radio: RadioModel, distances_m: Floats) -> Floats:
     """Transmissions per packet that arrives over a distance in sight, of the same shape: 1 to :data:`GREATEST`."""
     loss_db = path_loss_db(radio, distances_m, np.zeros(distances_m.shape, dtype=np.int64))
-    share = surviving_share(radio.power_dbm - radio.sensitivity_dbm - loss_db)
+    share = surviving_share(radio.budget_db - loss_db)
     return 1.0 / np.maximum(share, 1.0 / GREATEST)
 
 

@@ -9,8 +9,8 @@ import pytest
 from scipy.sparse.csgraph import shortest_path
 
 from planning import Environment, PlacementGraph, steiner_tree
+from planning.placements.radio_weights import transmissions, weighed_by_radio
 from planning.radio.radio_model import RadioModel
-from planning.radio.radio_weights import transmissions, weighed_by_radio
 
 CORRIDOR = PlacementGraph.from_points(Environment([(0, 0), (60, 0), (60, 3), (0, 3)]), 0.2, 6.0)
 

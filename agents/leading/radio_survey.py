@@ -1,0 +1,175 @@
+"""The leader's learning of radio in the building: a part of every voter, idle while another leads."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import Final
+
+import numpy as np
+
+from agents.briefing import Team
+from agents.leading.reading_book import ReadingBook
+from agents.radio import Radio
+from agents.records import LogLine
+from agents.rhythm import Rhythm
+from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record, Woken
+from agents.team.allegiance import Allegiance
+from agents.team.known_radio import KnownRadio, message_of
+from agents.team.link_meter import LinkMeter
+from agents.wording import describe_place
+from planning.environment import Environment
+from planning.links.covered_floor import Strips, find_covered
+from planning.links.link_model import LinkModel
+from planning.links.radio_links import RadioLinks
+from planning.radio.learning import Reading, expected_loss_db, learn
+from planning.radio.radio_map import RadioMap
+from protocol.messages import CoverageReport, LinkReport, Point
+
+LEARNING: Final = "learning the radio"
+"""Name of the job beside the control loop."""
+
+PERIOD_S: Final = 2.0
+
+MOST_READINGS: Final = 160
+"""With so many, the book is closed. Its map is what the next one begins with."""
+
+CHANGED_DB: Final = 1.5
+"""A new map replaces the one in force only if it judges a measured link by so much otherwise. Each costs new tables."""
+
+NEWS_DB: Final = 3.0
+"""The log tells of the loss of a wall when it has changed by so much."""
+
+SAME_PLACE_M: Final = 4.0
+"""It also tells of a place that loses much, unless it has told of one so near."""
+
+
+class RadioSurvey:
+    """Learns from the peers' reports of their links, and publishes the coverage.
+
+    It needs no wake-ups of its own: every body wakes its mind often.
+
+    Args:
+        team: has the voters.
+        radio: the team's.
+        allegiance: says whether this peer leads.
+        known: holds the map in force.
+        meter: of this peer's own links.
+        links: returns the links that plans rely on, on the present map, with the routers and nodes.
+        floor: returns the present map as it is drawn, on which the walls of a measured link are counted.
+        position_of: says where a robot is; None if it is absent or lost.
+    """
+
+    hears = frozenset({"links"})
+    next_s = math.inf
+
+    def __init__(
+        self,
+        team: Team,
+        radio: Radio,
+        allegiance: Allegiance,
+        known: KnownRadio,
+        meter: LinkMeter,
+        links: Callable[[], LinkModel],
+        floor: Callable[[], Environment],
+        position_of: Callable[[str], Point | None],
+    ) -> None:
+        self._team, self._allegiance, self._known, self._meter, self._links = team, allegiance, known, meter, links
+        self._floor = floor
+        self._position_of, self._book = position_of, ReadingBook(radio.model, self._locate)
+        self._learning, self._is_busy = Rhythm(PERIOD_S, 0.0), False
+        self._before = self._published = known.map
+        """The map that the book's readings are added to, and the last one that this peer has put into force."""
+        self._closes = False
+        self._told_wall_db, self._told_places = known.map.wall_db, known.map.lossy_places
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Note reports; learn from them once a period, and put the result into force."""
+        if isinstance(event, JobDone) and event.job == LEARNING:
+            return self._finish(event, now_s)
+        if self._allegiance.term is None:
+            return ()
+        if isinstance(event, Heard) and isinstance(report := event.envelope.body, LinkReport):
+            self._book.note(event.envelope.sender, report.links, has_routers=bool(self._links().routers))
+        elif isinstance(event, Woken) and self._learning.due(now_s) and not self._is_busy:
+            return (self._begin(),)
+        return ()
+
+    def _locate(self, name: str) -> Point | None:
+        if name == self._team.base:
+            return self._team.base_position
+        return self._position_of(name) if name in self._team.robots else None
+
+    def _begin(self) -> Effect:
+        links, book = self._known.inform(self._links()), self._book
+        if self._known.map is not self._published:  # another voter knew more
+            self._before = self._published = self._known.map
+            book.begin_anew()
+        book.note(self._allegiance.name, self._meter.links.values(), has_routers=bool(links.routers))
+        readings = book.readings[-2 * MOST_READINGS :]
+        self._is_busy, self._closes = True, len(readings) >= MOST_READINGS
+        if self._closes:
+            book.begin_anew()
+        members = [place for name in (self._team.base, *self._team.robots) if (place := self._locate(name))]
+        return Compute(LEARNING, survey, (links, self._floor(), self._before, readings, members, self._closes))
+
+    def _finish(self, done: JobDone, now_s: float) -> Iterator[Effect]:
+        self._is_busy, term = False, self._allegiance.term
+        if done.failure or term is None or self._known.map is not self._published:
+            return
+        known, strips = done.result
+        self._known.adopt(known, now_s)
+        self._published = self._known.map
+        self._before = self._published if self._closes else self._before
+        yield Publish(
+            CoverageReport(epoch=term.epoch, learned=message_of(known), pitch_m=strips.pitch_m, covered=strips.rows)
+        )
+        yield from (Record(LogLine(level="info", text=text)) for text in self._find_news(known))
+
+    def _find_news(self, known: RadioMap) -> Iterator[str]:
+        """Nobody else says why relays move while the person stands."""
+        if abs(known.wall_db - self._told_wall_db) >= max(NEWS_DB, 2.0 * known.wall_doubt_db):
+            yield f"a wall costs the radio about {known.wall_db:.0f} dB, not {self._told_wall_db:.0f}"
+            self._told_wall_db = known.wall_db
+        for place in known.lossy_places:
+            if all(math.dist(place, told) > SAME_PLACE_M for told in self._told_places):
+                self._told_places.append(place)
+                yield f"radio passes much worse than the plan says near {describe_place(place)}"
+
+
+def survey(
+    links: LinkModel,
+    floor: Environment,
+    before: RadioMap,
+    readings: Sequence[Reading],
+    members: Sequence[Point],
+    closes: bool,
+) -> tuple[RadioMap, Strips]:
+    """The map that is to be in force, and the floor that the team covers by it.
+
+    Args:
+        links: by radio, with the map in force.
+        floor: the map as it is drawn.
+        before: the map without the readings.
+        readings: of the book.
+        members: the positions of the base station and then of the robots, metres.
+        closes: whether the readings will be forgotten.
+    """
+    assert links.radio is not None
+    known, (left, bottom, right, top) = links.radio.known, floor.bounds
+    # A peer may claim to be anywhere, and the work grows with the length of a link.
+    readings = [one for one in readings if all(left <= x <= right and bottom <= y <= top for x, y in (one.p, one.q))]
+    if readings:
+        learned = learn(links.radio.radio, floor, before, readings)
+        if learned.readings >= known.readings and (closes or _differ(links.radio, floor, learned, readings)):
+            known = learned
+    return known, find_covered(links.knowing(known), members)
+
+
+def _differ(links: RadioLinks, floor: Environment, learned: RadioMap, readings: Sequence[Reading]) -> bool:
+    ends = np.array([one.p for one in readings]), np.array([one.q for one in readings])
+    old_db, new_db = (
+        expected_loss_db(links.radio, floor, one, *ends) + links.caution.deviations * one.doubt_db(1)
+        for one in (links.known, learned)
+    )
+    return bool(np.abs(new_db - old_db).max() >= CHANGED_DB)

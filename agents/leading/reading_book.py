@@ -1,0 +1,80 @@
+"""Turns the peers' reports of their links into readings of the loss, one for each pair of places."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable
+from typing import Final
+
+from planning.radio.coverage import LIVE_SHARE
+from planning.radio.learning import Reading
+from planning.radio.path_loss import fading_margin_db
+from planning.radio.radio_map import PLACE_M
+from planning.radio.radio_model import RadioModel
+from protocol.messages import MeasuredLink, Point
+
+WHOLE_SHARE: Final = 0.85
+"""A few packets cannot tell a link that delivers so many from a perfect one."""
+
+SILENCES: Final = 2
+"""A link has failed once each end has said so that often in a row. A peer that has died or restarted does not."""
+
+AVERAGED: Final = 4
+"""A measured loss is the mean of about so many reports. That evens out fading, and still shows a door that shuts."""
+
+
+class ReadingBook:
+    """A reading of each link that has been measured since the book was begun.
+
+    Args:
+        radio: has the power that is sent, and the power that a packet needs.
+        position_of: says where a voter is now, metres; None if that is not known.
+    """
+
+    def __init__(self, radio: RadioModel, position_of: Callable[[str], Point | None]) -> None:
+        self._entries: dict[frozenset[tuple[int, int]], tuple[Reading, int]] = {}
+        """The places of a link's ends → its reading, and the number of reports that this is the mean of."""
+        self._radio, self._position_of = radio, position_of
+        self._silences: dict[tuple[str, str], int] = {}
+
+    @property
+    def readings(self) -> list[Reading]:
+        """In the order in which their links were first measured."""
+        return [reading for reading, _ in self._entries.values()]
+
+    def begin_anew(self) -> None:
+        """Forget the readings."""
+        self._entries = {}
+
+    def note(self, peer: str, links: Iterable[MeasuredLink], *, has_routers: bool) -> None:
+        """Take a report that has just been made. Links to persons do not count, since few know where these are."""
+        here = self._position_of(peer)
+        for link in links if here is not None else ():
+            assert here is not None
+            if (there := self._position_of(link.to)) is None or link.by == "ranged":
+                continue
+            if (bounds := self._bound_db(peer, link, is_direct=link.by == "driver" or not has_routers)) is not None:
+                self._enter(Reading(here, there, *bounds))
+
+    def _enter(self, new: Reading) -> None:
+        key = frozenset((math.floor(x / PLACE_M), math.floor(y / PLACE_M)) for x, y in (new.p, new.q))
+        old, count = self._entries.get(key, (new, 0))
+        count = min(count + 1, AVERAGED) if old.least_db == old.most_db and new.least_db == new.most_db else 1
+        if count > 1:
+            mean_db = old.least_db + (new.least_db - old.least_db) / count
+            new = Reading(new.p, new.q, mean_db, mean_db)
+        self._entries[key] = new, count
+
+    def _bound_db(self, peer: str, link: MeasuredLink, *, is_direct: bool) -> tuple[float, float] | None:
+        """The least and the greatest loss. What is heard over routers shows only that the direct link is no better."""
+        radio, silences = self._radio, self._silences
+        silences[peer, link.to] = 0 if link.delivery else silences.get((peer, link.to), 0) + 1
+        if link.signal_dbm is not None:
+            return radio.power_dbm - link.signal_dbm, radio.power_dbm - link.signal_dbm
+        if not link.delivery:
+            has_failed = min(silences[peer, link.to], silences.get((link.to, peer), 0)) >= SILENCES
+            return (radio.budget_db - fading_margin_db(LIVE_SHARE), math.inf) if has_failed else None
+        loss_db = radio.budget_db - fading_margin_db(min(link.delivery, WHOLE_SHARE))
+        if link.delivery >= WHOLE_SHARE:
+            return (-math.inf, loss_db) if is_direct else None
+        return loss_db, loss_db if is_direct else math.inf

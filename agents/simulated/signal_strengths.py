@@ -1,0 +1,74 @@
+"""The signal strengths that the built-in radio gives its peer, read off the true floor."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Mapping, Sequence
+from random import Random
+from typing import Final
+
+import numpy as np
+
+from agents.rhythm import Rhythm
+from agents.role import Effect, Event, Woken
+from agents.simulated.changing_floor import ChangingFloor
+from agents.simulated.stage import Stage
+from agents.team.link_meter import LinkMeter
+from planning.radio.coverage import Coverage
+from protocol.messages import Point
+
+PERIOD_S: Final = 0.4
+
+NOISE_DB: Final = 3.0
+"""The standard deviation of a reading. Radios average over some packets, and so over most of the fading. Chosen."""
+
+WEAKEST_DBM: Final = -130.0
+"""No message holds a weaker signal."""
+
+
+class SignalStrengths:
+    """Tells a voter's meter how strong the signals of those voters are whose packets arrive.
+
+    Args:
+        name: of this voter.
+        others: the other voters.
+        coverage: what radios truly carry.
+        floor: the true floor at each time.
+        stage: has the true time and positions.
+        meter: of this voter's links.
+        seed: of the noise.
+    """
+
+    hears = frozenset[str]()
+    next_s = math.inf
+
+    def __init__(
+        self,
+        name: str,
+        others: Sequence[str],
+        coverage: Coverage,
+        floor: ChangingFloor,
+        stage: Stage,
+        meter: LinkMeter,
+        seed: int,
+    ) -> None:
+        self._name, self._others, self._stage, self._meter = name, others, stage, meter
+        self._coverage, self._floor = coverage, floor
+        self._reading, self._noise = Rhythm(PERIOD_S, 0.0), Random(f"{seed}/{name}/signals")
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Read the signals once a period. A peer that is not heard has none, even if its radio would reach."""
+        if isinstance(event, Woken) and self._reading.due(now_s):
+            here, heard = self._stage.place_of(self._name), event.delivery or {}
+            places = {other: at for other in self._others if other in heard and (at := self._stage.place_of(other))}
+            self._meter.built_in_signals_dbm = {} if here is None or not places else self._read(here, places)
+        return ()
+
+    def _read(self, here: Point, places: Mapping[str, Point]) -> dict[str, float]:
+        self._coverage = self._floor.cover(self._coverage, self._stage.now_s())
+        received_dbm = self._coverage.signals_dbm(np.tile(here, (len(places), 1)), [*places.values()])
+        return {
+            other: min(max(dbm + self._noise.gauss(0.0, NOISE_DB), WEAKEST_DBM), 0.0)
+            for other, dbm in zip(places, received_dbm.tolist(), strict=True)
+            if math.isfinite(dbm)
+        }

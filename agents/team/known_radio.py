@@ -1,0 +1,79 @@
+"""What one voter knows of radio in the building, kept equal to what the others know.
+
+Only the leader learns (:mod:`agents.leading.radio_survey`). Of two maps, the one that rests on more readings counts. A
+voter that has heard no map as good as its own for a while publishes its own, and so a new leader gets it.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Iterable
+from dataclasses import asdict
+from typing import Final
+
+from msgspec import structs
+
+from agents.radio import Radio
+from agents.role import Effect, Event, Heard, Publish, Woken
+from planning.links.link_model import LinkModel
+from planning.radio.radio_map import RadioMap
+from protocol.messages import CoverageReport, LearnedRadio
+
+SILENT_S: Final = 5.0
+"""A voter publishes its map if it has heard none that is as good for so long."""
+
+KEPT_MODELS: Final = 8
+
+
+class KnownRadio:
+    """Holds the radio map in force. It needs no wake-ups of its own: every body wakes its mind often.
+
+    Args:
+        radio: has what is known when the mission begins.
+        voters: the names of those who may say something of it.
+        now_s: the present time.
+    """
+
+    hears = frozenset({"coverage"})
+    next_s = math.inf
+
+    def __init__(self, radio: Radio, voters: Collection[str], now_s: float) -> None:
+        self.map = self._first = radio.model.known
+        self._voters, self._agreed_s = voters, now_s
+        self._models: dict[LinkModel, LinkModel] = {}
+
+    def inform(self, links: LinkModel) -> LinkModel:
+        """A link model with this map: the same object each time, so that its tables are built once."""
+        if links.radio is None or links.radio.known is self.map:
+            return links
+        if links not in self._models:
+            if len(self._models) >= KEPT_MODELS:
+                self._models.clear()
+            self._models[links] = links.knowing(self.map)
+        return self._models[links]
+
+    def adopt(self, known: RadioMap, now_s: float) -> None:
+        """Put a map into force that all others have been told of."""
+        self._agreed_s = now_s
+        if known != self.map:
+            self.map, self._models = known, {}
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Take a better map, and pass on one that the others lack."""
+        if isinstance(event, Heard) and isinstance(report := event.envelope.body, CoverageReport):
+            if event.envelope.sender in self._voters and report.learned.readings >= self.map.readings:
+                self.adopt(map_of(report.learned), now_s)
+        elif isinstance(event, Woken) and now_s >= self._agreed_s + SILENT_S and self.map is not self._first:
+            self._agreed_s = now_s
+            return (Publish(CoverageReport(epoch=0, learned=message_of(self.map))),)
+        return ()
+
+
+def map_of(learned: LearnedRadio) -> RadioMap:
+    """The map that a message or a file holds."""
+    return RadioMap(**structs.asdict(learned))
+
+
+def message_of(known: RadioMap) -> LearnedRadio:
+    """A map as messages and files hold it."""
+    return LearnedRadio(**asdict(known))

@@ -1,0 +1,106 @@
+"""The walls of a map, sorted into square cells, so that a kernel can count those on a straight line."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+import shapely
+
+from planning.arrays import Floats, Ints
+from planning.kernel import callee, kernel
+
+ROOM_M: Final = 3.0
+"""What is solid for longer stands for rooms that the map does not show, with one more wall after each such length."""
+
+THINNEST_M: Final = 1e-4
+"""A shorter stretch inside a wall only grazes it."""
+
+ASIDE_X_M, ASIDE_Y_M = 7.31e-7, 4.57e-7
+"""Each line is moved by this much. So it meets no vertex, and no two walls at the same point."""
+
+_HEAD: Final = 5
+
+
+def sort_walls(walls: Floats) -> Floats:
+    """The grid of some walls (V, 2, 2), metres, which have free space on their left.
+
+    It is one flat array, which a kernel hands on at the least cost: x and y of the grid's lower left corner, the side
+    of a cell, and the numbers of columns and rows; then where the list of each cell begins in this array, row by row,
+    and where the last one ends; then the lists, with x and y of both ends of each wall.
+
+    Complexity: O(V log V) for most maps.
+    """
+    low, high = walls.min(axis=(0, 1)) - THINNEST_M, walls.max(axis=(0, 1)) + THINNEST_M
+    side = math.sqrt(float(np.prod(high - low)) / len(walls))
+    columns, rows = (np.floor((high - low) / side).astype(np.int64) + 1).tolist()
+    y, x = side * np.mgrid[:rows, :columns].reshape(2, -1) + low[::-1, None]
+    boxes = shapely.box(x - THINNEST_M, y - THINNEST_M, x + side + THINNEST_M, y + side + THINNEST_M)
+    cells, found = shapely.STRtree(np.asarray(shapely.linestrings(walls))).query(boxes, predicate="intersects")
+    starts = _HEAD + len(boxes) + 1 + 4 * np.searchsorted(cells, np.arange(len(boxes) + 1))
+    return np.concatenate([[*low, side, columns, rows], starts, walls[found].ravel()])
+
+
+@callee
+def _clip(start: float, step: float, size: float, first: float, last: float) -> tuple[float, float]:
+    """The part of [first, last] in which ``start + t * step`` lies between 0 and ``size``."""
+    if step == 0.0:
+        return (first, last) if 0.0 <= start <= size else (1.0, 0.0)
+    one, other = -start / step, (size - start) / step
+    return max(first, min(one, other)), min(last, max(one, other))
+
+
+@callee
+def _count_stretch(length_m: float) -> int:
+    return 1 + int(length_m / ROOM_M) if length_m > THINNEST_M else 0
+
+
+@callee
+def count_walls(px: float, py: float, qx: float, qy: float, grid: Floats, enough: int) -> int:
+    """The walls between p and q, metres; the same in both directions. It stops counting at ``enough``.
+
+    Each stretch outside free space is a wall, and one more for each full :data:`ROOM_M` of its length. The line may
+    begin or end in a wall. O(c) for the c cells that it passes.
+    """
+    if (qx, qy) < (px, py):
+        px, py, qx, qy = qx, qy, px, py
+    vx, vy, px, py = qx - px, qy - py, px + ASIDE_X_M, py + ASIDE_Y_M
+    side, columns, rows = grid[2], int(grid[3]), int(grid[4])
+    x, y, dx, dy = (px - grid[0]) / side, (py - grid[1]) / side, vx / side, vy / side
+    first, last = _clip(x, dx, columns, 0.0, 1.0)
+    first, last = _clip(y, dy, rows, first, last)
+    column, row = min(max(int(x + first * dx), 0), columns - 1), min(max(int(y + first * dy), 0), rows - 1)
+    length_m, count = math.sqrt(vx * vx + vy * vy), 0
+    passed, is_solid = 0.0, False  # the share of the line at the last crossing, and what has followed it
+    while first <= last and column < columns and 0 <= row < rows and count < enough:
+        right = (column + 1 - x) / dx if dx > 0.0 else 2.0
+        onward = (row + (dy > 0.0) - y) / dy if dy != 0.0 else 2.0
+        cell, leaves = _HEAD + row * columns + column, min(right, onward, 1.0)
+        nearest, enters = 2.0, False
+        for k in range(int(grid[cell]), int(grid[cell + 1]), 4):
+            ax, ay, bx, by = grid[k] - px, grid[k + 1] - py, grid[k + 2] - px, grid[k + 3] - py
+            a_side, b_side = vx * ay - vy * ax, vx * by - vy * bx
+            if (a_side >= 0.0) != (b_side >= 0.0):
+                share = (ax * by - ay * bx) / (b_side - a_side)
+                if passed < share < nearest and share <= leaves:
+                    nearest, enters = share, b_side >= 0.0
+        if nearest <= 1.0:
+            count += 0 if enters else _count_stretch((nearest - passed) * length_m)
+            passed, is_solid = nearest, enters
+        elif leaves >= 1.0:
+            break
+        elif right < onward:
+            column += 1
+        else:
+            row += 1 if dy > 0.0 else -1
+    return count + (_count_stretch((1.0 - passed) * length_m) if is_solid and count < enough else 0)
+
+
+@kernel
+def count_walls_between(p: Floats, q: Floats, grid: Floats) -> Ints:
+    """:func:`count_walls` for ``p[i]`` and ``q[i]``, each (n, 2): (n,) int."""
+    counts = np.empty(len(p), np.int64)
+    for i in range(len(p)):
+        counts[i] = count_walls(p[i, 0], p[i, 1], q[i, 0], q[i, 1], grid, 1 << 30)
+    return counts

@@ -1,0 +1,47 @@
+"""Where a person would be linked with a team that stands."""
+
+from __future__ import annotations
+
+import math
+from typing import Final, NamedTuple
+
+import numpy as np
+from numpy.typing import ArrayLike
+
+from planning.environment.certain_sight import pulled_inside
+from planning.environment.connectivity import component_labels
+from planning.links.link_model import LinkModel
+
+POINTS: Final = 1600
+"""The bounding box of the floor is judged at about so many points."""
+
+MOST_STRIPS: Final = 1024
+
+
+class Strips(NamedTuple):
+    """A region, as strips along x. Metres, map frame."""
+
+    pitch_m: float
+    """The height of each."""
+    rows: tuple[tuple[float, float, float], ...]
+    """x of the left and the right end of each, and y of its middle."""
+
+
+def find_covered(links: LinkModel, members: ArrayLike) -> Strips:
+    """The floor that is linked with the first of some members (k, 2), metres, directly or over the others.
+
+    A square that has its centre in a wall is judged at the nearest free position.
+    """
+    team = np.array(members, dtype=np.float64)
+    labels = np.asarray(component_labels(links.linked(team, team)))
+    left, bottom, right, top = links.sight.bounds
+    pitch_m = math.ceil(10.0 * math.sqrt((right - left) * (top - bottom) / POINTS)) / 10.0
+    xs = np.arange(left + 0.5 * pitch_m, right + 0.5 * pitch_m, pitch_m)
+    ys = np.arange(bottom + 0.5 * pitch_m, top + 0.5 * pitch_m, pitch_m)
+    centres = np.stack(np.meshgrid(xs, ys), axis=2).reshape(-1, 2)
+    points = pulled_inside(links.sight, centres)
+    covered = np.hypot(*(points - centres).T) <= pitch_m
+    covered[covered] = links.linked(team[labels == labels[0]], points[covered]).any(axis=0)
+    row, edge = np.nonzero(np.diff(covered.reshape(len(ys), len(xs)), axis=1, prepend=False, append=False))
+    strips = np.column_stack([left + pitch_m * edge.reshape(-1, 2), ys[row[::2]]]).round(2)[:MOST_STRIPS]
+    return Strips(pitch_m, tuple((x0, x1, y) for x0, x1, y in strips.tolist()))

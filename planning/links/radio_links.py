@@ -1,0 +1,135 @@
+"""Links by radio: two positions are linked if the radio carries between them with a margin, in sight or not.
+
+The margin follows what is not known (:mod:`planning.radio.radio_map`). It grows with each wall whose loss is in doubt,
+and shrinks as the team measures its building.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from planning.arrays import Bools, Floats
+from planning.environment.wall_grid import count_walls
+from planning.kernel import callee, kernel
+from planning.radio.coverage import LIVE_SHARE
+from planning.radio.path_loss import (
+    BREAK_M,
+    FAR_DB,
+    NEAR_DB,
+    NEAREST_M,
+    distance_in_sight_m,
+    fading_margin_db,
+    first_metre_db,
+)
+from planning.radio.radio_map import PLACE_M, STEPS_PER_PLACE, RadioMap
+from planning.radio.radio_model import RadioModel
+
+
+class Caution(NamedTuple):
+    """What is asked of a link."""
+
+    share: float
+    """So many of its packets have to arrive …"""
+    deviations: float
+    """… even if its loss is greater than expected by so many standard deviations."""
+
+
+PLANNED: Final = Caution(0.8, 1.645)
+"""Of the links that a plan makes. Nineteen in twenty are as good."""
+
+KEPT: Final = Caution(LIVE_SHARE, 1.0)
+"""Of the links that the team still counts on. The gap to :data:`PLANNED` is the time that robots have to move."""
+
+_ALLOWED, _WALL, _DEVIATIONS, _A, _B, _C, _X, _Y, _COLUMNS, _ROWS, _HEAD = range(11)
+
+
+@dataclass(frozen=True)
+class RadioLinks:
+    """A radio, what is known of the building, and the caution with which the team counts on a link."""
+
+    radio: RadioModel
+    known: RadioMap
+    caution: Caution
+
+    @property
+    def reach_m(self) -> float:
+        """The length of the longest link in sight that passes no place with a loss of its own."""
+        return distance_in_sight_m(self.radio, self._allowed_db - self.caution.deviations * self.known.doubt_db(0))
+
+    def table(self, bounds: tuple[float, float, float, float]) -> Floats:
+        """The same as one flat array for the kernels, without the places beyond the bounds of a map, metres."""
+        known, places = self.known, np.array(self.known.places).reshape(-1, 3)
+        is_inside = (places[:, :2] > np.subtract(bounds[:2], PLACE_M)) & (places[:, :2] < np.add(bounds[2:], PLACE_M))
+        places = places[is_inside.all(axis=1)]
+        cells = np.floor(places[:, :2] / PLACE_M).astype(np.int64)
+        low = cells.min(axis=0) if len(cells) else np.zeros(2, dtype=np.int64)
+        losses_db = np.zeros((cells - low).max(axis=0, initial=-1)[::-1] + 1)
+        losses_db[*(cells - low).T[::-1]] = places[:, 2]
+        head = [self._allowed_db - first_metre_db(self.radio), known.wall_db, self.caution.deviations, *known.variances]
+        return np.concatenate([head, low, losses_db.shape[::-1], losses_db.ravel()])
+
+    @property
+    def _allowed_db(self) -> float:
+        return self.radio.budget_db - fading_margin_db(self.caution.share) - self.known.offset_db
+
+
+@callee
+def _add_up_places_db(px: float, py: float, qx: float, qy: float, length_m: float, table: Floats) -> float:
+    columns, rows = int(table[_COLUMNS]), int(table[_ROWS])
+    if columns == 0:
+        return 0.0
+    steps, total_db = 1 + int(STEPS_PER_PLACE * length_m / PLACE_M), 0.0
+    dx, dy = (qx - px) / (steps * PLACE_M), (qy - py) / (steps * PLACE_M)
+    x, y = px / PLACE_M - table[_X] + 0.5 * dx, py / PLACE_M - table[_Y] + 0.5 * dy
+    for step in range(steps):
+        column, row = x + step * dx, y + step * dy
+        if 0.0 <= column < columns and 0.0 <= row < rows:
+            total_db += table[_HEAD + int(row) * columns + int(column)]
+    return total_db * length_m / (steps * PLACE_M)
+
+
+@callee
+def spare_db(px: float, py: float, qx: float, qy: float, walls: Floats, table: Floats) -> float:
+    """What the link from p to q has beyond the margin that is asked of it, dB. Below 0, only the sign is right.
+
+    Positions are metres in the map frame. ``walls`` is the :attr:`~planning.environment.Environment.wall_grid` of the
+    map, and ``table`` comes from :meth:`RadioLinks.table`.
+    """
+    length_m = math.sqrt((qx - px) ** 2 + (qy - py) ** 2)
+    if length_m <= BREAK_M:
+        left_db = table[_ALLOWED] - NEAR_DB * math.log10(max(length_m, NEAREST_M))
+    else:
+        left_db = table[_ALLOWED] - NEAR_DB * math.log10(BREAK_M) - FAR_DB * math.log10(length_m / BREAK_M)
+    if left_db >= 0.0:
+        left_db -= _add_up_places_db(px, py, qx, qy, length_m, table)
+    if left_db < 0.0:
+        return float(left_db)
+    count = count_walls(px, py, qx, qy, walls, 1 + int(left_db / max(table[_WALL], 1e-3)))
+    doubt_db = math.sqrt(max(table[_A] + table[_B] * count + table[_C] * count * count, 0.0))
+    return float(left_db - count * table[_WALL] - table[_DEVIATIONS] * doubt_db)
+
+
+@kernel
+def pairs_spare_db(p: Floats, q: Floats, walls: Floats, table: Floats) -> Floats:
+    """:func:`spare_db` for ``p[i]`` and ``q[i]``, each (n, 2): (n,) float."""
+    found = np.empty(len(p))
+    for i in range(len(p)):
+        found[i] = spare_db(p[i, 0], p[i, 1], q[i, 0], q[i, 1], walls, table)
+    return found
+
+
+@kernel
+def heard_places(points: Floats, others: Floats, walls: Floats, table: Floats, are_same: bool) -> Bools:
+    """Which ``points`` (m, 2) have the margin to which ``others`` (n, 2): (m, n) bool."""
+    heard = np.empty((len(points), len(others)), np.bool_)
+    for i in range(len(points)):
+        for j in range(len(others)):
+            if are_same and j < i:
+                heard[i, j] = heard[j, i]
+            else:
+                heard[i, j] = spare_db(points[i, 0], points[i, 1], others[j, 0], others[j, 1], walls, table) >= 0.0
+    return heard

@@ -1,0 +1,189 @@
+"""Learns the radio map of a building from measured links.
+
+The loss of a link is linear in the unknowns of :mod:`planning.radio.radio_map`, so this is a Bayesian linear
+regression, as in radio tomography. Two things make it iterative. A link that only *works* or *fails* bounds its loss
+from one side, and Newton's method takes such a bound for a reading with a large error. And most places cost nothing
+while a few cost much, so a place that seems to cost more is allowed more in the next round (a Student's t prior).
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from typing import Final, NamedTuple
+
+import numpy as np
+from scipy.spatial.distance import cdist
+from scipy.special import log_ndtr
+
+from planning.arrays import Floats, Ints
+from planning.environment import Environment
+from planning.environment.walls_crossed import walls_crossed
+from planning.radio.path_loss import path_loss_db
+from planning.radio.radio_map import MOST_PLACES, PLACE_M, STEPS_PER_PLACE, RadioMap
+from planning.radio.radio_model import RadioModel
+
+NOISE_DB: Final = 3.5
+"""The standard deviation of a reading about the loss of its link. It is mostly fading."""
+
+SHADOW_DB, SHADOW_M = 4.0, 4.0
+"""Furniture shadows a link by this standard deviation. Two links share 1/e of it if their ends are so far apart in sum.
+Without that, many readings of nearly one link would pass for much knowledge of walls and places."""
+
+PLACE_DB: Final = 1.0
+"""The scale of a usual place's loss."""
+
+FREEDOM: Final = 1.0
+"""The degrees of freedom of the prior of a place. The fewer, the more the losses gather in few places."""
+
+ROUNDS: Final = 8
+
+LEAST_PLACE_DB: Final = 0.5
+"""A place with less loss or gain is left out of the map."""
+
+DRIFT_DB: Final = (1.0, 0.5)
+"""Offset and wall may differ by so much from those of the part of the building that was measured before."""
+
+SPREAD_READINGS: Final = 60
+"""The spread that is known counts as much as so many new readings, for neighbouring links share their shadows."""
+
+ODD_SPREADS: Final = 2.5
+"""A reading that is so many spreads off the building's loss is put down to a place, and counts as only so far off."""
+
+MOST_DB: Final = 100.0
+"""No loss is taken to be greater, whatever is measured."""
+
+
+class Reading(NamedTuple):
+    """What is measured of the loss of one link."""
+
+    p: tuple[float, float]
+    q: tuple[float, float]
+    """The ends; metres, map frame."""
+    least_db: float
+    most_db: float
+    """Equal if the loss itself is measured. Otherwise one of the two is infinite."""
+
+
+def learn(radio: RadioModel, floor: Environment, before: RadioMap, readings: Sequence[Reading]) -> RadioMap:
+    """The map that follows from an earlier one and from some readings, none of which that one rests on.
+
+    Args:
+        radio: has the frequency.
+        floor: has the walls.
+        before: what was known.
+        readings: at least one, with both ends within the bounds of the floor.
+
+    Complexity: O(n³ + n² k) for n readings whose links pass k places.
+    """
+    p, q = np.array([one.p for one in readings]), np.array([one.q for one in readings])
+    walls = walls_crossed(floor, p, q)
+    by_distance_db = path_loss_db(radio, np.hypot(*(q - p).T), np.zeros_like(walls))
+    least_db, most_db = np.array([(one.least_db, one.most_db) for one in readings]).T - by_distance_db
+    cells, passes = _pass_places(p, q)
+    known = {(math.floor(x / PLACE_M), math.floor(y / PLACE_M)): loss_db for x, y, loss_db in before.places}
+    keys = [(column, row) for column, row in cells.tolist()]
+    building, covariance, places_db = _regress(
+        before, np.column_stack([np.ones(len(p)), walls]), passes, np.array([known.get(key, 0.0) for key in keys]),
+        least_db, most_db, _share_shadows(p, q),
+    )  # fmt: skip
+    known |= zip(keys, places_db.clip(-MOST_DB, MOST_DB).tolist(), strict=True)
+    greatest = sorted(known, key=lambda key: -abs(known[key]))[:MOST_PLACES]
+    doubts_db = np.sqrt(np.diag(covariance))
+    return RadioMap(
+        offset_db=round(float(np.clip(building[0], -MOST_DB, MOST_DB)), 2),
+        offset_doubt_db=round(min(float(doubts_db[0]), MOST_DB), 2),
+        wall_db=round(float(np.clip(building[1], 0.0, MOST_DB)), 2),
+        wall_doubt_db=round(min(float(doubts_db[1]), MOST_DB), 2),
+        correlation=round(float(covariance[0, 1] / doubts_db.prod()), 2),
+        spread_db=_find_spread_db(before, (least_db - building[0] - building[1] * walls)[least_db == most_db]),
+        places=tuple(
+            ((key[0] + 0.5) * PLACE_M, (key[1] + 0.5) * PLACE_M, round(known[key], 1))
+            for key in sorted(greatest)
+            if abs(known[key]) >= LEAST_PLACE_DB
+        ),
+        readings=before.readings + len(readings),
+    )
+
+
+def expected_loss_db(radio: RadioModel, floor: Environment, known: RadioMap, p: Floats, q: Floats) -> Floats:
+    """The median loss by a map between ``p[i]`` and ``q[i]``, each (n, 2) metres: (n,) dB."""
+    walls, (cells, passes) = walls_crossed(floor, p, q), _pass_places(p, q)
+    of_cell = {(math.floor(x / PLACE_M), math.floor(y / PLACE_M)): loss_db for x, y, loss_db in known.places}
+    places_db = passes @ [of_cell.get((column, row), 0.0) for column, row in cells.tolist()]
+    by_distance_db = path_loss_db(radio, np.hypot(*(q - p).T), np.zeros_like(walls))
+    return np.asarray(by_distance_db + known.offset_db + known.wall_db * walls + places_db)
+
+
+def _pass_places(p: Floats, q: Floats) -> tuple[Ints, Floats]:
+    """Column and row (k, 2) of the places that some links pass, and for how many sides each passes each: (n, k)."""
+    lengths_m = np.hypot(*(q - p).T)
+    steps = 1 + (STEPS_PER_PLACE * lengths_m / PLACE_M).astype(np.int64)
+    link = np.repeat(np.arange(len(p)), steps)
+    along = (np.arange(len(link)) - (np.cumsum(steps) - steps)[link] + 0.5) / steps[link]
+    points = p[link] + along[:, None] * (q - p)[link]
+    cells, which = np.unique(np.floor(points / PLACE_M).astype(np.int64), axis=0, return_inverse=True)
+    passes = np.zeros((len(p), len(cells)))
+    np.add.at(passes, (link, which.ravel()), (lengths_m / (steps * PLACE_M))[link])
+    return cells, passes
+
+
+def _share_shadows(p: Floats, q: Floats) -> Floats:
+    """The covariance (n, n) of the shadows of n links, dB². A link is the same in both directions."""
+    crosswise_m = cdist(p, q)
+    shared = np.exp(-(cdist(p, p) + cdist(q, q)) / SHADOW_M) + np.exp(-(crosswise_m + crosswise_m.T) / SHADOW_M)
+    return np.asarray(SHADOW_DB**2 * shared)
+
+
+def _regress(
+    before: RadioMap,
+    crossed: Floats,
+    passes: Floats,
+    known_db: Floats,
+    least_db: Floats,
+    most_db: Floats,
+    shadows: Floats,
+) -> tuple[Floats, Floats, Floats]:
+    """Offset and wall's loss (2,), their covariance (2, 2), and the loss of each place (k,).
+
+    Args:
+        before: what was known.
+        crossed: (n, 2): 1 and the number of walls, for each reading.
+        passes: (n, k): as :func:`_pass_places` returns it.
+        known_db: (k,): the losses of these places as they were known.
+        least_db: (n,): the bound from below on each loss beyond that by distance.
+        most_db: (n,): that from above.
+        shadows: (n, n): as :func:`_share_shadows` returns it.
+    """
+    doubts_db = np.array([before.offset_doubt_db, before.wall_doubt_db])
+    prior = np.outer(doubts_db, doubts_db) * [[1.0, before.correlation], [before.correlation, 1.0]]
+    prior += np.diag(np.square(DRIFT_DB))
+    building = np.array([before.offset_db, before.wall_db])
+    expected_db, of_building = crossed @ building + passes @ known_db, crossed @ prior @ crossed.T + shadows
+    fitted_db, places_db, doubts = expected_db, known_db, np.full(len(known_db), PLACE_DB**2)
+    for _ in range(ROUNDS):
+        variances = (FREEDOM * PLACE_DB**2 + places_db**2 + doubts) / (FREEDOM + 1.0)
+        read_db, noises = _as_readings(fitted_db, least_db, most_db)
+        inverse = np.linalg.inv(of_building + (passes * variances) @ passes.T + np.diag(noises))
+        weights = inverse @ (read_db - expected_db)
+        fitted_db, places_db = read_db - noises * weights, known_db + variances * (weights @ passes)
+        doubts = variances - variances**2 * np.sum(passes * (inverse @ passes), axis=0)
+    gain = prior @ crossed.T
+    return building + gain @ weights, prior - gain @ inverse @ gain.T, places_db
+
+
+def _as_readings(fitted_db: Floats, least_db: Floats, most_db: Floats) -> tuple[Floats, Floats]:
+    """Readings (n,) and their variances (n,) whose likelihoods have the slope and the curvature of the true ones."""
+    side = np.where(np.isfinite(least_db), 1.0, -1.0)
+    beyond = np.minimum(side * (fitted_db - np.where(side > 0.0, least_db, most_db)) / NOISE_DB, 5.0)
+    slope = np.exp(-0.5 * beyond**2 - 0.5 * math.log(2.0 * math.pi) - log_ndtr(beyond))
+    is_exact = least_db == most_db
+    read_db = np.where(is_exact, least_db, fitted_db + side * NOISE_DB / (slope + beyond))
+    return read_db, NOISE_DB**2 / np.where(is_exact, 1.0, slope * (slope + beyond))
+
+
+def _find_spread_db(before: RadioMap, errors_db: Floats) -> float:
+    """The spread, given by how much some measured losses differ from the building's."""
+    squares = np.minimum(np.abs(errors_db), ODD_SPREADS * max(before.spread_db, NOISE_DB)) ** 2
+    variance = (SPREAD_READINGS * before.spread_db**2 + squares.sum()) / (SPREAD_READINGS + len(squares))
+    return round(min(math.sqrt(variance), MOST_DB), 2)

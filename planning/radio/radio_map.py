@@ -1,0 +1,82 @@
+"""What a team knows of radio in its building: the loss of a wall, the places that cost more, and how sure that is.
+
+The loss between two positions with W walls between them is taken to be
+
+    loss by distance + offset + W · loss of a wall + the losses of the places on the way + a normal error.
+
+A *place* is a square of :data:`PLACE_M`. Its loss is that of a link which runs through it for this length.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+from typing import Final
+
+PLACE_M: Final = 1.5
+"""The side of a place. Its corners are multiples of this in the map frame."""
+
+STEPS_PER_PLACE: Final = 3
+"""The losses of places are added up at so many points of a link for each side of a place."""
+
+MOST_PLACES: Final = 128
+
+LOSSY_DB: Final = 12.0
+"""A place is worth telling of if it loses so much together with its neighbours. Links seldom tell neighbours apart."""
+
+OFFSET_DOUBT_DB: Final = 2.0
+"""Before anything is measured: the standard deviation of what antennas, bodies and furniture add to every link."""
+
+WALL_DOUBT: Final = 0.3
+"""The same for the loss of a wall, as a share of the loss that is believed. Chosen."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RadioMap:
+    """The unknowns of the formula above. All are in dB, and each doubt is a standard deviation."""
+
+    offset_db: float
+    offset_doubt_db: float
+    wall_db: float
+    wall_doubt_db: float
+    correlation: float = 0.0
+    """Of the errors of the offset and of a wall's loss."""
+    spread_db: float
+    """The standard deviation of a link's loss about the building's."""
+    places: tuple[tuple[float, float, float], ...] = ()
+    """x and y of the centre of each place that differs, metres in the map frame, and its loss."""
+    readings: int = 0
+    """The number of measured links that all this rests on."""
+
+    @classmethod
+    def believed(cls, wall_db: float, shadowing_db: float) -> RadioMap:
+        """What is known before anything is measured."""
+        return cls(
+            offset_db=0.0, offset_doubt_db=OFFSET_DOUBT_DB, wall_db=wall_db, wall_doubt_db=WALL_DOUBT * wall_db,
+            spread_db=shadowing_db,
+        )  # fmt: skip
+
+    @property
+    def variances(self) -> tuple[float, float, float]:
+        """a, b and c, dB²: the loss of a link through W walls has the variance a + b W + c W²."""
+        covariance = self.correlation * self.offset_doubt_db * self.wall_doubt_db
+        return self.spread_db**2 + self.offset_doubt_db**2, 2.0 * covariance, self.wall_doubt_db**2
+
+    @property
+    def lossy_places(self) -> list[tuple[float, float]]:
+        """The middle of each group of neighbouring places that lose much, metres, the worst first."""
+        found, left = [], [place for place in self.places if place[2] > 0.0]
+        while left:
+            groups = ([one for one in left if math.dist(one[:2], place[:2]) < 1.5 * PLACE_M] for place in left)
+            worst = max(groups, key=lambda group: sum(loss_db for _, _, loss_db in group))
+            if (total_db := sum(loss_db for _, _, loss_db in worst)) < LOSSY_DB:
+                break
+            x, y = (sum(place[axis] * place[2] for place in worst) / total_db for axis in (0, 1))
+            found.append((x, y))
+            left = [place for place in left if place not in worst]
+        return found
+
+    def doubt_db(self, walls: int) -> float:
+        """The standard deviation of the loss of a link through so many walls."""
+        a, b, c = self.variances
+        return math.sqrt(max(a + b * walls + c * walls**2, 0.0))

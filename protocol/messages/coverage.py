@@ -1,0 +1,50 @@
+"""The message on what the team has learned of radio in its building (docs/radio.md)."""
+
+from __future__ import annotations
+
+from typing import Annotated, TypeAlias
+
+import msgspec
+
+from protocol.messages.wire_types import Coordinate, Count, Extent, MessageBody
+
+Decibels: TypeAlias = Annotated[float, msgspec.Meta(ge=-100.0, le=100.0)]
+"""A loss in dB. Below 0 it is a gain."""
+
+Loss: TypeAlias = Annotated[float, msgspec.Meta(ge=0.0, le=100.0)]
+"""A loss or a standard deviation, in dB."""
+
+
+class LearnedRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """What adds to the loss by distance: an offset, a loss for each wall, and the losses of the places on the way."""
+
+    offset_db: Decibels
+    """What every link loses."""
+    offset_doubt_db: Loss
+    """The standard deviation of that."""
+    wall_db: Loss
+    """The loss of a wall."""
+    wall_doubt_db: Loss
+    """The standard deviation of that."""
+    correlation: Annotated[float, msgspec.Meta(ge=-1.0, le=1.0)]
+    """Of the errors of the offset and of a wall's loss."""
+    spread_db: Loss
+    """The standard deviation of a link's loss about what offset and walls explain."""
+    places: Annotated[tuple[tuple[Coordinate, Coordinate, Decibels], ...], msgspec.Meta(max_length=128)]
+    """x and y of the centre of each square of 1.5 m that differs, and the loss of a link that crosses it."""
+    readings: Annotated[int, msgspec.Meta(ge=0, le=2**40)]
+    """The number of measured links that all this rests on. A later message has at least as many."""
+
+
+class CoverageReport(MessageBody, frozen=True, kw_only=True, tag="coverage"):
+    """What the team knows of radio in its building, and where the team reaches a person. Only with links by radio."""
+
+    epoch: Count
+    """Epoch of the leader that gives it; 0 if another voter passes on what the leader lacks."""
+    learned: LearnedRadio
+    """What all voters plan with."""
+    pitch_m: Extent = 0.0
+    """The height of a strip of ``covered``."""
+    covered: Annotated[tuple[tuple[Coordinate, Coordinate, Coordinate], ...], msgspec.Meta(max_length=1024)] = ()
+    """Where a person would be in contact with the planned margin, while the robots stay where they are. Each strip has
+    x of its left and its right end, and y of its middle. Strips reach into walls."""
