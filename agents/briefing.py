@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
-from typing import TYPE_CHECKING, Final, Literal
+from typing import TYPE_CHECKING, Final, Literal, TypeAlias
 
 import msgspec
 
@@ -27,6 +27,16 @@ MATCHED_M: Final = 0.1
 
 CHARGE_S: Final = 1800.0
 """Time that an empty battery takes to charge, unless the scenario gives it."""
+
+Tag: TypeAlias = Literal["helmet", "body"]
+"""Where a person wears the ranging tag."""
+
+SHORTEST_M: Final = 0.35
+"""The most that a range to a worn tag is too short. None of 18,611 published ranges out of sight is shorter."""
+
+LONGER_M: Final[Mapping[Tag, float]] = {"helmet": 0.7, "body": 1.65}
+"""By how much more than that a range in sight may be too long. Of the published ranges in sight, 99.9 % keep the
+first bound, and more than 99 % of those through the body keep the second (:mod:`agents.simulated.building_ranges`)."""
 
 
 class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
@@ -124,6 +134,15 @@ class Team:
         """The traits of a robot. The base station gets the envelope, and always has a ranging radio."""
         return self.robots.get(voter) or msgspec.structs.replace(self.envelope, ranges=True)
 
+    def speed_of(self, voter: str) -> float:
+        """The greatest speed of a robot, m/s; 0 for the base station."""
+        return self.robots[voter].speed_m_s if voter in self.robots else 0.0
+
+    @cached_property
+    def radios(self) -> tuple[str, ...]:
+        """The names of the voters that have a ranging radio."""
+        return tuple(voter for voter in self.voters.voters if self.traits_of(voter).ranges)
+
     @cached_property
     def least_robot_speed_m_s(self) -> float:
         """The speed of the slowest robot."""
@@ -193,6 +212,18 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """By peer: its ranges are known to read so much too long. By person: all ranges to that person do, besides."""
     scale: dict[str, float] = {}
     """By peer: measured metres per true metre, if known."""
+    tag: Tag | None = None
+    """Where the persons wear their tags. Ranges then have one-sided errors (:mod:`agents.sensing.one_sided_set`).
+    None: ``bound_m`` holds on both sides."""
+    at_tag: bool = False
+    """Whether the tags measure the ranges, and the persons' peers pass them on (:mod:`agents.sensing.tag_side`)."""
+    radios_at_once: int | None = None
+    """How many radios such a tag ranges at a time; None: all."""
+
+    @property
+    def longer_m(self) -> float:
+        """By how much more than ``bound_m`` a range in sight may be too long."""
+        return 0.0 if self.tag is None else LONGER_M[self.tag]
 
     def corrected(self, peer: str, range_m: float, bound_m: float, more_bias_m: float = 0.0) -> tuple[float, float]:
         """A peer's range and its bound without the known bias and scale. ``more_bias_m`` is that of the other end."""

@@ -45,7 +45,8 @@ class Ranged:
     walked since the measurement."""
     to: str = ""
     """The name of a standing team member, if the range is to that member. Such ranges show how wrong the radio is, and
-    their bound does not matter. If the scenario names its persons, a range to a person has that person's name here."""
+    their bound does not matter. If the scenario names its persons, a range to a person has that person's name here.
+    The driver of a person's tag names the peer whose radio it has ranged, and its anchor does not matter."""
     age_s: float = 0.0
     """Time since the measurement, if a :class:`Driver` knows it. Its peer adds the person's walk to the bound."""
 
@@ -135,6 +136,9 @@ class Driver(Protocol):
     def ranges(self) -> Sequence[Ranged]:
         """Ranges that its radio has measured since the last call."""
         return ()
+
+    def range_only(self, radios: Sequence[str]) -> None:
+        """Range the radios of these peers from now on. Only called for a person's tag, whenever the choice changes."""
 
     def link_qualities(self) -> Mapping[str, float]:
         """Name of a peer → the share of packets that its radio gets through to that peer at present, from 0 to 1.

@@ -148,6 +148,8 @@ class SimulatedFaults(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_
     outliers: float = 0.0
     """Share of ranges that read ``outlier_m`` too long."""
     outlier_m: float = 2.0
+    model: Literal["uniform", "building"] = "uniform"
+    """``building``: :mod:`agents.simulated.building_ranges` replaces the noise, the walls and the outliers."""
 
 
 class RangingModel(Ranging, frozen=True, kw_only=True, forbid_unknown_fields=True):

@@ -202,6 +202,7 @@ class Estimate(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     """The recording peer's feasible set of the person, twice a second from the first range on."""
 
     center: Point
+    """Its middle; with a worn tag, the likeliest position in it."""
     area_m2: float
     age_s: float
     """Age of the newest range in it."""

@@ -44,6 +44,7 @@ from protocol.messages import (
     OrderReply,
     RangeReply,
     ReliefReport,
+    TagRanges,
     Topology,
     VoteRequest,
     body_key,
@@ -79,6 +80,8 @@ SPEAKERS: Final = {
     "ranges": ("base station, robots", "with each range measured, and when another peer lacks some"),
     "range_digest": ("base station, robots", "once a second"),
     "range_base": ("base station, robots", "when another peer lacks ranges that no peer stores any more"),
+    "tag_ranges": ("a person", "at `ranging.rate_hz`, if the tag measures the ranges"),
+    "tag_radios": ("the leader", "twice a second, if the tag cannot range all radios at a time"),
     "estimate": ("the leader; the base station while there is no leader", "twice a second"),
     "chain": ("as for `estimate`", "twice a second, and with every change"),
     "alarm": ("as for `estimate`", "twice a second"),
@@ -222,7 +225,7 @@ def _speaker(body: MessageBody) -> str:
     match body:
         case Goal() | OperatorOrder():
             return "ada"
-        case Intent() | GoalReply() | RangeReply():
+        case Intent() | GoalReply() | RangeReply() | TagRanges():
             return "agent"
         case DeploymentOrder() | Advice() | ReliefReport() | CoverageReport():
             return "base"

@@ -115,21 +115,27 @@ class RangeCheckpoint:
     Args:
         team: has the names that ranges may go to.
         ranging: has the rate of ranges.
-        name: of the robot.
+        name: of the robot, or of the person whose tag measures.
     """
 
     def __init__(self, team: Team, ranging: Ranging, name: str) -> None:
         self._name = name
         self._speeds_m_s = {person: traits.speed_m_s for person, traits in team.persons.items()}
+        """The other end of each range that locates a person → how fast that range can lose its truth."""
         self._known = frozenset(team.voters.voters) - {name}
+        self._is_tag = name in team.persons
+        if self._is_tag:
+            self._speeds_m_s = {radio: team.persons[name].speed_m_s + team.speed_of(radio) for radio in team.radios}
         self._rate_hz = ranging.rate_hz
+        self._least_m = 0.0 if ranging.tag is None else team.traits_of(name).range_bound_m
+        """A driver knows how its radio scatters, but not what the building does to the ranges of a worn tag."""
         self._credits, self._checked_s = dict.fromkeys(self._speeds_m_s, 1.0), math.nan
 
     def check(self, answer: Any, place: Point, now_s: float) -> tuple[list[Ranged], str]:
         """The ranges of an answer, and what is wrong with the first that is none.
 
         The bound of a range to a person grows by what that person can have walked since the last call. Such a range
-        always names the person in ``to``.
+        always names the person in ``to``. A tag's range names the radio, whose own move counts too.
 
         Args:
             answer: of :meth:`agents.driver.Driver.ranges`.
@@ -152,7 +158,8 @@ class RangeCheckpoint:
                 taken.append(checked)
             elif self._credits[checked.to] >= 1.0 - 1e-9:
                 self._credits[checked.to] -= 1.0
-                bound_m = checked.bound_m + self._speeds_m_s[checked.to] * max(passed_s, checked.age_s)
+                walked_m = self._speeds_m_s[checked.to] * max(passed_s, checked.age_s)
+                bound_m = max(checked.bound_m, self._least_m) + walked_m
                 taken.append(Ranged(checked.anchor, checked.range_m, bound_m, checked.to))
         return taken[::-1], wrong
 
@@ -167,6 +174,8 @@ class RangeCheckpoint:
         if answer.to == self._name:
             return Wrong("ranges() returned a range to itself")
         to, persons = str(answer.to or AGENT), [*self._speeds_m_s]
+        if self._is_tag and to not in persons:
+            return Wrong(f"ranges() returned a range to {to[:32]!r}; name the radio in `to`: {', '.join(persons)}")
         if to == AGENT and to not in persons:
             if len(persons) > 1:
                 return Wrong(f"ranges() returned a range to no one; name the person in `to`: {', '.join(persons)}")
@@ -177,7 +186,7 @@ class RangeCheckpoint:
             return Wrong(f"ranges() returned a range of {range_m:g} m with an error bound of {bound_m:g} m")
         if not 0.0 <= age_s <= OLDEST_S:
             return Wrong(f"ranges() returned a range with an age of {age_s:g} s")
-        if not math.dist((x, y), place) <= BESIDE_M:
+        if not (self._is_tag or math.dist((x, y), place) <= BESIDE_M):
             return Wrong(f"ranges() returned a range measured at ({x:.1f}, {y:.1f}) m, far from the robot")
         return Ranged((x, y), range_m, bound_m, to, age_s)
 

@@ -283,7 +283,7 @@ class GuardedDriver:
             self._clocked.advance(now_s)
         return _Look(*(self._try(method.name) for method in fields(_Look)))
 
-    def _try(self, method: str, *arguments: float) -> Any:
+    def _try(self, method: str, *arguments: Any) -> Any:
         ask = getattr(self._driver, method, None)
         if ask is None:  # not every robot has a radio, or can say what is in its way
             return "" if method == "blocked" else ()

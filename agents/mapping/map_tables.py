@@ -179,8 +179,9 @@ class MapTables:
 
     def particle_filter(self, person: str) -> ParticleFilter:
         """The filter for a person's track. Its tables take long to build at first."""
-        speed_m_s, period_s = self._team.persons[person].speed_m_s, 1.0 / self._atlas.briefing.ranging.rate_hz
-        return ParticleFilter(self.likely_links.in_sight, self.roadmap.destinations, speed_m_s, period_s)
+        speed_m_s, ranging = self._team.persons[person].speed_m_s, self._atlas.briefing.ranging
+        links, goals = self.likely_links.in_sight, self.roadmap.destinations
+        return ParticleFilter(links, goals, speed_m_s, 1.0 / ranging.rate_hz, ranging.tag)
 
     @cached_property
     def expectation(self) -> Expectation:

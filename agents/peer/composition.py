@@ -19,6 +19,7 @@ from agents.hardware.base_radio import BaseRadio
 from agents.hardware.differential import DifferentialDriver
 from agents.hardware.guarded import GuardedDriver
 from agents.hardware.loading import build
+from agents.hardware.tag_radio import TagRadio
 from agents.mind import Mind, Part
 from agents.mission import Mission, brief
 from agents.peer.floor_files import load_floors, load_scenery
@@ -27,6 +28,7 @@ from agents.peer.voter_factory import VoterFactory, VoterParts
 from agents.policies.roadmap import Roadmap
 from agents.role import Role
 from agents.sensing.sighted_set import AgentSight
+from agents.sensing.tag_side import TagSide
 from agents.simulated.ground_truth import GroundTruth
 from agents.simulated.physics import Physics
 from agents.simulated.scenery import NO_SCENERY, Scenery
@@ -147,6 +149,8 @@ class Casting:
         if (choice := mission.drivers.get(name)) is None:
             return Mind(parts), self.truth.body(mission, name, incarnation)
         driver = partial(build, choice, name, mission.keys)
+        if side := next((part for part in parts if isinstance(part, TagSide)), None):
+            return Mind(parts), TagRadio(briefing, name, driver, lambda: side.radios)
         if entry.role == "base_station":
             return Mind(parts), BaseRadio(briefing, name, driver)
         return Mind(parts), GuardedDriver(
@@ -175,7 +179,8 @@ class Casting:
         """The person's device, and the person too if they are simulated."""
         device = Device(briefing.team, person, briefing.rates, now_s)
         if not person.simulated:
-            return [device]
+            has_driver, looks_s = person.name in self._mission.drivers, 1.0 / briefing.rates.control_hz
+            return [device, *([TagSide(briefing.team, briefing.ranging, person.name, looks_s)] if has_driver else [])]
         is_first = incarnation == 0
         return [
             device,

@@ -15,6 +15,7 @@ from agents.sensing.ranging import Ranger
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
 from agents.sensing.silent_radio import SilentRadio
+from agents.sensing.told_ranger import ToldRanger
 from agents.situation.agent_in_view import AgentInView, AnnouncedInView, RangedInView
 from agents.steering.driver_seat import WatchedPerson
 from agents.steering.hazards import HazardFinder
@@ -72,14 +73,20 @@ class PersonSenses:
         self.tracker = tracker = RangedTracker(
             team, person, ranging, name, reports, estimate, tables, briefing.planning
         )
+        if ranging.tag is not None:
+            estimate.position_in = tracker.likely_position
         self.in_view = RangedInView(ranging, lambda: tables().nominal_links, estimate)
         self.parts = [estimate, self.ranger, tracker]
 
     def _build_ranger(self, estimate: SharedEstimate) -> Ranger:
         team, ranging, name = self._briefing.team, self._briefing.ranging, self._name
-        checks = RadioChecks(
-            team, ranging, self._briefing.radio, name, lambda: self._tables().world.free, self._reports.state
-        )
+        if ranging.at_tag:
+            return ToldRanger(team.traits_of(name), self.person, ranging, name, estimate, team.speed_of(name))
+        checks = None
+        if ranging.tag is None:  # else the errors belong to the place, and tell nothing of a radio
+            checks = RadioChecks(
+                team, ranging, self._briefing.radio, name, lambda: self._tables().world.free, self._reports.state
+            )
         return Ranger(team.traits_of(name), self.person, ranging, name, estimate, checks)
 
     def sight(self) -> AgentSight:

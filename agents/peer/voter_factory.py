@@ -13,6 +13,7 @@ from agents.leading.batteries.relief_desk import ReliefDesk
 from agents.leading.ground_desk import GroundDesk
 from agents.leading.leadership import Leadership
 from agents.leading.mayday_relay import MaydayRelay
+from agents.leading.radio_choice import RadioChoice
 from agents.leading.radio_survey import RadioSurvey
 from agents.leading.request_maker import RequestMaker
 from agents.mapping.known_bodies import KnownBodies
@@ -262,10 +263,29 @@ class VoterBuilder:
             parts.append(survey)
         if name == team.base:
             parts.append(MaydayRelay(team.named_persons, self.instructions, leadership.note_mayday))
-        parts += [leadership, *self._telling(leadership, advised)]
+        parts += [leadership, *self._telling(leadership, advised), *self._choosing_radios()]
         if self.held is not None:
             parts.append(GroundDesk(team, briefing.rates, allegiance, orders, self.held, self.own_ground))
         return parts
+
+    def _choosing_radios(self) -> list[Part]:
+        """The components that tell the persons' tags which radios to range; none if a tag ranges all of them."""
+        team, ranging = self.briefing.team, self.briefing.ranging
+        if ranging.radios_at_once is None or ranging.radios_at_once >= len(team.radios):
+            return []
+        return [
+            RadioChoice(
+                team,
+                ranging,
+                person,
+                self.allegiance,
+                one.tracker,
+                self.position_of,
+                lambda: self.tables().world.likely,
+            )
+            for person, one in self.senses.items()
+            if isinstance(one.tracker, RangedTracker)
+        ]
 
     def _telling(self, leadership: Leadership, advised: Collection[str]) -> list[Part]:
         """The components that tell the operator and the persons how the mission stands."""

@@ -90,7 +90,7 @@ def read_latest(log: Iterable[TimedRange], radios: LearnedBounds, since_s: float
 def read_least(own: TimedRange, radios: LearnedBounds) -> float:
     """The least distance, metres, between the person at the time of a range and the body that measured it.
 
-    The pose error is taken out of the bound again: it moves no body.
+    The pose error is taken out of the bound again: it moves no body. With a worn tag, this holds only in sight.
     """
     stated_m = own.bound_m if isinstance(own.bound_m, tuple) else (own.bound_m, own.bound_m)
     range_m, (below_m, _) = radios.read(own.peer.rpartition(".")[0], own.range_m, stated_m, radios.stopped_by_walls)

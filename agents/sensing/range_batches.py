@@ -16,7 +16,7 @@ import math
 from copy import deepcopy
 from typing import Final
 
-from agents.sensing.sighted_set import SightedSet
+from agents.sensing.sighted_set import PersonSet
 from agents.sensing.walked_region import WalkedRegion
 from estimation.measurements.shared_ranges import SharedRanges
 
@@ -48,7 +48,7 @@ class RangeBatches:
         speed_m_s: greatest speed of the person.
     """
 
-    def __init__(self, ranges: SharedRanges[SightedSet], period_s: float, speed_m_s: float) -> None:
+    def __init__(self, ranges: SharedRanges[PersonSet], period_s: float, speed_m_s: float) -> None:
         self._ranges, self._period_s, self._speed_m_s = ranges, period_s, speed_m_s
         self.next_s = math.inf
         """When to :meth:`take` the open batch; infinite if there is none."""
@@ -103,7 +103,7 @@ class RangeBatches:
         self.time_s, self.snapshot = self._ranges.followed()
         self._where = None
 
-    def state_at(self, time_s: float) -> SightedSet:
+    def state_at(self, time_s: float) -> PersonSet:
         """A copy of the snapshot, grown by what the person can have walked until a time."""
         state = deepcopy(self.snapshot)
         if self.time_s > -math.inf:

@@ -8,12 +8,14 @@ from __future__ import annotations
 
 import math
 from collections.abc import Collection, Mapping
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Final
 
 from agents.briefing import Ranging
+from agents.sensing.one_sided_set import OneSidedSet
 from agents.sensing.radio_message import checks_of, checks_to_wire, radios_of, radios_to_wire
-from agents.sensing.sighted_set import AgentSight, SightedSet
+from agents.sensing.region_message import box_around, region_of, region_to_wire
+from agents.sensing.sighted_set import AgentSight, PersonSet, SightedSet
 from agents.sensing.sighting import SightedState, Sighting
 from estimation.exact_sets.tight_set import TightSet
 from estimation.exact_sets.tight_snapshot import TightPiece, TightSnapshot
@@ -64,25 +66,26 @@ def digest_to_wire(digest: Digest) -> RangeDigest:
     return RangeDigest(clock_s=digest.clock_s, heard=_heard_to_wire(digest.heard))
 
 
-def base_to_wire(base: LogBase[SightedSet]) -> RangeBase:
+def base_to_wire(base: LogBase[PersonSet]) -> RangeBase:
     """The message of a base; exact, unless its last range was doubted and left out: then the walk since is slack."""
     time_s, source, number = base.key
     owner, start = _parts(source)
-    held, seen = base.state.tight.snapshot(), base.state.seen
-    return RangeBase(
-        time_s=time_s,
-        owner=owner,
-        start=start,
-        number=number,
-        heard=_heard_to_wire(base.heard),
+    message = partial(
+        RangeBase, time_s=time_s, owner=owner, start=start, number=number, heard=_heard_to_wire(base.heard),
         fingerprint=base.fingerprint,
+    )  # fmt: skip
+    if isinstance(state := base.state, OneSidedSet):
+        region, (origin, box) = region_to_wire(state.held), box_around(state.region)
+        return message(origin=origin, pieces=(box,), rings=(), rejections=0, slack_m=state.walked_m, region=region)
+    held, seen = state.tight.snapshot(), state.seen
+    return message(
         origin=held.origin,
         pieces=tuple(ConvexPiece(corners=piece.corners, checked_m=piece.checked_m) for piece in held.pieces),
         rings=tuple(Ring(center=(x, y), inner_m=inner, outer_m=outer) for x, y, inner, outer in held.annuli),
         rejections=held.rejections,
         anchor=None if seen is None else seen.anchor,
-        slack_m=0.0 if seen is None else seen.slack_m + base.state.value.walked_m,
-        known=radios_to_wire(base.state.radios),
+        slack_m=0.0 if seen is None else seen.slack_m + state.value.walked_m,
+        known=radios_to_wire(state.radios),
     )
 
 
@@ -127,7 +130,7 @@ class Vetting:
             return None
         return Digest(peer, said.clock_s, self._heard(said.heard, now_s), source_of(peer, start))
 
-    def base(self, said: RangeBase, now_s: float) -> LogBase[SightedSet] | None:
+    def base(self, said: RangeBase, now_s: float) -> LogBase[PersonSet] | None:
         """The base in a message; None if it is invalid."""
         reach_m = 2.0 * self._across_m
         corners = [(x + said.origin[0], y + said.origin[1]) for piece in said.pieces for x, y in piece.corners]
@@ -143,11 +146,19 @@ class Vetting:
         if not fits:
             return None
         key: RangeKey = (said.time_s, source_of(said.owner, said.start), said.number)
-        known = self._sight.recall(said) or self._read(said)
-        if known is None:
-            return None
-        state = SightedSet(self._sight, *known)
-        return LogBase(key, state, self._heard(said.heard, said.time_s), said.fingerprint)
+        state = self._state(said)
+        return None if state is None else LogBase(key, state, self._heard(said.heard, said.time_s), said.fingerprint)
+
+    def _state(self, said: RangeBase) -> PersonSet | None:
+        """The set of a base; None if it is no set."""
+        sight = self._sight
+        if sight.tag is None:
+            known = sight.recall(said) or self._read(said)
+            return None if known is None else SightedSet(sight, *known)
+        if said.region is None:
+            return OneSidedSet(sight)
+        held = region_of(said.region, sight.room)
+        return None if held is None or said.slack_m > self._across_m else OneSidedSet(sight, held, said.slack_m)
 
     def _read(self, said: RangeBase) -> SightedState | None:
         """The state of a base; None if it is no set."""

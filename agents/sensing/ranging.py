@@ -81,8 +81,8 @@ class Ranger:
         self._estimate = estimate
         period_s = 1.0 / ranging.rate_hz
         self._asking = Rhythm(period_s, -AHEAD * period_s)
-        self._reading: tuple[float | None] | None = None
-        """The range that the built-in radio has just read without the bus, if it has tried."""
+        self._reading: tuple[float | None, float] | None = None
+        """The range that the built-in radio has just read without the bus, if it has tried, and its age."""
         self._is_answered = person.simulated and robot.ranges
         """Whether this peer has the built-in radio, and a person's process plays that radio."""
         self._asked = 0
@@ -108,7 +108,8 @@ class Ranger:
                 if reading is None:
                     return (self._ask(position, now_s),)
                 if reading[0] is not None:
-                    return self._share(position, reading[0], self._robot.range_bound_m, self._simulated, now_s, 0.0)
+                    bound_m = self._robot.range_bound_m + self._person.speed_m_s * reading[1]
+                    return self._share(position, reading[0], bound_m, self._simulated, now_s, 0.0)
             case Heard(address, envelope) if isinstance(envelope.body, RangeReply):
                 if address.speaker == self._person.name and envelope.body.asker == self._name:
                     return self._take(envelope.body, now_s)
@@ -119,9 +120,9 @@ class Ranger:
         is_due = now_s >= self.next_s - EARLY_S
         return self._checks.next_member() if self._checks is not None and is_due else None
 
-    def take_reading(self, range_m: float | None) -> None:
+    def take_reading(self, range_m: float | None, age_s: float = 0.0) -> None:
         """Take the built-in radio's range to the person, metres, in place of the next question; None: silence."""
-        self._reading = (range_m,)
+        self._reading = range_m, age_s
 
     def take_check(self, other: str, anchor: Point, range_m: float | None) -> None:
         """Take the built-in radio's range from ``anchor`` to a team member, metres; None: there was no answer."""

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import math
 
-from agents.sensing.sighted_set import AgentSight, SightedSet
+from agents.sensing.sighted_set import AgentSight
 from protocol.messages import Point
 
 
 def rehearse(sight: AgentSight, places: list[Point], target: Point) -> None:
     """Run every step of the estimation once, with ranges from some places, so that its code is loaded."""
-    held = SightedSet(sight)
+    held = sight.begin()
     for place in places * 3:
         held.measure(place, math.dist(place, target), 0.2)
         held.predict(0.05)

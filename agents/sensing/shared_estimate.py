@@ -36,7 +36,7 @@ from agents.sensing.range_message import (
     source_of,
 )
 from agents.sensing.range_turns import RangeTurns
-from agents.sensing.sighted_set import AgentSight, SightedSet
+from agents.sensing.sighted_set import AgentSight, PersonSet, SightedSet
 from agents.sensing.target_set import TargetSet
 from agents.sensing.walked_region import WalkedRegion
 from estimation.measurements.learned_bounds import Check, LearnedBounds
@@ -117,10 +117,10 @@ class SharedEstimate:
         self._present_sight, self._ranging = sight, ranging
         self._sights, self._vetting = [first], Vetting(voters, ranging, first)
         """The walls that ranges are read with, each from its time on."""
-        self._ranges: SharedRanges[SightedSet] = SharedRanges(
+        self._ranges: SharedRanges[PersonSet] = SharedRanges(
             name,
             voters,
-            lambda: SightedSet(first),
+            first.begin,
             speed_m_s=person.speed_m_s,
             clock_bound_s=ranging.clock_bound_s,
             horizon_s=HORIZON_S,
@@ -142,6 +142,8 @@ class SharedEstimate:
         """The set as it was last recorded; readers that need no newer one save the work."""
         self.is_wanted: Callable[[float], bool] = lambda _: True
         """Says whether the set is recorded at a time. That of a person who has left would only grow."""
+        self.position_in: Callable[[TargetSet], Point] = lambda target: target.center
+        """Returns the position that is reported with the present set. A tracker may know a likelier one."""
         self._own: deque[TimedRange] = deque(maxlen=REPEATED)
         self._ages_s: deque[float] = deque(maxlen=2)
         self._newest_s = -math.inf
@@ -249,7 +251,7 @@ class SharedEstimate:
         """What the ranges in the snapshot tell of the radios."""
         return self._batches.snapshot.radios
 
-    def state_at(self, now_s: float) -> SightedSet:
+    def state_at(self, now_s: float) -> PersonSet:
         """The snapshot (:mod:`agents.sensing.range_batches`), grown until now."""
         return self._batches.state_at(now_s)
 
@@ -322,11 +324,11 @@ class SharedEstimate:
         return self._radioless if self._is_simulated else self._voters - self._batches.ranged_s.keys()
 
     @property
-    def ranges(self) -> SharedRanges[SightedSet]:
+    def ranges(self) -> SharedRanges[PersonSet]:
         """The log of ranges; read only."""
         return self._ranges
 
-    def _take(self, state: SightedSet, record: TimedRange, bound_m: float | tuple[float, float]) -> None:
+    def _take(self, state: PersonSet, record: TimedRange, bound_m: float | tuple[float, float]) -> None:
         for sight in self._sights[1:]:
             if record.time_s >= sight.since_s:
                 state.doubt_walls(sight)
@@ -355,7 +357,7 @@ class SharedEstimate:
         ranges = self._ranges
         compared_s = float(math.floor(now_s - SETTLED_S))
         return Estimate(
-            center=target.center,
+            center=self.position_in(target),
             area_m2=target.area_m2,
             age_s=now_s - target.newest_s,
             rings=target.rings,
@@ -418,7 +420,8 @@ class SharedEstimate:
         owed = self._debts.pay(now_s, MOST_RANGES)
         if BASE in owed and (base := self._ranges.base()) is not None:
             said_base = structs.replace(base_to_wire(base), agent=self.agent)
-            self._sights[-1].remember(said_base, base.state.value)
+            if isinstance(base.state, SightedSet):
+                self._sights[-1].remember(said_base, base.state.value)
             yield Publish(said_base)
         if owed:
             held = {(record.peer, record.number): record for record in self._ranges.log}

@@ -15,13 +15,14 @@ from __future__ import annotations
 import math
 from copy import deepcopy
 from functools import lru_cache, partial
-from typing import Final
+from typing import Final, TypeAlias
 
 import numpy as np
 import shapely
 from numpy.typing import ArrayLike
 
 from agents.briefing import Ranging
+from agents.sensing.one_sided_set import OneSidedSet, OneSidedSteps
 from agents.sensing.sighting import AgentMoved, Seen, SightedState, Sighting
 from agents.sensing.target_set import TargetSet, describe
 from agents.sensing.walkable_ground import WalkableGround, outlines, widened
@@ -108,7 +109,7 @@ class AgentSight:
         """The set before the first range."""
         self.stated = LearnedBounds(
             ranging.bound_m, speed_m_s, ranging.outliers, pose_error_m, told_of_walls=ranging.through_walls,
-            silences=ENOUGH if ranging.needs_sight else 0,
+            silences=ENOUGH if ranging.needs_sight else 0, longer_m=ranging.longer_m,
         )  # fmt: skip
         """What is known of the radios before the first range."""
         self.taken = lru_cache(maxsize=KEPT_STEPS)(self._taken)
@@ -128,6 +129,13 @@ class AgentSight:
         self.sketch = lru_cache(maxsize=KEPT_WALKS)(self._sketch)
         """Sighting and length, or a tight set → samples and outlines for planning and pictures."""
         self._sent: dict[RangeBase, SightedState] = {}
+        self.tag = ranging.tag
+        self.one_sided = OneSidedSteps(room, self._certain, margin_m, self.stated)
+        """The steps of the set if the person wears a :attr:`tag`."""
+
+    def begin(self) -> PersonSet:
+        """The set before the first range."""
+        return SightedSet(self) if self.tag is None else OneSidedSet(self)
 
     def remember(self, base: RangeBase, value: SightedState) -> None:
         """Remember what a base says that a peer of this process has sent."""
@@ -413,3 +421,7 @@ class SightedSet:
     @property
     def _walk(self) -> tuple[Sighting, float] | None:
         return None if self.seen is None or self._walked_m > LONG_WALK_M else (self.seen, self._walked_m)
+
+
+PersonSet: TypeAlias = SightedSet | OneSidedSet
+"""The feasible set of one peer, for errors on both sides or on one."""

@@ -3,7 +3,8 @@
 Both are silent. But the team knows where the person can have walked since the last answer, and what the peers see that
 ranged the person until then. If hardly any of that ground is hidden from all of them, they should have been answered:
 the radio has failed, and the person may still stand in front of a robot that hears nothing. A radio that is heard
-through walls has failed wherever it falls silent, unless its reach ends somewhere.
+through walls has failed wherever it falls silent, unless its reach ends somewhere. A worn tag fades with walls and
+distance, so it has failed only if it was near to a radio when it fell silent.
 
 A robot without a leader may be cut off because its own radio sends nothing. So its silence proves nothing either while
 others range the person: it goes by their ranges.
@@ -32,6 +33,8 @@ HIDDEN_M2: Final = 0.01
 """A hidden area of this size explains the silence, m². A person who walks round a corner is in the first part of their
 region to be hidden, however much of the rest is in sight."""
 
+NEAR_M: Final = 4.0
+"""Over this distance, a worn tag loses hardly any answers in sight, and few through a wall."""
 
 HiddenGround: TypeAlias = Callable[[Point, Tile], shapely.Geometry]
 """A position and a tile → where in that tile the person may be hidden from the position."""
@@ -63,7 +66,7 @@ class SilentRadio:
         self._is_led = is_led
         self._name, self._estimate, self._place_of = name, estimate, place_of
         self._reach_m = radio.planned_reach_m
-        self._unseen_s = 2.0 / ranging.rate_hz
+        self._unseen_s, self._has_tag = 2.0 / ranging.rate_hz, ranging.tag is not None
         self._hidden, self._failed = hidden, False
         self._judged: tuple[float, HiddenGround] | None = None
         """The time of the last range, and the map, of the last verdict."""
@@ -88,6 +91,8 @@ class SilentRadio:
         return self._failed
 
     def _judge(self, position: Point, newest_s: float, now_s: float) -> bool:
+        if self._has_tag:
+            return any(one.range_m < NEAR_M for one in self._estimate.latest(newest_s, self._unseen_s).ranges)
         state = self._estimate.state_at(now_s)
         if state.region is None:
             return False

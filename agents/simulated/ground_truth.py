@@ -16,6 +16,7 @@ from agents.hardware.simulator_body import SimulatorBody
 from agents.mind import Part
 from agents.mission import Mission, PersonTraits, Replay, brief
 from agents.sensing.ranging import Ranger
+from agents.sensing.tag_side import TagSide
 from agents.simulated.bystanders import Bystander, bystanders_of
 from agents.simulated.changing_floor import ChangingFloor
 from agents.simulated.detours import Detours, ReachableGoals
@@ -30,6 +31,7 @@ from agents.simulated.physics import Physics
 from agents.simulated.scenery import BYSTANDER_RADIUS_M, NO_SCENERY, Scenery
 from agents.simulated.signal_strengths import SignalStrengths
 from agents.simulated.stage import Stage
+from agents.simulated.tag_readings import TagReadings
 from agents.simulated.teammate_answers import TeammateAnswers
 from agents.simulated.teammate_ranges import TeammateRanges
 from agents.simulated.thing_bumper import ThingBumper
@@ -186,10 +188,17 @@ class GroundTruth:
         else:
             walking = self._walker(briefing, name, person, now_s, heeding)
         talker: list[Part] = [Remarks(person.says, 0.0 if is_first else now_s)] if person.says else []
-        radio: list[Part] = [] if person.announces else [self.transponder(mission, name)]
+        radio: list[Part] = [] if person.announces else [self._tag(mission, name)]
         team = briefing.team
         others = partial(self._places_of, team, [other for other in (*team.robots, *team.persons) if other != name])
         return [Visit(team, briefing.rates, name, walking, radio, others), *talker]
+
+    def _tag(self, mission: Mission, name: str) -> Part:
+        """The component that plays a person's tag: it answers the radios, or ranges them itself."""
+        briefing, radio = brief(mission), self.transponder(mission, name)
+        if not mission.ranging.at_tag:
+            return radio
+        return TagReadings(briefing, TagSide(briefing.team, briefing.ranging, name, None), radio, self._stage.place_of)
 
     def _walker(
         self, briefing: Briefing, name: str, person: PersonTraits, now_s: float, heeding: Heeding | None
@@ -237,7 +246,11 @@ class GroundTruth:
     def radio(self, mission: Mission, name: str, person: Person, ranger: Ranger) -> list[Part]:
         """The components that play a voter's ranges to a person. They have to come just before the ranger."""
         answering = self.transponder(mission, person.name, asker=name)
+        is_building = mission.ranging.simulated.model == "building"
         return [
             TeammateRanges(ranger, self.transponder(mission, person.name, name), name),
-            PersonRanges(ranger, answering, name, person.name, lambda at: is_there(person, at, self._stage.now_s())),
-        ]
+            PersonRanges(
+                ranger, answering, name, person.name, lambda at: is_there(person, at, self._stage.now_s()),
+                lambda: self._stage.place_of(person.name) if is_building else None, 1.0 / mission.control_hz,
+            ),
+        ]  # fmt: skip

@@ -1,4 +1,4 @@
-"""The built-in radio's ranges to the person in virtual time, read off the true world instead of asked over the bus."""
+"""The built-in radio's ranges to the person, read off the true world instead of asked over the bus."""
 
 from __future__ import annotations
 
@@ -22,6 +22,9 @@ class PersonRanges:
         name: of this peer.
         person: whom it ranges.
         is_there: says whether the person, at a position, is at the building.
+        last_place: returns where the person truly was a moment ago; None if that is not known. A live run reads the
+            range from there, so that it does not depend on the radio that carries messages.
+        age_s: how long ago that may be.
     """
 
     hears = frozenset[str]()
@@ -34,15 +37,27 @@ class PersonRanges:
         name: str,
         person: str = AGENT,
         is_there: Callable[[Point], bool] = lambda _: True,
+        last_place: Callable[[], Point | None] = lambda: None,
+        age_s: float = 0.0,
     ) -> None:
         self.person, self._is_there = person, is_there
         self._ranger, self._radio, self._name = ranger, radio, name
-        self.locate: Callable[[], tuple[Point, Point] | None] = lambda: None
+        self._last_place, self._age_s = last_place, age_s
+        self.locate: Callable[[], tuple[Point, Point] | None] | None = None
         """Returns where this peer and the person truly are, metres, map frame; None if the ranger has to ask over the
         bus. A simulation of both sets it."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Hand the ranger a reading, or the lack of one."""
-        if now_s >= self._ranger.next_s - EARLY_S and isinstance(event, Woken) and (ends := self.locate()) is not None:
-            self._ranger.take_reading(self._radio.read_m(self._name, *ends) if self._is_there(ends[1]) else None)
+        if now_s < self._ranger.next_s - EARLY_S or not isinstance(event, Woken):
+            return ()
+        if self.locate is not None:
+            if (ends := self.locate()) is not None:
+                self._read(*ends, 0.0)
+        elif (position := self._last_place()) is not None:
+            self._read(event.position, position, self._age_s)
         return ()
+
+    def _read(self, anchor: Point, position: Point, age_s: float) -> None:
+        range_m = self._radio.read_m(self._name, anchor, position) if self._is_there(position) else None
+        self._ranger.take_reading(range_m, age_s)

@@ -9,7 +9,9 @@ from random import Random
 
 from agents.mission import Mission
 from agents.role import Effect, Event, Heard, Publish, Woken
+from agents.simulated.building_ranges import BuildingRanges
 from planning.environment import Environment
+from planning.environment.walls_crossed import walls_crossed
 from planning.radio.reach import nominal_reach_m
 from protocol.messages import Point, RangeReply, RangeRequest
 
@@ -39,7 +41,8 @@ class Transponder:
         person: str = "",
     ) -> None:
         self._ranging = mission.ranging
-        self._sees: Callable[[Point, Point], bool] = sees or (environment.unwalled or environment).line_of_sight
+        self._floor = environment.unwalled or environment
+        self._sees: Callable[[Point, Point], bool] = sees or self._floor.line_of_sight
         self._reach_m = nominal_reach_m(mission.radio)
         self._person = person = person or mission.tracked_agent.name
         seed = f"{mission.seed}/{person}" if person in mission.crew else mission.seed
@@ -47,6 +50,9 @@ class Transponder:
         self._errors_m = cache(mission.ranging_errors_m)
         """Asker → the bound and the noise of its radio."""
         self._own_bias_m = 0.0 if owner else mission.ranging.simulated.bias_m.get(person, 0.0)
+        self._building: BuildingRanges | None = None
+        if mission.ranging.simulated.model == "building":
+            self._building = BuildingRanges(mission.seed, None if owner else mission.ranging.tag, self._noise)
         self._waiting: dict[str, RangeRequest] = {}
         """The last question of each peer, until the next wake-up tells where the body is."""
 
@@ -61,35 +67,48 @@ class Transponder:
             case Woken(position):
                 waiting, self._waiting = self._waiting, {}
                 for asker, request in waiting.items():
-                    if self.answers(request.position, position):
-                        yield Publish(self._reply(asker, request, position))
+                    if (range_m := self.read_m(asker, request.position, position)) is not None:
+                        yield Publish(self._reply(asker, request, range_m))
             case Heard(address, envelope) if isinstance(envelope.body, RangeRequest) and not address.operator:
                 if envelope.body.agent == self._person:
                     self._waiting[address.speaker] = envelope.body
 
     def read_m(self, asker: str, anchor: Point, position: Point) -> float | None:
         """What the radio of an asker at ``anchor`` reads of one at ``position``, metres; None: it gets no answer."""
-        if not self.answers(anchor, position):
+        if self._building is not None:
+            self._building.follow(position)
+        if (error_m := self._error_m(asker, anchor, position)) is None:
             return None
-        return self._measure_m(asker, anchor, position)
+        return max(0.0, self._ranging.simulated.scale.get(asker, 1.0) * math.dist(anchor, position) + error_m)
 
     def answers(self, anchor: Point, position: Point) -> bool:
         """Whether a radio at ``anchor`` gets an answer from one at ``position``."""
         if math.dist(anchor, position) > self._reach_m:
             return False
+        if self._building is not None:
+            return self._building.error_m(anchor, position, self._walls(anchor, position)) is not None
         return self._ranging.simulated.through_walls or self._sees(anchor, position)
 
-    def _reply(self, asker: str, request: RangeRequest, position: Point) -> RangeReply:
-        range_m = self._measure_m(asker, request.position, position)
+    def _reply(self, asker: str, request: RangeRequest, range_m: float) -> RangeReply:
         bound_m = self._errors_m(asker)[0]
         return RangeReply(asker=asker, correlation=request.correlation, range_m=range_m, bound_m=bound_m)
 
-    def _measure_m(self, asker: str, anchor: Point, position: Point) -> float:
+    def _walls(self, anchor: Point, position: Point) -> int:
+        """The number of walls between two positions. Things that hide one from the other count as one."""
+        return 0 if self._sees(anchor, position) else max(int(walls_crossed(self._floor, anchor, position)[0]), 1)
+
+    def _error_m(self, asker: str, anchor: Point, position: Point) -> float | None:
+        """By how much a range is too long, besides its scale; None: there is no answer."""
         faults = self._ranging.simulated
-        error_m = self._errors_m(asker)[1] * (2.0 * self._noise.random() - 1.0)
-        error_m += faults.bias_m.get(asker, 0.0) + self._own_bias_m
+        bias_m = faults.bias_m.get(asker, 0.0) + self._own_bias_m
+        if self._building is not None and math.dist(anchor, position) <= self._reach_m:
+            drawn_m = self._building.error_m(anchor, position, self._walls(anchor, position))
+            return None if drawn_m is None else drawn_m + bias_m
+        if not self.answers(anchor, position):
+            return None
+        error_m = self._errors_m(asker)[1] * (2.0 * self._noise.random() - 1.0) + bias_m
         if faults.wall_m and not self._sees(anchor, position):
             error_m += faults.wall_m
         if faults.outliers and self._noise.random() < faults.outliers:
             error_m += faults.outlier_m
-        return max(0.0, faults.scale.get(asker, 1.0) * math.dist(anchor, position) + error_m)
+        return error_m

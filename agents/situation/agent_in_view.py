@@ -102,7 +102,8 @@ class RangedInView:
 
     def __init__(self, ranging: Ranging, links: Callable[[], LinkModel], estimate: SharedEstimate) -> None:
         self._links, self._estimate = links, estimate
-        self._silent_s = 2.5 / ranging.rate_hz
+        self._silent_s = 2.5 / ranging.rate_hz if ranging.tag is None else math.inf
+        """A worn tag may be silent in plain sight, and where the radio for messages still carries."""
 
     @property
     def heard_s(self) -> float:
@@ -114,7 +115,8 @@ class RangedInView:
         target = self._estimate.target(now_s)
         if target is None:
             return None
-        return AgentRegion(target.center, max(0.0, now_s - target.newest_s), target.area_m2, target.rings)
+        position = self._estimate.position_in(target)
+        return AgentRegion(position, max(0.0, now_s - target.newest_s), target.area_m2, target.rings)
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:
         """By the peer's latest ranges, if walls stop its radio; otherwise by links to the whole region."""

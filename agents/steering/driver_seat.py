@@ -93,8 +93,9 @@ class DriverSeat:
             persons,
         )
         self._body_with = partial(SteeredBody.of, own, team.door_radii, rates)
-        self._seed = [briefing.seed, team.voters.voters.index(name)]
-        self._pilot, self._wheels = Pilot(self._body_with(None), self._seed), Woken((0.0, 0.0)).wheels
+        seed, flanks = [briefing.seed, team.voters.voters.index(name)], briefing.ranging.tag is not None and own.ranges
+        self._pilot_of = partial(Pilot, seed=seed, flanks=flanks)
+        self._pilot, self._wheels = self._pilot_of(self._body_with(None)), Woken((0.0, 0.0)).wheels
         bodies = {one: SteeredBody.of(its, team.door_radii, rates, BUILT_IN_LIMITS) for one, its in team.robots.items()}
         self.teammates = Teammates(name, {one: body.wall_m for one, body in bodies.items() if one != name})
         self.scans = ScanView(needs_scans=needs_scans)
@@ -117,7 +118,7 @@ class DriverSeat:
             may_retreat: False if an operator has told the robot to hold.
         """
         if woken.wheels != self._wheels:
-            self._pilot, self._wheels = Pilot(self._body_with(woken.wheels), self._seed), woken.wheels
+            self._pilot, self._wheels = self._pilot_of(self._body_with(woken.wheels)), woken.wheels
         body, (dx, dy) = self._pilot.body, self.scans.shift
         position = woken.position[0] + dx, woken.position[1] + dy
         task = None if woken.lost else next((one for one in tasks if one.robot == self._name), None)

@@ -14,6 +14,11 @@ cannot trust its radio's silence       to walk at it from anywhere in the set, a
 has not heard them announce for long   to be anywhere; it may creep, but not into where they last stood
 =====================================  ===========================================================================
 
+A worn tag answers through walls, and may be silent in sight. So the robot minds both parts of its set at once. In
+sight, the person is no nearer than its own ranges allow, less the most that the tag reads too long there. Out of sight,
+the person comes round the corners, past which the robot may creep. It creeps into the part in sight only if it hears
+nothing, and the person is lost.
+
 Creeping is no guarantee. Without it, no robot could follow round a corner, or search.
 """
 
@@ -42,6 +47,9 @@ PITCH_M: Final = 0.1
 
 LOST_M: Final = 2.5
 """A person whose set is wider than this is lost to a robot that does not see them."""
+
+TAG_LOST_M: Final = 8.0
+"""The same for a person with a worn tag, whose set is wider."""
 
 MISSED: Final = 1.3
 """A question was in vain if the last answer is older than so many ranging periods."""
@@ -90,7 +98,9 @@ class HazardFinder:
         self._source, self._radio, self._has_radio = source, radio, robot.ranges
         self._touch_m, self._pose_error_m = robot.radius_m + person.radius_m, robot.pose_error_m
         self._speed_m_s, self._period_s = person.speed_m_s, 1.0 / ranging.rate_hz
-        self._has_shadows = has_shadows
+        self._has_shadows, self._has_tag = has_shadows, ranging.tag is not None
+        self._is_asked = ranging.radios_at_once is None
+        """Whether the tag ranges this robot whenever it ranges others."""
         self._outlined: tuple[WalkedRegion, Floats] | None = None
         self._ranged_s = self._left_s = -math.inf
         """The time of this robot's last range, and the same if the person was walking away then."""
@@ -113,7 +123,15 @@ class HazardFinder:
             return None
         if isinstance(source, AnnouncedPlace):
             return self._announced(source, position, floor, reach_m, now_s)
-        if (ranged := self._ranged(source, region, time_s, position, now_s)) is not None:
+        if self._has_tag:
+            outline = self._outline(region)
+            seen = np.asarray(floor.possible.line_of_sight(np.array(position), outline))
+            corners = find_blind_corners(*position, reach_m, floor.corners, floor.possible.triangles)
+            in_sight = self._ranged(source, region, outline[seen], time_s, position, now_s)
+            if in_sight is None:
+                in_sight = self._unranged(source, region, outline[seen], now_s - time_s, position, now_s, is_silent)
+            return np.vstack([in_sight, self._hidden(corners, outline[~seen], now_s - time_s, body, now_s)])
+        if (ranged := self._ranged(source, region, self._outline(region), time_s, position, now_s)) is not None:
             return ranged
         if is_silent and (now_s < self._left_s + LEFT_S or self._is_lost(source, region, now_s)):
             corners = find_blind_corners(*position, reach_m, floor.corners, floor.possible.triangles)
@@ -148,7 +166,8 @@ class HazardFinder:
         return known is None or self._source.is_out_of_sight(now_s)
 
     def _is_lost(self, estimate: SharedEstimate, region: WalkedRegion, now_s: float) -> bool:
-        return estimate.is_out_of_sight(now_s) or float(np.ptp(self._outline(region), axis=0).max()) > LOST_M
+        widest_m = TAG_LOST_M if self._has_tag else LOST_M
+        return estimate.is_out_of_sight(now_s) or float(np.ptp(self._outline(region), axis=0).max()) > widest_m
 
     def _outline(self, region: WalkedRegion) -> Floats:
         if self._outlined is None or self._outlined[0] is not region:
@@ -157,14 +176,15 @@ class HazardFinder:
         return self._outlined[1]
 
     def _ranged(
-        self, estimate: SharedEstimate, region: WalkedRegion, time_s: float, position: Point, now_s: float
-    ) -> Floats | None:
-        """The hazards at the time of this robot's last range; None unless that is fresh."""
+        self, estimate: SharedEstimate, region: WalkedRegion, outline: Floats, time_s: float, position: Point,
+        now_s: float,
+    ) -> Floats | None:  # fmt: skip
+        """The hazards of points (n, 2) in sight at the time of this robot's last range; None unless that is fresh."""
         own = estimate.own_ranges
         if not own or now_s > own[-1].time_s + MISSED * self._period_s:
             return None
         last, receding = own[-1], estimate.receding(position, now_s)
-        arms = self._outline(region) - last.anchor
+        arms = outline - last.anchor
         lengths_m = np.maximum(np.hypot(*arms.T), 1e-6)
         least_m = lengths_m - self._pose_error_m - self._speed_m_s * abs(last.time_s - time_s)
         if shapely.contains_xy(region.shape, *last.anchor):  # then its outline is the far side of the set
@@ -179,6 +199,25 @@ class HazardFinder:
         places = last.anchor + arms * (np.maximum(least_m, PITCH_M) / lengths_m)[:, None]
         # An error of the pose has moved both the anchor and the robot, so it does not count.
         return self._rows(places, self._pose_error_m, now_s - last.time_s, away_m_s, self._speed_m_s, 0.0)
+
+    def _unranged(
+        self, estimate: SharedEstimate, region: WalkedRegion, seen: Floats, age_s: float, position: Point,
+        now_s: float, is_silent: bool,
+    ) -> Floats:  # fmt: skip
+        """The hazards of points (n, 2) in sight, where a tag may be although this robot has no fresh range."""
+        is_lost = self._is_lost(estimate, region, now_s) if self._is_asked else estimate.is_out_of_sight(now_s)
+        creeps = is_silent and not estimate.sees(now_s) and is_lost
+        places = position + _AROUND if shapely.contains_xy(region.shape, *position) else seen
+        return self._rows(places, 0.0, age_s, -self._speed_m_s, self._speed_m_s, creeps * CREEP_M / self._period_s)
+
+    def _hidden(self, corners: Floats, hidden: Floats, age_s: float, body: SteeredBody, now_s: float) -> Floats:
+        """The hazards of a tag that may be at some points (n, 2) behind some corners (c, 2)."""
+        if not len(hidden):
+            return np.empty((0, 7))
+        behind_m = np.linalg.norm(corners[:, None] - hidden, axis=2).min(axis=1)
+        if now_s < self._left_s + LEFT_S:
+            return self._rows(corners, behind_m, 0.0, 0.0, 0.0, CREEP_M / self._period_s)
+        return self._creeping(corners, behind_m - self._speed_m_s * age_s, body, now_s)
 
     def _announced(
         self, source: AnnouncedPlace, position: Point, floor: SteeredFloor, reach_m: float, now_s: float

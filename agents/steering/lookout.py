@@ -50,7 +50,7 @@ class PersonLookout:
         self, robot: RobotTraits, person: Person, ranging: Ranging, tracker: AnnouncedTracker | RangedTracker
     ) -> None:
         self._person, self._tracker, self._period_s = person, tracker, 1.0 / ranging.rate_hz
-        self._bound_m = robot.range_bound_m
+        self._bound_m = robot.range_bound_m + ranging.longer_m
         self._track: ParticleTrack | None = None
         self._paths: Floats | None = None
         """(p, t, 2) at :data:`TIMES_S` after that track, the likeliest first."""

@@ -17,6 +17,7 @@ from agents.role import Drive
 from agents.steering.body import CRAWL_M_S, SteeredBody
 from agents.steering.commander import Commander
 from agents.steering.course import Course, CourseKeeper
+from agents.steering.flank import find_flank
 from agents.steering.snapshot import NO_CAPSULES, Snapshot
 from agents.steering.terms import PROGRESS_MOMENTS, Rollouts, add_up, price
 from planning.arrays import Floats
@@ -111,10 +112,11 @@ class Pilot:
     Args:
         body: of the robot.
         seed: decides on the random rollouts.
+        flanks: whether it follows beside the person's path as their second escort (:mod:`agents.steering.flank`).
     """
 
-    def __init__(self, body: SteeredBody, seed: list[int]) -> None:
-        self.body = body
+    def __init__(self, body: SteeredBody, seed: list[int], *, flanks: bool = False) -> None:
+        self.body, self._flanks = body, flanks
         self._chance, self._commander, self._courses = np.random.default_rng(seed), Commander(body), CourseKeeper(body)
         self._kept = np.zeros((2, 5))
         """The aims of the last wish, and of the last rollout that was driven."""
@@ -174,6 +176,9 @@ class Pilot:
             self._followed = (float(path[0, 0]), float(path[0, 1])), snapshot.time_s
         if snapshot.time_s > self._followed[1] + STAYS_S:
             return self._followed[0], np.full(len(PROGRESS_MOMENTS), gap_m + THERE_M)
+        if self._flanks and task.behind == 1 and task.escorts in snapshot.forecasts:
+            flank = find_flank(path, snapshot.position, snapshot.floor.routes.environment)
+            path, gap_m = (path, gap_m) if flank is None else (flank, ESCORT_M)
         x, y = path[AIM_MOMENT].tolist()
         ahead_m = np.sign(PROGRESS_MOMENTS - AIM_MOMENT) * np.hypot(*(path[PROGRESS_MOMENTS] - (x, y)).T)
         return (x, y), np.maximum(gap_m - ahead_m, 0.0)

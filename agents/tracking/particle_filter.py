@@ -4,6 +4,9 @@ The feasible set holds all that is possible. Where anchors stand in line, as the
 mirror image, and its middle jumps. People keep their heading, and their radio answers the peers that see them. Most are
 on a shortest path to somewhere, so they turn sharply round a door post. That tells the likely positions from the
 possible ones, and goes on for some seconds when nobody ranges the person.
+
+A worn tag answers through walls, and then reads long. Each particle then learns the bias of each radio
+(:mod:`agents.tracking.range_bias`), and silence counts for nothing.
 """
 
 from __future__ import annotations
@@ -14,9 +17,11 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
+from agents.briefing import Tag
 from agents.sensing.latest_ranges import LatestRanges
 from agents.sensing.target_set import TargetSet
-from agents.tracking.track import ParticleTrack
+from agents.tracking.range_bias import fit_range
+from agents.tracking.track import ParticleTrack, RadioBias
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
@@ -108,10 +113,18 @@ class ParticleFilter:
         goals: the person's shortest paths to places that are spread evenly over the floor.
         speed_m_s: the person's greatest speed.
         period_s: time between two ranges of one peer.
+        tag: where the person wears it; None: ranges err evenly.
     """
 
-    def __init__(self, links: Environment | LinkModel, goals: GeodesicTable, speed_m_s: float, period_s: float) -> None:
-        self._links = LinkModel.of(links)
+    def __init__(
+        self,
+        links: Environment | LinkModel,
+        goals: GeodesicTable,
+        speed_m_s: float,
+        period_s: float,
+        tag: Tag | None = None,
+    ) -> None:
+        self._links, self._tag = LinkModel.of(links), tag
         self._environment, self._goals, self._speed_m_s, self._period_s = self._links.sight, goals, speed_m_s, period_s
 
     def follow(
@@ -139,10 +152,15 @@ class ParticleFilter:
         off_m = np.hypot(*(fresh.places - before.places.mean(axis=0)).T)
         fit = np.log(np.concatenate([weights, FRESH_WEIGHT / (1.0 + (off_m / FRESH_M) ** 4)]))
         moved = _Tracks(tracks, before.time_s, times_s[-1])
-        fit += self._fit_ranges(moved, heard) + self._fit_silence(moved, heard, silent)
+        biases = {peer: one.with_fresh(FRESH) for peer, one in before.biases.items()}
+        if self._tag is None:
+            fit += self._fit_ranges(moved, heard) + self._fit_silence(moved, heard, silent)
+        else:
+            fit += self._fit_biased(self._tag, moved, velocities, heard, biases)
         total = np.cumsum(np.exp(fit - fit.max()))
         kept = np.searchsorted(total, (np.arange(PARTICLES) + 0.5) * total[-1] / PARTICLES)
-        return ParticleTrack(now_s, tracks[kept, -1], velocities[kept])
+        biases = {peer: one.of_rows(kept) for peer, one in biases.items() if one.time_s > now_s - STALE_S}
+        return ParticleTrack(now_s, tracks[kept, -1], velocities[kept], biases=biases)
 
     def begin(self, target: TargetSet) -> ParticleTrack:
         """The estimate at the time of a feasible set if nothing else is known."""
@@ -210,6 +228,19 @@ class ParticleFilter:
             fit += np.log(np.exp(-0.5 * off**2) + UNLIKELY / (1.0 + (off / FAR_OFF) ** 2))
             if heard.prove_sight and one is last[one.peer]:
                 fit += math.log(UNLIKELY) * ~self._environment.line_of_sight(np.array(one.anchor), then)
+        return fit
+
+    def _fit_biased(
+        self, tag: Tag, tracks: _Tracks, velocities: Floats, heard: LatestRanges, biases: dict[str, RadioBias]
+    ) -> Floats:
+        """The same for a worn tag. It brings the biases up to date."""
+        fit = np.zeros(len(tracks.places))
+        for one in heard.ranges:
+            if one.time_s > tracks.since_s:
+                then = tracks.at(one.time_s)
+                in_sight = np.asarray(self._environment.line_of_sight(np.array(one.anchor), then))
+                likelihood, biases[one.peer] = fit_range(tag, one, then, velocities, in_sight, biases.get(one.peer))
+                fit += likelihood
         return fit
 
     def _fit_silence(self, tracks: _Tracks, heard: LatestRanges, silent: Floats) -> Floats:

@@ -2,6 +2,9 @@
 
 Particles cannot tell: they drift along the ring that one radio's ranges leave. But a person who stands has answered all
 ranges of the last seconds from one position, and a person who walks has not.
+
+A worn tag's ranges may be far too long, but they repeat while both ends stand. So its wearer stands if the radios that
+stand read the same all the time.
 """
 
 from __future__ import annotations
@@ -27,12 +30,15 @@ GAP: Final = 3.5
 LASTS_S: Final = 1.5
 """The ranges have to go on agreeing for so long. A person who only pauses, or walks past a radio, does not stand."""
 
+REPEATS_M: Final = 0.12
+"""A radio stands if its positions stay so near to their median, and the same goes for the ranges that it repeats."""
+
 
 class StandingWatch:
     """Watches one person, whom each radio ranges once in ``period_s``. It should be asked about twice a second."""
 
-    def __init__(self, period_s: float) -> None:
-        self._gap_s, self._since_s = GAP * period_s, math.inf
+    def __init__(self, period_s: float, *, has_tag: bool = False) -> None:
+        self._gap_s, self._since_s, self._has_tag = GAP * period_s, math.inf, has_tag
 
     def find(self, positions: Floats, ranges: Sequence[ReadRange], now_s: float) -> Floats | None:
         """The positions at which the person may have stood for the last seconds; None if they do not stand.
@@ -44,8 +50,24 @@ class StandingWatch:
         """
         stood = positions[:0]
         if ranges and np.diff([now_s - WINDOW_S, *(one.time_s for one in ranges), now_s]).max() <= self._gap_s:
-            x, y, range_m, bound_m = np.array([(*one.anchor, one.range_m, one.bound_m) for one in ranges]).T
-            agree = np.abs(np.hypot(positions[:, :1] - x, positions[:, 1:] - y) - range_m) <= bound_m
-            stood = positions[agree.mean(axis=1) >= AGREEING]
+            stood = positions[: len(positions) * _repeat(ranges)] if self._has_tag else _agreeing(positions, ranges)
         self._since_s = min(self._since_s, now_s) if len(stood) else math.inf
         return stood if now_s >= self._since_s + LASTS_S else None
+
+
+def _agreeing(positions: Floats, ranges: Sequence[ReadRange]) -> Floats:
+    """Those of some positions (n, 2) that nearly all ranges agree with."""
+    x, y, range_m, bound_m = np.array([(*one.anchor, one.range_m, one.bound_m) for one in ranges]).T
+    agree = np.abs(np.hypot(positions[:, :1] - x, positions[:, 1:] - y) - range_m) <= bound_m
+    return np.asarray(positions[agree.mean(axis=1) >= AGREEING])
+
+
+def _repeat(ranges: Sequence[ReadRange]) -> bool:
+    """Whether some radio has stood for most of the time, and all such radios have repeated their ranges."""
+    repeats = []
+    for peer in {one.peer for one in ranges}:
+        read = np.array([(one.time_s, *one.anchor, one.range_m) for one in ranges if one.peer == peer])
+        steady = (np.abs(read - np.median(read, axis=0)) <= REPEATS_M).mean(axis=0) >= AGREEING
+        if np.ptp(read[:, 0]) >= 0.5 * WINDOW_S and steady[1:3].all():
+            repeats.append(bool(steady[3]))
+    return bool(repeats) and all(repeats)

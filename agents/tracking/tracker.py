@@ -2,6 +2,9 @@
 
 Only the leader runs the particle filter. The other voters note where the middle of the feasible set goes, which costs
 nothing. So a new leader knows the person's habit, and begins its track with the ranges of the last second.
+
+With a worn tag the set has parts behind walls, and its middle is often in the wrong room. Then every voter runs the
+filter, and reports the position that it finds likely.
 """
 
 from __future__ import annotations
@@ -12,6 +15,7 @@ from collections.abc import Callable, Iterable
 from typing import Final, Protocol
 
 import numpy as np
+import shapely
 
 from agents.briefing import Person, PlanningChoices, Ranging, Team
 from agents.role import Compute, Effect, Event, Heard, JobDone, Woken
@@ -37,6 +41,12 @@ DRIFT_OVER_S: Final = 2.0
 
 BESIDE_M: Final = 0.2
 """A body that scanners see farther from the feasible set is somebody else."""
+
+FRESH_S: Final = 0.2
+"""A track of this age is good enough for the reported position."""
+
+COMPARED: Final = 100
+"""About so many particles are compared to find the middle one."""
 
 STANDBY_S: Final = 2.4
 """A peer whose track is this old does not plan, and follows the middle of the set instead."""
@@ -141,7 +151,7 @@ class RangedTracker:
         """The latest track; None before the first range."""
         self._standby: TargetSet | None = None
         """The set in whose middle the track is; None while the filter makes the track."""
-        self._standing = StandingWatch(1.0 / ranging.rate_hz)
+        self._standing = StandingWatch(1.0 / ranging.rate_hz, has_tag=ranging.tag is not None)
         self._middles: deque[tuple[float, Point]] = deque()
         """Time and middle of the sets within the last :data:`DRIFT_OVER_S`, and of the one before; oldest first."""
 
@@ -171,6 +181,10 @@ class RangedTracker:
         circle = None if known is None or not seen_by else known[0].circle
         return None if circle is None else Glance(circle[0], seen_by, self._find_standing(now_s) is not None)
 
+    def recorded(self, now_s: float) -> tuple[TargetSet | None, frozenset[str]]:
+        """The set as it was last recorded, at no cost, and the peers that range the person now."""
+        return self._estimate.recorded, self._estimate.seen_by(now_s)
+
     def target(self, now_s: float) -> Target:
         """The person now. Before the first range the target has neither region nor track."""
         estimate, region = self._estimate, self._update(now_s)
@@ -196,6 +210,21 @@ class RangedTracker:
         if self.track is None or self._standby is not None or self.track.time_s < time_s:
             self._update(time_s if self.track is None else max(time_s, self.track.time_s))
         return self.track
+
+    def likely_position(self, region: TargetSet) -> Point:
+        """The middle one of the particles that lie in the present set; the set's centre if none does."""
+        time_s = region.time_s
+        if self.track is None or self._standby is not None or self.track.time_s < time_s - FRESH_S:
+            self._update(time_s if self.track is None else max(time_s, self.track.time_s))
+        shape = self._estimate.state_at(time_s).region
+        if self.track is None or self._standby is not None or shape is None:
+            return region.center
+        places = self.track.places[:: len(self.track.places) // COMPARED or 1]
+        places = places[shapely.contains_xy(shape, places[:, 0], places[:, 1])]
+        if not len(places):
+            return region.center
+        x, y = places[np.linalg.norm(places[:, None] - places, axis=2).sum(axis=1).argmin()].tolist()
+        return x, y
 
     def _update(self, now_s: float) -> TargetSet | None:
         """Advance the track to the present set, and return that set."""

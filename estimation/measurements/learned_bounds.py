@@ -123,6 +123,7 @@ class LearnedBounds:
         correction: how they are read for it.
         misread: how often that turned out to be false.
         next_s: when it is judged again.
+        longer_m: by how much more than ε a range in sight is stated to be too long.
     """
 
     bound_m: float
@@ -143,6 +144,7 @@ class LearnedBounds:
     correction: Correction = Correction()  # noqa: RUF009 - never changes
     misread: int = 0
     next_s: float = -1e6
+    longer_m: float = 0.0
 
     @property
     def through_walls(self) -> bool:
@@ -202,6 +204,7 @@ class LearnedBounds:
             in_sight: whether no wall can be between; None: nobody has a map.
         """
         low, high = self._span(self._own_span(radio), in_sight)
+        bound_m = bound_m[0] + self.longer_m, bound_m[1]
         if (low, high) == (-self.bound_m, self.bound_m) and self.correction == _NONE:
             return range_m, bound_m
         error_m, wider_m = self.correction.error_m(range_m), self.correction.wider_m

@@ -55,7 +55,7 @@ def _verdict(file: Path, preparation: Preparation) -> str:
         check_virtual(file, mission)
     except ScenarioFault as problem:
         not_virtual = str(problem).removeprefix(f"{file}: ")
-    driven = len(mission.drivers.keys() - {mission.base_station.name})
+    driven = sum(robot.name in mission.drivers for robot in mission.robots)
     team = counted(len(mission.robots), "robot") + (f", {driven} of them with drivers" if driven else "")
     if not_live and not_virtual:
         raise ScenarioFault(f"{file} can be neither run nor simulated: {not_live}. Also, {not_virtual}")

@@ -235,6 +235,10 @@ def _describe_estimate(figures: EstimateFigures | None, who: str) -> list[tuple[
     if figures.contained is not None:
         off = f"median error {figures.error_median_m:.2f} m, 95 % within {figures.error_p95_m:.2f} m; "
         inside = f"{100.0 * figures.contained:.1f} % of {figures.records} estimates{whose}"
+    if figures.right_room is not None:
+        off += f"the right room {100.0 * figures.right_room:.0f} % of the time; "
+    if figures.longest_miss_s:
+        inside += f"; the longest miss lasted {figures.longest_miss_s:.1f} s"
     return [
         (
             f"estimate of the {who}",

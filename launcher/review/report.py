@@ -294,7 +294,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         waiting=measure_waiting(trace),
         messages=list_messages(trace),
         maydays=list_maydays(trace, environment.rooms),
-        estimate=measure_estimates(trace),
+        estimate=measure_estimates(trace, environment),
         reigns=() if trace.is_quick else trace.leader_terms.led,
         takeovers=trace.leader_terms.takeovers,
         driver_troubles=_mishaps(trace, "driver"),

@@ -5,15 +5,21 @@ from __future__ import annotations
 import math
 from collections import Counter
 from collections.abc import Sequence
+from functools import cache
 from typing import Final
 
 import msgspec
 import numpy as np
 
 from agents.records import Estimate
+from agents.sensing.one_sided_set import MISSED_S
+from agents.sensing.shared_estimate import RECORD_S
 from agents.sensing.target_set import SIMPLER_M
 from launcher.trace.mission_trace import MissionTrace, Trail
 from launcher.wording import in_prose
+from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
+from planning.environment.room_outlines import RoomOutlines
 from protocol.keys import AGENT
 from protocol.messages import Point
 
@@ -48,27 +54,38 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
     """Impossible measurements that peers reported, over all peers that heard them."""
     outside_until_s: float | None = None
     """Time of the last set that did not contain the person; None if all did."""
+    longest_miss_s: float | None = None
+    """The longest time for which one peer's sets did not contain the person. None, like the next one, unless the person
+    is simulated and wears a tag."""
+    right_room: float | None = None
+    """Share of sets whose centre was in the person's room, from 0 to 1. Doors divide the floor into rooms."""
 
 
-def measure_estimates(trace: MissionTrace) -> EstimateFigures | None:
-    """Compute the figures; None if nobody recorded an estimate while the person was present."""
+def measure_estimates(trace: MissionTrace, floor: Environment | None = None) -> EstimateFigures | None:
+    """Compute the figures; None if nobody recorded an estimate while the person was present.
+
+    The right room is judged on the true floor, or else on ``floor``, the team's map.
+    """
     trails = {trail.peer: trail for trail in trace.trails if trail.role == "tracked_agent"}
     judged = [
-        (time_s, estimate, truth)
-        for time_s, _, estimate in trace.estimates
+        (time_s, peer, estimate, truth)
+        for time_s, peer, estimate in trace.estimates
         if (truth := _place(trails[estimate.agent], time_s, trace.control_hz)) is not None
         or not trace.persons[estimate.agent].is_known
     ]
     if not judged:
         return None
-    errors_m = [math.dist(estimate.center, truth) for _, estimate, truth in judged if truth is not None]
-    outside_s = [
-        at_s
-        for at_s, one, truth in judged
-        if truth is not None and not _holds(one.rings, truth, _tolerance_m(trails[one.agent], trace.control_hz))
+    placed = [(estimate.center, truth) for *_, estimate, truth in judged if truth is not None]
+    errors_m = [math.dist(*pair) for pair in placed]
+    held = [
+        (at_s, (peer, one.agent), _holds(one.rings, truth, _tolerance_m(trails[one.agent], trace.control_hz)))
+        for at_s, peer, one, truth in judged
+        if truth is not None
     ]
+    outside_s = [at_s for at_s, _, inside in held if not inside]
+    is_tagged, floor = trace.has_tags and bool(placed), trace.true_floor or floor
     error_m, worst_error_m = np.percentile(errors_m, (50, 95)).tolist() if errors_m else (None, None)
-    area_m2, worst_area_m2 = np.percentile([estimate.area_m2 for _, estimate, _ in judged], (50, 95)).tolist()
+    area_m2, worst_area_m2 = np.percentile([estimate.area_m2 for *_, estimate, _ in judged], (50, 95)).tolist()
     last = {(peer, estimate.agent): (time_s, estimate) for time_s, peer, estimate in trace.estimates}
     ends_s = max(time_s for time_s, _ in last.values())
     made = _made(trace.estimates)
@@ -80,7 +97,7 @@ def measure_estimates(trace: MissionTrace) -> EstimateFigures | None:
         error_p95_m=worst_error_m,
         area_median_m2=area_m2,
         area_p95_m2=worst_area_m2,
-        age_p95_s=float(np.percentile([estimate.age_s for _, estimate, _ in judged], 95)),
+        age_p95_s=float(np.percentile([estimate.age_s for *_, estimate, _ in judged], 95)),
         contained=(len(errors_m) - len(outside_s)) / len(errors_m) if errors_m else None,
         outside_until_s=max(outside_s, default=None),
         equal=None if trace.is_quick else _equal(trace.estimates),
@@ -88,7 +105,28 @@ def measure_estimates(trace: MissionTrace) -> EstimateFigures | None:
         unshared=None if trace.is_quick else float(np.mean(lacking)),
         late=None if trace.is_quick else sum(estimate.late for _, estimate in last.values()),
         refused=sum(estimate.refused for _, estimate in last.values()),
+        longest_miss_s=_longest_miss_s(held) if is_tagged else None,
+        right_room=_right_room(floor, placed) if is_tagged and floor is not None else None,
     )
+
+
+def _longest_miss_s(held: Sequence[tuple[float, tuple[str, str], bool]]) -> float:
+    """The longest run of misses among (time, peer and person, inside), sorted by time. Each set stands for a period."""
+    since_s: dict[tuple[str, str], float] = {}
+    longest_s = 0.0
+    for time_s, whose, inside in held:
+        if inside:
+            since_s.pop(whose, None)
+        else:
+            longest_s = max(longest_s, time_s - since_s.setdefault(whose, time_s) + RECORD_S)
+    return round(longest_s, 2)
+
+
+def _right_room(floor: Environment, placed: Sequence[tuple[Point, Point]]) -> float:
+    """The share of pairs of positions that lie in one room."""
+    number_at = cache(RoomOutlines(floor.polygon).number_at)
+    ends = pulled_inside(floor, np.array(placed)).reshape(-1, 4).tolist()
+    return float(np.mean([number_at((x, y)) == number_at((u, v)) for x, y, u, v in ends]))
 
 
 def held_agent(estimate: Estimate, time_s: float, agent: Trail, control_hz: float) -> bool | None:
@@ -151,5 +189,8 @@ def failures_of(figures: EstimateFigures | None, person: str = AGENT) -> tuple[s
     """What must not happen to the estimate of a person and did, a sentence each."""
     if figures is None or figures.contained in (None, 1.0):
         return ()
+    if (longest_s := figures.longest_miss_s) is not None:
+        text = f"{in_prose(person)} was outside the estimate for {longest_s:.1f} s on end"
+        return (text,) if longest_s > MISSED_S else ()
     text = f"{in_prose(person)} was outside {100.0 * (1.0 - figures.contained):.2f} % of the estimates"
     return (text if figures.outside_until_s is None else f"{text}, last at {figures.outside_until_s:.1f} s",)

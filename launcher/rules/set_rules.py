@@ -1,4 +1,7 @@
-"""Rule on what peers know of persons who announce nothing: each of them is inside each peer's set of that person."""
+"""Rule on what peers know of persons who announce nothing: each of them is inside each peer's set of that person.
+
+The ranges to a worn tag have no strict bound, so a set may miss its wearer for a moment.
+"""
 
 from __future__ import annotations
 
@@ -7,6 +10,7 @@ from typing import Final
 import shapely
 
 from agents.mission import Mission, brief
+from agents.sensing.one_sided_set import MISSED_S
 from agents.sensing.shared_estimate import SharedEstimate
 from launcher.rules.person_rules import is_inside
 from launcher.rules.violation import BrokenRule
@@ -52,6 +56,9 @@ class SetRules:
         self._newest_s: dict[tuple[str, str], float] = {}
         """By peer and person: when the newest range was measured that it knew of when that was looked at last."""
         self._news = 0
+        self._is_strict = mission.ranging.tag is None
+        self._missed_s: dict[tuple[str, str], float] = {}
+        """By peer and person: since when each look has found the person outside."""
         team.time.call_at(LOOK_S, self._look_at_all)
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
@@ -81,7 +88,10 @@ class SetRules:
 
     def _judge(self, peer: SimulatedPeer, person: str, estimate: SharedEstimate) -> None:
         x, y = self._team.peers[person].place
-        if is_inside(self._team, self._persons[person]) and not may_be_at(estimate, (x, y), peer.now_s):
+        now_s = self._team.time.now_s
+        if not is_inside(self._team, self._persons[person]) or may_be_at(estimate, (x, y), peer.now_s):
+            self._missed_s.pop((peer.name, person), None)
+        elif self._is_strict or now_s > self._missed_s.setdefault((peer.name, person), now_s) + MISSED_S:
             who = f"{person} at " if is_named(person) else ""
             raise BrokenRule(
                 "the person is inside every estimate", f"{who}({x:.1f}, {y:.1f}) is outside that of {peer.name}"

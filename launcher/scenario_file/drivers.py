@@ -8,7 +8,18 @@ from pathlib import Path
 
 from msgspec import json
 
-from agents.hardware.loading import NEEDED, RANGES, can_range, check, follows_clock, load, range_targets
+from agents.driver import Driver
+from agents.hardware.loading import (
+    BUILT_IN,
+    NEEDED,
+    RANGES,
+    SOCKET,
+    can_range,
+    check,
+    follows_clock,
+    load,
+    range_targets,
+)
 from agents.mission import Mission
 from agents.plug_ins import FORESIGHT, DriverChoice, PolicyChoice, UnfitPlugIn
 from agents.policies.blame import FailedPolicy, locate
@@ -20,7 +31,7 @@ from protocol.keys import AGENT
 
 
 def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
-    """Robot, or base station → its driver, which can be built.
+    """Robot, base station or person → its driver, which can be built.
 
     Raises:
         ScenarioFault: a driver cannot be loaded, or does not take its options; or nobody could range a real person.
@@ -49,11 +60,32 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
         else:
             somebody_ranges = _ranges_a_person(file, scenario, peer, targets) or somebody_ranges
             lack, remedy = "no driver's option ranges is to a person", 'add options = { ranges = "TOPIC" }'
-    if not somebody_ranges:
+    tags = _checked_tags(file, scenario)
+    if not somebody_ranges and not tags:
         raise ScenarioFault(
             f"{file}: {real[0]}.simulated is false and {lack}, so nothing measures ranges to the person; "
             f"{remedy}, or name a radio by base.driver"
         )
+    return choices | tags
+
+
+def _checked_tags(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
+    """Person → the driver of their tag. Raises ScenarioFault if one cannot serve a tag."""
+    choices = {}
+    needed = RANGES if scenario.ranging.radios_at_once is None else (*RANGES, "range_only")
+    for (name, person), table in zip(scenario.persons.items(), scenario.person_tables, strict=True):
+        if person.driver is None:
+            continue
+        place, plain = f"{file}: {table}.driver '{person.driver}'", json.decode(json.encode(person.options))
+        if person.driver in (*BUILT_IN, *BUILT_IN.values()):
+            raise ScenarioFault(f"{place} is for robots and the base station; name a class of your own for the tag")
+        choices[name] = DriverChoice(driver=person.driver, options=plain, folder=str(file.parent.absolute()))
+        try:
+            made = check(choices[name], name, needed)
+        except UnfitPlugIn as problem:
+            raise ScenarioFault(f"{place} {problem}") from problem
+        if lacks := [one for one in needed if getattr(made, one) is getattr(Driver, one)]:
+            raise ScenarioFault(f"{place} has no method {lacks[0]}; {SOCKET.page}")
     return choices
 
 

@@ -61,6 +61,10 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """Whether a process plays the agent. Otherwise it is a person without a program, whom only drivers range."""
     device: bool = False
     """Whether a real person carries a peer, which takes advice and data. A simulated person always has one."""
+    driver: str | None = None
+    """Of a real person's tag that measures the ranges itself, ``package.module:Class``."""
+    options: dict[str, Any] = {}
+    """Of the driver."""
     heeds: bool = False
     """Whether the simulated person follows the team's advice."""
     manners: Manners = Manners()
@@ -115,10 +119,12 @@ def misnamed(raw: Mapping[str, Any]) -> str:
     return ""
 
 
-def miscast(crew: Mapping[str, Agent], agent: Agent, *, ranged_by_drivers: bool) -> str:
+def miscast(crew: Mapping[str, Agent], agent: Agent, *, ranged_by_drivers: bool, at_tag: bool = False) -> str:
     """Say what contradicts itself in the tables of the persons, and what to do; empty if nothing does."""
     for table, person in tables_of(crew, agent).items():
-        fault = "" if person.simulated else _misreal(table, person, ranged_by_drivers=ranged_by_drivers)
+        fault = _misdriven(table, person, at_tag=at_tag)
+        if not fault and not person.simulated:
+            fault = _misreal(table, person, ranged_by_drivers=ranged_by_drivers or at_tag)
         if fault := fault or _misbehaving(table, person) or _misplaced_in_crew(table, person, crew):
             return fault
     return ""
@@ -126,6 +132,23 @@ def miscast(crew: Mapping[str, Agent], agent: Agent, *, ranged_by_drivers: bool)
 
 def _differs(person: Agent, key: str) -> bool:
     return bool(getattr(person, key) != getattr(Agent(start=person.start), key))
+
+
+def _misdriven(table: str, person: Agent, *, at_tag: bool) -> str:
+    """What contradicts itself about the driver of a person's tag."""
+    if person.driver is None:
+        if person.options:
+            return f"{table}.options are given and {table}.driver is not; add driver, or remove them"
+        if at_tag and not person.simulated:
+            return f"ranging.at_tag is true and {table}.driver is missing, so nothing reads the tag; add driver"
+        return ""
+    if person.simulated:
+        return f"{table}.driver is for the tag of a real person; add simulated = false, or remove driver"
+    if not at_tag:
+        return f"{table}.driver is given and ranging.at_tag is false; add at_tag = true to [ranging], or remove driver"
+    if not person.device:
+        return f"{table}.driver runs in the person's peer, and {table}.device is false; add device = true"
+    return ""
 
 
 def _misreal(table: str, person: Agent, *, ranged_by_drivers: bool) -> str:

@@ -155,6 +155,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         *_check_pace(scenario),
         *_check_speeds(scenario),
         *_check_real_speeds(scenario),
+        *_check_real_tags(scenario),
         *_check_times(mission),
         *check_batteries(mission),
         *_check_yaw(environment, drivers),
@@ -379,6 +380,8 @@ def _ranging(scenario: Scenario, *, is_built_in: bool) -> RangingModel:
     Built-in ranges travel as messages. So a team that is told that its radio ends at walls knows that ranges do.
     """
     told, radio = scenario.ranging, scenario.ranging.simulated
+    passes_walls = told.through_walls or told.tag is not None
+    ends_at_walls = is_built_in and scenario.radio.model == "sight" and radio.model == "uniform"
 
     def by_peer(said: Readings, usual: float) -> dict[str, float]:
         every = said if isinstance(said, dict) else dict.fromkeys(scenario.radios, said)
@@ -389,12 +392,16 @@ def _ranging(scenario: Scenario, *, is_built_in: bool) -> RangingModel:
         bound_m=told.bound_m,
         noise_m=_noise_m(told),
         clock_bound_s=told.clock_bound_s,
-        through_walls=told.through_walls,
-        needs_sight=told.needs_sight or (is_built_in and scenario.radio.model == "sight" and not told.through_walls),
+        through_walls=passes_walls,
+        needs_sight=told.needs_sight or (ends_at_walls and not passes_walls),
         outliers=told.outliers,
         bias_m=by_peer(told.bias_m, 0.0),
         scale=by_peer(told.scale, 1.0),
+        tag=told.tag,
+        at_tag=told.at_tag,
+        radios_at_once=told.radios_at_once,
         simulated=SimulatedFaults(
+            model=radio.model,
             bias_m=by_peer(radio.bias_m, 0.0),
             scale=by_peer(radio.scale, 1.0),
             through_walls=radio.through_walls,
@@ -449,6 +456,17 @@ def _check_real_speeds(scenario: Scenario) -> Iterator[str]:
                 "person is faster than stated, the estimate can miss them and the robots' safety distance is too "
                 f"short; state the highest speed that they reach, or remove the key for {REAL_SPEED_M_S:g} m/s"
             )
+
+
+def _check_real_tags(scenario: Scenario) -> Iterator[str]:
+    """Warn if a real person's ranges are taken to err evenly. Those of most radios on a person do not."""
+    real = [table for table, person in scenario.person_tables.items() if not person.simulated]
+    if real and scenario.ranging.tag is None:
+        yield (
+            f"{real[0]}.simulated is false and ranging.tag is missing: ranges through a wall or the person's body read "
+            "too long, so the estimate can miss the person and the robots' safety distance is too short; set tag = "
+            '"helmet" or "body" in [ranging]'
+        )
 
 
 def _check_pace(scenario: Scenario) -> tuple[str, ...]:

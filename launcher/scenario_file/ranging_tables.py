@@ -6,10 +6,12 @@ Unknown keys are faults, as in all tables.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Annotated
+from typing import Annotated, Final, Literal
 
 import msgspec
 from msgspec import Meta
+
+from agents.briefing import SHORTEST_M, Tag
 
 Readings = Annotated[float, Meta(ge=-100, le=100)] | dict[str, Annotated[float, Meta(ge=-100, le=100)]]
 """One number for all radios, or one for each that differs, by peer."""
@@ -18,6 +20,8 @@ Readings = Annotated[float, Meta(ge=-100, le=100)] | dict[str, Annotated[float, 
 class SimulatedRanging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """``[ranging.simulated]``: what the simulated radio really does, whatever ``[ranging]`` tells the team."""
 
+    model: Literal["uniform", "building"] = "uniform"
+    """``building``: errors that belong to the place, the body's shadow, and lost answers, after published figures."""
     noise_m: Annotated[float, Meta(ge=0, le=100)] | None = None
     """Largest error, besides the following; ``ranging.noise_m`` if not given."""
     bias_m: Readings = 0.0
@@ -53,7 +57,22 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Ranges are known to read so much too long; those to the agent, if it is named."""
     scale: Readings = 1.0
     """Measured metres per true metre, if known."""
+    tag: Tag | None = None
+    """Where the persons wear their tags. Ranges then pass walls, and may read far too long."""
+    at_tag: bool = False
+    """Whether the tag measures the ranges, and the person's peer passes them on."""
+    radios_at_once: Annotated[int, Meta(ge=2, le=64)] | None = None
+    """How many radios such a tag ranges at a time; all if not given."""
     simulated: SimulatedRanging = SimulatedRanging()
+
+
+_DRAWN: Final = ("noise_m", "through_walls", "wall_m", "outliers", "outlier_m")
+"""The keys of ``[ranging.simulated]`` that the building's model replaces."""
+
+
+def with_tag_bound(table: object) -> object:
+    """The parsed table ``[ranging]``, with the default bound of a worn tag filled in if it names one."""
+    return {"bound_m": SHORTEST_M} | table if isinstance(table, dict) and "tag" in table else table
 
 
 def misread(ranging: Ranging, radios: Sequence[str], persons: Sequence[str] = ("agent",)) -> str:
@@ -65,6 +84,8 @@ def misread(ranging: Ranging, radios: Sequence[str], persons: Sequence[str] = ("
         persons: names of the persons.
     """
     simulated = ranging.simulated
+    if fault := _mistagged(ranging) or _misbuilt(ranging):
+        return fault
     if ranging.noise_m is not None and ranging.noise_m > ranging.bound_m:
         return (
             f"ranging.noise_m ({ranging.noise_m:g}) is more than ranging.bound_m ({ranging.bound_m:g}), and the "
@@ -84,4 +105,37 @@ def misread(ranging: Ranging, radios: Sequence[str], persons: Sequence[str] = ("
                     return f"{place}.{key} names '{name}', which has no radio; choose among {', '.join(known)}"
                 if key == "scale" and not 0.5 <= value <= 2.0:
                     return f"{place}.scale is {value:g}; it must be measured metres per true metre, 0.5 to 2"
+    return ""
+
+
+def _mistagged(ranging: Ranging) -> str:
+    """What contradicts ``tag``."""
+    if ranging.radios_at_once is not None and not ranging.at_tag:
+        return "ranging.radios_at_once is for a tag that measures the ranges itself; add at_tag = true, or remove it"
+    if ranging.at_tag and ranging.tag is None:
+        return 'ranging.at_tag is true and ranging.tag is missing; add tag = "helmet" or "body" to [ranging]'
+    if ranging.tag is None:
+        return ""
+    if ranging.needs_sight:
+        return "ranging.needs_sight is true and ranging.tag says that ranges pass walls; remove one of the two"
+    if ranging.outliers != Ranging().outliers:
+        return "ranging.outliers is given and ranging.tag already says how far ranges may be off; remove outliers"
+    return ""
+
+
+def _misbuilt(ranging: Ranging) -> str:
+    """What contradicts the building's model."""
+    simulated, model = ranging.simulated, "ranging.simulated.model is 'building'"
+    if simulated.model != "building":
+        return ""
+    given = [f"simulated.{key}" for key in _DRAWN if getattr(simulated, key) != getattr(SimulatedRanging(), key)]
+    if key := "noise_m" if ranging.noise_m is not None else next(iter(given), ""):
+        return f"ranging.{key} is given and {model}, which draws the errors itself; remove one of the two"
+    if ranging.needs_sight:
+        return f"ranging.needs_sight is true and {model}, whose ranges pass walls; remove one of the two"
+    if ranging.tag is not None and ranging.bound_m < SHORTEST_M:
+        return (
+            f"ranging.bound_m is {ranging.bound_m:g} and {model}, whose ranges are up to {SHORTEST_M:g} m too short; "
+            "remove bound_m"
+        )
     return ""

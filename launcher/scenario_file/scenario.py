@@ -28,7 +28,7 @@ from launcher.scenario_file.person_tables import Agent as Agent
 from launcher.scenario_file.person_tables import miscast, misnamed, tables_of, with_real_speed
 from launcher.scenario_file.planning_table import Planning, misplanned
 from launcher.scenario_file.radio_table import Radio, misheard, mislinked, with_learned
-from launcher.scenario_file.ranging_tables import Ranging, misread
+from launcher.scenario_file.ranging_tables import Ranging, misread, with_tag_bound
 from launcher.scenario_file.robot_tables import (
     Metres,
     OwnTable,
@@ -321,6 +321,8 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
                 raw.setdefault("agent", table)
         if "agent" in raw:
             raw["agent"] = with_real_speed(raw["agent"])
+        if "ranging" in raw:
+            raw["ranging"] = with_tag_bound(raw["ranging"])
         place = ""
         scenario = msgspec.structs.replace(msgspec.convert(raw, Scenario), faults=faults, own=own, agents=agents)
     except msgspec.ValidationError as problem:
@@ -354,9 +356,8 @@ def _contradiction(scenario: Scenario) -> str:
         )
     if scenario.map is None and (fault := _mapless(scenario)):
         return fault
-    if fault := miscast(
-        scenario.agents, agent, ranged_by_drivers=bool(scenario.base.driver or drivers_of(robots, scenario.own))
-    ):
+    has_drivers = bool(scenario.base.driver or drivers_of(robots, scenario.own))
+    if fault := miscast(scenario.agents, agent, ranged_by_drivers=has_drivers, at_tag=scenario.ranging.at_tag):
         return fault
     if fault := _misled(scenario) or _miscrewed(scenario):
         return fault

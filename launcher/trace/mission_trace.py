@@ -127,6 +127,8 @@ class MissionTrace:
     """What :mod:`launcher.trace.ground_ledger` has found in a simulation of robots that steer themselves."""
     steered: Mapping[str, tuple[tuple[float, Track], ...]] = field(default_factory=dict)
     """The records of each robot's control periods, with what held it up; empty if the team drove in stages."""
+    has_tags: bool = False
+    """Whether the persons wore tags, whose ranges have no strict bound."""
 
     @property
     def first_person(self) -> str:
@@ -234,6 +236,7 @@ class MissionTrace:
             ),
             steered={one.name: tuple(tracks[one.name]) for one in mission.robots if mission.motion == "steering"},
             has_hosts=bool(mission.meeting),
+            has_tags=mission.ranging.tag is not None,
             redundancy=mission.redundancy,
             true_floor=true_floor,
             scenery=scenery,

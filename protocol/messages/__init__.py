@@ -81,9 +81,11 @@ from protocol.messages.moving import (
 )
 from protocol.messages.operating import OperatorOrder, OrderReply, UnreadableOrder
 from protocol.messages.ranging import (
+    MOST_TAG_RANGES,
     ConvexPiece,
     HeardRanges,
     KnownRadios,
+    OneSidedRegion,
     RadioErrors,
     RangeBase,
     RangeCheck,
@@ -94,6 +96,9 @@ from protocol.messages.ranging import (
     Ring,
     SharedError,
     SharedRange,
+    TagRadios,
+    TagRange,
+    TagRanges,
 )
 from protocol.messages.situation import (
     Alarm,
@@ -148,6 +153,7 @@ __all__ = [
     "MAXIMUM_PAYLOAD_BYTES",
     "MOST_AREAS",
     "MOST_RAYS",
+    "MOST_TAG_RANGES",
     "MOST_TILES",
     "OPERATORS_KINDS",
     "PERIODIC_KINDS",
@@ -227,6 +233,7 @@ __all__ = [
     "NamedEdge",
     "NewLink",
     "Offer",
+    "OneSidedRegion",
     "OperatorOrder",
     "OrderReply",
     "OrderedMotion",
@@ -255,6 +262,9 @@ __all__ = [
     "SharedError",
     "SharedRange",
     "State",
+    "TagRadios",
+    "TagRange",
+    "TagRanges",
     "Term",
     "Text",
     "Topology",

@@ -23,7 +23,7 @@ from protocol.messages.leading import Vote, VoteRequest
 from protocol.messages.mapping import MapCorrections, MapObservation, MapPatch
 from protocol.messages.moving import DeploymentOrder, Goal, GoalReply, Heartbeat, Intent, State
 from protocol.messages.operating import OperatorOrder, OrderReply, UnreadableOrder
-from protocol.messages.ranging import RangeBase, RangeDigest, RangeReply, RangeRequest, Ranges
+from protocol.messages.ranging import RangeBase, RangeDigest, RangeReply, RangeRequest, Ranges, TagRadios, TagRanges
 from protocol.messages.situation import AlarmReport, ChainReport, EstimateReport, MapReport
 from protocol.messages.tree import Auction, Bid, Confirmation, Topology
 from protocol.messages.wire_types import Correlation, Count, MessageBody, Name
@@ -53,6 +53,8 @@ AnyBody: TypeAlias = (
     | Ranges
     | RangeDigest
     | RangeBase
+    | TagRanges
+    | TagRadios
     | EstimateReport
     | ChainReport
     | AlarmReport
@@ -91,6 +93,8 @@ BODIES: dict[str, type[MessageBody]] = {
         Ranges,
         RangeDigest,
         RangeBase,
+        TagRanges,
+        TagRadios,
         EstimateReport,
         ChainReport,
         AlarmReport,
@@ -117,7 +121,7 @@ PERIODIC_KINDS: Final = frozenset(
     {
         "heartbeat", "state", "intent", "vote_request", "topology", "confirmation", "auction", "bid", "range_request",
         "range_digest", "range_base", "estimate", "chain", "alarm", "links", "advice", "mayday", "battery", "relief",
-        "grants", "coverage",
+        "grants", "coverage", "tag_radios",
     }
 )  # fmt: skip
 """Kinds of which only the latest message matters: it replaces all earlier ones."""
@@ -193,7 +197,7 @@ def addressee_of(body: MessageBody) -> str:
 
 def subject_of(body: MessageBody) -> str:
     """The person whom a body is about, named in the key behind the kind; empty: the key names nobody."""
-    if isinstance(body, Ranges | RangeDigest | EstimateReport | Advice | RangeRequest | RangeBase):
+    if isinstance(body, Ranges | RangeDigest | EstimateReport | Advice | RangeRequest | RangeBase | TagRadios):
         return "" if body.agent == AGENT else body.agent
     return ""
 

@@ -72,6 +72,9 @@ from protocol.messages import (
     ScannedTile,
     SharedRange,
     State,
+    TagRadios,
+    TagRange,
+    TagRanges,
     Term,
     Topology,
     TreeProposal,
@@ -270,6 +273,8 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
         anchor=(4.0, 2.5),
         slack_m=0.24,
     ),
+    TagRanges(time_s=51.25, ranges=(TagRange(radio="robot1", range_m=5.13, bound_m=0.35),)),
+    TagRadios(epoch=3, radios=("robot2", "robot1", "robot4", "base"), valid_for_s=1.5),
     EstimateReport(
         epoch=3,
         agent="agent",

@@ -2,11 +2,24 @@
 
 from __future__ import annotations
 
-from typing import Annotated, TypeAlias
+from typing import Annotated, Final, TypeAlias
 
 import msgspec
 
-from protocol.messages.wire_types import Coordinate, Correlation, Count, Extent, MessageBody, Name, Point, Share
+from protocol.messages.wire_types import (
+    Coordinate,
+    Correlation,
+    Count,
+    Extent,
+    MessageBody,
+    Name,
+    Point,
+    Seconds,
+    Share,
+)
+
+MOST_TAG_RANGES: Final = 256
+"""Most radios that one message of a tag, or to a tag, names."""
 
 
 class RangeRequest(MessageBody, frozen=True, kw_only=True, tag="range_request"):
@@ -32,6 +45,37 @@ class RangeReply(MessageBody, frozen=True, kw_only=True, tag="range_reply"):
     range_m: Extent
     bound_m: Extent
     """The true distance lies in [range_m - bound_m, range_m + bound_m]."""
+
+
+class TagRange(msgspec.Struct, frozen=True, kw_only=True):
+    """A range that a person's tag has measured."""
+
+    radio: Name
+    """The peer whose radio is at the other end."""
+    range_m: Extent
+    bound_m: Extent
+    """The range is too short by at most this. Walls and the wearer's body can make it much too long."""
+
+
+class TagRanges(MessageBody, frozen=True, kw_only=True, tag="tag_ranges"):
+    """The newest ranges of the sender's tag, with ``ranging.at_tag``. Each peer shares its own in ``ranges``."""
+
+    time_s: float
+    """Mission time at which the ranges and their bounds hold, by the sender's clock."""
+    ranges: Annotated[tuple[TagRange, ...], msgspec.Meta(min_length=1, max_length=MOST_TAG_RANGES)]
+
+
+class TagRadios(MessageBody, frozen=True, kw_only=True, tag="tag_radios"):
+    """The radios that a person's tag is to range, with ``ranging.radios_at_once``."""
+
+    epoch: Count
+    """Epoch of the leader that has chosen them."""
+    radios: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=MOST_TAG_RANGES)]
+    """The names of their peers, the most important first."""
+    valid_for_s: Seconds
+    """After this time the person's peer chooses by itself, unless the message has been repeated."""
+    agent: Name = "agent"
+    """The person who wears the tag."""
 
 
 class RangeCheck(msgspec.Struct, frozen=True, kw_only=True):
@@ -182,6 +226,23 @@ class KnownRadios(msgspec.Struct, frozen=True, kw_only=True):
     """Mission time at which the correction is checked again."""
 
 
+Outline: TypeAlias = Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=2048)]
+
+
+class OneSidedRegion(msgspec.Struct, frozen=True, kw_only=True):
+    """The feasible set of a person whose ranges have one-sided errors, because the scenario gives ``ranging.tag``."""
+
+    polygons: Annotated[
+        tuple[Annotated[tuple[Outline, ...], msgspec.Meta(min_length=1, max_length=512)], ...],
+        msgspec.Meta(min_length=1, max_length=512),
+    ]
+    """Each polygon is its outline followed by those of its holes, in the map frame."""
+    misfits: Annotated[int, msgspec.Meta(ge=0, le=0xFFFF)] = 0
+    """One bit for each of the latest ranges, the newest lowest: 1 if the range was too long for all of the set."""
+    restarts: Count = 0
+    """How often the set has begun again."""
+
+
 class RangeBase(MessageBody, frozen=True, kw_only=True, tag="range_base"):
     """A snapshot of the feasible set after the oldest ranges, which no peer stores any more.
 
@@ -212,3 +273,5 @@ class RangeBase(MessageBody, frozen=True, kw_only=True, tag="range_base"):
     """What the ranges in the set have shown about the radios; null: nothing."""
     agent: Name = "agent"
     """The person whose set this is."""
+    region: OneSidedRegion | None = None
+    """With ``ranging.tag``: the person is within ``slack_m`` of this region, and ``pieces`` is a box around the set."""

@@ -20,7 +20,9 @@ from protocol.messages.wire_types import Seconds
 URGENT_KINDS: Final = frozenset({"vote_request", "vote", "topology", "confirmation", "goal", "order", "advice"})
 """Votes, short orders and advice: without them nobody leads, all stand, and the person walks out of contact."""
 
-RANGING_KINDS: Final = frozenset({"range_request", "range_reply", "ranges", "range_digest", "range_base"})
+RANGING_KINDS: Final = frozenset(
+    {"range_request", "range_reply", "ranges", "range_digest", "range_base", "tag_ranges", "tag_radios"}
+)
 
 URGENT, DEPLOYMENTS, USUAL, RANGING, PICTURES = range(5)
 """Classes of messages; lower ones go first. A deployment takes 1 kB a robot, so votes must not wait behind it."""

@@ -12,7 +12,7 @@ from agents.briefing import Briefing, Person
 from agents.role import Effect, Event, Heard
 from agents.sensing.latest_ranges import LATEST_S, LatestRanges
 from agents.sensing.shared_estimate import SharedEstimate
-from agents.sensing.sighted_set import AgentSight, SightedSet
+from agents.sensing.sighted_set import AgentSight, PersonSet
 from agents.sensing.walked_region import WalkedRegion
 from agents.team.allegiance import Allegiance
 from agents.team.topology import TeamTree
@@ -151,7 +151,7 @@ class PooledEstimate(SharedEstimate):
         """What the team knows of the radios."""
         return self._pool.radios
 
-    def state_at(self, now_s: float) -> SightedSet:
+    def state_at(self, now_s: float) -> PersonSet:
         """The team's set."""
         return self._pool.state_at(now_s)
 

@@ -11,6 +11,7 @@ from agents.policies.foresight.link_terms import BrokenLinks, LinkQuality, Rejoi
 from agents.policies.foresight.look_ahead import LookAhead
 from agents.policies.foresight.ranging_term import RangingPost
 from agents.policies.foresight.readiness_terms import ChainLateness, CornerLag, OffItinerary, SecondChain, SpareLateness
+from agents.policies.foresight.spread_term import RangingSpread
 from agents.policies.foresight.trunk import TrunkPost
 
 COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
@@ -24,6 +25,7 @@ COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
     SecondChain,
     LookAhead,
     RangingPost,
+    RangingSpread,
     TrunkPost,
     WayHome,
     TakenGoal,

@@ -16,6 +16,7 @@ far person          goals that make no chain yet; they are ordered all the same
 too few robots      the aim is the farthest stop towards the person that the robots can reach
 unexplored space    a cost term
 person who stands   a cost term that draws robots to posts with good angles
+worn tag            a cost term that spreads the robots around the person
 several persons     a scene for each person, whose costs the robots of that branch pay
 large floor         the fine lattice exists only around the robots
 ==================  ==========================================================================

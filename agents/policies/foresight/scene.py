@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
+from agents.briefing import Ranging
 from agents.policies.foresight.constants import FORESIGHT_COSTS, PRESSED, RELAXED, Urgency
 from agents.policies.foresight.moves import Lineup, MoveModel, RobotMoves
 from agents.policies.foresight.network import StopNetwork
@@ -45,6 +46,8 @@ class MoveScene:
     """Where the chain has to reach at the model's forecast times: the person, or the farthest stop towards them."""
     radio: RadioModel | None
     """Tells how many packets a link of some length loses; None if the length does not matter."""
+    ranging: Ranging
+    """Tells how far ranges may be off."""
     standing_routers: frozenset[str]
     """Names of the routers that the standing chain runs over."""
     rows: Sequence[int]

@@ -56,7 +56,7 @@ class SceneMaker:
 
     def __init__(self, site: Site) -> None:
         briefing = site.roadmap.briefing
-        self._team, self._radio = briefing.team, briefing.radio
+        self._team, self._radio, self._ranging = briefing.team, briefing.radio, briefing.ranging
         self._forecaster = lru_cache(partial(Forecaster, site.roadmap.destinations))
         self.model = MoveModel(
             site.roadmap.graph,
@@ -95,6 +95,7 @@ class SceneMaker:
             person=person.forecast.during(slice(1, DURING)),
             aim=aim,
             radio=radio.model if radio.weighs_links or radio.model.model == "path-loss" else None,
+            ranging=self._ranging,
             frontier=request.world.frontier if self._team.envelope.scanner else request.world.frontier[:0],
             standing_routers=frozenset(router.name for router in routers),
             rows=[row for row, name in enumerate(situation.robots) if name in robots],

@@ -9,6 +9,7 @@ import shapely
 
 from agents.sensing.latest_ranges import read_receding
 from agents.sensing.shared_estimate import SharedEstimate
+from agents.sensing.sighted_set import AgentSight
 from estimation.measurements.learned_bounds import LearnedBounds
 from estimation.measurements.range_log import TimedRange
 from launcher.scenario_file.preparation import prepare
@@ -45,3 +46,18 @@ def test_a_robot_that_has_seen_the_person_leave_from_afar_does_not_creep_up_to_t
     assert finder.find((0.0, 0.0), body, floor, 0.5) is None
     assert (finder.find((2.5, 0.0), body, floor, 2.2)[:, 5] == 0.0).all(), "the person is taken to stand there"
     assert finder.find((2.5, 0.0), body, floor, 4.0)[:, 5].max() == mission.agent_speed_m_s
+
+
+@pytest.mark.parametrize(("tag", "too_long_m"), [("helmet", 1.05), ("body", 2.0)])
+def test_a_worn_tag_that_reads_as_long_as_it_can_is_no_nearer_than_the_hazards(tmp_path, tag, too_long_m):
+    file = write_manoeuvre("corner", 2.0, 0.0, tmp_path)
+    file.write_text(f'{file.read_text()}[ranging]\ntag = "{tag}"\n')
+    mission, room = prepare(file, lambda _: None).mission, Environment([(-6, -6), (6, -6), (6, 6), (-6, 6)])
+    radios = AgentSight(room, room, ranging=mission.ranging).stated
+    own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), 0.8 + too_long_m, 0.35) for k in range(3)]
+    estimate = Mock(SharedEstimate, own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
+    estimate.where = lambda _: (SimpleNamespace(shape=shapely.Point(0, 0).buffer(4.0), is_near=lambda *_: True), 0.5)
+    floor = SimpleNamespace(possible=room, corners=list_corners(room))
+    hazards = hazard_finder(mission, estimate).find((0.0, 0.0), steered_body(mission), floor, 0.5)
+    assert np.hypot(*hazards[:, :2].T) == pytest.approx(0.8)
+    assert not hazards[:, 6].any(), "the robot may not creep at a person in sight"

@@ -71,3 +71,64 @@ def test_what_is_told_and_what_is_true_are_apart(tmp_path: Path) -> None:
 def test_each_fault_is_a_sentence_with_its_remedy(tmp_path: Path, ranging: str, message: str) -> None:
     with pytest.raises(ScenarioFault, match=message):
         read_scenario(written(tmp_path, ranging))
+
+
+def test_a_tag_brings_its_own_bound_and_passes_walls(tmp_path: Path) -> None:
+    ranging = prepare(written(tmp_path, 'tag = "body"\n[radio]\nmodel = "sight"'), lambda _: None).mission.ranging
+    assert (ranging.bound_m, ranging.through_walls, ranging.needs_sight) == (0.35, True, False)
+
+
+@pytest.mark.parametrize(
+    ("said", "refusal"),
+    [
+        ('tag = "helmet"\nneeds_sight = true', "needs_sight is true and ranging.tag"),
+        ('tag = "helmet"\noutliers = 0.2', "outliers is given and ranging.tag"),
+        ('tag = "wrist"', "ranging.tag"),
+        ("at_tag = true", "ranging.tag is missing"),
+        ('tag = "body"\nradios_at_once = 4', "add at_tag = true"),
+        ('tag = "body"\nat_tag = true\nradios_at_once = 0', "radios_at_once"),
+        ('noise_m = 0.1\nsimulated.model = "building"', "noise_m is given and ranging.simulated.model"),
+        ('simulated = { model = "building", wall_m = 0.5 }', "simulated.wall_m is given"),
+        ('needs_sight = true\nsimulated.model = "building"', "whose ranges pass walls"),
+        ('tag = "helmet"\nbound_m = 0.1\nsimulated.model = "building"', "remove bound_m"),
+    ],
+)
+def test_a_key_that_contradicts_the_tag_or_the_building_is_refused(tmp_path: Path, said: str, refusal: str) -> None:
+    with pytest.raises(ScenarioFault, match=refusal):
+        read_scenario(written(tmp_path, said))
+
+
+REAL = 'simulated = false\ndevice = true\ndriver = "a_tag:Tag"'
+AT_TAG = 'tag = "helmet"\nat_tag = true'
+
+
+def with_person(folder: Path, person: str, ranging: str) -> Path:
+    (folder / "a_tag.py").write_text("class Tag:\n    def __init__(self, name): ...\n    def ranges(self): return []\n")
+    file = written(folder, ranging)
+    file.write_text(file.read_text().replace("announces = false", person))
+    return file
+
+
+@pytest.mark.parametrize(
+    ("person", "ranging", "refusal"),
+    [
+        ('driver = "a_tag:Tag"', AT_TAG, "for the tag of a real person"),
+        ("options = { port = 1 }", "", "agent.driver is not"),
+        ("simulated = false", AT_TAG, "nothing reads the tag"),
+        (REAL, 'tag = "helmet"', "add at_tag = true"),
+        (REAL.replace("device = true", ""), AT_TAG, "add device = true"),
+        (REAL.replace("a_tag:Tag", "zenoh"), AT_TAG, "name a class of your own"),
+        (REAL, f"{AT_TAG}\nradios_at_once = 2", "has no method range_only"),
+    ],
+)
+def test_a_tag_that_nothing_can_read_is_refused(tmp_path: Path, person: str, ranging: str, refusal: str) -> None:
+    with pytest.raises(ScenarioFault, match=refusal):
+        prepare(with_person(tmp_path, person, ranging), lambda _: None)
+
+
+def test_a_real_person_without_a_tag_gets_a_warning(tmp_path: Path) -> None:
+    ready = prepare(with_person(tmp_path, REAL, AT_TAG), lambda _: None)
+    assert [*ready.mission.drivers] == ["agent"] and not any("ranging.tag" in one for one in ready.warnings)
+    file = with_person(tmp_path, "simulated = false", "")
+    file.write_text(file.read_text().replace("[base]", '[base]\ndriver = "a_tag:Tag"'))
+    assert any("ranging.tag is missing" in one for one in prepare(file, lambda _: None).warnings)

@@ -1,0 +1,36 @@
+"""The tag of a real person, behind a driver that somebody else has written. Like a base station, it only ranges."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from agents.briefing import Briefing
+from agents.hardware.base_radio import BaseRadio
+from agents.hardware.checked_answers import Wrong
+
+
+class TagRadio(BaseRadio):
+    """Takes a tag's ranges from a user's driver, and tells the driver which radios to range.
+
+    Args:
+        briefing: has the names of the team, and the rates.
+        name: of the person.
+        build: makes the driver, which happens in its own thread.
+        chosen: returns the radios that the tag is to range now.
+    """
+
+    def __init__(
+        self, briefing: Briefing, name: str, build: Callable[[], Any], chosen: Callable[[], tuple[str, ...]]
+    ) -> None:
+        super().__init__(briefing, name, build)
+        self._chosen = chosen
+        self._told: frozenset[str] = frozenset()
+
+    def _try(self, method: str, *arguments: Any) -> Any:
+        """Before the driver is asked for ranges, tell it a new choice. One that fails is told again the next time."""
+        if method == "ranges" and frozenset(radios := self._chosen()) != self._told:
+            if isinstance(failure := super()._try("range_only", radios), Wrong):
+                return failure
+            self._told = frozenset(radios)
+        return super()._try(method, *arguments)

@@ -1,0 +1,84 @@
+"""The cost term that spreads robots around a person with a worn tag, where that makes the feasible set small.
+
+Robots that follow in single file all range from one side, and leave an arc. A radio behind a wall leaves a whole disc.
+The term lays a grid around some likely positions of the person at the end of the move, and counts the points that the
+ranges from the robots' goals would leave (:mod:`agents.sensing.one_sided_set`). A spare that it draws near to a
+walking person becomes an escort, and then chooses its side by itself (:mod:`agents.steering.flank`).
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+import numpy as np
+
+from agents.policies.foresight.cost_term import CostTerm
+from agents.policies.foresight.moves import RobotMoves
+from agents.policies.foresight.scene import MoveScene
+from planning.arrays import Floats, Ints
+from planning.environment.certain_sight import pulled_inside
+
+SQUARE_METRE: Final = 0.3
+"""Cost of each square metre of the set."""
+
+GUESSES: Final = 4
+"""Number of positions that represent where the person will be."""
+
+PITCH_M, REACH_M = 0.4, 4.0
+"""The grid's pitch, and how far it reaches from each of them."""
+
+WALKED_M: Final = 0.15
+"""What the set grows between two ranges, on average."""
+
+WALL_M: Final = 0.7
+"""A range through a wall reads about so much too long."""
+
+HALF_M: Final = 12.0
+"""Over this distance in sight, answers come too seldom for half of the links. Through a wall it is half as far."""
+
+_STEPS_M: Final[Floats] = np.arange(-REACH_M, REACH_M + 1e-9, PITCH_M)
+_GRID: Final[Floats] = np.array([(x, y) for x in _STEPS_M for y in _STEPS_M if np.hypot(x, y) <= REACH_M])
+
+
+class RangingSpread(CostTerm):
+    """The area that the set would have after the move."""
+
+    name = "ranging_spread"
+    scope = "branch"
+
+    def __init__(self, scene: MoveScene) -> None:
+        super().__init__(scene)
+        self._applies = scene.ranging.tag is not None and bool(scene.target.ranged_by) and scene.is_aim_person
+        if not self._applies:
+            return
+        self._floor, soon = scene.network.target_links.sight, scene.soon
+        shares = (np.arange(GUESSES) + 0.5) / GUESSES * soon.chances.sum()
+        self._person = pulled_inside(self._floor, soon.places[np.searchsorted(np.cumsum(soon.chances), shares), -1])
+        points = (self._person[:, None] + _GRID).reshape(-1, 2)
+        guesses = np.repeat(np.arange(GUESSES), len(_GRID))
+        is_open = np.asarray(self._floor.line_of_sight(self._person[guesses], points))
+        self._points, self._guesses = points[is_open], guesses[is_open]
+        """(g, 2) and (g,): the points that a position of the person sees, and that position's row."""
+
+    def cost(self, robot: RobotMoves) -> Floats | None:
+        """None for a robot without a radio, and for one that has a post beside a standing person."""
+        scene = self.scene
+        names, deaf, posts = scene.team.names, scene.target.without_radio, scene.ranging_posts
+        if not self._applies or names[robot.row] in deaf or (posts is not None and robot.row in posts.of_row):
+            return None
+        others = [one.goals[one.chosen] for one in scene.others(robot) if names[one.row] not in deaf]
+        left = self._chances(np.vstack([scene.model.base, *others]), np.arange(len(self._points))).prod(axis=0)
+        rows = np.flatnonzero(left > 0.02)
+        areas_m2 = self._chances(robot.goals, rows) @ left[rows] * PITCH_M**2 / GUESSES
+        return np.asarray(SQUARE_METRE * (areas_m2 - areas_m2.min()))
+
+    def _chances(self, radios: Floats, rows: Ints) -> Floats:
+        """The chance (r, n) that the ranges from each of r positions leave each of n points."""
+        ranging, guesses = self.scene.ranging, self._guesses[rows]
+        sees = self.scene.network.target_links.between(radios, self._person)
+        distances_m = np.linalg.norm(radios[:, None] - self._person, axis=2)
+        answers = 1.0 / (1.0 + (distances_m / np.where(sees, HALF_M, 0.5 * HALF_M)) ** 4)
+        beyond_m = np.linalg.norm(radios[:, None] - self._points[rows], axis=2) - distances_m[:, guesses]
+        slack_m, sees = ranging.bound_m + WALKED_M, sees[:, guesses]
+        is_cut = (beyond_m > slack_m + WALL_M * ~sees) | (sees & (-beyond_m > slack_m + ranging.longer_m))
+        return np.asarray(1.0 - is_cut * answers[:, guesses])

@@ -1,0 +1,255 @@
+"""The feasible set of a person whose tag answers through walls and through their body, and then reads too long.
+
+A range z from a radio says two things. The person is no farther from the radio than z plus the bound. And the person is
+either hidden from the radio, or no nearer than z less the bound and what the tag adds in sight
+(:attr:`agents.briefing.Ranging.longer_m`). So a range keeps a disc, less the part of a smaller disc that the radio
+surely sees. A range of many metres also removes a disc that is smaller by :data:`WALLS_M`, whatever walls are in it. An
+answer proves no sight, and silence changes nothing.
+
+Most hidden positions agree with such ranges. They stay out of the set only because the person cannot have walked there.
+So the set is one region of free space, which grows around walls at every step, and never through them.
+
+These errors have no strict bound. A range that leaves nothing because it is too long is left out. The set begins again
+if that keeps happening, or if a range is too short for all of it.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass, replace
+from functools import lru_cache, partial
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+import shapely
+from numpy.typing import ArrayLike
+
+from agents.sensing.target_set import TargetSet, describe
+from agents.sensing.walkable_ground import WalkableGround, widened
+from agents.sensing.walked_region import WalkedRegion
+from estimation.measurements.learned_bounds import LearnedBounds
+from estimation.measurements.range_log import TimedRange
+from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
+from planning.environment.visible_region import visible_region
+from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from agents.sensing.sighted_set import AgentSight
+
+MISSED_S: Final = 2.0
+"""The set may miss the person for so long. A longer miss is a failure."""
+
+KEPT: Final = 1024
+"""Cached steps and walks. A peer replays its last ranges when it folds them, and the peers of a simulation replay the
+same ranges one after another."""
+
+WALLS_M: Final = 4.5
+"""Walls add at most so much more to a range. The longest of 6,473 published ranges out of sight is 5.1 m too long."""
+
+STRIDE_M: Final = 0.5
+"""A walk is computed in steps of this length, short enough not to lead through walls."""
+
+LEAST_WALK_M: Final = 0.05
+"""A shorter walk widens the next range instead of the region. The ranges of one period arrive milliseconds apart."""
+
+SIMPLER_M: Final = 0.01
+"""Tolerance by which the outline is simplified before each step of a walk. The step is longer by as much."""
+
+LONG_WALK_M, SHORT_WALK_M = 60.0, 1.5
+"""A longer walk leads through walls, which hardly matter any more. The second limit applies when time is short."""
+
+MISFITS, LATELY = 3, 0xFFFF
+"""The set begins again when so many of the last sixteen ranges, one bit each, were too long for all of it."""
+
+_SIDES: Final = 48
+_CIRCLE: Final = np.array([(math.cos(n * math.tau / _SIDES), math.sin(n * math.tau / _SIDES)) for n in range(_SIDES)])
+_AROUND: Final = 1.0 / math.cos(math.pi / _SIDES)
+"""A polygon in a circle of this radius contains the unit circle."""
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class RangedRegion:
+    """What the ranges so far have left. It is never changed, so its identity serves as a cache key."""
+
+    shape: shapely.Geometry
+    """Polygons in free space; metres, map frame."""
+    misfits: int = 0
+    """A bit for each of the last ranges, the newest lowest: 1 if it was too long for all of the region."""
+    restarts: int = 0
+    """How often the set has begun again."""
+
+
+class OneSidedSteps:
+    """The steps from one region to the next on one map. All sets on that map share one instance and its caches.
+
+    Args:
+        room: where the centre of the person can be.
+        certain: where lines of sight hold although poses are uncertain.
+        margin_m: by how much that is smaller than the map.
+        stated: has the bounds of a range, and the error of the poses.
+    """
+
+    def __init__(self, room: Environment, certain: Environment, margin_m: float, stated: LearnedBounds) -> None:
+        self._room, self._ground, self._certain, self._margin_m = room, WalkableGround(room), certain, margin_m
+        self._stated_m, self._longer_m = stated.bound_m + stated.pose_error_m, stated.longer_m
+        self.taken = lru_cache(KEPT)(self._taken)
+        """A region, the walk since, a range and its bound → the next region, and the walk that it has to grow by."""
+        self._strides = lru_cache(KEPT)(self._stride)
+        self.walk = lru_cache(KEPT)(self._walk)
+        """A region and a length → where the person can be after a walk of at most this length from there."""
+        self.sketch = lru_cache(KEPT)(lambda held, walked_m: describe(self.walk(held, walked_m)))
+
+    def _taken(
+        self, held: RangedRegion | None, walked_m: float, anchor: Point, range_m: float, bound_m: float
+    ) -> tuple[RangedRegion | None, float]:
+        if held is None:
+            return self._begin(anchor, range_m, bound_m, 0), 0.0
+        shape, left_m = (held.shape, walked_m) if walked_m < LEAST_WALK_M else (self.walk(held, walked_m), 0.0)
+        misfits = held.misfits << 1 & LATELY
+        within = _within(shape, anchor, range_m + bound_m + left_m)
+        if not shapely.is_empty(within):
+            rest = self._without_near(within, anchor, range_m, bound_m + left_m)
+            if not shapely.is_empty(rest):
+                return RangedRegion(rest, misfits, held.restarts), left_m
+            if (misfits | 1).bit_count() < MISFITS:
+                return RangedRegion(within, misfits | 1, held.restarts), left_m
+        begun = self._begin(anchor, range_m, bound_m, held.restarts + 1)
+        return (held, walked_m) if begun is None else (begun, 0.0)
+
+    def _begin(self, anchor: Point, range_m: float, bound_m: float, restarts: int) -> RangedRegion | None:
+        """The region of one range; None if it has no floor. After a contradiction, only its upper bound counts."""
+        shape = _areas(self._room.free_part(_disc(anchor, _AROUND * (range_m + bound_m))))
+        if not restarts and not shapely.is_empty(rest := self._without_near(shape, anchor, range_m, bound_m)):
+            shape = rest
+        return None if shapely.is_empty(shape) else RangedRegion(shape, 0, restarts)
+
+    def _without_near(self, shape: shapely.Geometry, anchor: Point, range_m: float, bound_m: float) -> shapely.Geometry:
+        """A region less the positions that are too near for a range, in sight of its anchor or through walls."""
+        least_m, moved_m = range_m - bound_m - self._longer_m, max(bound_m - self._stated_m, 0.0)
+        if least_m <= 0.0 or not shapely.dwithin(shape, shapely.points(anchor), least_m):
+            return shape
+        if least_m > WALLS_M and shapely.dwithin(shape, shapely.points(anchor), least_m - WALLS_M):
+            shape = _areas(shapely.difference(shape, _disc(anchor, least_m - WALLS_M)))
+        x, y = pulled_inside(self._certain, [anchor])[0].tolist()
+        if math.dist(anchor, (x, y)) > self._margin_m + SIMPLER_M:
+            return shape  # the radio is in unexplored space, whose walls nobody knows
+        seen = visible_region(self._certain, (x, y))
+        if not shapely.intersects(seen, shape):
+            return shape
+        inner = _disc(anchor, least_m)
+        near = _areas(shapely.intersection(shape, inner))
+        if shapely.is_empty(near):
+            return shape
+        # The person may have answered from a hidden position, and have stepped into sight since.
+        answered = self._room.free_part(
+            shapely.box(*(shapely.bounds(near) + moved_m * np.array([-1.0, -1.0, 1.0, 1.0])))
+        )
+        hidden = shapely.difference(_areas(answered), shapely.buffer(seen, self._margin_m + SIMPLER_M, quad_segs=2))
+        return _areas(shapely.difference(shape, shapely.difference(inner, widened(hidden, moved_m))))
+
+    def _walk(self, held: RangedRegion, distance_m: float) -> shapely.Geometry:
+        if distance_m > LONG_WALK_M:
+            return self.leap(held, distance_m).shape
+        strides = int(distance_m / STRIDE_M)
+        return self._step(self._strides(held, strides), distance_m - strides * STRIDE_M)
+
+    def leap(self, held: RangedRegion, distance_m: float) -> RangedRegion:
+        """A region with all floor within a distance of it, whatever walls are between."""
+        near = widened(shapely.convex_hull(held.shape), distance_m)
+        return replace(held, shape=_areas(self._room.free_part(near)))
+
+    def _stride(self, held: RangedRegion, strides: int) -> shapely.Geometry:
+        return self._step(self._strides(held, strides - 1), STRIDE_M) if strides else held.shape
+
+    def _step(self, shape: shapely.Geometry, distance_m: float) -> shapely.Geometry:
+        if distance_m <= 0.0:
+            return shape
+        return _areas(self._ground.walked(shapely.simplify(shape, SIMPLER_M), distance_m + SIMPLER_M))
+
+
+class OneSidedSet:
+    """The set of one peer. Its methods are those that shared ranges replay.
+
+    Args:
+        sight: of the map.
+        held: the region to start from; None before the first range.
+        walked_m: how far the person may have walked since.
+    """
+
+    def __init__(self, sight: AgentSight, held: RangedRegion | None = None, walked_m: float = 0.0) -> None:
+        self._sight, self.held, self.walked_m = sight, held, walked_m
+
+    def __deepcopy__(self, memo: object) -> OneSidedSet:
+        return OneSidedSet(self._sight, self.held, self.walked_m)
+
+    @property
+    def radios(self) -> LearnedBounds:
+        """What is stated of the radios. Errors that belong to the place tell nothing of a radio."""
+        return self._sight.stated
+
+    def doubt_walls(self, sight: AgentSight) -> None:
+        """Begin again with fewer walls, unless the set has these or later ones: a wrong wall may have made it false."""
+        if sight.since_s > self._sight.since_s:
+            self._sight, self.held, self.walked_m = sight, None, 0.0
+
+    def take(self, record: TimedRange, bound_m: float | tuple[float, float]) -> None:
+        """Take a range into account."""
+        self.measure(record.anchor, record.range_m, bound_m)
+
+    def measure(self, anchor_xy: ArrayLike, range_m: float, bound_m: float | tuple[float, float], /) -> None:
+        """Take a range into account: its anchor (2,), its length, and by how much it may be too short; metres."""
+        x, y = np.asarray(anchor_xy, dtype=np.float64).tolist()
+        most_m = max(bound_m) if isinstance(bound_m, tuple) else bound_m
+        self.held, self.walked_m = self._sight.one_sided.taken(self.held, self.walked_m, (x, y), range_m, most_m)
+
+    def predict(self, distance_m: float, /) -> None:
+        """Let the person move by up to this distance; without effect before the first range."""
+        if self.held is not None:
+            self.walked_m += distance_m
+
+    def hurry(self) -> None:
+        """Let all but a short walk since the last range lead through walls: a larger region, for much less work."""
+        if self.held is not None and self.walked_m > SHORT_WALK_M:
+            self.held, self.walked_m = self._sight.one_sided.leap(self.held, self.walked_m), 0.0
+
+    @property
+    def region(self) -> shapely.Geometry | None:
+        """All feasible positions of the person's centre; None before the first range."""
+        return None if self.held is None else self._sight.one_sided.walk(self.held, self.walked_m)
+
+    @property
+    def where(self) -> WalkedRegion | None:
+        """The feasible region, worked out only as far as it is needed."""
+        if (held := self.held) is None:
+            return None
+        x0, y0, x1, y1 = shapely.bounds(held.shape).tolist()
+        # Each step of a walk adds its tolerance, and rounds outwards.
+        reach_m = 1.1 * (self.walked_m + 2.0 * SIMPLER_M)
+        circle = (0.5 * (x0 + x1), 0.5 * (y0 + y1)), 0.5 * math.hypot(x1 - x0, y1 - y0) + reach_m
+        find = partial(self._sight.one_sided.walk, held, self.walked_m)
+        return WalkedRegion(find, lambda: held.shape, reach_m, circle=circle)
+
+    @property
+    def sketch(self) -> TargetSet | None:
+        """Samples and outlines of the region, without times; None before the first range."""
+        return None if self.held is None else self._sight.one_sided.sketch(self.held, self.walked_m)
+
+
+def _disc(centre: Point, radius_m: float) -> shapely.Geometry:
+    """A polygon whose corners lie on a circle."""
+    return shapely.Polygon(radius_m * _CIRCLE + centre)
+
+
+def _within(shape: shapely.Geometry, centre: Point, radius_m: float) -> shapely.Geometry:
+    """The part of a region within a distance of a position, and a little more."""
+    if np.hypot(*(shapely.get_coordinates(shape) - centre).T).max() <= radius_m:
+        return shape
+    return _areas(shapely.intersection(shape, _disc(centre, _AROUND * radius_m)))
+
+
+def _areas(shape: shapely.Geometry) -> shapely.Geometry:
+    """A geometry without the lines and points that are left where outlines touch."""
+    if isinstance(shape, shapely.Polygon | shapely.MultiPolygon):
+        return shape
+    return shapely.MultiPolygon([part for part in shapely.get_parts(shape) if isinstance(part, shapely.Polygon)])

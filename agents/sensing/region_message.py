@@ -1,0 +1,42 @@
+"""Converts the region of a set with one-sided errors between messages and the shared log."""
+
+from __future__ import annotations
+
+from typing import Final
+
+import shapely
+
+from agents.sensing.one_sided_set import RangedRegion
+from planning.environment import Environment
+from protocol.messages import ConvexPiece, OneSidedRegion, Point
+
+MOST_CORNERS: Final = 1500
+"""A region with more corners is sent as the box around it."""
+
+
+def region_to_wire(held: RangedRegion | None) -> OneSidedRegion | None:
+    """The message of a region; exact, unless it has very many corners."""
+    if held is None:
+        return None
+    shape = held.shape if shapely.get_num_coordinates(held.shape) <= MOST_CORNERS else shapely.envelope(held.shape)
+    polygons = tuple(
+        tuple(tuple((x, y) for x, y in shapely.get_coordinates(ring)[:-1].tolist()) for ring in shapely.get_rings(part))
+        for part in shapely.get_parts(shape)
+    )
+    return OneSidedRegion(polygons=polygons, misfits=held.misfits, restarts=held.restarts)
+
+
+def region_of(said: OneSidedRegion, room: Environment) -> RangedRegion | None:
+    """The region in a message; None if its outlines cross, or it has no floor on which the person can be."""
+    parts = [shapely.Polygon(outline, holes) for outline, *holes in said.polygons]
+    shape = parts[0] if len(parts) == 1 else shapely.MultiPolygon(parts)
+    if not shape.is_valid or shapely.area(room.free_part(shape)) <= 0.0:
+        return None
+    return RangedRegion(shape, said.misfits, said.restarts)
+
+
+def box_around(shape: shapely.Geometry | None) -> tuple[Point, ConvexPiece]:
+    """An origin and a piece that contain a region, for programs that read only the pieces of a base."""
+    x0, y0, x1, y1 = (0.0, 0.0, 0.0, 0.0) if shape is None else shapely.bounds(shape).tolist()
+    wide_m, high_m = x1 - x0, y1 - y0
+    return (x0, y0), ConvexPiece(corners=((0.0, 0.0), (wide_m, 0.0), (wide_m, high_m), (0.0, high_m)), checked_m=0.0)

@@ -1,0 +1,96 @@
+"""What a building and the wearer's body do to ultra-wideband ranges: errors that belong to the place, and lost answers.
+
+Each effect is a Gaussian field over both ends of a link (:mod:`planning.radio.shadowing`), so a link repeats its error
+for as long as both ends stand. A table of quantiles turns the field's value into metres.
+
+Sources:
+
+- Errors in and out of sight: the university of J. Fontaine et al., doi:10.1109/JIOT.2023.3299319.
+- The body: Sensors 23, 8289. A chest tag that faces away errs by 0.32 m in the median, and by 1.53 m at 99 %.
+- Lost answers: along a corridor, 43 % of packets arrive over 15 to 20 m (github.com/d3s-trento/selfloc). A wall costs 5
+  to 6 dB, with a spread of at least 6 dB.
+"""
+
+from __future__ import annotations
+
+import math
+from random import Random
+from statistics import NormalDist
+from typing import Final
+
+import numpy as np
+
+from agents.briefing import Tag
+from planning.radio.shadowing import CORRELATED_M, Shadowing
+from protocol.messages import Point
+
+_SCORES: Final = [NormalDist().inv_cdf(share) for share in (0.001, 0.01, 0.05, 0.25, 0.5, 0.75, 0.95, 0.99, 0.999)]
+
+IN_SIGHT_M: Final = (-0.35, -0.27, -0.17, -0.08, -0.02, 0.04, 0.13, 0.65, 1.0)
+HIDDEN_M: Final = (-0.22, -0.01, 0.16, 0.33, 0.58, 1.24, 3.14, 4.46, 4.92)
+"""Range minus distance at the shares 0.1, 1, 5, 25, 50, 75, 95, 99 and 99.9 %."""
+
+SHADOW_M, SHADOW_SPREAD = 0.33, 0.65
+"""What the body adds is log-normal, with this median and this standard deviation of the logarithm."""
+
+SHADOW_RAD: Final = (math.radians(90.0), math.radians(135.0))
+"""The shadow begins and is complete at these angles between the person's heading and the other radio. Chosen."""
+
+REPEATS_M: Final = 0.03
+"""A standing link repeats its range within this distance."""
+
+CHANGES_M: Final = 1.2
+"""After a move by so much, 1/e of the correlation is left. Measured for signal strength in a flat."""
+
+HALF_M, WALL_DB, PLACE_DB, PACKET_DB = 15.5, 5.5, 5.0, 3.3
+"""Half of the answers arrive over this distance in sight. A wall or the body costs so much, and the loss spreads by so
+much from place to place, and from packet to packet."""
+
+STEP_M: Final = 0.1
+"""The person faces the way of their last step of this length."""
+
+_APART_M: Final = 1000.0
+"""A field has nothing in common with itself so far away. So one field serves for all effects, and for both ends."""
+
+
+class BuildingRanges:
+    """The ranges to one tag.
+
+    Args:
+        seed: of the building. Equal seeds give equal errors at equal positions.
+        tag: where the tag is worn; None: nothing shadows it.
+        chance: decides what differs from one range to the next.
+    """
+
+    def __init__(self, seed: int, tag: Tag | None, chance: Random) -> None:
+        self._field, self._is_shadowed, self._chance = Shadowing(seed, 1.0), tag == "body", chance
+        self._stepped: Point | None = None
+        self._heading_rad = 0.0
+
+    def follow(self, position: Point) -> None:
+        """Note where the tag is now; metres, map frame. Its wearer turns to where they walk."""
+        x, y = self._stepped = self._stepped or position
+        if math.dist((x, y), position) >= STEP_M:
+            self._stepped, self._heading_rad = position, math.atan2(position[1] - y, position[0] - x)
+
+    def error_m(self, anchor: Point, position: Point, walls: int) -> float | None:
+        """Range minus distance between a radio and the tag, with so many walls between them; None: no answer."""
+        offsets = _APART_M * np.arange(1.0, 4.0)[:, None]
+        ends = (CORRELATED_M / CHANGES_M) * np.array([anchor, position])
+        own, body, loss = self._field.between(ends[0] + offsets, ends[1] - offsets).tolist()
+        shadow = self._shadow(anchor, position)
+        margin_db = 20.0 * math.log10(HALF_M / max(math.dist(anchor, position), 0.1)) - WALL_DB * (walls + shadow)
+        if margin_db < PLACE_DB * loss + self._chance.gauss(0.0, PACKET_DB):
+            return None
+        error_m = float(np.interp(own, _SCORES, HIDDEN_M if walls else IN_SIGHT_M))
+        error_m += shadow * SHADOW_M * math.exp(SHADOW_SPREAD * body)
+        return error_m + self._chance.uniform(-REPEATS_M, REPEATS_M)
+
+    def _shadow(self, anchor: Point, position: Point) -> float:
+        """How much of the body is between the tag and a radio, from 0 to 1."""
+        if not self._is_shadowed:
+            return 0.0
+        bearing_rad = math.atan2(anchor[1] - position[1], anchor[0] - position[0])
+        begins, ends = SHADOW_RAD
+        off_rad = abs(math.remainder(bearing_rad - self._heading_rad, math.tau))
+        return min(max((off_rad - begins) / (ends - begins), 0.0), 1.0)

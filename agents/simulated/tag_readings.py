@@ -1,0 +1,59 @@
+"""A simulated tag that measures the ranges itself, and hands them to the person's peer."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+
+from agents.briefing import Briefing
+from agents.rhythm import Rhythm
+from agents.role import Effect, Event, Heard, Ranged, Woken
+from agents.sensing.ranging import AHEAD
+from agents.sensing.tag_side import TagSide
+from agents.simulated.transponder import Transponder
+from protocol.messages import Point, State
+
+
+class TagReadings:
+    """Ranges the radios that the person's peer has chosen. It passes all events on to that peer's component.
+
+    Args:
+        briefing: has the rates, and the traits of the radios.
+        side: takes the ranges.
+        radio: reads them off the true world.
+        place_of: returns where a peer truly was within the last control period; None if that is not known on this
+            host. The peer's last report stands in then.
+    """
+
+    hears = TagSide.hears | {"state"}
+
+    def __init__(
+        self, briefing: Briefing, side: TagSide, radio: Transponder, place_of: Callable[[str], Point | None]
+    ) -> None:
+        self._side, self._radio, self._place_of = side, radio, place_of
+        team, period_s = briefing.team, 1.0 / briefing.ranging.rate_hz
+        self._bounds_m = {
+            name: team.traits_of(name).range_bound_m + team.speed_of(name) / briefing.rates.control_hz
+            for name in team.radios
+        }
+        self._measuring = Rhythm(period_s, -AHEAD * period_s)
+        self._reported: dict[str, Point] = {}
+
+    @property
+    def next_s(self) -> float:
+        """When the tag measures next."""
+        return self._measuring.next_s
+
+    def handle(self, event: Event, now_s: float) -> Iterator[Effect]:
+        """Measure when it is time."""
+        if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):
+            self._reported[event.envelope.sender] = state.position
+        elif isinstance(event, Woken) and self._measuring.due(now_s):
+            for ranged in self._measure(event.position):
+                yield from self._side.handle(ranged, now_s)
+        yield from self._side.handle(event, now_s)
+
+    def _measure(self, position: Point) -> Iterable[Ranged]:
+        for name in self._side.radios:
+            anchor = self._place_of(name) or self._reported.get(name)
+            if anchor is not None and (range_m := self._radio.read_m(name, anchor, position)) is not None:
+                yield Ranged(position, range_m, self._bounds_m[name], name)

@@ -1,0 +1,74 @@
+"""The set and the position of a person with a worn tag, on the shared tours with four robots and links by radio."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+from statistics import mean, median
+
+from launcher.review.report import Metrics
+from launcher.review.report import measure as measure_mission
+from launcher.review.verdict import counted_shares
+from launcher.scenario_file.preparation import prepare
+from launcher.simulation import simulate
+from launcher.simulation.mission_pool import run_seeds
+from tests.figures.evaluated import FIRST_SEED
+from tests.figures.table import MissingInput, Size, Table, judged, percent
+from tests.places import SHARED
+
+TOURS = SHARED / "inputs" / "tours"
+
+ROWS = {
+    "helmet": ('tag = "helmet"', 1, 5.0),
+    "body": ('tag = "body"', 1, 15.0),
+    "helmet, ranging four radios at a time": ('tag = "helmet"\nat_tag = true\nradios_at_once = 4', 2, None),
+}
+"""Row → its keys of [ranging], the step through the tours, and the median area that it aims at."""
+
+TITLES = (
+    "tag", "missions", "inside the set, %", "longest miss, s", "median area, m²", "in the worst mission",
+    "median error, m", "right room, %", "in contact, %", "robots drove into the person", "aim",
+)  # fmt: skip
+
+
+def run_tour(tour: Path, ranging: str, duration_s: float, folder: Path) -> Metrics:
+    """A quick tour with four robots, links by radio, and the building's ranges."""
+    text = re.sub(r"count = \d+", "count = 4", tour.read_text().replace('map = "', f'map = "{tour.parent}/'))
+    text = text.replace('model = "sight"', 'model = "path-loss"\nlinks = "radio"')
+    (file := folder / f"{tour.stem}_{len(ranging)}.toml").write_text(
+        f'{text}\n[ranging]\n{ranging}\nsimulated = {{ model = "building" }}\n'
+    )
+    ready = prepare(file, lambda _: None)
+    seed, floor = FIRST_SEED + ready.mission.seed, ready.environment
+    trace = simulate(ready.mission, floor, seed=seed, duration_s=duration_s, casting=ready.casting, quick=True)
+    return measure_mission(trace, floor)
+
+
+def measure(size: Size, folder: Path) -> Table:
+    if not (tours := sorted(TOURS.glob("*.toml"))):
+        raise MissingInput(f"there is no inputs/tours in {SHARED}; set SIGHTLINE_DATA to the folder that has it")
+    duration_s = size.seconds(90.0)
+    work = [(row, tour) for row, (_, step, _) in ROWS.items() for tour in tours[: size.count(len(tours)) : step]]
+    found = [*run_seeds(lambda at: run_tour(work[at][1], ROWS[work[at][0]][0], duration_s, folder), range(len(work)))]
+    rows = [_sum_up(row, [one for (its, _), one in zip(work, found, strict=True) if its == row]) for row in ROWS]
+    failures = [
+        f"{row}, {tour.stem}: {failure}"
+        for (row, tour), one in zip(work, found, strict=True)
+        for failure in (*one.failures, *one.first_errors)
+    ]
+    notes = [f"Missions last {duration_s:g} s. Areas and errors are the median of the missions' medians."]
+    return Table(TITLES, rows, notes, failures=failures)
+
+
+def _sum_up(row: str, missions: list[Metrics]) -> tuple[str, ...]:
+    sets, most_m2 = [one.estimate for one in missions], ROWS[row][2]
+    inside, room = mean(one.contained for one in sets), mean(one.right_room for one in sets)
+    areas_m2, error_m = [one.area_median_m2 for one in sets], median(one.error_median_m for one in sets)
+    aims = [judged(f"99.5 % on {most_m2:g} m²", met=inside >= 0.995 and median(areas_m2) <= most_m2)] if most_m2 else []
+    aims += [judged("1 m; 90 %", met=error_m <= 1.0 and room >= 0.9)] if row == "helmet" else []
+    return (
+        row, str(len(missions)), f"{100.0 * inside:.2f}", f"{max(one.longest_miss_s for one in sets):.1f}",
+        f"{median(areas_m2):.1f}", f"{max(areas_m2):.1f}", f"{error_m:.2f}", percent(room),
+        percent(mean(counted_shares(one)[0].chain_connected for one in missions)),
+        str(sum(len(one.robot_drove) for one in missions)), "; ".join(aims),
+    )  # fmt: skip
