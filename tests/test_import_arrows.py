@@ -68,7 +68,7 @@ MAY_USE = {
     " agents/steering agents/team agents/tracking estimation/measurements planning/environment"
     " planning/links planning/mapping planning/paths planning/world protocol/messages",
     "agents/team": "agents agents/sensing planning/certificate planning/environment planning/links"
-    " planning/paths planning/scheduling protocol protocol/buses protocol/carrying"
+    " planning/paths planning/radio planning/scheduling protocol protocol/buses protocol/carrying"
     " protocol/election protocol/messages protocol/tree",
     "agents/leading": "agents agents/hardware agents/policies agents/situation agents/steering agents/team"
     " agents/thesis agents/tracking planning/environment planning/links planning/paths"

@@ -464,7 +464,7 @@ def _check_real_tags(scenario: Scenario) -> Iterator[str]:
     if real and scenario.ranging.tag is None:
         yield (
             f"{real[0]}.simulated is false and ranging.tag is missing: ranges through a wall or the person's body read "
-            "too long, so the estimate can miss the person and the robots' safety distance is too short; set tag = "
+            "too long, so the estimate can miss the person and robots can come too near; set tag = "
             '"helmet" or "body" in [ranging]'
         )
 

@@ -24,7 +24,7 @@ from typing import Final, Literal
 
 import msgspec
 
-from agents.mission import Mission
+from agents.mission import Mission, RangingModel
 from agents.peer.composition import Casting
 from agents.peer.shell import MAXIMUM_OPERATORS, PeerShell
 from agents.records import AnyRecord, LogLine, TermChange
@@ -157,11 +157,14 @@ def make_castings() -> tuple[Casting, ...]:
     """Who makes the peers of all kinds of teams; the planners are compiled once.
 
     One agent announces its way, and its robots steer themselves. The second is measured, its trees are auctioned, and
-    its robots drive in stages. The third team is the first with links by radio.
+    its robots drive in stages. The third team is the first with links by radio. In the fourth, the person's tag
+    measures the ranges.
     """
     steering = msgspec.structs.replace(make_team(), motion="steering")
     by_radio = msgspec.structs.replace(steering, radio=RadioModel(model="path-loss", links="radio"))
-    missions = steering, make_team(announces=False, topology="auction"), by_radio
+    at_tag = RangingModel(tag="body", at_tag=True, radios_at_once=2)
+    tagged = msgspec.structs.replace(steering, announces=False, ranging=at_tag)
+    missions = steering, make_team(announces=False, topology="auction"), by_radio, tagged
     castings = tuple(Casting(mission, ROOMS) for mission in missions)
     for casting in castings:
         casting.team_planner()

@@ -92,7 +92,7 @@ def test_a_team_without_a_map_starts_on_true_floor_and_knows_no_more(check):
 
 
 def test_real_robots_and_a_real_person_need_no_map_at_all(check):
-    ready = check("", REAL % "starts = [[2.0, 1.5]]")
+    ready = check('ranging.tag = "helmet"', REAL % "starts = [[2.0, 1.5]]")
     assert not has_plan(ready.environment) and ready.casting.true_floor is None and not ready.warnings
 
 
