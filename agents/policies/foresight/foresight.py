@@ -94,7 +94,7 @@ class Foresight:
             short_moves=True,
             costs={name: move.costs for name, move in chosen.items()},
             memory=replace(memory, allotment=allotment, kept=kept),
-            attended=[one.target.name for one in scenes if one.ranging_posts],
+            attended=[one.target.name for one in scenes if one.is_attended],
         )
 
     def _plan_without_robots(self, request: PlanRequest) -> Plan:

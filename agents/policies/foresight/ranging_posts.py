@@ -63,10 +63,12 @@ class RangingPosts:
 def choose_posts(scene: MoveScene, before: RangingPosts | None) -> RangingPosts | None:
     """The posts of this plan; None unless the person stands and is in contact.
 
+    A worn tag leaves no thin rings, so :mod:`agents.policies.foresight.spread_term` places its robots instead.
+
     Complexity: O(k² p) for k robots and p stops near the person.
     """
     target = scene.target
-    if target.standing is None or target.region is None:
+    if target.standing is None or target.region is None or scene.ranging.tag is not None:
         return None
     guesses = target.standing[np.linspace(0, len(target.standing) - 1, GUESSES).astype(np.int64)]
     person, possible = pulled_inside(scene.network.target_links.sight, guesses), np.array(target.region.samples)

@@ -106,6 +106,13 @@ class MoveScene:
         return Outlook(self.later, self.network, speed_m_s, speed_m_s / self.target_speed_m_s, self.urgency)
 
     @property
+    def is_attended(self) -> bool:
+        """Whether the plan places robots beside a person who stands, so that the person needs no escort."""
+        if self.ranging.tag is None:
+            return self.ranging_posts is not None
+        return self.target.standing is not None and self.is_aim_person
+
+    @property
     def standing_chain(self) -> Ints:
         """The stops of base station and relays."""
         return 1 + np.array([-1, *self.team.relays])

@@ -51,20 +51,21 @@ class RangingSpread(CostTerm):
         self._applies = scene.ranging.tag is not None and bool(scene.target.ranged_by) and scene.is_aim_person
         if not self._applies:
             return
-        self._floor, soon = scene.network.target_links.sight, scene.soon
-        shares = (np.arange(GUESSES) + 0.5) / GUESSES * soon.chances.sum()
-        self._person = pulled_inside(self._floor, soon.places[np.searchsorted(np.cumsum(soon.chances), shares), -1])
+        floor, soon, standing = scene.network.target_links.sight, scene.soon, scene.target.standing
+        places, chances = (soon.places[:, -1], soon.chances) if standing is None else (standing, np.ones(len(standing)))
+        shares = (np.arange(GUESSES) + 0.5) / GUESSES * chances.sum()
+        self._person = pulled_inside(floor, places[np.searchsorted(np.cumsum(chances), shares)])
         points = (self._person[:, None] + _GRID).reshape(-1, 2)
         guesses = np.repeat(np.arange(GUESSES), len(_GRID))
-        is_open = np.asarray(self._floor.line_of_sight(self._person[guesses], points))
+        is_open = np.asarray(floor.line_of_sight(self._person[guesses], points))
         self._points, self._guesses = points[is_open], guesses[is_open]
         """(g, 2) and (g,): the points that a position of the person sees, and that position's row."""
 
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """None for a robot without a radio, and for one that has a post beside a standing person."""
+        """None for a robot without a radio."""
         scene = self.scene
-        names, deaf, posts = scene.team.names, scene.target.without_radio, scene.ranging_posts
-        if not self._applies or names[robot.row] in deaf or (posts is not None and robot.row in posts.of_row):
+        names, deaf = scene.team.names, scene.target.without_radio
+        if not self._applies or names[robot.row] in deaf:
             return None
         others = [one.goals[one.chosen] for one in scene.others(robot) if names[one.row] not in deaf]
         left = self._chances(np.vstack([scene.model.base, *others]), np.arange(len(self._points))).prod(axis=0)

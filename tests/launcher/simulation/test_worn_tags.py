@@ -86,9 +86,10 @@ def test_the_planner_prefers_goals_that_range_the_person_from_another_side(tmp_p
 
 
 def test_robots_come_to_rest_around_a_person_who_stands(tmp_path):
-    trace, _ = run(in_hall(tmp_path, 'tag = "body"'), quick=True, duration_s=50.0)
+    trace, _ = run(in_hall(tmp_path, 'tag = "body"'), quick=True, duration_s=54.0)
+    assert np.median([one.area_m2 for time_s, _, one in trace.estimates if time_s > 42.0]) < 5.0
     for trail in trace.trails:
-        assert np.hypot(*np.diff(trail.positions[trail.times_s > 38.0], axis=0).T).sum() < 1.0, trail.peer
+        assert np.hypot(*np.diff(trail.positions[trail.times_s > 42.0], axis=0).T).sum() < 1.0, trail.peer
 
 
 def test_a_tag_that_ranges_three_radios_keeps_the_nearest_robot_and_a_restarted_peer_gets_the_set(
