@@ -22,6 +22,7 @@ from agents.policies.request import PlanRequest
 from agents.team.link_sight import places_on
 from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
+from planning.placements.placement_sight import PointSight
 from protocol.messages import Branch, ChainReason, NamedEdge, Placement, Plan, Point, Router
 
 
@@ -139,6 +140,8 @@ class ChainReader:
         graph, last = self._scene.model.graph, self._positions[rows[-2]]
         end = self._possible[np.argmax(self._scene.network.links.direct(last, self._possible))]
         stops = [*self._positions[list(rows[:-1])], end]
+        if self._scene.network.links.radio is not None and isinstance(graph.sight, PointSight):
+            return float(graph.sight.weigh(np.hypot(*np.diff(stops, axis=0).T)).sum())  # as if no wall were between
         return float(sum(graph.direct_weights(one, [other])[0] for one, other in pairwise(stops)))
 
 
