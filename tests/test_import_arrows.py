@@ -80,7 +80,7 @@ MAY_USE = {
     " planning/links planning/paths planning/steering planning/world protocol/election"
     " protocol/messages",
     "agents/situation": "agents agents/mapping agents/policies agents/sensing agents/team agents/tracking"
-    " planning/environment planning/links planning/paths planning/steering planning/world"
+    " planning/environment planning/links planning/paths planning/radio planning/steering planning/world"
     " protocol/election protocol/messages protocol/relaying",
     "agents/peer": "agents agents/hardware agents/leading agents/mapping agents/policies agents/sensing"
     " agents/simulated agents/situation agents/steering agents/team agents/thesis agents/tracking"

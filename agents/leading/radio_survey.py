@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import math
+from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from typing import Final
+from dataclasses import replace
+from typing import Final, NamedTuple
 
 import numpy as np
 
@@ -40,8 +42,19 @@ CHANGED_DB: Final = 1.5
 NEWS_DB: Final = 3.0
 """The log tells of the loss of a wall when it has changed by so much."""
 
-SAME_PLACE_M: Final = 4.0
-"""It also tells of a place that loses much, unless it has told of one so near."""
+SURPRISE_DB, SAME_PLACE_M = 12.0, 4.0
+"""It also tells of a link that is given up for losing so much more, unless it has told of one with ends so near."""
+
+
+class Surveyed(NamedTuple):
+    """What the job beside the control loop finds."""
+
+    known: RadioMap
+    """The map that is to be in force."""
+    strips: Strips
+    """The floor that the team covers by it."""
+    surprises: Sequence[tuple[Point, Point, float]]
+    """The ends of each link that this map gives up, metres, and what that link loses beyond what was expected, dB."""
 
 
 class RadioSurvey:
@@ -57,7 +70,7 @@ class RadioSurvey:
         meter: of this peer's own links.
         links: returns the links that plans rely on, on the present map, with the routers and nodes.
         floor: returns the present map as it is drawn, on which the walls of a measured link are counted.
-        position_of: says where a robot is; None if it is absent or lost.
+        position_of: says where a robot or a person who announces is; None if it is absent or lost.
     """
 
     hears = frozenset({"links"})
@@ -76,12 +89,13 @@ class RadioSurvey:
     ) -> None:
         self._team, self._allegiance, self._known, self._meter, self._links = team, allegiance, known, meter, links
         self._floor = floor
+        self._counted_on: Environment | None = None
         self._position_of, self._book = position_of, ReadingBook(radio.model, self._locate)
         self._learning, self._is_busy = Rhythm(PERIOD_S, 0.0), False
         self._before = self._published = known.map
         """The map that the book's readings are added to, and the last one that this peer has put into force."""
         self._closes = False
-        self._told_wall_db, self._told_places = known.map.wall_db, known.map.lossy_places
+        self._told_wall_db, self._told_links = known.map.wall_db, deque[tuple[Point, Point]](maxlen=32)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note reports; learn from them once a period, and put the result into force."""
@@ -98,43 +112,50 @@ class RadioSurvey:
     def _locate(self, name: str) -> Point | None:
         if name == self._team.base:
             return self._team.base_position
-        return self._position_of(name) if name in self._team.robots else None
+        person = self._team.persons.get(name)
+        is_located = name in self._team.robots or (person is not None and person.announces)
+        return self._position_of(name) if is_located else None
 
     def _begin(self) -> Effect:
         links, book = self._known.inform(self._links()), self._book
         if self._known.map is not self._published:  # another voter knew more
             self._before = self._published = self._known.map
             book.begin_anew()
+        floor = self._floor()
+        if self._counted_on is not None and self._counted_on is not floor:
+            book.follow_map(self._counted_on, floor)
+        self._counted_on = floor
         book.note(self._allegiance.name, self._meter.links.values(), has_routers=bool(links.routers))
         readings = book.readings[-2 * MOST_READINGS :]
         self._is_busy, self._closes = True, len(readings) >= MOST_READINGS
         if self._closes:
             book.begin_anew()
         members = [place for name in (self._team.base, *self._team.robots) if (place := self._locate(name))]
-        return Compute(LEARNING, survey, (links, self._floor(), self._before, readings, members, self._closes))
+        return Compute(LEARNING, survey, (links, floor, self._before, readings, members, self._closes))
 
     def _finish(self, done: JobDone, now_s: float) -> Iterator[Effect]:
         self._is_busy, term = False, self._allegiance.term
         if done.failure or term is None or self._known.map is not self._published:
             return
-        known, strips = done.result
+        known, strips, surprises = done.result
         self._known.adopt(known, now_s)
         self._published = self._known.map
         self._before = self._published if self._closes else self._before
         yield Publish(
             CoverageReport(epoch=term.epoch, learned=message_of(known), pitch_m=strips.pitch_m, covered=strips.rows)
         )
-        yield from (Record(LogLine(level="info", text=text)) for text in self._find_news(known))
+        yield from (Record(LogLine(level="info", text=text)) for text in self._find_news(known, surprises))
 
-    def _find_news(self, known: RadioMap) -> Iterator[str]:
+    def _find_news(self, known: RadioMap, surprises: Sequence[tuple[Point, Point, float]]) -> Iterator[str]:
         """Nobody else says why relays move while the person stands."""
         if abs(known.wall_db - self._told_wall_db) >= max(NEWS_DB, 2.0 * known.wall_doubt_db):
             yield f"a wall costs the radio about {known.wall_db:.0f} dB, not {self._told_wall_db:.0f}"
             self._told_wall_db = known.wall_db
-        for place in known.lossy_places:
-            if all(math.dist(place, told) > SAME_PLACE_M for told in self._told_places):
-                self._told_places.append(place)
-                yield f"radio passes much worse than the plan says near {describe_place(place)}"
+        for p, q, beyond_db in surprises:
+            if all(max(math.dist(p, one), math.dist(q, other)) > SAME_PLACE_M for one, other in self._told_links):
+                self._told_links += [(p, q), (q, p)]
+                ends = f"{describe_place(p)} and {describe_place(q)}"
+                yield f"the link between {ends} loses about {beyond_db:.0f} dB more than expected: plans avoid it"
 
 
 def survey(
@@ -144,8 +165,8 @@ def survey(
     readings: Sequence[Reading],
     members: Sequence[Point],
     closes: bool,
-) -> tuple[RadioMap, Strips]:
-    """The map that is to be in force, and the floor that the team covers by it.
+) -> Surveyed:
+    """Learn from the readings.
 
     Args:
         links: by radio, with the map in force.
@@ -161,9 +182,19 @@ def survey(
     readings = [one for one in readings if all(left <= x <= right and bottom <= y <= top for x, y in (one.p, one.q))]
     if readings:
         learned = learn(links.radio.radio, floor, before, readings)
-        if learned.readings >= known.readings and (closes or _differ(links.radio, floor, learned, readings)):
-            known = learned
-    return known, find_covered(links.knowing(known), members)
+        if closes or _differ(links.radio, floor, learned, readings):
+            known = replace(learned, readings=max(learned.readings, known.readings))  # the book may have forgotten some
+    surprises = () if known is links.radio.known else _find_surprises(replace(links, sight=floor), known, readings)
+    return Surveyed(known, find_covered(links.knowing(known), members), surprises)
+
+
+def _find_surprises(links: LinkModel, known: RadioMap, readings: Sequence[Reading]) -> list[tuple[Point, Point, float]]:
+    assert links.radio is not None
+    radio, ends = links.radio.radio, (np.array([one.p for one in readings]), np.array([one.q for one in readings]))
+    beyond_db = [one.least_db for one in readings] - expected_loss_db(radio, links.sight, links.radio.known, *ends)
+    is_given_up = (links.spare_db(*ends) >= 0.0) & (links.knowing(known).spare_db(*ends) < 0.0)
+    rows = np.flatnonzero(is_given_up & (beyond_db >= SURPRISE_DB)).tolist()
+    return [(readings[row].p, readings[row].q, float(beyond_db[row])) for row in rows]
 
 
 def _differ(links: RadioLinks, floor: Environment, learned: RadioMap, readings: Sequence[Reading]) -> bool:

@@ -4,9 +4,15 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable
+from itertools import compress
 from typing import Final
 
-from planning.radio.coverage import LIVE_SHARE
+import shapely
+
+from planning.arrays import Bools
+from planning.environment import Environment
+from planning.environment.walls_crossed import walls_crossed
+from planning.radio.coverage import LEAST_SHARE
 from planning.radio.learning import Reading
 from planning.radio.path_loss import fading_margin_db
 from planning.radio.radio_map import PLACE_M
@@ -20,7 +26,11 @@ SILENCES: Final = 2
 """A link has failed once each end has said so that often in a row. A peer that has died or restarted does not."""
 
 AVERAGED: Final = 4
-"""A measured loss is the mean of about so many reports. That evens out fading, and still shows a door that shuts."""
+"""A measured loss is the mean of about so many reports. That evens out fading."""
+
+JUMP_DB: Final = 12.0
+"""A loss that has grown by so much may be a door that has shut, somewhere along the link. Earlier readings of that
+link, and of those that pass near it, would deny that."""
 
 
 class ReadingBook:
@@ -28,7 +38,7 @@ class ReadingBook:
 
     Args:
         radio: has the power that is sent, and the power that a packet needs.
-        position_of: says where a voter is now, metres; None if that is not known.
+        position_of: says where a peer is now, metres; None if that is not known.
     """
 
     def __init__(self, radio: RadioModel, position_of: Callable[[str], Point | None]) -> None:
@@ -46,8 +56,17 @@ class ReadingBook:
         """Forget the readings."""
         self._entries = {}
 
+    def follow_map(self, before: Environment, now: Environment) -> None:
+        """Forget the links that have another number of walls on a new map. They may have been measured without."""
+        if self._entries:
+            ends = [one.p for one in self.readings], [one.q for one in self.readings]
+            self._keep(walls_crossed(before, *ends) == walls_crossed(now, *ends))
+
+    def _keep(self, kept: Bools) -> None:
+        self._entries = dict(compress(self._entries.items(), kept))
+
     def note(self, peer: str, links: Iterable[MeasuredLink], *, has_routers: bool) -> None:
-        """Take a report that has just been made. Links to persons do not count, since few know where these are."""
+        """Take a report that has just been made. A link counts only if the positions of both ends are known."""
         here = self._position_of(peer)
         for link in links if here is not None else ():
             assert here is not None
@@ -59,6 +78,10 @@ class ReadingBook:
     def _enter(self, new: Reading) -> None:
         key = frozenset((math.floor(x / PLACE_M), math.floor(y / PLACE_M)) for x, y in (new.p, new.q))
         old, count = self._entries.get(key, (new, 0))
+        if count == AVERAGED and new.least_db > old.most_db + JUMP_DB:
+            lines = shapely.linestrings([(one.p, one.q) for one in self.readings])
+            self._keep(~shapely.dwithin(lines, shapely.LineString([new.p, new.q]), 0.5 * PLACE_M))
+            count = 0
         count = min(count + 1, AVERAGED) if old.least_db == old.most_db and new.least_db == new.most_db else 1
         if count > 1:
             mean_db = old.least_db + (new.least_db - old.least_db) / count
@@ -73,7 +96,7 @@ class ReadingBook:
             return radio.power_dbm - link.signal_dbm, radio.power_dbm - link.signal_dbm
         if not link.delivery:
             has_failed = min(silences[peer, link.to], silences.get((link.to, peer), 0)) >= SILENCES
-            return (radio.budget_db - fading_margin_db(LIVE_SHARE), math.inf) if has_failed else None
+            return (radio.budget_db - fading_margin_db(LEAST_SHARE), math.inf) if has_failed else None
         loss_db = radio.budget_db - fading_margin_db(min(link.delivery, WHOLE_SHARE))
         if link.delivery >= WHOLE_SHARE:
             return (-math.inf, loss_db) if is_direct else None

@@ -241,6 +241,7 @@ class GroundTruth:
         if mission.radio.links == "sight" or mission.meeting or not self.scenery.gives_signal:
             return []
         others = [voter for voter in mission.voters.voters if voter != name]
+        others += [person for person, traits in mission.person_traits.items() if traits.announces]
         return [SignalStrengths(name, others, self.coverage(mission), self.changing, self._stage, meter, mission.seed)]
 
     def radio(self, mission: Mission, name: str, person: Person, ranger: Ranger) -> list[Part]:

@@ -27,11 +27,11 @@ WEAKEST_DBM: Final = -130.0
 
 
 class SignalStrengths:
-    """Tells a voter's meter how strong the signals of those voters are whose packets arrive.
+    """Tells a voter's meter how strong the signals of those peers are whose packets arrive.
 
     Args:
         name: of this voter.
-        others: the other voters.
+        others: the other voters, and the persons who announce where they are.
         coverage: what radios truly carry.
         floor: the true floor at each time.
         stage: has the true time and positions.

@@ -15,7 +15,7 @@ import numpy as np
 from planning.arrays import Bools, Floats
 from planning.environment.wall_grid import count_walls
 from planning.kernel import callee, kernel
-from planning.radio.coverage import LIVE_SHARE
+from planning.radio.coverage import LIVE_SHARE, PLANNED_SHARE
 from planning.radio.path_loss import (
     BREAK_M,
     FAR_DB,
@@ -38,7 +38,7 @@ class Caution(NamedTuple):
     """… even if its loss is greater than expected by so many standard deviations."""
 
 
-PLANNED: Final = Caution(0.8, 1.645)
+PLANNED: Final = Caution(PLANNED_SHARE, 1.645)
 """Of the links that a plan makes. Nineteen in twenty are as good."""
 
 KEPT: Final = Caution(LIVE_SHARE, 1.0)

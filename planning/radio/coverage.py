@@ -23,6 +23,9 @@ LEAST_SHARE: Final = 0.1
 LIVE_SHARE: Final = 0.5
 """In a live run a modelled link is either up or down. It is up if it carries this share of packets."""
 
+PLANNED_SHARE: Final = 0.8
+"""A plan makes a link by radio only if it carries this share of packets."""
+
 LossyThings: TypeAlias = tuple[tuple[shapely.Polygon, float], ...]
 """The outline of each thing that has a loss of its own, metres, and that loss in dB."""
 

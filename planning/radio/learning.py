@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -19,7 +20,8 @@ from scipy.special import log_ndtr
 from planning.arrays import Floats, Ints
 from planning.environment import Environment
 from planning.environment.walls_crossed import walls_crossed
-from planning.radio.path_loss import path_loss_db
+from planning.radio.coverage import PLANNED_SHARE
+from planning.radio.path_loss import fading_margin_db, path_loss_db
 from planning.radio.radio_map import MOST_PLACES, PLACE_M, STEPS_PER_PLACE, RadioMap
 from planning.radio.radio_model import RadioModel
 
@@ -30,6 +32,9 @@ SHADOW_DB, SHADOW_M = 4.0, 4.0
 """Furniture shadows a link by this standard deviation. Two links share 1/e of it if their ends are so far apart in sum.
 Without that, many readings of nearly one link would pass for much knowledge of walls and places."""
 
+ASTRAY_M: Final = 0.4
+"""A robot may have driven so far since it measured. Near a corner, the link then had more or fewer walls."""
+
 PLACE_DB: Final = 1.0
 """The scale of a usual place's loss."""
 
@@ -38,7 +43,10 @@ FREEDOM: Final = 1.0
 
 ROUNDS: Final = 8
 
-LEAST_PLACE_DB: Final = 0.5
+SPARED: Final = 0.02
+"""When places take the loss of a weak link, so much counts it that the other links through them keep their losses."""
+
+LEAST_PLACE_DB: Final = 0.3
 """A place with less loss or gain is left out of the map."""
 
 DRIFT_DB: Final = (1.0, 0.5)
@@ -77,33 +85,39 @@ def learn(radio: RadioModel, floor: Environment, before: RadioMap, readings: Seq
     Complexity: O(n³ + n² k) for n readings whose links pass k places.
     """
     p, q = np.array([one.p for one in readings]), np.array([one.q for one in readings])
-    walls = walls_crossed(floor, p, q)
-    by_distance_db = path_loss_db(radio, np.hypot(*(q - p).T), np.zeros_like(walls))
+    walls, walls_variance = _count_walls_nearby(floor, p, q)
+    by_distance_db = path_loss_db(radio, np.hypot(*(q - p).T), np.zeros(len(p), dtype=np.int64))
     least_db, most_db = np.array([(one.least_db, one.most_db) for one in readings]).T - by_distance_db
     cells, passes = _pass_places(p, q)
     known = {(math.floor(x / PLACE_M), math.floor(y / PLACE_M)): loss_db for x, y, loss_db in before.places}
     keys = [(column, row) for column, row in cells.tolist()]
     building, covariance, places_db = _regress(
         before, np.column_stack([np.ones(len(p)), walls]), passes, np.array([known.get(key, 0.0) for key in keys]),
-        least_db, most_db, _share_shadows(p, q),
+        least_db, most_db, _share_shadows(p, q) + np.diag(before.wall_db**2 * walls_variance),
     )  # fmt: skip
-    known |= zip(keys, places_db.clip(-MOST_DB, MOST_DB).tolist(), strict=True)
-    greatest = sorted(known, key=lambda key: -abs(known[key]))[:MOST_PLACES]
-    doubts_db = np.sqrt(np.diag(covariance))
-    return RadioMap(
+    errors_db, doubts_db = least_db - building[0] - building[1] * walls, np.sqrt(np.diag(covariance))
+    learned = RadioMap(
         offset_db=round(float(np.clip(building[0], -MOST_DB, MOST_DB)), 2),
         offset_doubt_db=round(min(float(doubts_db[0]), MOST_DB), 2),
         wall_db=round(float(np.clip(building[1], 0.0, MOST_DB)), 2),
         wall_doubt_db=round(min(float(doubts_db[1]), MOST_DB), 2),
         correlation=round(float(covariance[0, 1] / doubts_db.prod()), 2),
-        spread_db=_find_spread_db(before, (least_db - building[0] - building[1] * walls)[least_db == most_db]),
-        places=tuple(
-            ((key[0] + 0.5) * PLACE_M, (key[1] + 0.5) * PLACE_M, round(known[key], 1))
-            for key in sorted(greatest)
-            if abs(known[key]) >= LEAST_PLACE_DB
-        ),
+        spread_db=_find_spread_db(before, errors_db[least_db == most_db]),
         readings=before.readings + len(readings),
     )
+    # A shadow may explain a weak link, but the map has no shadows. So its places take the loss, unless it shows anyway.
+    too_weak_db = radio.budget_db - fading_margin_db(PLANNED_SHARE) - by_distance_db
+    mapped_db = building[0] + building[1] * walls + passes @ places_db
+    is_hidden = (least_db > too_weak_db) & (mapped_db + learned.spread_db < too_weak_db)
+    places_db += _spread_along_links(passes, np.where(is_hidden, least_db - mapped_db, 0.0))
+    known |= zip(keys, places_db.clip(-MOST_DB, MOST_DB).tolist(), strict=True)
+    greatest = sorted(known, key=lambda key: -abs(known[key]))[:MOST_PLACES]
+    places = (
+        ((key[0] + 0.5) * PLACE_M, (key[1] + 0.5) * PLACE_M, round(known[key], 1))
+        for key in sorted(greatest)
+        if abs(known[key]) >= LEAST_PLACE_DB
+    )
+    return replace(learned, places=tuple(places))
 
 
 def expected_loss_db(radio: RadioModel, floor: Environment, known: RadioMap, p: Floats, q: Floats) -> Floats:
@@ -113,6 +127,18 @@ def expected_loss_db(radio: RadioModel, floor: Environment, known: RadioMap, p: 
     places_db = passes @ [of_cell.get((column, row), 0.0) for column, row in cells.tolist()]
     by_distance_db = path_loss_db(radio, np.hypot(*(q - p).T), np.zeros_like(walls))
     return np.asarray(by_distance_db + known.offset_db + known.wall_db * walls + places_db)
+
+
+def _count_walls_nearby(floor: Environment, p: Floats, q: Floats) -> tuple[Floats, Floats]:
+    """Mean (n,) and variance (n,) of the number of walls of each link, if one of its ends is moved across it.
+
+    A fit to the count at the reported positions alone would take the loss of a wall for too small.
+    """
+    across = (q - p)[:, ::-1] * (-ASTRAY_M, ASTRAY_M) / np.maximum(np.hypot(*(q - p).T), ASTRAY_M)[:, None]
+    counts = [walls_crossed(floor, p, q)]
+    for moved, other in ((p + across, q), (p - across, q), (q + across, p), (q - across, p)):
+        counts.append(np.where(floor.contains(moved), walls_crossed(floor, moved, other), counts[0]))
+    return np.mean(counts, axis=0), np.var(counts, axis=0)
 
 
 def _pass_places(p: Floats, q: Floats) -> tuple[Ints, Floats]:
@@ -153,7 +179,7 @@ def _regress(
         known_db: (k,): the losses of these places as they were known.
         least_db: (n,): the bound from below on each loss beyond that by distance.
         most_db: (n,): that from above.
-        shadows: (n, n): as :func:`_share_shadows` returns it.
+        shadows: (n, n): the covariance of what neither building, places nor noise explain, dB².
     """
     doubts_db = np.array([before.offset_doubt_db, before.wall_doubt_db])
     prior = np.outer(doubts_db, doubts_db) * [[1.0, before.correlation], [before.correlation, 1.0]]
@@ -170,6 +196,13 @@ def _regress(
         doubts = variances - variances**2 * np.sum(passes * (inverse @ passes), axis=0)
     gain = prior @ crossed.T
     return building + gain @ weights, prior - gain @ inverse @ gain.T, places_db
+
+
+def _spread_along_links(passes: Floats, excess_db: Floats) -> Floats:
+    """Small losses of places (k,) that give each link its excess (n,), and add little to the links that have none."""
+    weights = np.where(excess_db > 0.0, 1.0, SPARED)
+    shares = np.linalg.solve(passes @ passes.T + np.diag(0.1 / weights), excess_db)
+    return np.asarray(shares @ passes)
 
 
 def _as_readings(fitted_db: Floats, least_db: Floats, most_db: Floats) -> tuple[Floats, Floats]:
