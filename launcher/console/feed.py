@@ -16,7 +16,7 @@ REPLIES: Final = frozenset({"order_reply", "goal_reply"})
 
 KINDS: Final = REPLIES | {
     "heartbeat", "state", "intent", "deployment", "topology", "estimate", "chain", "alarm", "map", "advice",
-    "map_corrections", "battery", "relief",
+    "map_corrections", "battery", "relief", "coverage",
 }  # fmt: skip
 """Kinds of messages that pages draw from."""
 

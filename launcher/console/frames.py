@@ -254,7 +254,7 @@ def describe_mission(mission: Mission) -> dict[str, Any]:
     """What pages are told of a mission."""
     told = {field: msgspec.to_builtins(getattr(mission, field)) for field in SHOWN}
     told["roster"] = [{key: entry[key] for key in ("name", "role", "start")} for entry in told["roster"]]
-    told["routers"] = mission.routers
+    told["routers"], told["links"] = mission.routers, mission.radio.links
     told["radii_m"] = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
     peers = {entry.name for entry in mission.processes}
     told["crew"] = {

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Final
 
 from msgspec import structs
 
+from launcher.pages.coverage_picture import draw_coverage
 from launcher.pages.found_map import FoundMap
 from launcher.pages.moment_picture import CREW_KEY, KEY, draw_moment
 from launcher.pages.page_style import STYLE
@@ -65,6 +66,7 @@ class RunPage:
             *self._summary(),
             *self._strip(),
             *self._map(),
+            *draw_coverage(self._trace, self._run.true_floor, self._colours),
             *self._broken(),
             *self._faults(),
             *self._figures(),
@@ -79,7 +81,8 @@ class RunPage:
         begun = datetime.fromtimestamp(mission.epoch_unix_s, UTC)
         yield f"<header><h1>{escape(self._name)}</h1><p>The task of {counted(metrics.robots, 'robot')} was to keep a "
         crew = f"each person of a crew: {escape(', '.join(metrics.persons))}"
-        yield f"line-of-sight chain between a base station and {crew if metrics.persons else 'a walking person'}."
+        chain = "chain of radio links" if mission.radio.links == "radio" else "line-of-sight chain"
+        yield f"{chain} between a base station and {crew if metrics.persons else 'a walking person'}."
         if self._seed is None:
             yield f"The run began on {begun:%Y-%m-%d at %H:%M} UTC and lasted {metrics.duration_s:.1f} s."
         else:

@@ -62,6 +62,8 @@ svg:has(.planless), .map svg:has(.planless) { background: var(--ground) }
 .obstacle { fill: var(--found); stroke: var(--found) }
 .closed { fill: none; stroke: var(--ordered) }
 .missed { fill: none; stroke: var(--soft); stroke-dasharray: 1.5 2 }
+.covered { fill: var(--green); fill-opacity: .2 }
+.lossy { fill: none; stroke: var(--red) }
 .marks { display: flex; flex-wrap: wrap; gap: 4px 18px; margin-bottom: 12px; font-size: 14px }
 .marks span { display: flex; align-items: center; gap: 6px }
 .map .marks svg { width: 26px; background: none; border: 0; border-radius: 0 }

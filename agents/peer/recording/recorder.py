@@ -10,6 +10,7 @@ entity                  what is there
 ``world/map/...``       ``free`` (picture), ``cells``, ``placements``, ``walls``, ``true_walls``, ``routers``,
                         ``frontier`` (where unexplored space begins); static
 ``world/map/found/...`` each revision of the map: ``areas`` (picture), their ``outlines``, and seen ``walls``
+``world/map/radio/...`` with links by radio: the ``covered`` floor, and ``lossy`` places
 ``world/sight``         all lines of sight between peers
 ``world/chain/...``     links of the current deployment tree: ``in_sight``, ``broken``
 ``world/radio/...``     ``links`` between peers that pass messages on; which way the words of the base station
@@ -70,7 +71,7 @@ from agents.peer.recording.recorder_driving import DrivingDrawing
 from agents.peer.recording.recorder_estimate import clear_estimates, draw_estimate, style_estimates
 from agents.peer.recording.recorder_file import RecordingFile, Served
 from agents.peer.recording.recorder_layout import MOVE_COSTS, lay_out_views
-from agents.peer.recording.recorder_map import draw_borders, draw_picture, draw_revision, draw_rooms
+from agents.peer.recording.recorder_map import draw_borders, draw_coverage, draw_picture, draw_revision, draw_rooms
 from agents.peer.recording.recorder_radio import Hops, draw_hops, style_hops
 from agents.peer.recording.recorder_style import CELL, ROLE_COLOURS, TRUE_WALL, UNKNOWN, colours_of, faded, style
 from agents.peer.recording.tree_layout import lay_out
@@ -97,7 +98,7 @@ from agents.team.motion_level import certified_level
 from agents.wording import describe_cost
 from planning.world.start_floor import has_plan
 from protocol.carrying.channels import MAYDAY
-from protocol.messages import ChainReport, MapCorrections, OrderedMotion, Point, ReliefReport
+from protocol.messages import ChainReport, CoverageReport, MapCorrections, OrderedMotion, Point, ReliefReport
 
 if TYPE_CHECKING:
     from planning.environment import Environment
@@ -253,6 +254,8 @@ class RerunRecorder:
             case Told(body=MapCorrections() as found) if self._plan is not None and found.revision > self._revision:
                 self._revision = found.revision
                 draw_revision(self._file, self._plan, found)
+            case Told(body=CoverageReport() as report) if self._plan is not None and report.epoch:
+                draw_coverage(self._file, self._plan, report)
             case Mishap():
                 self._log(f"log/{peer}", rr.TextLog(record.text, level=rr.TextLogLevel.WARN))
             case Estimate() if record.agent not in self._gone:

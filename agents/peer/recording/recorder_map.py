@@ -12,13 +12,15 @@ from agents.mapping.areas import seen_walls
 from agents.peer.recording.corrections_picture import draw_corrections
 from agents.peer.recording.map_picture import MapPicture
 from agents.peer.recording.recorder_file import RecordingFile
-from agents.peer.recording.recorder_style import AREA_COLOURS, FRONTIER, WALL
+from agents.peer.recording.recorder_style import AREA_COLOURS, COVERED, FRONTIER, LOSSY, WALL
+from agents.situation.shown_coverage import covered_floor, lossy_floor
 from agents.situation.shown_floor import ShownFloor
 from planning.environment import Environment
 from planning.environment.room_labels import find_spaces
-from protocol.messages import MapCorrections
+from protocol.messages import CoverageReport, MapCorrections
 
 FOUND: Final = "world/map/found"
+RADIO: Final = "world/map/radio"
 
 MOST_LABELS: Final = 24
 ROOM: Final = 0x8A94A6FF
@@ -75,3 +77,13 @@ def draw_revision(file: RecordingFile, plan: Environment, corrections: MapCorrec
             draw_order=-2.0,
         ),
     )
+
+
+def draw_coverage(file: RecordingFile, plan: Environment, report: CoverageReport) -> None:
+    """Replace the outlines of the floor that the team covers, and of the places that radio passes badly."""
+    for name, shape, colour in (
+        ("covered", covered_floor(report, plan.polygon), COVERED),
+        ("lossy", lossy_floor(report.learned), LOSSY),
+    ):
+        rings = [shapely.get_coordinates(ring) for ring in shapely.get_rings(shapely.get_parts(shape))]
+        file.log(f"{RADIO}/{name}", rr.LineStrips2D(rings, colors=colour, radii=-1.5, draw_order=-2.5))

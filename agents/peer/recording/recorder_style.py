@@ -28,6 +28,8 @@ AREA_COLOURS = {
     "opened": 0xB09CF7FF,
     "doubted": 0xF5E03DFF,
 }
+COVERED, LOSSY = 0x35D3A890, 0xFF8455FF
+"""Floor within the reach of the radios, and places that radio passes badly."""
 IN_SIGHT, OUT_OF_SIGHT = 0x5BE08AFF, 0xFF4D4DFF
 MODES = {
     "waiting": 0x7A8290FF,

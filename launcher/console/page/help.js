@@ -1,6 +1,7 @@
 /** A short list of signs and keys. */
 
 import { drawSample, LOOKS } from "./map/corrections.js";
+import { COVERED, LOSSY } from "./map/coverage.js";
 import { drawGround, drawIntention } from "./map/intentions.js";
 import { drawBase, drawLink, drawPerson, drawRobot } from "./map/marks.js";
 import { prepared } from "./map/palette.js";
@@ -49,7 +50,7 @@ const SIGNS = [
     (context, colours) => drawLink(context, [8, 16], [56, 16], "changing", colours),
   ],
   ["broken link", (context, colours) => drawLink(context, [4, 16], [60, 16], "gap", colours)],
-  ...LOOKS.map(
+  ...[...LOOKS, COVERED, LOSSY].map(
     (look) =>
       /** @type {[string, Drawing]} */ ([
         look.meaning,

@@ -3,7 +3,7 @@
 import { reconcile } from "./one_state.js";
 import { PersonNews } from "./person_news.js";
 
-/** @import {Alarms, Battery, CapacityFrame, Chain, Deployment, Envelope, Mission, MessagesFrame, Moment, Peer, Point, Relief} from "./types.js" */
+/** @import {Alarms, Battery, CapacityFrame, Chain, Coverage, Deployment, Envelope, Mission, MessagesFrame, Moment, Peer, Point, Relief} from "./types.js" */
 
 /** Somebody who speaks for the team with an earlier epoch counts only after such a silence. */
 const SILENCE_S = 2;
@@ -16,6 +16,9 @@ const OLD_S = 4;
 
 /** A body that is slower than this has no heading of its own. */
 const STANDS_M_S = 0.05;
+
+/** A leader tells the coverage every two seconds. After so long the robots may be elsewhere. */
+const COVERS_S = 7;
 
 export class Team {
   /** @type {Map<string, Peer>} */
@@ -34,6 +37,8 @@ export class Team {
   #batteries = new Map();
   /** @type {{body: Relief, time_s: number} | null} */
   #relief = null;
+  /** @type {{body: Coverage, time_s: number} | null} */
+  #coverage = null;
   /** @type {Deployment | null} */
   #deployment = null;
   /** @type {CapacityFrame | null} */
@@ -44,11 +49,13 @@ export class Team {
   /** @type {ReadonlyMap<string, Point>} */
   #routers;
   #isCrew;
+  #isByRadio;
 
   /** @param {Mission} mission */
   constructor(mission) {
     this.#routers = new Map(Object.entries(mission.routers));
     this.#isCrew = Object.keys(mission.crew).length > 0;
+    this.#isByRadio = mission.links === "radio";
     for (const { name, role, start } of mission.roster) {
       const place = role === "tracked_agent" ? null : start;
       const unknown = { mode: null, heading_rad: null, driving: null, ground: [], battery: null };
@@ -80,7 +87,7 @@ export class Team {
   /** @param {MessagesFrame} frame */
   take(frame) {
     if (frame.time_s < this.#time_s) {
-      this.#chain = this.#relief = this.#alarms = this.#deployment = this.#last = null; // wound back
+      this.#chain = this.#relief = this.#coverage = this.#alarms = this.#deployment = this.#last = null; // wound back
       this.#batteries.clear();
       for (const news of this.#persons.values()) news.forget();
     }
@@ -123,6 +130,8 @@ export class Team {
       alarms: this.#alarms?.body.alarms ?? [],
       over: this.#alarms?.body.over ?? [],
       relief,
+      coverage: this.#coverage && this.#time_s < this.#coverage.time_s + COVERS_S ? this.#coverage.body : null,
+      isByRadio: this.#isByRadio,
     };
   }
 
@@ -168,6 +177,8 @@ export class Team {
       this.#batteries.set(sender, { body, time_s: this.#time_s });
     } else if (body.kind === "relief") {
       if (this.#speaks(body, this.#relief)) this.#relief = { body, time_s: this.#time_s };
+    } else if (body.kind === "coverage") {
+      if (body.epoch && this.#speaks(body, this.#coverage)) this.#coverage = { body, time_s: this.#time_s };
     } else if (body.kind === "alarm") {
       if (this.#speaks(body, this.#alarms)) this.#alarms = { body, time_s: this.#time_s };
     }

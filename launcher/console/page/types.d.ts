@@ -8,6 +8,7 @@ export interface Mission {
   team: string;
   roster: { name: string; role: Role; start: Point }[];
   routers: { [name: string]: Point };
+  links: "sight" | "radio";
   /** Of each robot. */
   radii_m: { [name: string]: number };
   /** Empty without a crew. */
@@ -208,7 +209,16 @@ export interface Relief {
   text: string;
 }
 
-export type Body = Heartbeat | State | Intent | Deployment | Estimate | Chain | Alarms | Advice | Battery | Relief;
+export interface Coverage {
+  kind: "coverage";
+  epoch: number;
+  learned: { places: [x: number, y: number, loss_db: number][] };
+  pitch_m: number;
+  covered: [left: number, right: number, y: number][];
+}
+
+export type Body =
+  Heartbeat | State | Intent | Deployment | Estimate | Chain | Alarms | Advice | Battery | Relief | Coverage;
 
 export interface Envelope {
   sender: string;
@@ -375,6 +385,10 @@ export interface Moment {
   over: Alarm[];
   /** What a leader has lately said of the batteries. */
   relief: Relief | null;
+  /** What a leader has lately said of the radio's reach. */
+  coverage: Coverage | null;
+  /** Whether links pass walls. */
+  isByRadio: boolean;
 }
 
 export type Standing = "held" | "shaky" | "broken" | "unsure";

@@ -170,11 +170,12 @@ function isPerson(peer) {
  * @param {Chain["links"]} links to one person
  * @param {string} person what to call them
  */
-function whereBroken({ peers }, links, person) {
+function whereBroken({ peers, isByRadio }, links, person) {
   const base = [...peers.values()].find((peer) => peer.role === "base_station");
   if (base && !base.up) return "The base station is unreachable";
   const gap = links.find((link) => linkHolds(link) === false);
   if (!gap) return `No link reaches ${person}`;
   const ends = gap.ends.map((end) => (isPerson(peers.get(end)) ? person : end));
-  return `${MISSING[gap.rests_on]} between ${ends[0]} and ${ends[1]}`;
+  const missing = isByRadio && gap.rests_on === "map" ? "Out of radio reach" : MISSING[gap.rests_on];
+  return `${missing} between ${ends[0]} and ${ends[1]}`;
 }

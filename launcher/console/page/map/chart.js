@@ -117,6 +117,10 @@ export class Chart {
    */
   show(moment, trails, still) {
     [this.moment, this.trails] = [moment, trails];
+    if (moment.coverage !== this.floor.coverage) {
+      this.floor.setCoverage(moment.coverage);
+      this.#floorDirty = true;
+    }
     this.#gliding.aim(moment, performance.now(), still);
     this.touch();
   }

@@ -7,12 +7,13 @@
  */
 
 import { GAINED, LOOKS, paint, UNEXPLORED } from "./corrections.js";
+import { COVERED, markCoverage } from "./coverage.js";
 import { prepared } from "./palette.js";
 import { drawRoomNames } from "./room_names.js";
 
 /** @import {Look} from "./corrections.js" */
 /** @import {Palette} from "./palette.js" */
-/** @import {FloorMap, MapArea, Point} from "../types.js" */
+/** @import {Coverage, FloorMap, MapArea, Point} from "../types.js" */
 /** @import {Space} from "../rooms.js" */
 /** @import {Underlay} from "./underlay.js" */
 /** @import {View} from "./view.js" */
@@ -27,8 +28,8 @@ const SEAM_M = 0.05;
 export class Floor {
   /** @type {MapArea[]} */
   areas = [];
-  /** @type {Look[]} those that the map has */
-  looks = [];
+  /** @type {Coverage | null} */
+  coverage = null;
   /** @type {Point[]} of all known floor */
   corners = [];
   /** @type {FloorMap | null} */
@@ -41,6 +42,10 @@ export class Floor {
   #seenWalls = new Path2D();
   /** @type {[Look, Path2D][]} */
   #marks = [];
+  /** @type {Look[]} */
+  #looks = [];
+  /** @type {[Look, Path2D][]} */
+  #radio = [];
 
   /** @param {HTMLCanvasElement} canvas */
   constructor(canvas) {
@@ -50,6 +55,16 @@ export class Floor {
   /** Whether the map has unexplored space, into which the floor may grow. */
   get grows() {
     return Boolean(this.#map?.unexplored.length);
+  }
+
+  /** Those that the map has. */
+  get looks() {
+    return [...this.#looks, ...this.#radio.map(([look]) => look)];
+  }
+
+  /** @param {Coverage | null} coverage */
+  setCoverage(coverage) {
+    [this.coverage, this.#radio] = [coverage, markCoverage(coverage)];
   }
 
   /** @param {FloorMap} map */
@@ -72,7 +87,7 @@ export class Floor {
       return alike.length ? [/** @type {[Look, Path2D]} */ ([look, united(alike)])] : [];
     });
     const marked = this.#marks.map(([look]) => look);
-    this.looks = [...(this.grows ? [UNEXPLORED] : []), ...(gained.length ? [GAINED] : []), ...marked];
+    this.#looks = [...(this.grows ? [UNEXPLORED] : []), ...(gained.length ? [GAINED] : []), ...marked];
     this.corners = [...(this.#map?.outer ?? []), ...added.flatMap(({ outline }) => outline)];
   }
 
@@ -110,6 +125,12 @@ export class Floor {
     stroke(this.#added, colours.floor, seam_m);
     underlay?.draw(context, colours);
     context.lineCap = "butt";
+    for (const [look, path] of this.#radio) {
+      context.save();
+      if (look === COVERED && !this.grows) context.clip(this.#free, "evenodd"); // its strips reach into walls
+      paint(context, look, path, pixel, colours);
+      context.restore();
+    }
     paint(context, GAINED, this.#gained, pixel, colours);
     for (const [look, path] of this.#marks) paint(context, look, path, pixel, colours);
     context.restore();
