@@ -9,10 +9,11 @@ from typing import Annotated
 
 import typer
 
-from launcher.commands.options import ProfileOption, Resolution, at_resolution
+from launcher.commands.options import ProfileOption, RadioOption, Resolution, at_resolution
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.starter.kinds import GENERIC, KINDS, OfferedKind
+from launcher.starter.radios import RADIOS, OfferedRadio
 from launcher.terminal import busy, check_option, err, out, plainly, tell
 
 
@@ -35,6 +36,7 @@ def new(
             "the browser, unless there is neither a display nor a terminal.",
         ),
     ] = None,
+    radio: RadioOption = None,
 ) -> None:
     """Make a map and a short scenario of a floor plan. No file is overwritten unasked."""
     with plainly():
@@ -46,11 +48,11 @@ def new(
             raise ScenarioFault(f"{plan} is a scenario, not a floor plan; to edit its floor, name the file of its map")
         named, kind = plan and at_resolution(plan, resolution_m), KINDS[profile] if profile else GENERIC
         if named is not None and (browser is False or (browser is None and not _is_watched())):
-            _write(named, folder, kind, robots)
+            _write(named, folder, kind, robots, RADIOS[radio or "sight"])
             return
         from launcher.editor.serving import serve_editor
 
-        serve_editor(named, folder, kind, robots)
+        serve_editor(named, folder, kind, robots, radio)
 
 
 def _is_watched() -> bool:
@@ -58,7 +60,7 @@ def _is_watched() -> bool:
     return out.is_terminal or bool(os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"))
 
 
-def _write(named: str, folder: Path, kind: OfferedKind, count: int | None) -> None:
+def _write(named: str, folder: Path, kind: OfferedKind, count: int | None, radio: OfferedRadio) -> None:
     """Check the first scenario of a map as ``check`` does, write both, and say how to go on."""
     from launcher.starter.first_scenario import read_bare_map, start_scenario
     from launcher.starter.new_files import NewFiles
@@ -70,7 +72,7 @@ def _write(named: str, folder: Path, kind: OfferedKind, count: int | None) -> No
     from launcher.scenario_file.preparation import prepare
 
     with busy("Choosing positions ..."):
-        opened = start_scenario(named, floor, kind, count)
+        opened = start_scenario(named, floor, kind, count, radio)
         preparation = prepare(opened.file, lambda text: tell(text, err), opened.read)
     files.write(opened, kind)
     for line in (*opened.chosen, *describe_reach(preparation)):

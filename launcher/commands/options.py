@@ -10,6 +10,7 @@ import typer
 
 from launcher.scenario_file.robot_tables import ProfileName
 from launcher.scenario_file.scenario import ScenarioFault, packaged
+from launcher.starter.radios import RadioName
 from launcher.terminal import busy, check_option, err, tell
 from planning.map_files.text_file import is_plan, split_level
 
@@ -23,6 +24,13 @@ ScenarioOrMap = Annotated[
 ]
 ProfileOption = Annotated[
     ProfileName | None, typer.Option(help="The model of the robots. If not given, a small one that drives 1.5 m/s.")
+]
+RadioOption = Annotated[
+    RadioName | None,
+    typer.Option(
+        help="Which radio do you have? sight: one that walls block. 2.4ghz or 5ghz: Wi-Fi or mesh, which passes walls.",
+        show_default="sight",
+    ),
 ]
 Resolution = Annotated[
     float | None, typer.Option("--resolution", help="For a picture of a floor plan: metres per pixel.")

@@ -22,9 +22,10 @@ from launcher.offline.placements import PlacementOptions, Weighting
 from launcher.offline.plan_places import read_places
 from launcher.offline.plan_request import Movement, Moves, Request, SearchOption, TreeMethodOption
 from launcher.offline.present_tree import read_links, read_pair
-from launcher.scenario_file.radio_table import MOST_ROUTERS
+from launcher.scenario_file.radio_table import MOST_ROUTERS, radio_model
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.scenario_file.scenario import ScenarioFault
+from launcher.starter.radios import RADIOS, RadioName
 from launcher.terminal import LONGEST_S, busy, check_option, plainly, print_json, read_point
 from planning.radio.radio_model import RadioModel
 
@@ -175,8 +176,15 @@ def plan(
         ),
     ] = None,
     as_json: AsJson = False,
+    radio: Annotated[
+        RadioName | None,
+        typer.Option(
+            help="sight: links need a line of sight. 2.4ghz or 5ghz: they pass walls, as Wi-Fi and mesh radios do.",
+            show_default="the scenario's links, else sight",
+        ),
+    ] = None,
 ) -> None:
-    """Find robot positions so that lines of sight join the base station to one or more persons.
+    """Find robot positions so that links join the base station to one or more persons.
 
     With --robot, also assign the robots to these positions and schedule their moves, so that they do not collide and
     the network stays connected.
@@ -208,11 +216,17 @@ def plan(
         weighting = Weighting(form, distance_weight, area_weight, area_cost, _read_penalty(robot_penalty))
         places = read_places(name, base, agent or ())
         present = read_links(link, len(places.agents), len(starts), idle) if link else ()
+        table = places.radio if radio is None else RADIOS[radio].table
+        by_radio = radio_model(table) if table.links == "radio" else None
+        if by_radio is not None and weights == "radio":
+            raise ScenarioFault("--weights radio weighs lines of sight: add --radio sight, or leave it out")
         request = Request(
             places.file,
             places.base,
             places.agents,
-            PlacementOptions(placements, radius_m, decomposition, max_bitangent_m, spacing_m, weighting, budget_db),
+            PlacementOptions(
+                placements, radius_m, decomposition, max_bitangent_m, spacing_m, weighting, budget_db, by_radio
+            ),
             robots,
             method,
             vertices,

@@ -29,6 +29,7 @@ def draw_pictures(request: Request, plan: OfflinePlan) -> None:
         draw_plan(
             plan.environment, plan.polygons, request.base, request.agents, relays, plan.facts.links, request.picture,
             f"{where}: {counted(len(relays), 'relay')}", request.routers, request.names,
+            plan.demand.links_by == "radio",
         )  # fmt: skip
     elif request.picture is not None and plan.motion is not None:
         from launcher.offline.motion_picture import draw_motion

@@ -179,6 +179,8 @@ def _tell_end(request: Request, demand: RelayDemand, facts: TreeFacts | Redeploy
         )
     most = counted(demand.most_relays_needed, "relay")
     elsewhere = "" if demand.placements == "cells" else " A person in sight of such a point needs at most one more."
+    if (radio := request.placements.radio) is not None:
+        tell(f"Links are by radio at {radio.frequency_ghz:g} GHz, and each wall takes {radio.known.wall_db:g} dB.")
     tell(f"From this base station, a chain to any of the map's {demand.placements} needs at most {most}.{elsewhere}")
     for title, file in (("Picture", request.picture), ("Diagram", request.diagram and request.diagram[1])):
         if file is not None:

@@ -8,7 +8,7 @@ import math
 import re
 import shlex
 import signal
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -18,6 +18,7 @@ import typer
 from launcher.commands.options import (
     AsJson,
     ProfileOption,
+    RadioOption,
     Resolution,
     ScenarioOrMap,
     at_resolution,
@@ -25,6 +26,7 @@ from launcher.commands.options import (
 )
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.scenario_file.scenario import ScenarioFault
+from launcher.starter.radios import RADIOS, RadioName
 from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, read_point, tell
 from launcher.wording import counted
 
@@ -78,6 +80,7 @@ def size(
         ),
     ] = None,
     seed: Annotated[int | None, typer.Option(help="Seed of the tours, instead of the scenario's.")] = None,
+    radio: RadioOption = None,
 ) -> None:
     """Say how many robots a floor needs and where contact breaks, from simulated tours, and write a report."""
     with plainly():
@@ -94,19 +97,20 @@ def size(
         check_page(report)
         named = at_resolution(scenario, resolution_m)
         with busy("Reading the floor ..."):
-            opened = _open(named, profile, position, seed)
+            opened = _open(named, profile, radio, position, seed)
             from launcher.sizing.search import SizeSearch
 
             search = SizeSearch(opened, aim / 100.0, fixed, full=full, checks=checks)
         from launcher.sizing.assumptions import list_assumptions
+        from launcher.sizing.bases import may_try_others
         from launcher.sizing.report import write_report
         from launcher.sizing.tours import compile_for_tours
 
-        assumed = list_assumptions(search.opened, search.reach.floor)
         if as_lines:
             _print_line(search.answer)
         elif not as_json:
-            _tell_start(assumed, search.answer)
+            may_move = fixed is None and seconds != 0 and may_try_others(search.opened)
+            _tell_start(list_assumptions(search.opened, search.reach.floor, may_move=may_move), search.answer)
         if seconds is None:
             seconds = USUAL_S if fixed is None else math.inf
         if seconds:
@@ -114,7 +118,8 @@ def size(
         with _interruptible() as is_cancelled:
             with contextlib.nullcontext(_print_line) if as_lines else _progress_bar() as show:
                 answer = search.run(seconds, show, is_cancelled)
-            command = _repeat_command(named, profile, seed, answer, is_moved=base is not None or bool(answer.places))
+            chosen = {"--profile": profile, "--radio": radio}
+            command = _repeat_command(named, chosen, seed, answer, is_moved=base is not None or bool(answer.places))
             report.write_text(write_report(search, command), encoding="utf-8")
         assumed = list_assumptions(search.opened, search.reach.floor)  # the base station may have moved
         besides: dict[str, object] = {"assumed": assumed, "command": command, "report": str(report)}
@@ -137,13 +142,17 @@ def _read_teams(text: str) -> dict[int, int]:
     return teams
 
 
-def _open(named: str, profile: str | None, base: Point | None, seed: int | None) -> OpenedScenario:
+def _open(
+    named: str, profile: str | None, radio: RadioName | None, base: Point | None, seed: int | None
+) -> OpenedScenario:
     from launcher.starter.first_scenario import is_bare_map, open_scenario
     from launcher.starter.kinds import GENERIC, KINDS
 
     if profile is not None and not is_bare_map(named):
         raise ScenarioFault(f'--profile is for a bare map; in the scenario, write profile = "{profile}" under [robots]')
-    opened = open_scenario(named, KINDS[profile] if profile else GENERIC)
+    if radio is not None and not is_bare_map(named):
+        raise ScenarioFault("--radio is for a bare map; in the scenario, describe the radio under [radio]")
+    opened = open_scenario(named, KINDS[profile] if profile else GENERIC, radio=RADIOS[radio or "sight"])
     if seed is not None:
         opened = dataclasses.replace(opened, scenario=msgspec.structs.replace(opened.scenario, seed=seed))
     if base is None:
@@ -195,8 +204,15 @@ def _print_line(answer: SizeAnswer, besides: dict[str, object] | None = None) ->
     typer.echo(msgspec.json.encode(told | (besides or {})))
 
 
-def _repeat_command(named: str, profile: str | None, seed: int | None, answer: SizeAnswer, *, is_moved: bool) -> str:
-    words = ["sightline", "size", named, *(["--profile", profile] if profile else [])]
+def _repeat_command(
+    named: str, chosen: Mapping[str, str | None], seed: int | None, answer: SizeAnswer, *, is_moved: bool
+) -> str:
+    words = [
+        "sightline",
+        "size",
+        named,
+        *(word for option, value in chosen.items() if value for word in (option, value)),
+    ]
     if answer.aim != USUAL_AIM / 100.0:
         words += ["--aim", f"{100.0 * answer.aim:g}"]
     if seed is not None:

@@ -7,6 +7,7 @@ from typing import Literal, TypeAlias
 from msgspec import Struct
 from msgspec.structs import replace
 
+from launcher.starter.radios import RadioName
 from protocol.messages import Point
 
 
@@ -63,6 +64,8 @@ class PlanDraft(Struct, frozen=True, kw_only=True):
     count: int | None = None
     heeds: bool = False
     """Whether the person waits when told to. With slow robots, the person always does."""
+    radio: RadioName | None = None
+    """None: one that walls block."""
 
 
 def rescaled(draft: PlanDraft, factor: float) -> PlanDraft:

@@ -12,6 +12,7 @@ from launcher.editor.survey import name_rooms
 from launcher.editor.team_choice import complete_team, kind_of
 from launcher.starter.kinds import GENERIC
 from launcher.starter.map_origin import to_save
+from launcher.starter.radios import RADIOS, name_radio
 from launcher.starter.scenario_text import write_scenario
 from planning.environment import Environment
 from planning.environment.original_plan import OriginalPlan
@@ -48,7 +49,8 @@ def _scenario_text(draft: PlanDraft, floor: Environment, map_name: str) -> bytes
     if file.name == map_name and (old := scenario_beside(file)) is not None:
         had = old.base.position, old.agent.start, old.robots.profile or GENERIC.name, old.robot_count
         is_kept = old.base.is_suggested == (draft.base is None) and (team.is_slow or old.agent.heeds == team.heeds)
-        if is_kept and had == (team.base, team.start, team.robot, team.count):
+        if is_kept and name_radio(old.radio) == team.radio and had == (team.base, team.start, team.robot, team.count):
             return file.with_suffix(".toml").read_bytes()
     chosen = team.base, team.start, kind_of(draft), team.count
-    return write_scenario(map_name, *chosen, suggested=draft.base is None, heeds=team.heeds).encode()
+    radio = RADIOS[team.radio]
+    return write_scenario(map_name, *chosen, suggested=draft.base is None, heeds=team.heeds, radio=radio).encode()

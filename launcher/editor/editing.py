@@ -27,6 +27,7 @@ from launcher.editor.team_choice import complete_team
 from launcher.scenario_file.scenario import Scenario, ScenarioFault, read_scenario
 from launcher.starter.kinds import GENERIC, KINDS
 from launcher.starter.places import judge_start
+from launcher.starter.radios import name_radio
 from planning.environment import Environment
 from planning.environment.named_rooms import MOST_ROOMS, room_at
 from planning.map_files.text_file import is_plan, split_level
@@ -47,7 +48,8 @@ def first_draft(named: PlanDraft) -> PlanDraft:
         robot, count = named.robot or scenario.robots.profile, named.count or scenario.robot_count
         base, agent = None if scenario.base.is_suggested else scenario.base.position, scenario.agent
         heeds = agent.heeds and not KINDS[robot or GENERIC.name].is_slow
-        draft = replace(draft, base=base, start=agent.start, robot=robot, count=count, heeds=heeds)
+        radio = named.radio or name_radio(scenario.radio)
+        draft = replace(draft, base=base, start=agent.start, robot=robot, count=count, heeds=heeds, radio=radio)
     return replace(draft, levels=read_draft(draft).levels)
 
 
@@ -86,7 +88,8 @@ def edit_draft(draft: PlanDraft, edit: DraftEdit) -> PlanDraft:
     if edit.robot not in (None, *KINDS):
         raise EditRefused(f"There is no such kind of robot. Choose one of {', '.join(KINDS)}.")
     heeds = draft.heeds if edit.heeds is None else edit.heeds
-    return replace(draft, robot=edit.robot or draft.robot, count=edit.count or draft.count, heeds=heeds)
+    robot, count, radio = edit.robot or draft.robot, edit.count or draft.count, edit.radio or draft.radio
+    return replace(draft, robot=robot, count=count, heeds=heeds, radio=radio)
 
 
 def floor_of(draft: PlanDraft) -> Environment:

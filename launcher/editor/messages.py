@@ -13,6 +13,7 @@ from msgspec import Meta, Struct
 from launcher.editor.draft import RoomName, Stroke
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.sizing.answer import BasePlace, Remedy
+from launcher.starter.radios import RadioName
 from planning.environment.plan_doubts import DoubtKind
 from protocol.messages import Point
 
@@ -69,11 +70,12 @@ class PlaceSomebody(PageRequest, frozen=True, tag="place"):
 
 
 class ChooseRobots(PageRequest, frozen=True, tag="robots"):
-    """Choose the robots' kind or number, or whether the person waits for them. None leaves a choice as it is."""
+    """Choose the robots' kind, number or radio, or whether the person waits. None leaves a choice as it is."""
 
     robot: _Text | None = None
     count: Annotated[int, Meta(ge=1, le=MOST_ROBOTS)] | None = None
     heeds: bool | None = None
+    radio: RadioName | None = None
 
 
 class TakeAnswer(PageRequest, frozen=True, tag="answer"):
@@ -170,6 +172,9 @@ class DraftTeam(Struct, frozen=True, kw_only=True):
     kinds: list[tuple[str, str]]
     """The name and the label of each kind of robot."""
     robot: str
+    radios: list[tuple[RadioName, str]]
+    """The name and the label of each radio."""
+    radio: RadioName
     count: int
     heeds: bool = False
     is_slow: bool = False

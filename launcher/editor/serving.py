@@ -27,6 +27,7 @@ from launcher.editor.messages import EditorRequest
 from launcher.editor.session import REPORT, EditorSession
 from launcher.scenario_file.scenario import find_map
 from launcher.starter.kinds import GENERIC, OfferedKind
+from launcher.starter.radios import RadioName
 from launcher.terminal import complain, tell
 
 FOLDERS: Final = (Path(__file__).resolve().parent / "page", PAGE)
@@ -42,7 +43,13 @@ REPORT_POLICY: Final = (
 """The report is one file with its styles and pictures in it. It runs no script, and loads nothing."""
 
 
-def serve_editor(plan: str | None, folder: Path, kind: OfferedKind = GENERIC, count: int | None = None) -> None:
+def serve_editor(
+    plan: str | None,
+    folder: Path,
+    kind: OfferedKind = GENERIC,
+    count: int | None = None,
+    radio: RadioName | None = None,
+) -> None:
     """Print the address of the editor, and serve it until Ctrl-C.
 
     Args:
@@ -50,12 +57,13 @@ def serve_editor(plan: str | None, folder: Path, kind: OfferedKind = GENERIC, co
         folder: where map, scenario and report are saved.
         kind: of the robots, until the user chooses another.
         count: of the robots, likewise; None: the rough answer for the floor.
+        radio: likewise; None: that of the scenario beside a saved map, or one that walls block.
 
     Raises:
         ScenarioFault: there is no such plan.
     """
     file = "" if plan is None else str(find_map(plan, Path()).absolute())
-    named = PlanDraft(file=file, robot=None if kind is GENERIC else kind.name, count=count)
+    named = PlanDraft(file=file, robot=None if kind is GENERIC else kind.name, count=count, radio=radio)
     door, listener = open_door()
 
     async def run() -> None:

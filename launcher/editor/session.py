@@ -136,7 +136,7 @@ class EditorSession:
         async with self._busy(_READING if isinstance(edit, ChooseReading | SetScale) else "Working"):
             with_team = isinstance(edit, PlaceSomebody | ChooseRobots | TakeAnswer)
             result = await self._ask(WorkerTask(draft=self._draft(), edit=edit, with_team=with_team))
-            is_number = isinstance(edit, ChooseRobots) and edit.robot is None and edit.heeds is None
+            is_number = isinstance(edit, ChooseRobots) and (edit.robot, edit.heeds, edit.radio) == (None, None, None)
             if not (is_number or isinstance(edit, TakeAnswer)):  # the search tries all numbers
                 await self._forget_search()
             self._show(result)

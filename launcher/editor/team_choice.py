@@ -17,6 +17,7 @@ from launcher.sizing.reach import ChainReach
 from launcher.starter.first_scenario import OpenedScenario, place_team
 from launcher.starter.kinds import FIELD_COUNT, GENERIC, KINDS, WALKING_M_S, OfferedKind
 from launcher.starter.places import NoRoom, choose_places, describe_doors, judge_base, judge_start
+from launcher.starter.radios import RADIOS, OfferedRadio
 from launcher.starter.scenario_text import write_scenario
 from planning.environment import Environment
 from protocol.messages import Point
@@ -33,13 +34,18 @@ def kind_of(draft: PlanDraft) -> OfferedKind:
 def complete_team(draft: PlanDraft, floor: Environment) -> DraftTeam:
     """The team of a draft on its floor."""
     kind = kind_of(draft)
-    team = _complete(floor, kind, draft.count, draft.base, draft.start)
+    team = _complete(floor, kind, RADIOS[draft.radio or "sight"], draft.count, draft.base, draft.start)
     return replace(team, heeds=draft.heeds or kind.is_slow, is_slow=kind.is_slow)
 
 
 @lru_cache(maxsize=8)
 def _complete(
-    floor: Environment, kind: OfferedKind, count: int | None, base: Point | None, start: Point | None
+    floor: Environment,
+    kind: OfferedKind,
+    radio: OfferedRadio,
+    count: int | None,
+    base: Point | None,
+    start: Point | None,
 ) -> DraftTeam:
     fault, warnings, rough = "", [], None
     try:
@@ -49,11 +55,12 @@ def _complete(
             start = start or suggested
         if fault := judge_base(floor, base, kind, 1):
             raise NoRoom(fault)
-        rough = _count_roughly(floor, kind, base)
+        rough = _count_roughly(floor, kind, radio, base)
         if fault := judge_base(floor, base, kind, count or rough):
             raise NoRoom(fault)
         start = start or choose_places(floor, kind.clear_radius_m, count or rough, base).start
-        fault = judge_start(floor, start) or _judge_together(_as_scenario(floor, kind, base, start, count or rough))
+        fault = judge_start(floor, start)
+        fault = fault or _judge_together(_as_scenario(floor, kind, radio, base, start, count or rough))
         warnings.append(describe_doors(floor, base, kind))
     except (NoRoom, ScenarioFault) as problem:
         fault = str(problem).removeprefix(f"{_NAME}: ")
@@ -64,6 +71,8 @@ def _complete(
     return DraftTeam(
         kinds=[(name, one.label) for name, one in KINDS.items()],
         robot=kind.name,
+        radios=[(name, one.label) for name, one in RADIOS.items()],
+        radio=radio.name,
         count=count or rough or FIELD_COUNT,
         rough_count=rough,
         base=base,
@@ -74,10 +83,10 @@ def _complete(
 
 
 @lru_cache(maxsize=8)
-def _count_roughly(floor: Environment, kind: OfferedKind, base: Point) -> int:
+def _count_roughly(floor: Environment, kind: OfferedKind, radio: OfferedRadio, base: Point) -> int:
     """The rough answer of ``sightline size``. Raises NoRoom or ScenarioFault."""
     start = choose_places(floor, kind.clear_radius_m, 1, base).start
-    return ChainReach(_as_scenario(floor, kind, base, start, 1)).answer_roughly().robots
+    return ChainReach(_as_scenario(floor, kind, radio, base, start, 1)).answer_roughly().robots
 
 
 def _judge_together(opened: OpenedScenario) -> str:
@@ -89,7 +98,9 @@ def _judge_together(opened: OpenedScenario) -> str:
     return ""
 
 
-def _as_scenario(floor: Environment, kind: OfferedKind, base: Point, start: Point, count: int) -> OpenedScenario:
+def _as_scenario(
+    floor: Environment, kind: OfferedKind, radio: OfferedRadio, base: Point, start: Point, count: int
+) -> OpenedScenario:
     file = Path(_NAME)
-    scenario = parse_scenario(write_scenario(_NAME, base, start, kind, count), file)
+    scenario = parse_scenario(write_scenario(_NAME, base, start, kind, count, radio=radio), file)
     return OpenedScenario(file, scenario, Ground(file, floor))

@@ -27,6 +27,7 @@ from planning.paths.polyline import walk
 
 if TYPE_CHECKING:
     from launcher.trace.mission_trace import MissionTrace
+    from planning.links.radio_links import RadioLinks
     from planning.placements.placement_graph import PlacementGraph
 
 STEP_S: Final = 0.5
@@ -45,10 +46,17 @@ class Hindsight:
         graph: places where robots can stand; its map decides who sees whom.
         speed_m_s: greatest speed of the robots.
         max_link_m: greatest length of a link.
+        radio: decides on links in the place of sight.
     """
 
-    def __init__(self, graph: PlacementGraph, speed_m_s: float, max_link_m: float = np.inf) -> None:
-        self.graph, self._speed_m_s, self._links = graph, speed_m_s, LinkModel(graph.environment, max_link_m)
+    def __init__(
+        self, graph: PlacementGraph, speed_m_s: float, max_link_m: float = np.inf, radio: RadioLinks | None = None
+    ) -> None:
+        self.graph, self._speed_m_s, self._links = (
+            graph,
+            speed_m_s,
+            LinkModel(graph.environment, max_link_m, radio=radio),
+        )
         hops = shortest_path(self._links.restrict(graph.visible, graph.positions, graph.positions), unweighted=True)
         most = int(hops[np.isfinite(hops)].max())
         self._within = [np.asarray(hops <= relays, dtype=np.float32) for relays in range(most + 1)]

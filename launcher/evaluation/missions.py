@@ -32,6 +32,7 @@ from launcher.simulation import simulate
 from launcher.simulation.quick_team import check_quick
 from launcher.wording import named_persons
 from maps.compilation.digest import digest
+from planning.links.radio_links import KEPT, RadioLinks
 from planning.world.world import World
 
 if TYPE_CHECKING:
@@ -170,7 +171,9 @@ def prepare_cell(
     if ready.casting.true_floor is not None:  # who knows everything knows the floor, too
         roadmap = Roadmap(roadmap.briefing, World(ready.true_floor, roadmap.world.anchor))
     slowest_m_s = min(one.robots.speed_m_s for one in scenario.by_robot.values())
-    hindsight = Hindsight(roadmap.graph, slowest_m_s, roadmap.links.max_length_m)
+    true_radio = ready.casting.truth.scenery.true_radio(ready.mission.radio)
+    by_radio = RadioLinks(true_radio, true_radio.known, KEPT) if true_radio.links == "radio" else None
+    hindsight = Hindsight(roadmap.graph, slowest_m_s, roadmap.links.max_length_m, by_radio)
     return Cell(floor, walk, policy, size, duration_s, ready, hindsight, quick)
 
 

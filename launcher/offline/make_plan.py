@@ -130,6 +130,7 @@ def _state_demand(request: Request, need: Need, graph: PlacementGraph) -> RelayD
         relays_needed=need.relays,
         relays_needed_is_least=need.least,
         most_relays_needed=max(0, int(graph.relays_from(request.base).max()) - 1),
+        links_by="sight" if options.radio is None else "radio",
     )
 
 

@@ -85,8 +85,9 @@ def draw_plan(
     title: str,
     routers: Sequence[Point] = (),
     names: Sequence[str] = (),
+    by_radio: bool = False,
 ) -> None:
-    """Draw who stands where, and the lines of sight between them.
+    """Draw who stands where, and the links between them.
 
     Args:
         environment: metres.
@@ -94,11 +95,12 @@ def draw_plan(
         base: place of the base station.
         agents: place of each agent.
         relays: place of each relay, numbered from 1 in this order.
-        links: both ends of each line of sight.
+        links: both ends of each.
         file: a PNG, PDF or SVG, by its suffix.
         title: one line above the picture.
         routers: place of each router.
         names: of the agents, for the legend; empty if they have none.
+        by_radio: whether the links pass walls.
 
     Peers at one place are drawn side by side, each joined to its place by a thin line.
 
@@ -109,7 +111,7 @@ def draw_plan(
 
     figure, axes = draw_floor(environment, polygons, file, title)
     axes.add_collection(LineCollection(list(links), colors=SIGHT, linewidths=2, zorder=4))
-    axes.plot([], [], color=SIGHT, linewidth=2, label="line of sight")
+    axes.plot([], [], color=SIGHT, linewidth=2, label="radio link" if by_radio else "line of sight")
     signs = ["A"] if len(agents) == 1 else [f"A{number}" for number in range(1, len(agents) + 1)]
     persons = ", ".join(f"{sign} {name}" for sign, name in zip(signs, names, strict=False)) or "person"
     kinds = [

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
 from launcher.scenario_file.scenario import ScenarioFault
+from planning.radio.radio_model import RadioModel
 
 if TYPE_CHECKING:
     from planning.cells.decomposition import Cells
@@ -44,6 +46,8 @@ class PlacementOptions:
     weighting: Weighting = Weighting()
     budget_db: float | None = None
     """Loss between two radios at which 1/e of the packets arrives: links cost transmissions. None: they do not."""
+    radio: RadioModel | None = None
+    """Decides on links in the place of sight; None: a link needs a line of sight."""
 
     def check(self) -> None:
         """Raise if an option belongs to the other kind of placements.
@@ -57,6 +61,8 @@ class PlacementOptions:
             raise ScenarioFault("the weights of links between points are fixed: use --placements cells to choose them")
         if self.kind == "cells" and self.budget_db is not None:
             raise ScenarioFault("--weights radio applies only to points: add --placements points, or use other weights")
+        if self.kind == "cells" and self.radio is not None:
+            raise ScenarioFault("links by radio join points: add --placements points, or --radio sight")
         coefficients = (self.weighting.distance_weight, self.weighting.area_weight)
         if self.weighting.form == "normalised" and coefficients != (1.0, 1.0):
             raise ScenarioFault("normalised weights have no coefficients: use --weights combined to choose them")
@@ -94,12 +100,7 @@ def place(
     )  # fmt: skip
     if options.kind == "points":
         points = compiled.point_placements(options.spacing_m)
-        if options.budget_db is None:
-            return points, None
-        from planning.placements.radio_weights import weighed_by_radio
-        from planning.radio.radio_model import RadioModel
-
-        return weighed_by_radio(points, RadioModel(power_dbm=options.budget_db, sensitivity_dbm=0.0)), None
+        return _link_points(points, options), None
     from planning.cells.forecast import forecast_cells
     from planning.cells.mutual_visibility import MOST_CELLS
     from planning.placements.edge_weights import virtual_weights
@@ -124,6 +125,22 @@ def place(
         compiled.cells, compiled.seen, environment, options.radius_m, weights=weights, containing=containing
     )
     return graph, compiled.cells
+
+
+def _link_points(points: PlacementGraph, options: PlacementOptions) -> PlacementGraph:
+    """Placements that are linked by sight, with the links and weights of the options."""
+    if (radio := options.radio) is not None:
+        from planning.links.link_model import LinkModel
+        from planning.links.radio_links import PLANNED, RadioLinks
+        from planning.placements.limited_links import limit_links
+
+        by_radio = RadioLinks(radio, radio.known, PLANNED)
+        return limit_links(points, LinkModel(points.environment, radio.max_link_m or math.inf, radio=by_radio))
+    if options.budget_db is None:
+        return points
+    from planning.placements.radio_weights import weighed_by_radio
+
+    return weighed_by_radio(points, RadioModel(power_dbm=options.budget_db, sensitivity_dbm=0.0))
 
 
 def price(forecast: Forecast) -> str:

@@ -35,6 +35,7 @@ class RelayDemand(Struct, frozen=True, kw_only=True):
     """Whether fewer do not."""
     most_relays_needed: int
     """The most relays that an agent at any of the placements needs."""
+    links_by: Literal["sight", "radio"] = "sight"
 
 
 class TreeFacts(Struct, frozen=True, kw_only=True):

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 import maps
 from launcher.scenario_file.person_tables import Agent
+from launcher.scenario_file.radio_table import Radio
 from launcher.scenario_file.scenario import ScenarioFault, find_map, find_scenario, packaged, read_scenario
 from launcher.terminal import read_point
 from launcher.wording import printable
@@ -25,6 +26,8 @@ class PlanPlaces:
     agents: tuple[Point, ...]
     names: tuple[str, ...]
     """Of the persons, in the same order; empty if they have none."""
+    radio: Radio = field(default_factory=Radio)
+    """The scenario's."""
 
 
 def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlaces:
@@ -54,7 +57,8 @@ def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlac
             raise ScenarioFault(f"--agent {unknown[0]}=...: {file} has no such person; {remedy}")
         found = [(name, _farthest(name, scenario.persons, position, dict(given))) for name in scenario.persons]
         given = found if scenario.agents else [("", found[0][1])]
-    return _places(find_map(scenario.map, file.parent, f"{file}: map: "), position, given)
+    places = _places(find_map(scenario.map, file.parent, f"{file}: map: "), position, given)
+    return replace(places, radio=scenario.radio)
 
 
 def _places(file: Path, base: Point, agents: Sequence[tuple[str, Point]]) -> PlanPlaces:

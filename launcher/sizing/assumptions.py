@@ -16,17 +16,25 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 
-def list_assumptions(opened: OpenedScenario, floor: Environment) -> dict[str, list[str]]:
-    """Sentences by their subject; ``floor`` is the one on which the missions take place."""
+def list_assumptions(opened: OpenedScenario, floor: Environment, *, may_move: bool = False) -> dict[str, list[str]]:
+    """Sentences by their subject.
+
+    Args:
+        opened: the scenario.
+        floor: on which the missions take place.
+        may_move: whether other positions of the base station are still to be tried.
+    """
     scenario = opened.scenario
     base = f"The base station stands at {text_of(scenario.base.position)}"
     chosen = ". Sightline chose that position, and another one may need another number of robots"
+    if may_move:
+        chosen = " at first. Sightline chose that position, and tries others; the answer says which one it is for"
     return {
         "floor": [*map(_as_sentence, describe_floor(floor)), *_world(scenario)],
         "base": [f"{base}{chosen * scenario.base.is_suggested}. The robots start around it."],
         "robots": list(_robots(scenario)),
         "person": list(_persons(scenario)),
-        "radio": list(_radio(scenario)),
+        "radio": list(_radio(scenario, is_bare=opened.text is not None)),
     }
 
 
@@ -80,7 +88,7 @@ def _persons(scenario: Scenario) -> Iterator[str]:
         yield "A person who heeds the advice gets only goals that a chain of robots reaches."
 
 
-def _radio(scenario: Scenario) -> Iterator[str]:
+def _radio(scenario: Scenario, *, is_bare: bool) -> Iterator[str]:
     radio, ranging = scenario.radio, scenario.ranging
     walls = {
         "ideal": "The team's own messages pass walls.",
@@ -90,8 +98,20 @@ def _radio(scenario: Scenario) -> Iterator[str]:
     length = "of any length" if radio.model != "path-loss" else "within the radios' reach"
     if radio.max_link_m is not None:
         length = f"of up to {radio.max_link_m:g} m"
-    yield f"Contact is a chain of lines of sight {length}. {walls}"
+    if radio.links == "radio":
+        longest = "" if radio.max_link_m is None else f" {length}"
+        yield f"Contact is a chain of radio links{longest} that each deliver half their packets, in sight or not."
+        yield f"{walls} Their frequency is {radio.frequency_ghz:g} GHz. Measure your walls before you rely on that."
+    else:
+        yield f"Contact is a chain of lines of sight {length}. {walls}"
+        remedy = "add --radio 2.4ghz or --radio 5ghz" if is_bare else 'set model = "path-loss" and links = "radio"'
+        yield f"Do you have Wi-Fi or mesh radios, and ordinary walls? Then fewer robots may do: {remedy}."
     if radio.routers:
         yield f"Routers stand at {', '.join(map(text_of, radio.routers))}."
-    if not scenario.announces:
+    if not scenario.announces and ranging.tag is not None:
+        yield (
+            f"Ranges to a tag on the person's {ranging.tag} come {ranging.rate_hz:g} times a second. They pass walls, "
+            "and then read too long."
+        )
+    elif not scenario.announces:
         yield f"Ranges to the person come {ranging.rate_hz:g} times a second, and err by up to {ranging.bound_m:g} m."

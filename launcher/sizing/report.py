@@ -47,11 +47,12 @@ def write_report(search: SizeSearch, command: str) -> str:
     """The page on a search's present answer; ``command`` repeats that answer."""
     answer = search.answer
     title = f"How many robots does {_text(split_level(Path(search.opened.file))[0].name)} need?"
+    links = "radio links" if search.opened.scenario.radio.links == "radio" else "lines of sight"
     parts = [
         f'<!doctype html><html lang="en"><head><meta charset="utf-8"><title>{title}</title>',
         '<meta name="viewport" content="width=device-width, initial-scale=1">',
         f"<style>{STYLE}{FLOOR_STYLE}{_STYLE}</style></head><body><main><h1>{title}</h1>",
-        "<p>Robots keep a chain of lines of sight between a base station and a walking person. The person is "
+        f"<p>Robots keep a chain of {links} between a base station and a walking person. The person is "
         "<i>in contact</i> while that chain is whole.</p>",
         f'<section><p class="answer">{_text(answer.headline)}</p><ul>',
         *(f"<li>{_text(remark)}</li>" for remark in answer.remarks),

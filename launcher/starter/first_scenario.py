@@ -13,6 +13,7 @@ from launcher.scenario_file.ground import Ground, check_corners, load_map, read_
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.scenario_file.scenario import Scenario, ScenarioFault, find_map, find_scenario, packaged, parse_scenario
 from launcher.starter.kinds import FIELD_COUNT, GENERIC, WALKING_M_S, OfferedKind
+from launcher.starter.radios import BY_SIGHT, OfferedRadio
 from launcher.starter.scenario_text import write_scenario
 from launcher.wording import counted
 from planning.map_files.other_kinds import BY_SUFFIX
@@ -56,7 +57,9 @@ class OpenedScenario:
         return self.scenario, self.ground
 
 
-def open_scenario(named: str, kind: OfferedKind = GENERIC, count: int | None = None) -> OpenedScenario:
+def open_scenario(
+    named: str, kind: OfferedKind = GENERIC, count: int | None = None, radio: OfferedRadio = BY_SIGHT
+) -> OpenedScenario:
     """Read a scenario, or make one under field conditions for a bare map. A name of both means the scenario.
 
     Args:
@@ -64,13 +67,14 @@ def open_scenario(named: str, kind: OfferedKind = GENERIC, count: int | None = N
         kind: of the robots on a bare map.
         count: of these robots. None: six as under field conditions, fewer if the floor has no room for six, and more
             if its longest chain needs more.
+        radio: of the team on a bare map.
 
     Raises:
         ScenarioFault: there is no such file, the scenario is faulty, or the map has no room.
         ValueError: the map cannot be read.
     """
     if is_bare_map(named):
-        return start_scenario(named, read_bare_map(named), kind, count)
+        return start_scenario(named, read_bare_map(named), kind, count, radio)
     file = find_scenario(named)
     return OpenedScenario(file, *read_with_map(file))
 
@@ -101,14 +105,16 @@ def read_bare_map(named: str) -> Environment:
     return floor
 
 
-def start_scenario(named: str, floor: Environment, kind: OfferedKind, count: int | None) -> OpenedScenario:
+def start_scenario(
+    named: str, floor: Environment, kind: OfferedKind, count: int | None, radio: OfferedRadio = BY_SIGHT
+) -> OpenedScenario:
     """The first scenario on a floor whose map is ``named``. The other arguments are those of :func:`open_scenario`."""
     from agents.wording import describe_position
     from launcher.scenario_file.preparation import count_relays
 
     def make(number: int | None) -> tuple[str, Scenario]:
         (base, start), number = place_team(named, floor, kind.clear_radius_m, number)
-        text = write_scenario(named, base, start, kind, number, suggested=True)
+        text = write_scenario(named, base, start, kind, number, suggested=True, radio=radio)
         return text, parse_scenario(text, split_level(Path(named))[0])
 
     (text, scenario), why = make(count), ""
@@ -118,7 +124,7 @@ def start_scenario(named: str, floor: Environment, kind: OfferedKind, count: int
     base, start = (describe_position(one, floor.rooms) for one in (scenario.base.position, scenario.agent.start))
     waits = f", and waits for the robots when told to: at {kind.speed_m_s:.2g} m/s they cannot keep up" * kind.is_slow
     chosen = (
-        f"Chosen: {counted(scenario.robot_count, 'robot')}{why} ({kind.label}), and a radio that walls block.",
+        f"Chosen: {counted(scenario.robot_count, 'robot')}{why} ({kind.label}), and {radio.words}.",
         f"The base station stands {base}, where it sees far. The person starts {start}, tours the floor at "
         f"{WALKING_M_S:g} m/s{waits or ' and tells no route'}.",
     )

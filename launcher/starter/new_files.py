@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from launcher.scenario_file.scenario import ScenarioFault, find_map
 from launcher.starter.map_origin import to_save
+from launcher.starter.radios import RADIOS, name_radio
 from launcher.starter.scenario_text import write_scenario
 from planning.map_files.text_file import split_level
 
@@ -60,5 +61,6 @@ class NewFiles:
             to_save(floor, floor.name).save(self.map_file)
         map_name = str(self.map_file.relative_to(folder))
         places = scenario.base.position, scenario.agent.start
+        radio = RADIOS[name_radio(scenario.radio)]
         with self.scenario_file.open("x", encoding="utf-8") as file:
-            file.write(write_scenario(map_name, *places, kind, scenario.robot_count, suggested=True))
+            file.write(write_scenario(map_name, *places, kind, scenario.robot_count, suggested=True, radio=radio))

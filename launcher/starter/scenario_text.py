@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any, Final
 
 from launcher.starter.kinds import WALKING_M_S, OfferedKind
+from launcher.starter.radios import BY_SIGHT, OfferedRadio
 from protocol.messages import Point
 
 DURATION_S: Final = 90
@@ -33,6 +34,7 @@ def write_scenario(
     *,
     suggested: bool = False,
     heeds: bool = False,
+    radio: OfferedRadio = BY_SIGHT,
 ) -> str:
     """The text of a scenario file in which a person tours a floor.
 
@@ -44,14 +46,16 @@ def write_scenario(
         count: of the robots.
         suggested: whether Sightline chose the position of the base station.
         heeds: whether the person heeds the advice even if the robots are fast.
+        radio: of all peers.
     """
     why = (
         f"waits when told to: robots at {kind.speed_m_s:.2g} m/s cannot keep up otherwise"
         if kind.is_slow
         else "with true, the person waits when the team says so"
     )
+    links = "lines of sight" if radio is BY_SIGHT else "radio links"
     lines = [
-        "# A person walks from room to room, and robots keep a chain of lines of sight to the base station.",
+        f"# A person walks from room to room, and robots keep a chain of {links} to the base station.",
         "# Positions are [x, y] in metres, in the frame of the map. docs/scenario.md lists all keys.",
         _line("map", map_name),
         _line("duration_s", SLOW_DURATION_S if kind.is_slow else DURATION_S),
@@ -72,8 +76,17 @@ def write_scenario(
         *(_line(key, value, _COMMENTS.get(key, "")) for key, value in kind.table.items()),
         "",
         "[radio]",
-        _line("model", "sight", "walls block the radio"),
+        *(_line(*line) for line in radio.lines),
     ]
+    if radio is not BY_SIGHT:
+        lines += [
+            "",
+            "[ranging]  # ultra-wideband, which passes walls too, and then reads long",
+            _line("tag", "helmet", 'where the person wears it; "body" gives a larger region'),
+            "",
+            "[ranging.simulated]",
+            _line("model", "building", "errors and lost answers as they are published"),
+        ]
     return "\n".join(lines) + "\n"
 
 

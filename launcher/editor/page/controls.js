@@ -187,20 +187,32 @@ function showRooms(editor) {
 /** @param {Editor} editor @param {Team} team */
 function showTeam(editor, team) {
   setText(part("team-fault"), team.fault && sentence(team.fault));
-  keep(part("kinds"), team.kinds, String, (entry, [name, label]) => {
-    const button = buttonOf(entry, () => editor.send({ kind: "robots", robot: name }));
-    const [model, figures] = label.split(": ");
-    fill(button, [
-      ["span", model],
-      ["small", figures],
-    ]);
-    button.ariaPressed = String(name === team.robot);
-  });
+  showChoice("kinds", team.kinds, team.robot, (robot) => editor.send({ kind: "robots", robot }));
+  showChoice("radios", team.radios, team.radio, (radio) => editor.send({ kind: "robots", radio }));
   showLines("warnings", team.warnings, "warning");
   if (document.activeElement !== part("count")) field("count").value = String(team.count);
   Object.assign(field("heeds"), { checked: team.heeds, disabled: team.is_slow });
   const rough = `The shape of the floor suggests ${team.rough_count}. “How many robots?” in the next step tests that.`;
   setText(part("rough"), team.rough_count ? rough : "");
+}
+
+/**
+ * A button for each of some choices.
+ * @param {string} id of their list
+ * @param {[name: string, label: string][]} choices each label is a title, a colon, and details
+ * @param {string} chosen
+ * @param {(name: string) => void} choose
+ */
+function showChoice(id, choices, chosen, choose) {
+  keep(part(id), choices, String, (entry, [name, label]) => {
+    const button = buttonOf(entry, () => choose(name));
+    const [title, details] = label.split(": ");
+    fill(button, [
+      ["span", title],
+      ["small", details],
+    ]);
+    button.ariaPressed = String(name === chosen);
+  });
 }
 
 /** @param {Work} work @param {Team | null} team */

@@ -40,6 +40,8 @@ export interface Room {
 export interface Team {
   kinds: [name: string, label: string][];
   robot: string;
+  radios: [name: string, label: string][];
+  radio: string;
   count: number;
   heeds: boolean;
   is_slow: boolean;

@@ -217,3 +217,16 @@ def test_a_saved_position_stays_a_suggestion_until_the_user_takes_one(hall: Plan
     assert saved(edit_draft(again, TakeAnswer(count=1, base=(6.0, 3.0), start=(9.0, 3.0)))) == (False, True, 1)
     with pytest.raises(EditRefused, match="outside the floor"):
         edit_draft(again, TakeAnswer(count=1, base=(20.0, 3.0), start=(9.0, 3.0)))
+
+
+def test_the_radio_is_saved_and_opened_again(hall: PlanDraft, tmp_path: Path) -> None:
+    def saved(draft: PlanDraft):
+        for name, content in make_files(draft, "saved", tmp_path / "none.webp").items():
+            (tmp_path / name).write_bytes(content)
+        radio = parse_scenario((tmp_path / "saved.toml").read_text(), tmp_path / "saved.toml").radio
+        return radio.links, radio.frequency_ghz
+
+    assert saved(edit_draft(hall, ChooseRobots(radio="5ghz"))) == ("radio", 5.2)
+    again = edit_draft(opened(tmp_path / "saved.json"), ChooseRobots(count=3))
+    assert saved(again) == ("radio", 5.2)
+    assert saved(edit_draft(opened(tmp_path / "saved.json"), ChooseRobots(radio="sight"))) == ("sight", 2.4)

@@ -15,6 +15,7 @@ import pytest
 import shapely
 from typer.testing import CliRunner, Result
 
+import maps
 from launcher.cli import app
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation.mission_pool import ForkedMissions
@@ -22,6 +23,7 @@ from launcher.sizing.answer import LostContact, TourResult
 from launcher.sizing.bases import BaseSite, find_sites, move_base
 from launcher.sizing.search import SizeSearch
 from launcher.starter.first_scenario import OpenedScenario, open_scenario
+from launcher.starter.radios import RADIOS
 from protocol.messages import Point
 
 ZIGZAG = [[0, 0], [9, 0], [9, 7], [15, 7], [15, 10], [6, 10], [6, 3], [0, 3]]
@@ -198,6 +200,7 @@ def test_map_gives_the_rough_answer_of_size_and_keeps_the_counts_for_those_who_a
         (["--aim", "0.95"], "50 to 100 percent"),
         (["--report", "absent/size.html"], "no folder absent"),
         (["--profile", "jackal"], "under [robots]"),
+        (["--radio", "5ghz"], "under [radio]"),
     ],
 )
 def test_faulty_options_get_one_sentence(words: list[str], fault: str) -> None:
@@ -211,3 +214,17 @@ def test_what_a_forked_mission_raises_reaches_the_caller() -> None:
         pool.begin("only", lambda _: 1 / 0)
         with pytest.raises(ZeroDivisionError):
             pool.wait(60.0)
+
+
+def test_the_answer_is_for_the_radio_that_the_user_has() -> None:
+    office = str(maps.path("office"))
+    answers = [
+        json.loads(sightline("size", "<i>.toml", "--time", "0", "--json").stdout),
+        *(json.loads(sightline("size", office, "--time", "0", "--json", "--radio", one).stdout) for one in RADIOS),
+    ]
+    scenario, by_sight, low, high = answers
+    assert by_sight["rough"]["chain"] > high["rough"]["chain"] >= low["rough"]["chain"]
+    assert 'links = "radio"' in scenario["assumed"]["radio"][1]
+    assert "--radio 2.4ghz" in by_sight["assumed"]["radio"][1]
+    assert "--radio 5ghz" in high["command"]
+    assert "12 dB" in high["assumed"]["radio"][1]
