@@ -107,8 +107,9 @@ def tabulate(found: Mapping[str, list[Outcome]], duration_s: float) -> Table:
     ]
     share = mean_of(one.chain for one in field)
     low, high = share.interval(0.0) or (0.0, 1.0)
+    sizes = [one.robots for one in field]
     headline = (
-        f"Under field conditions the team stays in contact **{100 * share.value:.0f} %** of the time "
+        f"**By sight**, {min(sizes)} to {max(sizes)} robots stay in contact **{100 * share.value:.0f} %** of the time "
         f"({counted(len(field), 'simulated tour')} on {counted(len(maps), 'packaged map')}; 95 % interval: "
         f"{100 * low:.0f} to {100 * high:.0f} %; worst mission: {100 * share.least:.0f} %). With ideal robots, which "
         f"have no inertia and no errors, and a radio that passes walls, it is "

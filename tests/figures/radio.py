@@ -1,0 +1,136 @@
+"""Contact with links by radio: four robots on the shared tours, beside four that stay at the base station."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+from statistics import mean
+from typing import NamedTuple
+
+import numpy as np
+
+from launcher.review.report import measure as measure_mission
+from launcher.review.true_links import TrueLinks
+from launcher.review.verdict import counted_shares
+from launcher.scenario_file.preparation import prepare
+from launcher.simulation import simulate
+from launcher.simulation.mission_pool import run_seeds
+from launcher.trace.mission_trace import MissionTrace
+from launcher.wording import counted
+from planning.environment import Environment
+from tests.benchmarks.simulation_benchmarks import HOSPITAL
+from tests.figures.building_scenarios import IN_HOSPITAL
+from tests.figures.evaluated import FIRST_SEED
+from tests.figures.quick import TOURS
+from tests.figures.table import MissingInput, Size, Table, judged, percent, with_interval
+
+ROBOTS = 4
+
+BY_RADIO = 'model = "path-loss"\nlinks = "radio"\n[ranging]\ntag = "helmet"\nsimulated = { model = "building" }'
+
+TITLES = (
+    "the true radio", "missions", "in contact, %", "worst mission", "longest break, s", "by lines of sight alone, %",
+    "with robots that stay, %", "a wall is learned to cost, dB", "aim",
+)  # fmt: skip
+
+
+class Row(NamedTuple):
+    name: str
+    texts: list[str]
+    is_quick: bool
+    least: float
+    longest_s: float = np.inf
+
+
+class Toured(NamedTuple):
+    floor: str
+    contact: float
+    longest_s: float
+    in_sight: float
+    staying: float
+    wall_db: float
+    failures: tuple[str, ...]
+
+
+def by_radio(tour: Path) -> str:
+    text = tour.read_text(encoding="utf-8").replace('map = "', f'map = "{tour.parent}/')
+    return re.sub(r"count = \d+", f"count = {ROBOTS}", text).replace('model = "sight"', BY_RADIO) + "\n"
+
+
+def in_hospital(tour: Path, seed: int) -> str:
+    """The team of a tour, with a person who tours the hospital."""
+    base, start = map(list, IN_HOSPITAL)
+    person = f'start = {start}\nbehaviour = "tour"\npause_s = 1.0\nannounces = false\nspeed_m_s = 1.3\nradius_m = 0.17'
+    team = by_radio(tour).partition("[robots]")[2]
+    return f'map = "{HOSPITAL}"\nseed = {seed}\n[base]\nposition = {base}\n[agent]\n{person}\n[robots]{team}'
+
+
+def keep_staying(trace: MissionTrace, floor: Environment) -> float:
+    """The share of contact that the team would have had where it started, all within reach of the base station."""
+    links, (person,) = TrueLinks(trace, floor), (one for one in trace.trails if one.role == "tracked_agent")
+    starts = (np.tile(one.positions[0], (len(person.positions), 1)) for one in trace.trails if one is not person)
+    return float(np.any([links.direct(start, person.positions) for start in starts], axis=0).mean())
+
+
+def run_tour(file: Path, duration_s: float, *, quick: bool) -> Toured:
+    ready = prepare(file, lambda _: None)
+    seed, floor = FIRST_SEED + ready.mission.seed, ready.environment
+    trace = simulate(ready.mission, floor, seed=seed, duration_s=duration_s, casting=ready.casting, quick=quick)
+    metrics = measure_mission(trace, floor)
+    shares, longest_s = counted_shares(metrics)[0], max((one.lasted_s for one in metrics.chain_breaks), default=0.0)
+    return Toured(
+        Path(ready.scenario.map).stem, shares.chain_connected, longest_s, shares.chain_in_sight,
+        keep_staying(trace, floor), trace.learned.wall_db, (*metrics.failures, *metrics.first_errors),
+    )  # fmt: skip
+
+
+def measure(size: Size, folder: Path) -> Table:
+    if not (tours := sorted(TOURS.glob("*.toml"))) or not HOSPITAL.is_file():
+        raise MissingInput("SIGHTLINE_DATA has no inputs/tours, or no hospital")
+    texts, thick = [by_radio(tour) for tour in tours[: size.count(len(tours))]], "[world.radio]\nwall_db = 12\n"
+    hospital = [in_hospital(tours[0], seed) for seed in range(size.count(4))]
+    blind = [f"{text}{thick}gives_signal = false" for text in texts[::2]]
+    rows = [
+        Row("as believed, with walls of 7 dB", texts, False, 0.995, 2.0),
+        Row("walls of 12 dB", [text + thick for text in texts], True, 0.98),
+        Row("walls of 12 dB, no signal strengths", blind, True, 0.98),
+        Row("as believed, in the hospital", hospital, True, 0.995, 2.0),
+    ]
+    work, duration_s = [(row, text) for row in rows for text in row.texts], size.seconds(90.0)
+
+    def run(number: int) -> Toured:
+        (file := folder / f"tour{number}.toml").write_text(work[number][1], encoding="utf-8")
+        return run_tour(file, duration_s, quick=work[number][0].is_quick)
+
+    found = list(zip((row.name for row, _ in work), run_seeds(run, range(len(work))), strict=True))
+    results = [[one for name, one in found if name == row.name] for row in rows]
+    failures = [f"{name}, {one.floor}: {failure}" for name, one in found for failure in one.failures]
+    floors = sorted({one.floor for one in results[0]})
+    staying = (f"`{name}` {percent(mean(one.staying for one in results[0] if one.floor == name))}" for name in floors)
+    notes = [
+        f"Missions last {duration_s:g} s. Those of the first row are full tours, and the others quick ones.",
+        f"In the first row, robots that stay keep these percentages: {', '.join(staying)}.",
+    ]
+    return Table(TITLES, list(map(_sum_up, rows, results)), notes, _headline(results[0]), failures)
+
+
+def _sum_up(row: Row, tours: list[Toured]) -> tuple[str, ...]:
+    shares, longest_s = [one.contact for one in tours], max(one.longest_s for one in tours)
+    aim = f"{100 * row.least:g} %" + f", {row.longest_s:g} s" * bool(np.isfinite(row.longest_s))
+    walls_db = [one.wall_db for one in tours]
+    return (
+        row.name, str(len(tours)), with_interval(shares), percent(min(shares)), f"{longest_s:.1f}",
+        percent(mean(one.in_sight for one in tours)), percent(mean(one.staying for one in tours)),
+        f"{min(walls_db):.1f} to {max(walls_db):.1f}",
+        judged(aim, met=mean(shares) >= row.least and longest_s <= row.longest_s),
+    )  # fmt: skip
+
+
+def _headline(tours: list[Toured]) -> str:
+    shares, floors = [one.contact for one in tours], {one.floor for one in tours}
+    return (
+        f"**By radio**, with links that pass walls, {ROBOTS} robots stay in contact **{percent(mean(shares))} %** of "
+        f"the time ({counted(len(tours), 'simulated tour')} on {counted(len(floors), 'floor')}; worst mission: "
+        f"{percent(min(shares))} %). If the robots stayed at the base station, it would be "
+        f"{100 * mean(one.staying for one in tours):.0f} %."
+    )
