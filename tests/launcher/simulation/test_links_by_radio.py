@@ -40,8 +40,8 @@ shadowing_db = 2
 def run(tmp_path):
     ROOMS.save(tmp_path / "rooms.json")
 
-    def simulated(more="", duration_s=8.0, **options):
-        (tmp_path / "rooms.toml").write_text(SCENARIO + more)
+    def simulated(more="", duration_s=8.0, replaced=("", ""), **options):
+        (tmp_path / "rooms.toml").write_text(SCENARIO.replace(*replaced) + more)
         ready = prepare(tmp_path / "rooms.toml", lambda _: None)
         trace = simulate(ready.mission, ready.environment, casting=ready.casting, duration_s=duration_s, **options)
         return MeasuredRun(ready.mission, ready.environment, trace, measure(trace, ready.environment))
@@ -70,6 +70,29 @@ def test_a_chain_through_walls_is_ordered_counted_and_shown(run):
 def test_the_reference_policies_plan_by_radio_too(run, policy):
     done = run(f'[planning]\npolicy = "{policy}"')
     assert (done.metrics.since_first_deployment.chain_connected, done.metrics.failures) == (1.0, ())
+    assert not complaints(done.trace)
+
+
+def test_a_router_takes_the_place_of_a_robot(run):
+    done = run("routers = [[12.5, 7.0]]", replaced=("[[12.5, 6.0], [17.5, 6.0]]", "[[22.5, 6.0]]"))
+    assert ("base", "router1") in done.trace.decisions[-1][1].deployment.edges
+    assert done.metrics.since_first_deployment.chain_connected == 1.0
+
+
+@pytest.mark.long
+def test_a_relay_behind_walls_leaves_a_node(run):
+    done = run(duration_s=12.0, replaced=("speed_m_s = 1.5", "speed_m_s = 1.5\nnodes = 1"))
+    assert any(line.text.startswith("dropped robot1_node1") for _, _, line in done.trace.logs)
+    assert not complaints(done.trace)
+    assert (done.metrics.since_first_deployment.chain_connected, done.metrics.failures) == (1.0, ())
+
+
+@pytest.mark.long
+def test_each_person_of_a_crew_gets_a_chain_through_walls(run):
+    ben = '[agents.ben]\nstart = [22.5, 8.0]\nbehaviour = "goals"\n[agents.anna]'
+    done = run(replaced=("[agent]", ben))
+    assert [one.counted.chain_connected for one in done.metrics.persons.values()] == [1.0, 1.0]
+    assert [one.state for one in done.trace.decisions[-1][1].deployment.branches] == ["kept", "kept"]
     assert not complaints(done.trace)
 
 
