@@ -94,7 +94,7 @@ class RadioSurvey:
         self._learning, self._is_busy = Rhythm(PERIOD_S, 0.0), False
         self._before = self._published = known.map
         """The map that the book's readings are added to, and the last one that this peer has put into force."""
-        self._closes = False
+        self._closes, self._told_odd = False, set[str]()
         self._told_wall_db, self._told_links = known.map.wall_db, deque[tuple[Point, Point]](maxlen=32)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
@@ -106,8 +106,16 @@ class RadioSurvey:
         if isinstance(event, Heard) and isinstance(report := event.envelope.body, LinkReport):
             self._book.note(event.envelope.sender, report.links, has_routers=bool(self._links().routers))
         elif isinstance(event, Woken) and self._learning.due(now_s) and not self._is_busy:
-            return (self._begin(),)
+            return (*self._disown_odd(), self._begin())
         return ()
+
+    def _disown_odd(self) -> Iterator[Effect]:
+        """The book may hold false signals of a radio that has just been found out."""
+        for peer in sorted(self._book.signals.odd - self._told_odd):
+            self._told_odd.add(peer)
+            self._book.begin_anew()
+            text = f"the signal strengths of {peer} differ from the other ends', and count no more; check its radio"
+            yield Record(LogLine(level="warning", text=text))
 
     def _locate(self, name: str) -> Point | None:
         if name == self._team.base:

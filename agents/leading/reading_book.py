@@ -9,6 +9,7 @@ from typing import Final
 
 import shapely
 
+from agents.leading.signal_check import SignalCheck
 from planning.arrays import Bools
 from planning.environment import Environment
 from planning.environment.walls_crossed import walls_crossed
@@ -24,6 +25,9 @@ WHOLE_SHARE: Final = 0.85
 
 SILENCES: Final = 2
 """A link has failed once each end has said so that often in a row. A peer that has died or restarted does not."""
+
+UNHEARD_DB: Final = 15.0
+"""A signal that is so much weaker than a packet needs contradicts any delivery."""
 
 AVERAGED: Final = 4
 """A measured loss is the mean of about so many reports. That evens out fading."""
@@ -44,7 +48,7 @@ class ReadingBook:
     def __init__(self, radio: RadioModel, position_of: Callable[[str], Point | None]) -> None:
         self._entries: dict[frozenset[tuple[int, int]], tuple[Reading, int]] = {}
         """The places of a link's ends → its reading, and the number of reports that this is the mean of."""
-        self._radio, self._position_of = radio, position_of
+        self._radio, self._position_of, self.signals = radio, position_of, SignalCheck()
         self._silences: dict[tuple[str, str], int] = {}
 
     @property
@@ -92,8 +96,12 @@ class ReadingBook:
         """The least and the greatest loss. What is heard over routers shows only that the direct link is no better."""
         radio, silences = self._radio, self._silences
         silences[peer, link.to] = 0 if link.delivery else silences.get((peer, link.to), 0) + 1
-        if link.signal_dbm is not None:
-            return radio.power_dbm - link.signal_dbm, radio.power_dbm - link.signal_dbm
+        if link.signal_dbm is not None and link.delivery:  # a radio may go on telling the last signal of a lost link
+            self.signals.note(peer, link.to, link.signal_dbm)
+            if peer in self.signals.odd:
+                return None  # the other end tells more than this one's delivery
+            if link.signal_dbm > radio.sensitivity_dbm - UNHEARD_DB:
+                return radio.power_dbm - link.signal_dbm, radio.power_dbm - link.signal_dbm
         if not link.delivery:
             has_failed = min(silences[peer, link.to], silences.get((link.to, peer), 0)) >= SILENCES
             return (radio.budget_db - fading_margin_db(LEAST_SHARE), math.inf) if has_failed else None

@@ -58,6 +58,9 @@ SPREAD_READINGS: Final = 60
 ODD_SPREADS: Final = 2.5
 """A reading that is so many spreads off the building's loss is put down to a place, and counts as only so far off."""
 
+MOST_COUNTED: Final = 2**40
+"""No message holds a greater number of readings."""
+
 MOST_DB: Final = 100.0
 """No loss is taken to be greater, whatever is measured."""
 
@@ -103,7 +106,7 @@ def learn(radio: RadioModel, floor: Environment, before: RadioMap, readings: Seq
         wall_doubt_db=round(min(float(doubts_db[1]), MOST_DB), 2),
         correlation=round(float(covariance[0, 1] / doubts_db.prod()), 2),
         spread_db=_find_spread_db(before, errors_db[least_db == most_db]),
-        readings=before.readings + len(readings),
+        readings=min(before.readings + len(readings), MOST_COUNTED),
     )
     # A shadow may explain a weak link, but the map has no shadows. So its places take the loss, unless it shows anyway.
     too_weak_db = radio.budget_db - fading_margin_db(PLANNED_SHARE) - by_distance_db

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import math
+from itertools import permutations
+from random import Random
 
 import pytest
 
@@ -51,6 +53,22 @@ def test_silence_counts_only_when_both_ends_keep_telling_of_it(book):
     tell(book, "robot1", "base", 0.0)
     ((least_db, most_db),) = tell(book, "robot1", "base", 0.0)
     assert (least_db > RADIO.budget_db, most_db) == (True, math.inf)
+
+
+def test_a_signal_that_contradicts_the_delivery_does_not_count(book):
+    assert tell(book, "base", "robot1", 0.0, signal_dbm=-50.0) == []
+    assert tell(book, "base", "robot1", 1.0, signal_dbm=-130.0)[0][1] < RADIO.budget_db
+
+
+@pytest.mark.parametrize(("error_db", "odd"), [(0.0, set()), (-6.0, set()), (-25.0, {"robot2"}), (25.0, {"robot2"})])
+def test_a_radio_that_reports_otherwise_than_the_other_ends_is_found_out(book, error_db, odd):
+    noise = Random(1)
+    for _ in range(30):
+        for peer, to in permutations(("base", "robot1", "robot2"), 2):
+            tell(book, peer, to, signal_dbm=-55.0 + noise.gauss(0.0, 3.0) + error_db * (peer == "robot2"))
+        assert book.signals.odd <= {"robot2"}
+    assert book.signals.odd == odd
+    assert all(one.most_db == pytest.approx(70.0, abs=7.0) for one in book.readings)
 
 
 def test_a_door_that_shuts_voids_the_readings_along_its_link(book):
