@@ -41,7 +41,7 @@ def tell_plan(request: Request, demand: RelayDemand, facts: TreeFacts | Redeploy
         _tell_tree(request, demand, facts)
     else:
         _tell_redeployment(request, demand, facts)
-        _tell_motion(facts.motion)
+        _tell_motion(facts.motion, by_radio=demand.links_by == "radio")
     _tell_end(request, demand, facts)
 
 
@@ -55,7 +55,7 @@ def _tell_tree(request: Request, demand: RelayDemand, facts: TreeFacts) -> None:
             count = (
                 "0 relays: the routers suffice"
                 if len(facts.links) > 1
-                else "0 relays: base station and person see each other"
+                else "0 relays: base station and person are linked"
             )
     tell(f"{count}{spare}; virtual cost {facts.cost:.3f}")
     _tell_places([("base", demand.base)])
@@ -114,7 +114,7 @@ def _tell_redeployment(request: Request, demand: RelayDemand, facts: Redeploymen
         tell(f"  robot {number:<3} {robot.start[0]:8.3f}, {robot.start[1]:8.3f}  {where}")
 
 
-def _tell_motion(motion: MotionFacts) -> None:
+def _tell_motion(motion: MotionFacts, *, by_radio: bool) -> None:
     """Print how the motion was found, what is certified about it, and the order of moves."""
     if not motion.moves:
         tell("Motion: no robot has to move")
@@ -126,6 +126,8 @@ def _tell_motion(motion: MotionFacts) -> None:
     )
     if not motion.certified:
         tell(f"  broken    for {motion.break_s:.1f} s: {_in_words(motion.violations[0])}")
+    elif by_radio:
+        tell("  certified no discs overlap, even if robots are late; no proof covers links by radio on the way")
     elif len(motion.joined) > 1:
         kept = _in_words(", ".join(motion.joined))
         tell(f"  certified {kept} stay connected, and no discs overlap, even if robots are late")

@@ -82,8 +82,8 @@ def draw_motion(
     colours = dict.fromkeys(moving, AGENT) | {member: PATHS[place % len(PATHS)] for place, member in enumerate(robots)}
     figure, axes = draw_floor(environment, polygons, file, title)
     for ends, colour, style, width, label in (
-        (links_before, _LINKS_BEFORE, (0, (1.5, 1.5)), 1.4, "lines of sight before"),
-        (links, SIGHT, "-", 2.0, "lines of sight after"),
+        (links_before, _LINKS_BEFORE, (0, (1.5, 1.5)), 1.4, "links before"),
+        (links, SIGHT, "-", 2.0, "links after"),
     ):
         if ends:
             axes.add_collection(

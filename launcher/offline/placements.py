@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from planning.cells.decomposition import Cells
     from planning.cells.forecast import Forecast
     from planning.environment import Environment
+    from planning.links.link_model import LinkModel
     from planning.placements.edge_weights import AreaCost, Form, RobotPenalty
     from planning.placements.placement_graph import PlacementGraph
     from protocol.messages import Point
@@ -48,6 +49,15 @@ class PlacementOptions:
     """Loss between two radios at which 1/e of the packets arrives: links cost transmissions. None: they do not."""
     radio: RadioModel | None = None
     """Decides on links in the place of sight; None: a link needs a line of sight."""
+
+    def links_by_radio(self, environment: Environment) -> LinkModel | None:
+        """The links that plans on a map rely on; None if they are its lines of sight."""
+        if (radio := self.radio) is None:
+            return None
+        from planning.links.link_model import LinkModel
+        from planning.links.radio_links import PLANNED, RadioLinks
+
+        return LinkModel(environment, radio.max_link_m or math.inf, radio=RadioLinks(radio, radio.known, PLANNED))
 
     def check(self) -> None:
         """Raise if an option belongs to the other kind of placements.
@@ -129,13 +139,10 @@ def place(
 
 def _link_points(points: PlacementGraph, options: PlacementOptions) -> PlacementGraph:
     """Placements that are linked by sight, with the links and weights of the options."""
-    if (radio := options.radio) is not None:
-        from planning.links.link_model import LinkModel
-        from planning.links.radio_links import PLANNED, RadioLinks
+    if (links := options.links_by_radio(points.environment)) is not None:
         from planning.placements.limited_links import limit_links
 
-        by_radio = RadioLinks(radio, radio.known, PLANNED)
-        return limit_links(points, LinkModel(points.environment, radio.max_link_m or math.inf, radio=by_radio))
+        return limit_links(points, links)
     if options.budget_db is None:
         return points
     from planning.placements.radio_weights import weighed_by_radio

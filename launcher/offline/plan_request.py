@@ -113,8 +113,6 @@ class Request:
             raise ScenarioFault("--vertices fixes the number of robots: leave out --robots and --robot")
         if self.vertices is not None and self.method != "exact":
             raise ScenarioFault("a tree with a given number of --vertices is always exact: leave out --method")
-        if self.placements.radio is not None and self.moves.robots:
-            raise ScenarioFault("the motion from --robot keeps lines of sight: add --radio sight, or leave out --robot")
         if self.diagram is not None and not self.moves.robots:
             raise ScenarioFault("--diagram needs two robots that move: give --robot X,Y for each of them")
         if self.moves.robots and self.robots is not None:

@@ -17,6 +17,7 @@ from launcher.offline.standing_room import stand_apart
 from planning.arrays import Floats
 from planning.certificate import Certificate, certify
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.motion import Motion, plan_motion
 
 if TYPE_CHECKING:
@@ -54,6 +55,7 @@ class StandingTeam:
         environment: Environment,
         free: Environment,
         routers: Sequence[Point] = (),
+        by_radio: LinkModel | None = None,
     ) -> StandingTeam:
         """Make the team of a plan.
 
@@ -69,6 +71,7 @@ class StandingTeam:
             environment: the map as drawn.
             free: free space of robots' centres.
             routers: their places.
+            by_radio: decides on links in the place of sight.
         """
         fixed = 1 + len(agents)
         starts = np.array([base, *(start for start, _ in (*agents, *robots)), *routers], dtype=np.float64)
@@ -85,7 +88,9 @@ class StandingTeam:
 
         def fits(row: int, place: Floats, chosen: Floats) -> bool:
             seen = chosen[[v if u == row else u for u, v in tree if row in (u, v)]]
-            return bool(free.contains(place[None])[0] and np.all(environment.line_of_sight(place[None], seen)))
+            return bool(
+                free.contains(place[None])[0] and np.all((by_radio or LinkModel(environment)).direct(place[None], seen))
+            )
 
         idle = [fixed + number for number, (_, goal) in enumerate(robots) if goal is None]
         stand = [*range(fixed), *idle, *range(last, len(starts))]
@@ -130,7 +135,13 @@ class CertifiedMotion:
 
     @classmethod
     def of(
-        cls, team: StandingTeam, environment: Environment, geodesics: GeodesicMap, speed_m_s: float
+        cls,
+        team: StandingTeam,
+        environment: Environment,
+        geodesics: GeodesicMap,
+        speed_m_s: float,
+        *,
+        by_sight: bool = True,
     ) -> CertifiedMotion:
         """Plan the motion of a team, and certify it.
 
@@ -139,8 +150,9 @@ class CertifiedMotion:
             environment: the map as drawn.
             geodesics: shortest paths of robots' centres.
             speed_m_s: of robots.
+            by_sight: whether links are lines of sight. The motion keeps only those.
         """
-        links = team.links_at_start(environment)
+        links = team.links_at_start(environment) if by_sight else ()
         wanted = {0, *(row for link in team.tree for row in link)} & {0, *(row for link in links for row in link)}
         joined = tuple(team.names[row] for row in sorted(wanted))
         motion = plan_motion(

@@ -65,13 +65,16 @@ def move_team(request: Request, plan: MovePlan, terminals: Terminals, graph: Pla
         here, there = places[one], places[other]
         routers = () if here is None or there is None else terminals.routers_between(here, there)
         tree += pairwise((one, *(len(places) + router for router in routers), other))
+    by_radio = request.placements.links_by_radio(graph.environment)
     team = StandingTeam.sent(
         request.base,
         list(zip(moves.agents or request.agents, request.agents, strict=True)),
         list(zip(moves.robots, plan.targets, strict=True)),
-        tuple(dict.fromkeys(tree)), graph.radius_m, graph.environment, graph.free, request.routers,
+        tuple(dict.fromkeys(tree)), graph.radius_m, graph.environment, graph.free, request.routers, by_radio,
     )  # fmt: skip
-    planned = CertifiedMotion.of(team, graph.environment, graph.geodesics, moves.speed_m_s or SPEED_M_S)
+    planned = CertifiedMotion.of(
+        team, graph.environment, graph.geodesics, moves.speed_m_s or SPEED_M_S, by_sight=by_radio is None
+    )
     still = [] if request.diagram is None else [team.names[row] for row in request.diagram[0] if planned.stays(row)]
     if still:
         movers = [name for row, name in enumerate(team.names) if not planned.stays(row)]

@@ -37,7 +37,14 @@ def test_a_scenario_brings_its_radio_unless_the_option_names_another():
     assert kinds == ["radio", "sight"]
 
 
-@pytest.mark.parametrize("words", [("--placements", "cells"), ("--robot", "3,11"), ("--weights", "radio")])
+def test_robots_are_sent_to_their_places_and_no_link_is_claimed_to_be_certified():
+    answer = json.loads(plan(*PLACES, "--radio", "2.4ghz", "--robot", "3,11", "--robot", "3,13", "--json").stdout)
+    assert len(answer["relays"]) == 2
+    assert (answer["motion"]["arrives"], answer["motion"]["certified"]) == (True, True)
+    assert answer["motion"]["joined"] == ["base"]
+
+
+@pytest.mark.parametrize("words", [("--placements", "cells"), ("--weights", "radio")])
 def test_what_knows_only_lines_of_sight_is_refused_with_a_remedy(words):
     done = plan(*PLACES, "--radio", "2.4ghz", *words)
     assert done.exit_code != 0

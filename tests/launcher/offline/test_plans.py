@@ -287,7 +287,7 @@ def test_pictures_show_movement_and_idle_robots(tmp_path: Path) -> None:
     for picture, robots in zip(pictures, ([], [*ROBOTS, "--idle"]), strict=True):
         assert sightline(*ROOM3, *robots, "--picture", str(picture)).exit_code == 0
     still, moving = (picture.read_text() for picture in pictures)
-    for words in ("start", "robot that stays", "lines of sight before", "lines of sight after", "seconds, if no robot"):
+    for words in ("start", "robot that stays", "links before", "links after", "seconds, if no robot"):
         assert f"<!-- {words}" in moving, words
         assert f"<!-- {words}" not in still
     assert "<!-- line of sight -->" in still
