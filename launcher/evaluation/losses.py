@@ -22,7 +22,7 @@ MOST_SHOWN: Final = 6
 """The worst missions that are told."""
 
 CAUSES: Final = (
-    "chain not yet made", "the person went out of sight", "a robot went out of sight", "both ends moved", "other",
+    "chain not yet made", "the person moved away", "a robot moved away", "both ends moved", "other",
 )  # fmt: skip
 """Each second without a chain has one of them."""
 

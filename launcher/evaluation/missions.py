@@ -119,13 +119,14 @@ class Cell:
         """A lower and an upper bound of the share that a team could have kept that knew all paths.
 
         The search in hindsight knows one person and no batteries. The upper bound knows one size of robots, and persons
-        who are inside throughout. Beyond that, the bounds are what the team did keep, and 1.
+        who are inside throughout, and links by sight. Beyond that, the bounds are what the team did keep, and 1.
         """
         mission = self.preparation.mission
         is_plain = not named_persons(trace.persons) and mission.battery_s is None
         least = max(kept, self.hindsight.share(trace, from_s)) if is_plain else kept
         most = 1.0
-        if all(mission.build_of(name).clear_radius_m == mission.clear_radius_m for name in mission.fleet):
+        are_alike = all(mission.build_of(name).clear_radius_m == mission.clear_radius_m for name in mission.fleet)
+        if are_alike and mission.radio.links == "sight":
             floor, drives = self.preparation.true_floor, self.hindsight.graph.geodesics
             for name, person in trace.persons.items():
                 if person.is_inside(np.array([from_s, trace.duration_s])).all():

@@ -114,7 +114,8 @@ class ReportPage:
         lines.append(
             "offline optimum: the best team that knows the person's path in advance. The lower figure is reached by "
             "robot paths found in hindsight, where robots may pass through each other and the person. The upper figure "
-            "is the share of the time in which any robot could have come within sight of the person"
+            "is the share of the time in which any robot could have come within sight of the person, and "
+            "100 % with links by radio"
         )
         if any(one.persons for one in self._all):
             lines.append(
