@@ -66,7 +66,10 @@ class Scenery(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         return bool(self.things or self.bystanders or self.simulator or self.radio or not self.gives_signal)
 
     def true_radio(self, believed: RadioModel) -> RadioModel:
-        """The radio as it truly is."""
+        """The radio as it truly is. What was learned of the walls is taken to be true, but not what was of places."""
+        if (known := believed.learned) is not None:
+            power_dbm = believed.power_dbm - known.offset_db
+            believed = replace(believed, wall_db=known.wall_db, power_dbm=power_dbm, learned=None)
         differences: dict[str, Any] = self.radio
         return replace(believed, **differences)
 

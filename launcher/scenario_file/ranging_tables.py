@@ -75,6 +75,18 @@ def with_tag_bound(table: object) -> object:
     return {"bound_m": SHORTEST_M} | table if isinstance(table, dict) and "tag" in table else table
 
 
+def denies_walls(table: object) -> str:
+    """Say where the parsed table ``[ranging]`` denies in so many words that its ranges pass walls; empty if nowhere."""
+    if not isinstance(table, dict):
+        return ""
+    if "tag" in table and table.get("through_walls") is False:
+        return "ranging.through_walls is false and ranging.tag says that ranges pass walls; remove one of the two"
+    simulated = table.get("simulated")
+    if isinstance(simulated, dict) and simulated.get("model") == "building" and simulated.get("through_walls") is False:
+        return "ranging.simulated.through_walls is false and the ranges of the model 'building' pass walls; remove one"
+    return ""
+
+
 def misread(ranging: Ranging, radios: Sequence[str], persons: Sequence[str] = ("agent",)) -> str:
     """Say what is wrong in these tables, and what to do; empty if nothing is.
 

@@ -28,7 +28,7 @@ from launcher.scenario_file.person_tables import Agent as Agent
 from launcher.scenario_file.person_tables import miscast, misnamed, tables_of, with_real_speed
 from launcher.scenario_file.planning_table import Planning, misplanned
 from launcher.scenario_file.radio_table import Radio, misheard, mislinked, with_learned
-from launcher.scenario_file.ranging_tables import Ranging, misread, with_tag_bound
+from launcher.scenario_file.ranging_tables import Ranging, denies_walls, misread, with_tag_bound
 from launcher.scenario_file.robot_tables import (
     Metres,
     OwnTable,
@@ -322,6 +322,8 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
         if "agent" in raw:
             raw["agent"] = with_real_speed(raw["agent"])
         if "ranging" in raw:
+            if fault := denies_walls(raw["ranging"]):
+                raise ScenarioFault(f"{path}: {fault}")
             raw["ranging"] = with_tag_bound(raw["ranging"])
         place = ""
         scenario = msgspec.structs.replace(msgspec.convert(raw, Scenario), faults=faults, own=own, agents=agents)

@@ -90,10 +90,11 @@ def _persons(scenario: Scenario) -> Iterator[str]:
 
 def _radio(scenario: Scenario, *, is_bare: bool) -> Iterator[str]:
     radio, ranging = scenario.radio, scenario.ranging
+    wall_db = radio.wall_db if radio.learned is None else radio.learned.wall_db
     walls = {
         "ideal": "The team's own messages pass walls.",
         "sight": "Walls block all messages.",
-        "path-loss": f"Radios send {radio.power_dbm:g} dBm, and each wall takes {radio.wall_db:g} dB.",
+        "path-loss": f"Radios send {radio.power_dbm:g} dBm, and each wall takes {wall_db:g} dB.",
     }[radio.model]
     length = "of any length" if radio.model != "path-loss" else "within the radios' reach"
     if radio.max_link_m is not None:
@@ -101,11 +102,16 @@ def _radio(scenario: Scenario, *, is_bare: bool) -> Iterator[str]:
     if radio.links == "radio":
         longest = "" if radio.max_link_m is None else f" {length}"
         yield f"Contact is a chain of radio links{longest} that each deliver half their packets, in sight or not."
-        yield f"{walls} Their frequency is {radio.frequency_ghz:g} GHz. Measure your walls before you rely on that."
+        source = (
+            "An earlier mission has measured that." if radio.learned else "Measure your walls before you rely on it."
+        )
+        yield f"{walls} Their frequency is {radio.frequency_ghz:g} GHz. {source}"
     else:
         yield f"Contact is a chain of lines of sight {length}. {walls}"
         remedy = "add --radio 2.4ghz or --radio 5ghz" if is_bare else 'set model = "path-loss" and links = "radio"'
         yield f"Do you have Wi-Fi or mesh radios, and ordinary walls? Then fewer robots may do: {remedy}."
+    if true := scenario.world.radio.differences:
+        yield f"That is the team's belief. The true radio has {', '.join(f'{key} = {true[key]:g}' for key in true)}."
     if radio.routers:
         yield f"Routers stand at {', '.join(map(text_of, radio.routers))}."
     if not scenario.announces and ranging.tag is not None:

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 import pytest
 
+from agents.simulated.scenery import Scenery
 from agents.team.known_radio import message_of
 from launcher.scenario_file.learned_radio import save_learned
 from launcher.scenario_file.radio_table import radio_model
@@ -44,3 +45,9 @@ def test_each_fault_is_a_sentence_with_its_remedy(tmp_path, tables, message):
     save_learned(tmp_path / "saved.toml", message_of(KNOWN), 2.4)
     with pytest.raises(ScenarioFault, match=message):
         read(tmp_path, tables)
+
+
+def test_a_simulation_takes_the_learned_walls_for_true_unless_the_world_says_otherwise():
+    believed = RadioModel(learned=replace(KNOWN, offset_db=3.0))
+    assert Scenery().true_radio(believed) == RadioModel(wall_db=11.5, power_dbm=12.0)
+    assert Scenery(radio={"wall_db": 20.0}).true_radio(believed).wall_db == 20.0

@@ -49,6 +49,8 @@ def test_the_table_becomes_the_model(tmp_path: Path) -> None:
         ('[radio]\nmodel = "sight"\n[ranging.simulated]\nthrough_walls = true', "none would pass a wall"),
         ('[radio]\nmodel = "sight"\nlinks = "radio"', 'how far the radio carries; set model = "path-loss"'),
         ('[radio]\nmodel = "path-loss"\nlinks = "radio"\n[planning]\nmotion = "stages"', "knows only lines of sight"),
+        ('[ranging]\ntag = "body"\nthrough_walls = false', "ranging.through_walls is false and ranging.tag"),
+        ('[ranging.simulated]\nmodel = "building"\nthrough_walls = false', "simulated.through_walls is false"),
         ("[world.radio]\nwall_db = 12", "world.radio.wall_db is given and radio.model is 'ideal'"),
         ("[world.radio]\nwal_db = 12", r"unknown key 'wal_db' in \[world.radio\]; did you mean 'wall_db'"),
         ("[[world.things]]\nbox = [0, 0, 1, 1]\nloss_db = 20", r"world.things\[0\].loss_db is given"),
