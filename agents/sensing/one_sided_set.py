@@ -59,6 +59,10 @@ SIMPLER_M: Final = 0.01
 LONG_WALK_M, SHORT_WALK_M = 60.0, 1.5
 """A longer walk leads through walls, which hardly matter any more. The second limit applies when time is short."""
 
+SLIVER, SLIVER_M2 = 0.25, 0.5
+"""A lower bound is left out if it would keep less than this share of the set, and less than this area. The range is
+then more likely an outlier, and a set that has missed a person at top speed takes long to reach them again."""
+
 MISFITS, LATELY = 3, 0xFFFF
 """The set begins again when so many of the last sixteen ranges, one bit each, were too long for all of it."""
 
@@ -111,7 +115,8 @@ class OneSidedSteps:
         if not shapely.is_empty(within):
             rest = self._without_near(within, anchor, range_m, bound_m + left_m)
             if not shapely.is_empty(rest):
-                return RangedRegion(rest, misfits, held.restarts), left_m
+                is_sliver = shapely.area(rest) < min(SLIVER_M2, SLIVER * shapely.area(within))
+                return RangedRegion(within if is_sliver else rest, misfits, held.restarts), left_m
             if (misfits | 1).bit_count() < MISFITS:
                 return RangedRegion(within, misfits | 1, held.restarts), left_m
         begun = self._begin(anchor, range_m, bound_m, held.restarts + 1)

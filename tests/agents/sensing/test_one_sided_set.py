@@ -95,6 +95,15 @@ def test_a_range_that_is_too_long_is_left_out_until_that_keeps_happening():
     assert holds(state, (1.0, 0.0)) and holds(state, (8.0, 0.0)), "it is not known which of the ranges were wrong"
 
 
+def test_one_outlier_does_not_leave_only_a_sliver_of_the_set():
+    state = begin(HALL)
+    state.measure((0.0, 0.0), 0.65, SHORT_M)
+    state.measure((3.0, 0.0), 3.8 + LONG_M["helmet"], SHORT_M)
+    assert holds(state, (0.0, 0.0))
+    state.measure((3.0, 0.0), 3.2 + LONG_M["helmet"], SHORT_M)
+    assert not holds(state, (0.0, 0.0)), "a range that leaves much of the set counts"
+
+
 def test_a_range_that_is_too_short_begins_the_set_again_at_once():
     state = begin(HALL)
     state.measure((0.0, 0.0), 1.0, SHORT_M)
