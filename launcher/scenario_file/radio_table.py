@@ -8,9 +8,9 @@ from typing import Annotated, Final, Literal
 import msgspec
 from msgspec import Meta
 
-from agents.team.known_radio import map_of
 from launcher.scenario_file.learned_radio import read_learned
 from launcher.scenario_file.planning_table import Planning
+from planning.radio.radio_map import RadioMap
 from planning.radio.radio_model import RadioModel
 from protocol.messages import LearnedRadio, Point
 
@@ -51,7 +51,8 @@ class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
 
 def radio_model(table: Radio) -> RadioModel:
     """The model that the table describes."""
-    return RadioModel(**msgspec.structs.asdict(table) | {"learned": table.learned and map_of(table.learned)})
+    learned = table.learned and RadioMap(**msgspec.structs.asdict(table.learned))
+    return RadioModel(**msgspec.structs.asdict(table) | {"learned": learned})
 
 
 def with_learned(raw: object, file: Path, fault: type[ValueError]) -> object:

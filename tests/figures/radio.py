@@ -106,7 +106,7 @@ def measure(size: Size, folder: Path) -> Table:
     results = [[one for name, one in found if name == row.name] for row in rows]
     failures = [f"{name}, {one.floor}: {failure}" for name, one in found for failure in one.failures]
     floors = sorted({one.floor for one in results[0]})
-    staying = (f"`{name}` {percent(mean(one.staying for one in results[0] if one.floor == name))}" for name in floors)
+    staying = (f"{name} {percent(mean(one.staying for one in results[0] if one.floor == name))}" for name in floors)
     notes = [
         f"Missions last {duration_s:g} s. Those of the first row are full tours, and the others quick ones.",
         f"In the first row, robots that stay keep these percentages: {', '.join(staying)}.",
