@@ -37,9 +37,6 @@ from protocol.messages import Point
 if TYPE_CHECKING:
     from agents.sensing.sighted_set import AgentSight
 
-MISSED_S: Final = 2.0
-"""The set may miss the person for so long. A longer miss is a failure."""
-
 KEPT: Final = 1024
 """Cached steps and walks. A peer replays its last ranges when it folds them, and the peers of a simulation replay the
 same ranges one after another."""

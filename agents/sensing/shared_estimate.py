@@ -37,7 +37,7 @@ from agents.sensing.range_message import (
 )
 from agents.sensing.range_turns import RangeTurns
 from agents.sensing.sighted_set import AgentSight, PersonSet, SightedSet
-from agents.sensing.target_set import TargetSet
+from agents.sensing.target_set import RECORD_S, TargetSet
 from agents.sensing.walked_region import WalkedRegion
 from estimation.measurements.learned_bounds import Check, LearnedBounds
 from estimation.measurements.range_log import TimedRange
@@ -51,9 +51,6 @@ DIGEST_S: Final = 1.0
 CALM_DIGEST_S: Final = 2.5
 """While no messages get lost and a peer knows of no range that it lacks, only programs that watch get each digest. The
 other peers get one after so long."""
-
-RECORD_S: Final = 0.5
-"""Period at which each peer records its set."""
 
 SELDOM_S: Final = 1.9
 """On a host that is short of processor time, the least time between two such records."""

@@ -24,6 +24,12 @@ LEAST_PITCH_M: Final = 0.1
 SLIVER: Final = 0.1
 """A part of a set is taken for a sliver if its area is less than this share of the largest part's."""
 
+RECORD_S: Final = 0.5
+"""Period at which each peer records its set."""
+
+MISSED_S: Final = 2.0
+"""The set of a worn tag, whose errors have no strict bound, may miss the person for so long. Longer is a failure."""
+
 SIMPLER_M: Final = 0.01
 """Tolerance by which the outline is simplified before it is sampled and drawn."""
 

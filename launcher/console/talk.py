@@ -11,7 +11,7 @@ from agents.mission import RosterEntry
 from launcher.console.conversation import SHOWN_CHANNELS, Conversation
 from launcher.console.frames import Acknowledge, CapacityFrame, ConsoleFrame, TextLine, TextsFrame, Write
 from launcher.mayday_answers import acknowledgement_of, ending_of
-from protocol.buses.data_client import DataClient, Tidings
+from protocol.buses.data_client import ANSWER_WITHIN_S, DataClient, Tidings
 from protocol.carrying.channels import MAYDAY, VOICE
 from protocol.carrying.notices import Capacity, Receipt
 
@@ -71,7 +71,8 @@ class Talk:
         self._refusal = "", -math.inf
         self._told: list[ConsoleFrame] = []
         self._client = DataClient(team, peer.name, peer.endpoint, self._hear, identity, (*SHOWN_CHANNELS, VOICE))
-        threading.Thread(target=self._follow_texts, name="talk", daemon=True).start()
+        self._following = threading.Thread(target=self._follow_texts, name="talk", daemon=True)
+        self._following.start()
 
     @property
     def lines(self) -> tuple[TextLine, ...]:
@@ -119,6 +120,7 @@ class Talk:
         self._open = False
         self._changed.set()
         self._client.close()
+        self._following.join(ANSWER_WITHIN_S)  # it may be in zenoh, where no thread must be when the process ends
 
     def _hear(self, tidings: Tidings) -> None:
         now_s = self._now_s()
@@ -137,7 +139,6 @@ class Talk:
     def _follow_texts(self) -> None:
         """Ask the peer for its texts, and put those that it lacks, until the end."""
         while self._open:
-            self._changed.clear()
             past = self._client.past_texts()
             with self._lock:
                 due = [] if past is None else self._conversation.learn(past, self._now_s())
@@ -145,3 +146,4 @@ class Talk:
             for line in due:
                 self._client.put(line.channel, line.text.encode(), *line.agents)
             self._changed.wait(HURRY_S if hurries else ASK_S)
+            self._changed.clear()

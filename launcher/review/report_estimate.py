@@ -12,9 +12,7 @@ import msgspec
 import numpy as np
 
 from agents.records import Estimate
-from agents.sensing.one_sided_set import MISSED_S
-from agents.sensing.shared_estimate import RECORD_S
-from agents.sensing.target_set import SIMPLER_M
+from agents.sensing.target_set import MISSED_S, RECORD_S, SIMPLER_M
 from launcher.trace.mission_trace import MissionTrace, Trail
 from launcher.wording import in_prose
 from planning.environment import Environment

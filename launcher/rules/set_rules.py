@@ -10,8 +10,8 @@ from typing import Final
 import shapely
 
 from agents.mission import Mission, brief
-from agents.sensing.one_sided_set import MISSED_S
 from agents.sensing.shared_estimate import SharedEstimate
+from agents.sensing.target_set import MISSED_S
 from launcher.rules.person_rules import is_inside
 from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import threading
+import time
 from collections.abc import Callable, Collection
 from contextlib import suppress
 from functools import partial
@@ -54,6 +55,7 @@ class DataClient:
         self.sender = peer if identity is None else identity.name
         self._team, self._peer, self._identity = team, peer, identity
         self._session = open_session(None, [endpoint], identity)
+        self._readers: list[threading.Thread] = []
         for expression, read in (
             *((keys.data_key(team, "*", channel), _read_datum) for channel in channels),
             *((keys.receipt_key(team, "*", channel), partial(_read_json, Receipt)) for channel in channels),
@@ -61,7 +63,11 @@ class DataClient:
         ):
             ring: Any = zenoh.handlers.RingChannel(1024)
             subscriber = self._session.declare_subscriber(expression, ring, allowed_origin=zenoh.Locality.REMOTE)
-            threading.Thread(target=_pass_on, args=(subscriber, read, deliver), name="data client", daemon=True).start()
+            reader = threading.Thread(
+                target=_pass_on, args=(subscriber, read, deliver), name="data client", daemon=True
+            )
+            reader.start()
+            self._readers.append(reader)
 
     def put(self, channel: str, payload: bytes, agent: str = "") -> None:
         """Send a message to the other end, or to one person of a crew. Only a receipt tells that the peer has it."""
@@ -85,7 +91,11 @@ class DataClient:
         """Leave. Returns within a second."""
         closing = threading.Thread(target=self._session.close, name="data client ends", daemon=True)
         closing.start()
-        closing.join(ANSWER_WITHIN_S)
+        until_s = time.monotonic() + ANSWER_WITHIN_S
+        # A thread that comes back from zenoh while the interpreter ends aborts the process.
+        for thread in (closing, *self._readers):
+            if thread is not threading.current_thread():
+                thread.join(max(until_s - time.monotonic(), 0.0))
 
 
 def _read_datum(sample: Any) -> Datum | None:

@@ -75,10 +75,10 @@ def folds_at_the_present_time(patch: Patch) -> None:
 @mutant
 def believes_a_lying_radio(patch: Patch) -> None:
     """No rule of ours left out, but one of the radio's: its ranges are up to three times as wrong as it says."""
-    measure_m = Transponder._measure_m
+    read_m = Transponder.read_m
 
-    def lie(self: Any, asker: str, anchor: Any, position: Any) -> float:
-        honest_m = measure_m(self, asker, anchor, position)
-        return max(0.0, honest_m + 2.0 * (honest_m - math.dist(anchor, position)))
+    def lie(self: Any, asker: str, anchor: Any, position: Any) -> float | None:
+        honest_m = read_m(self, asker, anchor, position)
+        return None if honest_m is None else max(0.0, honest_m + 2.0 * (honest_m - math.dist(anchor, position)))
 
-    patch.setattr(Transponder, "_measure_m", lie)
+    patch.setattr(Transponder, "read_m", lie)

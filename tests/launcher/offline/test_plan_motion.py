@@ -71,7 +71,7 @@ def test_words_and_pictures_of_a_motion(tmp_path: Path) -> None:
     for name in ("person", "robot 4"):
         assert f"  {name:9} " in result.stdout
     assert f"Diagram: {files[1]}" in result.stdout
-    assert "<!-- lines of sight before -->" in files[0].read_text(encoding="utf-8")
+    assert "<!-- links before -->" in files[0].read_text(encoding="utf-8")
     assert "robot 4: metres of its" in files[1].read_text(encoding="utf-8")
 
 

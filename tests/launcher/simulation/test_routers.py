@@ -9,9 +9,9 @@ import pytest
 
 from agents.mission import Mission, Scripted
 from agents.peer.composition import Casting
+from agents.simulated import ground_truth
 from launcher.review.referee import judge
 from launcher.review.report import measure
-from launcher.simulation import simulation
 from launcher.simulation.simulation import simulate
 from launcher.trace.mission_trace import MissionTrace
 from planning.environment import Environment
@@ -74,7 +74,7 @@ class WithoutTheFirst(Coverage):
 def test_a_router_that_passes_nothing_on_is_named_and_a_robot_takes_its_place(
     monkeypatch: pytest.MonkeyPatch, announces: bool
 ) -> None:
-    monkeypatch.setattr(simulation, "Coverage", WithoutTheFirst)
+    monkeypatch.setattr(ground_truth, "Coverage", WithoutTheFirst)
     team = make_mission(
         (1.0, 1.0), (1.0, 3.0), [(2.0, 1.0), (1.0, 2.0)], agent_speed_m_s=1.2, robot_speed_m_s=2.0,
         announces=announces, behaviour=Scripted(goals=((6.5, 4.0),), pause_s=0.0, start_after_s=1.0),
